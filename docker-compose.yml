@@ -3,6 +3,7 @@
 #   docker compose up -d
 #   docker compose run --rm hookline status
 #
+# The web page is at http://127.0.0.1:8083.
 # It listens on loopback, with passwords and secrets that are public. Copy .env.example to .env for your own.
 # docs/containers.md describes the rest.
 
@@ -42,6 +43,7 @@ x-command: &command
     HOOKLINE_GATEWAY: http://gateway:8080
     HOOKLINE_ADMIN: http://gateway:8081
     HOOKLINE_FLINK: http://jobmanager:8081
+    HOOKLINE_CONSOLE_PORT: "${HOOKLINE_CONSOLE_PORT:-}"
     HOOKLINE_KAFKA: "${HOOKLINE_KAFKA:-kafka:9092}"
     HOOKLINE_KAFKA_PROPERTIES: /etc/hookline/kafka.properties
     HOOKLINE_CLICKHOUSE: "${HOOKLINE_CLICKHOUSE:-http://clickhouse:8123}"
@@ -78,6 +80,25 @@ services:
     ports:
       - "127.0.0.1:${HOOKLINE_GATEWAY_PORT:-8080}:8080"
       - "127.0.0.1:${HOOKLINE_ADMIN_PORT:-8081}:8081"
+
+  console:
+    <<: *ours
+    image: hookline/console:0.1.0-SNAPSHOT
+    build: {context: ., dockerfile: ops/images/Dockerfile, target: console}
+    environment:
+      HOOKLINE_CONSOLE_HOST: 0.0.0.0
+      # as under ports: any other address than loopback needs the password
+      HOOKLINE_CONSOLE_PUBLISHED_ON: "${HOOKLINE_CONSOLE_HOST:-127.0.0.1}"
+      HOOKLINE_CONSOLE_PASSWORD: "${HOOKLINE_CONSOLE_PASSWORD:-}"
+      HOOKLINE_PEOPLE: "${HOOKLINE_PEOPLE:-}"
+      HOOKLINE_ADMIN: http://gateway:8081
+      HOOKLINE_FLINK: http://jobmanager:8081
+      HOOKLINE_CLICKHOUSE: "${HOOKLINE_CLICKHOUSE:-http://clickhouse:8123}"
+      HOOKLINE_ANALYST_PASSWORD: "${HOOKLINE_ANALYST_PASSWORD:-}"
+    volumes:
+      - ./conf/console.yaml:/etc/hookline/console.yaml:ro
+    ports:
+      - "${HOOKLINE_CONSOLE_HOST:-127.0.0.1}:${HOOKLINE_CONSOLE_PORT:-8083}:8083"
 
   # One only: a second one would start the same job.
   jobmanager:

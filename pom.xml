@@ -26,6 +26,7 @@
     <module>sink-clickhouse</module>
     <module>ingest-gateway</module>
     <module>flink-jobs</module>
+    <module>console</module>
     <module>benchmarks</module>
     <module>cli</module>
     <module>chaos-tests</module>
@@ -60,6 +61,9 @@
     <log4j.version>2.25.5</log4j.version>
     <slf4j.version>2.0.18</slf4j.version>
     <uuid.generator.version>5.1.0</uuid.generator.version>
+    <caffeine.version>3.2.3</caffeine.version>
+    <echarts.version>6.1.0</echarts.version>
+    <echarts.sha256>681aff88cc1038c3fa941a3a53d1b177a52250b05335efc607d6105ae13be481</echarts.sha256>
     <lz4.version>1.11.2</lz4.version>
     <!-- only what the benchmarks compare with and measure by -->
     <flink.connector.jdbc.version>4.0.0-2.0</flink.connector.jdbc.version>
@@ -86,6 +90,7 @@
       <dependency><groupId>dev.hookline</groupId><artifactId>sink-clickhouse</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>clickhouse-schema</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>flink-jobs</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hookline</groupId><artifactId>console</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>dev-stack</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>cli</artifactId><version>${project.version}</version></dependency>
 
@@ -114,6 +119,7 @@
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
       <dependency><groupId>net.java.dev.jna</groupId><artifactId>jna</artifactId><version>${jna.version}</version></dependency>
       <dependency><groupId>com.fasterxml.uuid</groupId><artifactId>java-uuid-generator</artifactId><version>${uuid.generator.version}</version></dependency>
+      <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><version>${caffeine.version}</version></dependency>
       <dependency><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId><version>${lz4.version}</version></dependency>
 
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version></dependency>
@@ -152,6 +158,7 @@
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-install-plugin</artifactId><version>3.1.4</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-deploy-plugin</artifactId><version>3.1.4</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.8.1</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId><version>3.1.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-shade-plugin</artifactId><version>3.6.0</version></plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>

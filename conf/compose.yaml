@@ -14,5 +14,6 @@ clickhouse:
   writerPassword: "${HOOKLINE_WRITER_PASSWORD:-demo-writer-password}"
   migrationUser: "${HOOKLINE_MIGRATION_USER:-hookline_admin}"
   migrationPassword: "${HOOKLINE_MIGRATION_PASSWORD:-demo-admin-password}"
+console: "http://127.0.0.1:${HOOKLINE_CONSOLE_PORT:-8083}"
 # has the secrets that sign what `send` and `demo` send
 gatewayConfig: "${HOOKLINE_GATEWAY_CONFIG:-demo.yaml}"

@@ -1,15 +1,17 @@
 # Hookline's images, built from source by `docker compose build`. Nothing is compiled where target/dist is newer than
 # the sources, as `./hookline build` leaves it.
 
-FROM maven:3.9.11-eclipse-temurin-17 AS dist
-WORKDIR /hookline
-COPY . .
-RUN MAVEN_ARGS="-pl ingest-gateway,flink-jobs,cli -am" ./hookline build
-
 # GitHub's example bodies, which `send --examples` and `demo` send.
 FROM node:22.12.0-bookworm-slim AS examples
 WORKDIR /examples
 RUN npm pack --silent @octokit/webhooks-examples@7.6.1 && tar -xzf *.tgz --strip-components=1 && rm *.tgz
+
+FROM maven:3.9.11-eclipse-temurin-17 AS dist
+# Node and npm: the build downloads the web page's chart library
+COPY --from=examples /usr/local /usr/local
+WORKDIR /hookline
+COPY . .
+RUN MAVEN_ARGS="-pl ingest-gateway,flink-jobs,cli -am" ./hookline build
 
 FROM eclipse-temurin:17.0.16_8-jre-jammy AS gateway
 COPY --from=dist /hookline/target/dist/lib/gateway /opt/hookline/lib
@@ -17,6 +19,13 @@ USER 10001:10001
 WORKDIR /tmp
 ENTRYPOINT ["java", "-Xmx512m", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError", \
   "-cp", "/opt/hookline/lib/*", "dev.hookline.gateway.GatewayMain", "--config", "/etc/hookline/gateway.yaml"]
+
+FROM eclipse-temurin:17.0.16_8-jre-jammy AS console
+COPY --from=dist /hookline/target/dist/lib/console /opt/hookline/lib
+USER 10001:10001
+WORKDIR /tmp
+ENTRYPOINT ["java", "-Xmx96m", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError", \
+  "-cp", "/opt/hookline/lib/*", "dev.hookline.console.ConsoleMain", "--config", "/etc/hookline/console.yaml"]
 
 FROM eclipse-temurin:17.0.16_8-jre-jammy AS cli
 COPY --from=dist /hookline/target/dist/lib/cli /opt/hookline/lib

@@ -12,9 +12,9 @@ GRANT SELECT, INSERT, ALTER, CREATE, DROP, TRUNCATE, OPTIMIZE, SHOW
 -- The sink checks its target tables, their parts and its own settings before it writes.
 GRANT SELECT ON system.* TO hookline_writer;
 
--- Analysts only read. readonly = 1 also keeps them from changing settings.
+-- Analysts only read. readonly = 2 lets a client such as the console or Grafana set limits for its queries.
 CREATE USER IF NOT EXISTS hookline_analyst
     IDENTIFIED WITH sha256_hash BY ${analyst_password_sha256}
-    SETTINGS readonly = 1;
+    SETTINGS readonly = 2;
 
 GRANT SELECT, SHOW ON ${database}.* TO hookline_analyst;

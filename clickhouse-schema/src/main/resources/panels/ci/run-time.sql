@@ -1,9 +1,9 @@
 -- title: Time of a workflow run
 -- chart: line
 -- unit: time
--- about: How long successful runs took, and how long they waited for a machine before that.
+-- about: How long successful runs took, without the wait for a machine.
 -- explains: run-time
-SELECT p.period_start AS period_start, median_seconds, p90_seconds, queued_median_seconds
+SELECT p.period_start AS period_start, median_seconds, p90_seconds
 FROM v_periods(period = {period:String}, tz = {tz:String},
     `from` = {from:DateTime64(3, 'UTC')}, `to` = {to:DateTime64(3, 'UTC')}) AS p
 LEFT JOIN
@@ -11,8 +11,7 @@ LEFT JOIN
     SELECT
         toDate(dateTrunc({period:String}, finished_at, {tz:String})) AS period_start,
         quantileExactInclusive(0.5)(run_seconds) AS median_seconds,
-        quantileExactInclusive(0.9)(run_seconds) AS p90_seconds,
-        quantileExactInclusive(0.5)(queued_seconds) AS queued_median_seconds
+        quantileExactInclusive(0.9)(run_seconds) AS p90_seconds
     FROM v_workflow_runs
     WHERE org = {org:String} AND conclusion = 'success'
         AND finished_at >= {from:DateTime64(3, 'UTC')} AND finished_at < {to:DateTime64(3, 'UTC')}

@@ -2,6 +2,7 @@
 -- chart: bar
 -- unit: events
 -- about: Events that were accepted and stored, each counted once however often it was delivered.
+-- explains: events
 SELECT p.period_start AS period_start, e.events AS events
 FROM v_periods(period = {period:String}, tz = {tz:String},
     `from` = {from:DateTime64(3, 'UTC')}, `to` = {to:DateTime64(3, 'UTC')}) AS p

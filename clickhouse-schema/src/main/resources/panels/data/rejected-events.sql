@@ -1,13 +1,13 @@
 -- title: Rejected events
 -- chart: table
--- about: Events that could not be read or counted, by reason, with the newest example.
+-- about: Events that could not be read or counted, by reason.
 SELECT
     source,
     event_type,
     reason,
     count() AS events,
     max(received_at) AS newest,
-    argMax(detail, received_at) AS example
+    argMax(detail, received_at) AS problem_in_payload
 FROM v_rejected_events
 WHERE org IN ({org:String}, '') AND received_at >= {from:DateTime64(3, 'UTC')} AND received_at < {to:DateTime64(3, 'UTC')}
 GROUP BY source, event_type, reason

@@ -34,7 +34,7 @@ SELECT
 FROM
 (
     SELECT is_before, is_total, period_start, arrayJoin([
-        (1, 'deployment-frequency', 'number', toNullable(deployments),
+        (1, 'deployment-frequency', 'deployments', toNullable(deployments),
             multiIf(days_a_week >= 5, 'elite', days_a_week >= 1, 'high', days_a_week >= 0.23, 'medium', 'low')),
         (2, 'lead-time', 'seconds', lead_time,
             multiIf(lead_time < 86400, 'elite', lead_time < 604800, 'high', lead_time < 2592000, 'medium', 'low')),

@@ -2,7 +2,7 @@
 -- chart: stacked
 -- unit: time
 -- about: The average lead time: writing the change, waiting for a review, the review, waiting for the deployment.
--- explains: lead-time
+-- explains: lead-time-parts
 SELECT p.period_start AS period_start, coding_seconds, pickup_seconds, review_seconds, deploy_seconds
 FROM v_periods(period = {period:String}, tz = {tz:String},
     `from` = {from:DateTime64(3, 'UTC')}, `to` = {to:DateTime64(3, 'UTC')}) AS p

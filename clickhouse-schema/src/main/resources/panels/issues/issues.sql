@@ -2,7 +2,7 @@
 -- chart: line
 -- unit: issues
 -- about: Issues of GitHub and Jira that were created and resolved. A team has those assigned to its members.
--- explains: issue-lead-time
+-- explains: issues
 SELECT p.period_start AS period_start, created, resolved
 FROM v_periods(period = {period:String}, tz = {tz:String},
     `from` = {from:DateTime64(3, 'UTC')}, `to` = {to:DateTime64(3, 'UTC')}) AS p

@@ -2,6 +2,7 @@
 -- chart: bar
 -- unit: time
 -- about: How long issues were in a status before they left it. Half of them took less than the median.
+-- explains: time-in-status
 SELECT
     from_name AS status,
     quantileExactInclusive(0.5)(from_seconds) AS median_seconds,

@@ -2,6 +2,7 @@
 -- chart: stacked
 -- unit: merged pull requests
 -- about: Merged pull requests by humans, by coding agents such as Copilot, and by other bots.
+-- explains: authors
 SELECT p.period_start AS period_start, humans, agents, bots
 FROM v_periods(period = {period:String}, tz = {tz:String},
     `from` = {from:DateTime64(3, 'UTC')}, `to` = {to:DateTime64(3, 'UTC')}) AS p

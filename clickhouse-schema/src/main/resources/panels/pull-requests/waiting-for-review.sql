@@ -1,11 +1,11 @@
--- title: Waiting for review
+-- title: Waiting for review now
 -- chart: table
 -- about: Open pull requests that are ready, and that no other human has reviewed or commented on, the oldest first.
 -- explains: time-to-first-review
 SELECT
     concat(repo_name, '#', toString(number)) AS pull_request,
-    title,
     dateDiff('second', ready_at, now64(3)) AS waiting_seconds,
+    title,
     additions + deletions AS changed_lines,
     url
 FROM v_pull_requests

@@ -5,6 +5,7 @@ import java.io.FileOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 
 /**
@@ -64,6 +65,13 @@ public record CliContext(
    */
   public Console console(boolean json) {
     return new Console(out, err, json);
+  }
+
+  /** This context with a value for a variable that is not set. */
+  public CliContext withDefault(String variable, String value) {
+    Map<String, String> variables = new HashMap<>(environment);
+    variables.putIfAbsent(variable, value);
+    return new CliContext(variables, root, dist, home, out, err);
   }
 
   private static PrintStream stream(FileDescriptor descriptor) {

@@ -12,6 +12,7 @@ import dev.hookline.cli.command.MigrateCommand;
 import dev.hookline.cli.command.PanelCommand;
 import dev.hookline.cli.command.QueryCommand;
 import dev.hookline.cli.command.RefillCommand;
+import dev.hookline.cli.command.ReportCommand;
 import dev.hookline.cli.command.SendCommand;
 import dev.hookline.cli.command.StatusCommand;
 import dev.hookline.cli.command.UpCommand;
@@ -43,6 +44,7 @@ import picocli.CommandLine.ScopeType;
       SendCommand.class,
       PanelCommand.class,
       ExplainCommand.class,
+      ReportCommand.class,
       CatalogCommand.class,
       QueryCommand.class,
       AuditCommand.class,

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * What one run of the command did.
@@ -50,6 +51,23 @@ public record CommandRun(int exitCode, String out, String err) {
             arguments);
     return new CommandRun(
         exitCode, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
+  }
+
+  /** What starts the command as a process of its own, on the packaged distribution. */
+  static List<String> commandLine(String... arguments) {
+    return Stream.concat(
+            Stream.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx256m",
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-Dhookline.root=" + System.getProperty("hookline.root"),
+                "-Dhookline.dist=" + System.getProperty("hookline.dist"),
+                "-cp",
+                System.getProperty("java.class.path"),
+                HooklineMain.class.getName()),
+            Stream.of(arguments))
+        .toList();
   }
 
   /** The last line of stdout, which must be one object. */

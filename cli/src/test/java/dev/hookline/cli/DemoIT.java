@@ -1,14 +1,22 @@
 package dev.hookline.cli;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hookline.devstack.process.ChildProcess;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.BeforeEach;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -20,24 +28,55 @@ import org.junit.jupiter.api.Test;
  */
 class DemoIT {
 
-  private static final int EVENTS = 600;
+  static final int EVENTS = 600;
 
-  private final Path home =
+  private static final Path HOME =
       Path.of(System.getProperty("hookline.root"), "cli", "target", "demo-it");
 
-  @BeforeEach
-  void beginWithAnEmptyHome() throws IOException {
-    Homes.empty(home);
+  private static ChildProcess process;
+
+  /** The demo stays up for the tests of its web page. */
+  @BeforeAll
+  static void runTheDemo() throws IOException {
+    Homes.empty(HOME);
+    Files.createDirectories(HOME);
+    process =
+        ChildProcess.builder(
+                "demo", CommandRun.commandLine("demo", "--events=" + EVENTS, "--seed=1", "--json"))
+            .environment(Map.of("HOOKLINE_HOME", HOME.toString()))
+            .log(HOME.resolve("demo.log"))
+            .start();
+    process.awaitReady(
+        "its result", () -> output().contains("everything stays up"), Duration.ofMinutes(15));
+  }
+
+  @AfterAll
+  static void stop() {
+    process.close(Duration.ofMinutes(3));
+  }
+
+  private static String output() {
+    try {
+      return new String(Files.readAllBytes(process.log()), UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Nested
+  class WebPage extends WebPageChecks {
+    WebPage() {
+      super(HOME);
+    }
   }
 
   @Test
   void everyAcknowledgedDeliveryIsCountedOnceThoughAWorkerDiesInACheckpoint() throws IOException {
-    CommandRun run =
-        CommandRun.ofDistribution(
-            home, "demo", "--events", Integer.toString(EVENTS), "--seed", "1", "--exit", "--json");
-
-    assertThat(run.exitCode()).as(run.err()).isZero();
-    JsonNode demo = run.json();
+    assertThat(output()).contains("demo: good;", "web page    http://127.0.0.1:");
+    JsonNode demo =
+        new ObjectMapper()
+            .readTree(
+                output().lines().filter(line -> line.startsWith("{")).findFirst().orElseThrow());
     assertThat(demo.path("sent").asInt()).isGreaterThan(EVENTS);
     assertThat(demo.path("acknowledged").asInt()).isEqualTo(EVENTS);
     assertThat(demo.path("refused").asInt()).isEqualTo(7);
@@ -85,7 +124,7 @@ class DemoIT {
     assertThat(audit.path("view_cells").asInt()).isPositive();
     assertThat(demo.path("physical_duplicates").asInt(-1)).isZero();
     assertThat(demo.path("view_difference").asInt(-1)).isZero();
-    assertThat(Files.readAllLines(home.resolve("demo-history.jsonl")))
+    assertThat(Files.readAllLines(HOME.resolve("demo-history.jsonl")))
         .hasSizeGreaterThanOrEqualTo(EVENTS + EVENTS / 20);
   }
 }

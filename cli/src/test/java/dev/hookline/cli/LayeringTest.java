@@ -30,6 +30,7 @@ class LayeringTest {
           "sink-clickhouse",
           "ingest-gateway",
           "flink-jobs",
+          "console",
           "cli");
 
   private static JavaClasses classes;
@@ -173,6 +174,23 @@ class LayeringTest {
             "dev.hookline.sink..",
             "dev.hookline.devstack..",
             "dev.hookline.cli..")
+        .check(classes);
+  }
+
+  @Test
+  void theConsoleKnowsNeitherFlinkNorKafka() {
+    noClasses()
+        .that()
+        .resideInAPackage("dev.hookline.console..")
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage(
+            FLINK,
+            KAFKA,
+            REDIS,
+            "dev.hookline.gateway..",
+            "dev.hookline.jobs..",
+            "dev.hookline.devstack..")
         .check(classes);
   }
 

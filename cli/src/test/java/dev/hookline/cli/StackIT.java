@@ -122,21 +122,9 @@ class StackIT {
   }
 
   private Process inATerminal(String command) throws IOException {
-    ProcessBuilder builder =
-        new ProcessBuilder(
-            // As in a terminal. A shell makes what it starts in the background ignore the signal,
-            // and
-            // a JVM that inherits that from whoever runs the tests never hears of it.
-            "env",
-            "--default-signal=INT",
-            "setsid",
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-Dhookline.root=" + System.getProperty("hookline.root"),
-            "-Dhookline.dist=" + System.getProperty("hookline.dist"),
-            "-cp",
-            System.getProperty("java.class.path"),
-            HooklineMain.class.getName(),
-            command);
+    // A process that a shell starts in the background ignores the signal, and so do its children.
+    ProcessBuilder builder = new ProcessBuilder("env", "--default-signal=INT", "setsid");
+    builder.command().addAll(CommandRun.commandLine(command));
     builder.environment().put("HOOKLINE_HOME", home.toString());
     builder.redirectErrorStream(true).redirectOutput(home.resolve("terminal.log").toFile());
     return builder.start();
@@ -185,7 +173,7 @@ class StackIT {
     assertThat(status.path("parts").findValuesAsText("name")).isEqualTo(PARTS);
     assertThat(status.path("parts").findValuesAsText("state")).containsOnly("up");
     assertThat(status.path("processes").findValuesAsText("name"))
-        .contains("gateway", "redis", "flink-jobmanager", "flink-tm-1", "flink-tm-2");
+        .contains("gateway", "console", "redis", "flink-jobmanager", "flink-tm-1", "flink-tm-2");
     assertThat(status.path("processes").findValuesAsText("state")).containsOnly("up");
     assertThat(status.path("job_state").asText()).isEqualTo("RUNNING");
     return status;

@@ -10,6 +10,8 @@ import java.util.Set;
  *
  * <p>Its columns are at, object (such as acme/shop#12), title, value, counted, why_not, link and
  * entity_id (as in v_events). Its parameters are those of a {@link Panel}, without period and tz.
+ * The parameter series, if it has it, is the column or bar of the panel that is asked about, such
+ * as merged; it may be empty.
  *
  * @param metric as in the file name, such as {@code lead-time}
  * @param title for people

@@ -13,8 +13,9 @@ import java.util.regex.Pattern;
  *
  * <p>A line, bar or stacked chart has its horizontal axis in the first column, and a series in each
  * of the others. {@link Unit#ofColumn} tells what a column's numbers are. A column {@code url}
- * links to the row's object. A value panel has one row for each value, with the columns metric (an
- * {@link Explanation}), unit, value, before (in as much time before), band and trend (an array).
+ * links to the row's object. The web page hides columns that end with login or payload, unless
+ * people are visible. A value panel has one row for each value, with the columns metric (an {@link
+ * Explanation}), unit, value, before (in as much time before), band and trend (an array).
  *
  * @param name unique, as in the file name, such as {@code lead-time}
  * @param page the folder, such as {@code delivery}

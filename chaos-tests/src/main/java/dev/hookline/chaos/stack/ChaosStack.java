@@ -1,7 +1,7 @@
 package dev.hookline.chaos.stack;
 
 import dev.hookline.cli.stack.ClickHouseHttp;
-import dev.hookline.cli.stack.GatewayProcess;
+import dev.hookline.cli.stack.ServerProcess;
 import dev.hookline.cli.stack.TopicSetup;
 import dev.hookline.devstack.DataFolder;
 import dev.hookline.devstack.DevStack;
@@ -56,7 +56,7 @@ public final class ChaosStack implements AutoCloseable {
   private final Consumer<String> progress;
   private final DataFolder folder;
   private final Map<String, FaultyProxy> proxies = new LinkedHashMap<>();
-  private final List<GatewayProcess> gateways = new ArrayList<>();
+  private final List<ServerProcess> gateways = new ArrayList<>();
 
   /** What was opened, the last first. */
   private final Deque<AutoCloseable> opened = new ArrayDeque<>();
@@ -189,8 +189,8 @@ public final class ChaosStack implements AutoCloseable {
             "redis://127.0.0.1:" + proxy("redis").port());
     gateways.add(
         opened(
-            GatewayProcess.start(
-                new GatewayProcess.Launch(
+            ServerProcess.startGateway(
+                new ServerProcess.Launch(
                     name,
                     plan.dist().resolve("lib/gateway"),
                     file,

@@ -3,6 +3,7 @@ package dev.hookline.chaos.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.cli.deployment.Target;
+import dev.hookline.console.ConsoleConfig;
 import dev.hookline.contract.settings.KafkaAccess;
 import dev.hookline.contract.settings.Setting;
 import dev.hookline.contract.settings.Size;
@@ -37,6 +38,7 @@ class ConfigurationPageTest {
     return List.of(
         Arguments.of("Gateway", GatewayConfig.class),
         Arguments.of("Job", JobConfig.class),
+        Arguments.of("Console", ConsoleConfig.class),
         Arguments.of("Commands", Target.class));
   }
 

@@ -1,6 +1,6 @@
 package dev.hookline.cli.catalog;
 
-import dev.hookline.cli.panel.KnownNames;
+import dev.hookline.console.panel.KnownNames;
 import dev.hookline.contract.settings.NearestName;
 import java.util.ArrayList;
 import java.util.Collection;

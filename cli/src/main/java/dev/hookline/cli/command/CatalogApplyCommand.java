@@ -8,7 +8,8 @@ import dev.hookline.cli.catalog.CatalogCheck;
 import dev.hookline.cli.catalog.CatalogDocument;
 import dev.hookline.cli.catalog.CatalogTable;
 import dev.hookline.cli.deployment.Target;
-import dev.hookline.cli.panel.KnownNames;
+import dev.hookline.console.panel.AnalystClient;
+import dev.hookline.console.panel.KnownNames;
 import dev.hookline.contract.settings.SettingException;
 import dev.hookline.contract.settings.Settings;
 import java.nio.file.Path;
@@ -46,8 +47,10 @@ public final class CatalogApplyCommand implements Callable<Integer> {
     Catalog catalog = load();
     Target deployment = target.load(context);
     CatalogTable table = new CatalogTable(deployment);
-    CatalogCheck.warnings(catalog, new KnownNames(deployment.analyst()))
-        .forEach(warning -> console.note("warning: " + warning));
+    try (AnalystClient analyst = deployment.panelClient()) {
+      CatalogCheck.warnings(catalog, new KnownNames(analyst))
+          .forEach(warning -> console.note("warning: " + warning));
+    }
     CatalogTable.Stored before = table.read(catalog.organisation());
     CatalogDocument document = CatalogDocument.of(catalog);
     List<String> changes = before.document().changesTo(document);

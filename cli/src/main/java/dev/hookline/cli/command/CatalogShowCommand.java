@@ -4,7 +4,8 @@ import dev.hookline.cli.CliContext;
 import dev.hookline.cli.CliFailure;
 import dev.hookline.cli.catalog.CatalogTable;
 import dev.hookline.cli.deployment.Target;
-import dev.hookline.cli.panel.KnownNames;
+import dev.hookline.console.panel.AnalystClient;
+import dev.hookline.console.panel.KnownNames;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -31,7 +32,14 @@ public final class CatalogShowCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     Target deployment = target.load(context);
-    String organisation = new KnownNames(deployment.analyst()).organisation(org);
+    String organisation;
+    try (AnalystClient analyst = deployment.panelClient()) {
+      KnownNames names = new KnownNames(analyst);
+      organisation =
+          org == null
+              ? names.onlyOrganisation()
+              : KnownNames.check("--org", org, names.organisations());
+    }
     CatalogTable.Stored stored = new CatalogTable(deployment).read(organisation);
     if (stored.version() == 0) {
       context.console(false).note("no catalog was applied; the defaults of docs/catalog.md apply");

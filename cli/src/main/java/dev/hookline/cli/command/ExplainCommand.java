@@ -4,10 +4,13 @@ import dev.hookline.cli.CliContext;
 import dev.hookline.cli.CliFailure;
 import dev.hookline.cli.Console;
 import dev.hookline.cli.Progress;
-import dev.hookline.cli.panel.ExplanationText;
-import dev.hookline.cli.panel.KnownNames;
-import dev.hookline.cli.panel.PanelFilter;
-import dev.hookline.cli.stack.ClickHouseHttp;
+import dev.hookline.cli.TextTable;
+import dev.hookline.console.panel.AnalystClient;
+import dev.hookline.console.panel.KnownNames;
+import dev.hookline.console.panel.MetricFacts;
+import dev.hookline.console.panel.PanelFilter;
+import dev.hookline.console.panel.PanelReader;
+import dev.hookline.console.panel.People;
 import dev.hookline.schema.Explanation;
 import dev.hookline.schema.Panels;
 import java.util.concurrent.Callable;
@@ -39,6 +42,12 @@ public final class ExplainCommand implements Callable<Integer> {
           "The most counted objects to list, and the most others. Default: ${DEFAULT-VALUE}.")
   private int limit;
 
+  @Option(
+      names = "--series",
+      defaultValue = "",
+      description = "One column of the panel, such as merged for pull-requests.")
+  private String series;
+
   ExplainCommand(CliContext context) {
     this.context = context;
   }
@@ -52,26 +61,30 @@ public final class ExplainCommand implements Callable<Integer> {
           .forEach(known -> console.say("%-24s %s".formatted(known.metric(), known.about())));
       return CliFailure.GOOD;
     }
-    if (limit < 1) {
-      throw CliFailure.undecided("--limit must be 1 or more; got " + limit);
+    if (limit < 1 || limit > 5000) {
+      throw CliFailure.undecided("--limit must be 1 to 5000; got " + limit);
     }
     Explanation explanation =
         Panels.explanations()
             .get(KnownNames.check("metric", metric, Panels.explanations().keySet()));
-    ClickHouseHttp analyst = target.load(context).analyst();
-    try (Progress progress = console.progress("querying")) {
+    try (AnalystClient analyst = target.load(context).panelClient();
+        Progress progress = console.progress("querying")) {
       progress.at("ClickHouse");
       PanelFilter asked = filter.load(analyst, "week", explanation.parameters());
-      console.say(
-          ExplanationText.total(
-              explanation, analyst.table(explanation.totalSql(), asked.parameters())));
-      console.say(explanation.about() + " " + asked);
+      MetricFacts facts =
+          new PanelReader(analyst, People.VISIBLE).facts(explanation, asked, series, limit);
+      console.say(facts.title() + ": " + facts.total());
+      if (!facts.notCounted().isEmpty()) {
+        console.say("Not counted: " + facts.notCounted());
+      }
+      console.say(facts.about() + " " + asked);
       console.say("");
-      console.say(
-          ExplanationText.candidates(
-              explanation,
-              analyst.table(explanation.candidatesSql(limit), asked.parameters()),
-              asked.zone()));
+      console.say(facts.candidates() == 0 ? "nothing to count" : TextTable.of(facts.table()));
+      if (facts.table().rows().size() < facts.candidates()) {
+        console.say(
+            "\n%d of %d; --limit lists more"
+                .formatted(facts.table().rows().size(), facts.candidates()));
+      }
     }
     return CliFailure.GOOD;
   }

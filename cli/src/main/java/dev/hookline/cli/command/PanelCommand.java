@@ -1,14 +1,16 @@
 package dev.hookline.cli.command;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.CliFailure;
 import dev.hookline.cli.Console;
 import dev.hookline.cli.Progress;
-import dev.hookline.cli.panel.KnownNames;
-import dev.hookline.cli.panel.PanelFilter;
-import dev.hookline.cli.panel.PanelText;
-import dev.hookline.cli.stack.ClickHouseHttp;
+import dev.hookline.cli.TextTable;
+import dev.hookline.console.panel.AnalystClient;
+import dev.hookline.console.panel.KnownNames;
+import dev.hookline.console.panel.PanelFilter;
+import dev.hookline.console.panel.PanelReader;
+import dev.hookline.console.panel.People;
+import dev.hookline.console.panel.Table;
 import dev.hookline.schema.Panel;
 import dev.hookline.schema.Panels;
 import java.util.concurrent.Callable;
@@ -33,10 +35,7 @@ public final class PanelCommand implements Callable<Integer> {
   @Parameters(paramLabel = "NAME", arity = "0..1", description = "The panel, such as dora.")
   private String name;
 
-  @Option(
-      names = "--period",
-      defaultValue = "week",
-      description = "day, week, month, quarter or year. Default: ${DEFAULT-VALUE}.")
+  @Option(names = "--period", defaultValue = "week", description = FilterOptions.PERIOD_HELP)
   private String period;
 
   PanelCommand(CliContext context) {
@@ -51,15 +50,15 @@ public final class PanelCommand implements Callable<Integer> {
       return CliFailure.GOOD;
     }
     Panel panel = Panels.all().get(KnownNames.check("panel", name, Panels.all().keySet()));
-    ClickHouseHttp analyst = target.load(context).analyst();
-    try (Progress progress = console.progress("querying")) {
+    try (AnalystClient analyst = target.load(context).panelClient();
+        Progress progress = console.progress("querying")) {
       progress.at("ClickHouse");
       PanelFilter asked = filter.load(analyst, period, panel.parameters());
-      JsonNode answer = analyst.table(panel.sql(), asked.parameters());
+      Table table = new PanelReader(analyst, People.VISIBLE).panel(panel, asked);
       console.say(panel.title() + " · " + asked);
       console.say(panel.about());
       console.say("");
-      console.say(answer.path("data").isEmpty() ? "no data" : PanelText.of(panel, answer, asked));
+      console.say(table.rows().isEmpty() ? "no data" : TextTable.of(table));
     }
     panel
         .explains()

@@ -100,6 +100,7 @@ public final class StatusCommand implements Callable<Integer> {
     status
         .lastDelivery()
         .forEach((org, time) -> console.say("last delivery of " + org + ": " + time));
+    target.console().ifPresent(page -> console.say("web page: " + page));
     status.problems().forEach(console::note);
   }
 

@@ -106,6 +106,13 @@ public final class UpCommand implements Callable<Integer> {
     result.put("message", state.message());
     result.put("supervisor", state.supervisor().pid());
     ObjectNode endpoints = result.putObject("endpoints");
+    target
+        .console()
+        .ifPresent(
+            page -> {
+              endpoints.put("console", page.toString());
+              console.say("  web page   " + page);
+            });
     for (Server server : Server.values()) {
       endpoints.put(server.label(), server.address(target));
       console.say("  %-10s %s".formatted(server.label(), server.address(target)));

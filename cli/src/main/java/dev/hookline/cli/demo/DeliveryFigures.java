@@ -2,14 +2,17 @@ package dev.hookline.cli.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.Console;
+import dev.hookline.cli.TextTable;
 import dev.hookline.cli.deployment.Target;
-import dev.hookline.cli.panel.Cell;
-import dev.hookline.cli.panel.PanelFilter;
-import dev.hookline.cli.panel.PanelText;
 import dev.hookline.cli.stack.ClickHouseHttp;
+import dev.hookline.console.panel.AnalystClient;
+import dev.hookline.console.panel.Cell;
+import dev.hookline.console.panel.PanelFilter;
+import dev.hookline.console.panel.PanelReader;
+import dev.hookline.console.panel.People;
+import dev.hookline.console.panel.Table;
 import dev.hookline.schema.Panel;
 import dev.hookline.schema.Panels;
 import dev.hookline.schema.RefreshableViews;
@@ -20,6 +23,7 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.temporal.TemporalAdjusters;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -29,7 +33,7 @@ import java.util.Map;
  * @param weeks the panel's answer
  * @param leadTime means over all changes, in seconds; each null without one
  */
-record DeliveryFigures(PanelFilter filter, JsonNode weeks, JsonNode leadTime) {
+record DeliveryFigures(PanelFilter filter, Table weeks, JsonNode leadTime) {
 
   private static final Panel BY_WEEK = Panels.all().get("dora-over-time");
   private static final ZoneId UTC = ZoneId.of("UTC");
@@ -65,10 +69,12 @@ record DeliveryFigures(PanelFilter filter, JsonNode weeks, JsonNode leadTime) {
             .atStartOfDay(UTC)
             .toInstant();
     PanelFilter filter = new PanelFilter(org, "", 0, "", from, now, "week", UTC);
-    ClickHouseHttp analyst = target.analyst();
-    JsonNode weeks = analyst.table(BY_WEEK.sql(), filter.parameters());
-    JsonNode leadTime = analyst.table(LEAD_TIME, filter.parameters());
-    return new DeliveryFigures(filter, weeks, rows(leadTime).get(0));
+    try (AnalystClient analyst = target.panelClient()) {
+      return new DeliveryFigures(
+          filter,
+          new PanelReader(analyst, People.HIDDEN).panel(BY_WEEK, filter),
+          analyst.query(LEAD_TIME, filter.parameters()).at("/data/0"));
+    }
   }
 
   private static void refresh(ClickHouseHttp writer, String database) {
@@ -76,14 +82,20 @@ record DeliveryFigures(PanelFilter filter, JsonNode weeks, JsonNode leadTime) {
   }
 
   void into(ObjectNode json) {
-    json.set("weeks", rows(weeks));
+    ArrayNode rows = json.putArray("weeks");
+    for (List<Cell> week : weeks.rows()) {
+      ObjectNode row = rows.addObject();
+      for (int i = 0; i < week.size(); i++) {
+        row.set(weeks.columns().get(i).name(), week.get(i).value());
+      }
+    }
     json.set("lead_time_seconds", leadTime);
   }
 
   /** Prints both for people. */
   void show(Console console) {
     console.say(BY_WEEK.title() + " · " + filter);
-    console.say(PanelText.of(BY_WEEK, weeks, filter));
+    console.say(TextTable.of(weeks));
     if (leadTime.path("total").isNull()) {
       return;
     }
@@ -95,17 +107,5 @@ record DeliveryFigures(PanelFilter filter, JsonNode weeks, JsonNode leadTime) {
 
   private String text(String part) {
     return Cell.number(leadTime.path(part).asDouble(), Unit.SECONDS);
-  }
-
-  /** The rows as objects. */
-  private static ArrayNode rows(JsonNode answer) {
-    ArrayNode rows = JsonNodeFactory.instance.arrayNode();
-    for (JsonNode row : answer.path("data")) {
-      ObjectNode object = rows.addObject();
-      for (int i = 0; i < row.size(); i++) {
-        object.set(answer.path("meta").path(i).path("name").asText(), row.get(i));
-      }
-    }
-    return rows;
   }
 }

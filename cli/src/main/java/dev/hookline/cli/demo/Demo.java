@@ -9,6 +9,9 @@ import dev.hookline.cli.Progress;
 import dev.hookline.cli.audit.Audit;
 import dev.hookline.cli.audit.AuditLog;
 import dev.hookline.cli.audit.AuditReport;
+import dev.hookline.cli.catalog.Catalog;
+import dev.hookline.cli.catalog.CatalogDocument;
+import dev.hookline.cli.catalog.CatalogTable;
 import dev.hookline.cli.delivery.Attempt;
 import dev.hookline.cli.delivery.Flaw;
 import dev.hookline.cli.delivery.History;
@@ -18,9 +21,11 @@ import dev.hookline.cli.delivery.Shipment;
 import dev.hookline.cli.delivery.Traffic;
 import dev.hookline.cli.deployment.Target;
 import dev.hookline.cli.stack.Supervisor;
+import dev.hookline.contract.settings.Settings;
 import dev.hookline.provider.github.GitHubProvider;
 import dev.hookline.provider.jira.JiraProvider;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -109,6 +114,7 @@ public final class Demo {
       try (StackWatch watch = new StackWatch(stack, console)) {
         report = sendAndCheck(target, watch);
       }
+      applyCatalog(target);
       DeliveryFigures figures = DeliveryFigures.read(target, ORG);
       figures.into(report.json().putObject("delivery"));
       DemoText.proof(console, report);
@@ -128,7 +134,21 @@ public final class Demo {
 
   private Supervisor start() {
     try (Progress progress = console.progress("starting")) {
-      return Supervisor.start(context, context.root().resolve("conf/demo.yaml"), progress::at);
+      // the people of the demo are simulated
+      return Supervisor.start(
+          context.withDefault("HOOKLINE_PEOPLE", "visible"),
+          context.root().resolve("conf/demo.yaml"),
+          progress::at);
+    }
+  }
+
+  /** A webhook about a membership has no time, so only a catalog can give the past its teams. */
+  private void applyCatalog(Target target) {
+    CatalogTable table = new CatalogTable(target);
+    CatalogTable.Stored stored = table.read(ORG);
+    if (stored.version() == 0) {
+      Path file = context.root().resolve("conf/demo-catalog.yaml");
+      table.replace(ORG, stored, CatalogDocument.of(Settings.load(file, Catalog.class, Map.of())));
     }
   }
 

@@ -46,7 +46,10 @@ final class DemoText {
   /** Prints what to try next. */
   static void nextCommands(Console console, boolean stopped) {
     console.say("");
-    console.say(stopped ? "Start it again with ./hookline up --detach, and ask:" : "Ask more:");
+    console.say(
+        stopped
+            ? "./hookline up --detach starts it again and prints the address of the web page. Or ask:"
+            : "Ask more:");
     console.say("  ./hookline panel                                   all numbers there are");
     console.say("  ./hookline panel slow-changes --from 7d            what took longest last week");
     console.say(
@@ -56,6 +59,7 @@ final class DemoText {
 
   /** Prints where a stack that stays up is reached. */
   static void addresses(Console console, Target target) {
+    target.console().ifPresent(page -> console.say("web page    " + page + "   <- open this"));
     console.say("gateway     " + target.gateway());
     console.say("metrics     " + target.admin() + "/metrics");
     console.say("flink       " + target.flink());

@@ -2,6 +2,7 @@ package dev.hookline.cli.deployment;
 
 import dev.hookline.cli.CliFailure;
 import dev.hookline.cli.stack.ClickHouseHttp;
+import dev.hookline.console.panel.AnalystClient;
 import dev.hookline.contract.settings.KafkaAccess;
 import dev.hookline.contract.settings.Secret;
 import dev.hookline.contract.settings.Setting;
@@ -11,6 +12,7 @@ import dev.hookline.gateway.GatewayConfig;
 import dev.hookline.schema.MigrationSettings;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +27,7 @@ import org.apache.kafka.clients.CommonClientConfigs;
  * @param kafka the cluster
  * @param flink the JobManager's REST API
  * @param clickhouse the server and its users
+ * @param console the web page
  * @param gatewayConfig the gateway's file, for the secrets that sign what is sent; without it
  *     nothing can be sent
  */
@@ -34,6 +37,7 @@ public record Target(
     Kafka kafka,
     @Setting(example = "http://127.0.0.1:8082") URI flink,
     ClickHouse clickhouse,
+    Optional<URI> console,
     Optional<String> gatewayConfig) {
 
   private static final int REQUEST_LIMIT_MILLIS = 10_000;
@@ -93,6 +97,7 @@ public record Target(
           loaded.kafka,
           loaded.flink,
           loaded.clickhouse,
+          loaded.console,
           loaded.gatewayConfig.map(path -> folder.resolve(path).toString()));
     } catch (SettingException e) {
       throw CliFailure.undecided(e.getMessage(), e);
@@ -106,6 +111,12 @@ public record Target(
         MigrationSettings.ANALYST,
         clickhouse.analystPassword.reveal(),
         clickhouse.database);
+  }
+
+  /** The client with which the console reads panels. The caller closes it. */
+  public AnalystClient panelClient() {
+    return new AnalystClient(
+        clickhouse.url, clickhouse.database, clickhouse.analystPassword, Duration.ofMinutes(5));
   }
 
   /** A client for {@code hookline_writer}; empty if the file has no password for it. */

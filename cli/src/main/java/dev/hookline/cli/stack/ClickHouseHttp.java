@@ -13,7 +13,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Map;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
@@ -65,14 +64,6 @@ public final class ClickHouseHttp {
    *     answer or does not let the user in
    */
   public InputStream run(String sql, String format) {
-    return run(sql, format, Map.of());
-  }
-
-  private InputStream run(String sql, String format, Map<String, String> parameters) {
-    StringBuilder bound = new StringBuilder();
-    parameters.forEach(
-        (name, value) ->
-            bound.append("&param_").append(name).append('=').append(encoded(escaped(value))));
     HttpRequest request =
         HttpRequest.newBuilder(
                 URI.create(
@@ -81,8 +72,7 @@ public final class ClickHouseHttp {
                         + encoded(database)
                         + "&default_format="
                         + encoded(format)
-                        + "&wait_end_of_query=1"
-                        + bound))
+                        + "&wait_end_of_query=1"))
             .timeout(ANSWER_LIMIT)
             .header("X-ClickHouse-User", user)
             .header("X-ClickHouse-Key", password)
@@ -136,22 +126,6 @@ public final class ClickHouseHttp {
   }
 
   /**
-   * Runs a query whose answer is small.
-   *
-   * @param sql one SELECT, without a format
-   * @param parameters values for its parameters such as <code>{org:String}</code>, by name
-   * @return an object with meta (name and type of each column) and data (an array for each row)
-   * @throws CliFailure as {@link #run}
-   */
-  public JsonNode table(String sql, Map<String, String> parameters) {
-    try (InputStream answer = run(sql, "JSONCompact", parameters)) {
-      return JSON.readTree(answer);
-    } catch (IOException e) {
-      throw CliFailure.undecided("ClickHouse at " + base + " broke off its answer", e);
-    }
-  }
-
-  /**
    * Runs a query of any size.
    *
    * @param sql one SELECT, without a format
@@ -169,11 +143,6 @@ public final class ClickHouseHttp {
     } catch (IOException e) {
       throw CliFailure.undecided("ClickHouse at " + base + " broke off its answer", e);
     }
-  }
-
-  /** ClickHouse reads a parameter's value as a field of its format TabSeparated. */
-  private static String escaped(String value) {
-    return value.replace("\\", "\\\\").replace("\t", "\\t").replace("\n", "\\n");
   }
 
   private static String encoded(String text) {

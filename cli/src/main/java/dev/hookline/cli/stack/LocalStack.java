@@ -10,14 +10,16 @@ import dev.hookline.devstack.flink.FlinkCluster;
 import dev.hookline.devstack.flink.FlinkJob;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * All parts of the stack as processes. They are started in the order of their dependencies and
  * stopped in reverse, so no part needs one that was stopped before it.
  *
  * <pre>
- *   kafka, redis, clickhouse ─► migrations ─► flink with the job ─► gateway
+ *   kafka, redis, clickhouse ─► migrations ─► flink with the job ─► gateway ─► console
  * </pre>
  */
 final class LocalStack implements AutoCloseable {
@@ -29,7 +31,8 @@ final class LocalStack implements AutoCloseable {
   private final StackSettings settings;
   private final Consumer<String> step;
   private volatile DevStack parts;
-  private volatile GatewayProcess gateway;
+  private volatile ServerProcess gateway;
+  private volatile ServerProcess console;
 
   /**
    * Starts nothing yet, so that what {@link #start} has started can be closed at any moment.
@@ -67,8 +70,8 @@ final class LocalStack implements AutoCloseable {
             .withEnvironment(settings.environment()));
     step.accept("Starting gateway ...");
     gateway =
-        GatewayProcess.start(
-            new GatewayProcess.Launch(
+        ServerProcess.startGateway(
+            new ServerProcess.Launch(
                 "gateway",
                 settings.lib("gateway"),
                 settings.gatewayConfig(),
@@ -76,6 +79,17 @@ final class LocalStack implements AutoCloseable {
                 settings.gateway(),
                 settings.admin(),
                 new Home(context.home()).logs().resolve("gateway.log")));
+    step.accept("Starting console ...");
+    console =
+        ServerProcess.startConsole(
+            new ServerProcess.Launch(
+                "console",
+                settings.lib("console"),
+                settings.consoleConfig(),
+                settings.consoleEnvironment(),
+                settings.console(),
+                settings.console(),
+                new Home(context.home()).logs().resolve("console.log")));
   }
 
   /** ClickHouse, once it was started. */
@@ -104,9 +118,7 @@ final class LocalStack implements AutoCloseable {
         }
       }
     }
-    if (gateway != null) {
-      processes.add(gateway);
-    }
+    Stream.of(gateway, console).filter(Objects::nonNull).forEach(processes::add);
     return processes;
   }
 
@@ -114,6 +126,9 @@ final class LocalStack implements AutoCloseable {
   @Override
   public void close() {
     try {
+      if (console != null) {
+        console.kill(); // it has no state
+      }
       if (gateway != null) {
         step.accept("Stopping gateway ...");
         gateway.close();

@@ -2,6 +2,7 @@ package dev.hookline.cli.stack;
 
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.CliFailure;
+import dev.hookline.console.ConsoleConfig;
 import dev.hookline.contract.settings.SettingException;
 import dev.hookline.contract.settings.Settings;
 import dev.hookline.devstack.DataFolder;
@@ -25,7 +26,7 @@ public final class StackSettings {
    * What listens on a port. Each can be fixed by a variable such as {@code HOOKLINE_KAFKA_PORT}.
    */
   public static final List<String> PORTS =
-      List.of("gateway", "admin", "kafka", "redis", "flink", "clickhouse");
+      List.of("gateway", "admin", "kafka", "redis", "flink", "clickhouse", "console");
 
   private static final int MAX_PORT = 65_535;
 
@@ -34,6 +35,7 @@ public final class StackSettings {
   private final Map<String, Integer> ports = new TreeMap<>();
   private String gateway;
   private String admin;
+  private String console;
 
   private StackSettings(CliContext context, Path gatewayConfig) {
     this.context = context;
@@ -53,7 +55,9 @@ public final class StackSettings {
             settings.gatewayConfig,
             settings.jobConfig(),
             settings.jobJar(),
-            settings.lib("gateway"))) {
+            settings.consoleConfig(),
+            settings.lib("gateway"),
+            settings.lib("console"))) {
       if (!Files.exists(file)) {
         throw CliFailure.undecided(
             file
@@ -67,7 +71,8 @@ public final class StackSettings {
   }
 
   /**
-   * Chooses the ports, and checks the gateway's configuration with them. Needs the home's lock.
+   * Chooses the ports, and checks the settings of gateway and console with them. Needs the home's
+   * lock.
    *
    * @throws CliFailure naming the variable or the setting that cannot be used
    * @throws dev.hookline.devstack.DevStackException when a fixed port is in use
@@ -89,6 +94,8 @@ public final class StackSettings {
       }
       gateway = url(config.listen());
       admin = url(config.admin());
+      console =
+          url(Settings.load(consoleConfig(), ConsoleConfig.class, consoleEnvironment()).listen());
     } catch (SettingException e) {
       throw CliFailure.undecided(e.getMessage(), e);
     }
@@ -133,6 +140,24 @@ public final class StackSettings {
 
   String admin() {
     return admin;
+  }
+
+  String console() {
+    return console;
+  }
+
+  Path consoleConfig() {
+    return context.root().resolve("conf/console.yaml");
+  }
+
+  /** The environment with the addresses that conf/console.yaml refers to. */
+  Map<String, String> consoleEnvironment() {
+    Map<String, String> variables = new HashMap<>(context.environment());
+    variables.putAll(environment());
+    variables.put(portVariable("console"), Integer.toString(port("console")));
+    variables.put("HOOKLINE_ADMIN", admin);
+    variables.put("HOOKLINE_FLINK", "http://" + address("flink"));
+    return variables;
   }
 
   Path gatewayConfig() {
@@ -180,6 +205,7 @@ public final class StackSettings {
           url: "http://%s"
           analystPassword: "${HOOKLINE_ANALYST_PASSWORD:-demo-analyst-password}"
           writerPassword: "${HOOKLINE_WRITER_PASSWORD:-demo-writer-password}"
+        console: "%s"
         gatewayConfig: "%s"
         """
         .formatted(
@@ -188,6 +214,7 @@ public final class StackSettings {
             address("kafka"),
             address("flink"),
             address("clickhouse"),
+            console,
             gatewayConfig);
   }
 }

@@ -370,6 +370,7 @@ class AuditIT {
                 Optional.empty(),
                 EmbeddedClickHouse.WRITER,
                 Optional.empty()),
+            Optional.empty(),
             Optional.empty());
     for (int audits = 1; ; audits++) {
       try {

@@ -105,7 +105,7 @@ class NumbersCommandsTest {
     assertFails("panel 'leadtime' is unknown; did you mean lead-time?", "panel", "leadtime");
     assertFails("metric 'leadtime' is unknown; did you mean lead-time?", "explain", "leadtime");
     assertFails("--org 'acm' is unknown; did you mean acme?", "panel", "dora", "--org", "acm");
-    assertFails("name the organisation with --org; there are acme, umbrella", "panel", "dora");
+    assertFails("--org is missing; choose one of acme, umbrella", "panel", "dora");
     assertFails(
         "--repo 'shap' is unknown; did you mean acme/shop?",
         "panel",
@@ -127,8 +127,8 @@ class NumbersCommandsTest {
         "dora",
         "--from",
         "monday");
-    assertFails("--from must be before --to", "explain", "lead-time", "--from=1d", "--to=2d");
-    assertFails("--limit must be 1 or more; got 0", "explain", "lead-time", "--limit", "0");
+    assertFails("--from must be before the end", "explain", "lead-time", "--from=1d", "--to=2d");
+    assertFails("--limit must be 1 to 5000; got 0", "explain", "lead-time", "--limit", "0");
   }
 
   @Test

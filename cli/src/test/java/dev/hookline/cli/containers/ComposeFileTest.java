@@ -52,7 +52,7 @@ class ComposeFileTest {
         new Yaml(new SafeConstructor(new LoaderOptions())).load(COMPOSE);
     assertThat(file.get("services").values())
         .filteredOn(service -> service.containsKey("build") && !service.containsKey("profiles"))
-        .hasSize(4)
+        .hasSize(5)
         .extracting(service -> service.get("image"))
         .doesNotHaveDuplicates();
   }
@@ -65,7 +65,14 @@ class ComposeFileTest {
             .results()
             .map(found -> found.group(1))
             .toList();
-    assertThat(ports).hasSize(5).allMatch(port -> port.startsWith("127.0.0.1:${HOOKLINE_"));
+    String host = "${HOOKLINE_CONSOLE_HOST:-127.0.0.1}";
+    assertThat(COMPOSE).contains("HOOKLINE_CONSOLE_PUBLISHED_ON: \"" + host);
+    assertThat(ports)
+        .hasSize(6)
+        .allMatch(
+            port ->
+                port.startsWith("127.0.0.1:${HOOKLINE_")
+                    || port.startsWith(host + ":${HOOKLINE_CONSOLE_PORT"));
   }
 
   @Test

@@ -34,7 +34,7 @@ class ComposeIT {
 
   private static Map<String, String> environment() {
     Map<String, String> environment = new HashMap<>();
-    for (String port : List.of("GATEWAY", "ADMIN", "FLINK", "KAFKA", "CLICKHOUSE")) {
+    for (String port : List.of("GATEWAY", "ADMIN", "CONSOLE", "FLINK", "KAFKA", "CLICKHOUSE")) {
       environment.put("HOOKLINE_" + port + "_PORT", Integer.toString(LoopbackPort.free()));
     }
     environment.put("COMPOSE_PROJECT_NAME", "hookline-test");

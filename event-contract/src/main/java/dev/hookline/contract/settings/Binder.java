@@ -88,7 +88,7 @@ record Binder(References references) {
           : map(path, of[1], setting, node);
     }
     Class<?> raw = (Class<?>) type;
-    ValueType<?> value = ValueType.ALL.get(raw);
+    ValueType<?> value = raw.isEnum() ? ValueType.ofEnum(raw) : ValueType.ALL.get(raw);
     if (value == null && raw.isRecord()) {
       return record(path, raw, node);
     }

@@ -3,7 +3,10 @@ package dev.hookline.contract.settings;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
@@ -31,6 +34,19 @@ record ValueType<T>(String form, String example, Function<String, T> parse) {
               new ValueType<>("an address and port", "127.0.0.1:8080", ValueType::address),
           Duration.class, new ValueType<>("a duration", "500ms, 8s or 7d", Durations::parse),
           Size.class, new ValueType<>("a size", "96MiB", Size::parse));
+
+  /** The constants of an enum, written in lower case. */
+  static <T> ValueType<T> ofEnum(Class<T> type) {
+    Map<String, T> constants = new LinkedHashMap<>();
+    for (T constant : type.getEnumConstants()) {
+      constants.put(constant.toString().toLowerCase(Locale.ROOT), constant);
+    }
+    return new ValueType<>(
+        String.join(" or ", constants.keySet()),
+        "",
+        text ->
+            Optional.ofNullable(constants.get(text)).orElseThrow(IllegalArgumentException::new));
+  }
 
   /**
    * Reads a value.

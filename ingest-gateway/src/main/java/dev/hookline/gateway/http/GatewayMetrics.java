@@ -26,11 +26,15 @@ public final class GatewayMetrics {
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   private final Map<String, AtomicLong> lastAccepted = new ConcurrentHashMap<>();
+  private volatile double lastClaimAnswered = Double.NaN;
 
   /** Creates a registry that includes the memory and CPU load of the process. */
   public GatewayMetrics() {
     new JvmMemoryMetrics().bindTo(registry);
     new ProcessorMetrics().bindTo(registry);
+    Gauge.builder(PREFIX + "last.claim.answered", () -> lastClaimAnswered)
+        .description("1 if the store of claims answered the last claim, else 0")
+        .register(registry);
   }
 
   void watch(InFlightBytes bytes, InFlightRequests requests) {
@@ -78,6 +82,7 @@ public final class GatewayMetrics {
   }
 
   void claimed(ClaimOutcome outcome) {
+    lastClaimAnswered = outcome instanceof ClaimOutcome.Unavailable ? 0 : 1;
     Counter.builder(PREFIX + "claims")
         .description("claims of events by outcome")
         .tag("outcome", outcome.label())

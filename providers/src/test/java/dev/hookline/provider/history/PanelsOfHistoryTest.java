@@ -30,13 +30,22 @@ class PanelsOfHistoryTest {
 
   private static final Map<String, String> ALL =
       Map.of(
-          "org", "acme",
-          "repo_id", "0",
-          "team", "",
-          "from", "2026-01-05 00:00:00",
-          "to", "2026-03-01 00:00:00",
-          "period", "week",
-          "tz", "UTC");
+          "org",
+          "acme",
+          "repo_id",
+          "0",
+          "team",
+          "",
+          "series",
+          "",
+          "from",
+          "2026-01-05 00:00:00",
+          "to",
+          "2026-03-01 00:00:00",
+          "period",
+          "week",
+          "tz",
+          "UTC");
 
   private static EventDatabase database;
 
@@ -128,6 +137,8 @@ class PanelsOfHistoryTest {
             "time-to-merge",
             "merged-without-review",
             "run-time",
+            "queue-time",
+            "events",
             "issue-lead-time")) {
       Panel panel = Panels.all().get(name);
       List<List<String>> rows = database.read(panel.sql(), year);
@@ -137,11 +148,31 @@ class PanelsOfHistoryTest {
   }
 
   @Test
+  void eachSeriesAndBarIsTheTotalOfItsFacts() {
+    Map<String, String> year = with(ALL, "period", "year");
+    Map.of(
+            "lead-time-parts", List.of("coding", "pickup", "review", "deploy"),
+            "pull-requests", List.of("opened", "merged", "closed unmerged"),
+            "authors", List.of("humans", "agents", "bots"),
+            "issues", List.of("created", "resolved"))
+        .forEach(
+            (name, series) -> {
+              List<String> row = database.read(Panels.all().get(name).sql(), year).get(0);
+              for (int i = 0; i < series.size(); i++) {
+                assertTotal(name, row.get(i + 1), with(year, "series", series.get(i)));
+              }
+            });
+    for (List<String> bar : database.read(Panels.all().get("time-in-status").sql(), year)) {
+      assertTotal("time-in-status", bar.get(1), with(year, "series", bar.get(0)));
+    }
+  }
+
+  @Test
   void everyCandidateIsAnObjectOfAnEvent() {
     for (Explanation explanation : Panels.explanations().values()) {
       assertThat(
               database.read(
-                  "SELECT count() > 0, countIf(entity_id NOT IN (SELECT entity_id FROM v_events)),"
+                  "SELECT count() > 0, countIf(link <> '' AND entity_id NOT IN (SELECT entity_id FROM v_events)),"
                       + " countIf(counted = (why_not <> '')) FROM ("
                       + explanation.candidatesSql(1_000)
                       + ")",

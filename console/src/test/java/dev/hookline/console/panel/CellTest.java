@@ -1,4 +1,4 @@
-package dev.hookline.cli.panel;
+package dev.hookline.console.panel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -49,19 +49,13 @@ class CellTest {
   }
 
   @Test
-  void aTitleCannotControlTheTerminal() throws Exception {
-    assertThat(text("\"a\\u001b[2J\\nb\\u202ec\"", "String")).isEqualTo("a [2J b c");
-    assertThat(text("\"" + "x".repeat(70) + "\"", "String")).hasSize(60).endsWith("…");
-  }
-
-  @Test
   void aTrendHasGapsWhereThereIsNoValue() throws Exception {
-    assertThat(Cell.trend(json("[0, null, 5, 10]"))).isEqualTo("▁ ▅█");
-    assertThat(Cell.trend(json("[0, 0]"))).isEqualTo("▁▁");
+    assertThat(Cell.trend(json("[0, null, 5, 10]")).text()).isEqualTo("▁ ▅█");
+    assertThat(Cell.trend(json("[0, 0]")).text()).isEqualTo("▁▁");
   }
 
   private static String text(String value, String type) throws Exception {
-    return Cell.text(json(value), type, Unit.NUMBER, KOLKATA);
+    return Cell.of(json(value), type, Unit.NUMBER, KOLKATA).text();
   }
 
   private static JsonNode json(String text) throws Exception {

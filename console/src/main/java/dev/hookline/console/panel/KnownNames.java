@@ -1,12 +1,8 @@
-package dev.hookline.cli.panel;
+package dev.hookline.console.panel;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.hookline.cli.CliFailure;
-import dev.hookline.cli.stack.ClickHouseHttp;
 import dev.hookline.contract.settings.NearestName;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -17,7 +13,7 @@ import java.util.TreeSet;
  *
  * @param clickhouse reads the views
  */
-public record KnownNames(ClickHouseHttp clickhouse) {
+public record KnownNames(AnalystClient clickhouse) {
 
   /** Organisations with an event. */
   public Set<String> organisations() {
@@ -25,31 +21,32 @@ public record KnownNames(ClickHouseHttp clickhouse) {
   }
 
   /**
-   * The organisation that a command works on.
+   * The organisation, for a user who names none.
    *
-   * @param given null if the user named none
-   * @throws CliFailure if it is unknown, or there is not exactly one to choose from
+   * @throws ParameterException if there is not exactly one
    */
-  public String organisation(String given) {
+  public String onlyOrganisation() {
     Set<String> known = organisations();
-    if (given != null) {
-      return check("--org", given, known);
-    }
     if (known.size() != 1) {
-      throw CliFailure.undecided(
+      throw new ParameterException(
           known.isEmpty()
-              ? "there are no events yet; './hookline send --help' shows how to send some"
-              : "name the organisation with --org; there are " + String.join(", ", known));
+              ? "org: there are no events yet; './hookline send --help' shows how to send some"
+              : "org is missing; choose one of " + String.join(", ", known));
     }
     return known.iterator().next();
   }
 
-  /** Names of repositories and keys of Jira projects, with their ids. */
+  /**
+   * Names of repositories and keys of Jira projects, with their ids. Of two with one name, the
+   * newer one.
+   */
   public Map<String, Long> repositories(String org) {
     Map<String, Long> repositories = new TreeMap<>();
     for (JsonNode row :
-        rows("SELECT name, repo_id FROM repositories FINAL WHERE org = {org:String}", org)) {
-      repositories.put(row.get(0).asText(), row.get(1).asLong());
+        rows(
+            "SELECT name, repo_id FROM repositories FINAL WHERE org = {org:String} ORDER BY version",
+            org)) {
+      repositories.put(row.get("name").asText(), row.get("repo_id").asLong());
     }
     return repositories;
   }
@@ -70,15 +67,15 @@ public record KnownNames(ClickHouseHttp clickhouse) {
   /**
    * Checks a name.
    *
-   * @param what for the message, such as {@code --team}
+   * @param what for the message, such as {@code team}
    * @return the name
-   * @throws CliFailure with the nearest known name if this one is unknown
+   * @throws ParameterException with the nearest known name if this one is unknown
    */
   public static String check(String what, String name, Collection<String> known) {
     if (known.contains(name)) {
       return name;
     }
-    throw CliFailure.undecided(
+    throw new ParameterException(
         what
             + " '"
             + name
@@ -94,13 +91,11 @@ public record KnownNames(ClickHouseHttp clickhouse) {
 
   private Set<String> column(String sql, String org) {
     Set<String> names = new TreeSet<>();
-    rows(sql, org).forEach(row -> names.add(row.get(0).asText()));
+    rows(sql, org).forEach(row -> names.add(row.elements().next().asText()));
     return names;
   }
 
-  private List<JsonNode> rows(String sql, String org) {
-    List<JsonNode> rows = new ArrayList<>();
-    clickhouse.table(sql, Map.of("org", org)).path("data").forEach(rows::add);
-    return rows;
+  private JsonNode rows(String sql, String org) {
+    return clickhouse.query(sql, Map.of("org", org)).path("data");
   }
 }

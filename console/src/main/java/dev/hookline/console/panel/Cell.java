@@ -1,6 +1,7 @@
-package dev.hookline.cli.panel;
+package dev.hookline.console.panel;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.hookline.schema.Unit;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
@@ -10,46 +11,67 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/** Values of ClickHouse as people write them. */
-public final class Cell {
+/**
+ * A value of a result.
+ *
+ * @param value as in ClickHouse's JSON
+ * @param text as people write it
+ */
+public record Cell(JsonNode value, String text) {
 
   /** For a value that is missing. */
-  static final String NONE = "–";
+  private static final String NONE = "–";
 
-  private static final int MAX_TEXT = 60;
   private static final String BARS = "▁▂▃▄▅▆▇█";
   private static final DateTimeFormatter MINUTE = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm");
   private static final long MINUTE_SECONDS = 60;
   private static final long HOUR_SECONDS = 3_600;
   private static final long DAY_SECONDS = 86_400;
 
-  private Cell() {}
-
   /**
-   * Writes any value.
+   * The cell of any value.
    *
    * @param value as in ClickHouse's JSON
    * @param type ClickHouse's name of the column's type
    * @param unit of a number
    * @param zone for times
    */
-  static String text(JsonNode value, String type, Unit unit, ZoneId zone) {
+  static Cell of(JsonNode value, String type, Unit unit, ZoneId zone) {
+    return new Cell(value, text(value, type, unit, zone));
+  }
+
+  /** The cell of a value that is no time. */
+  static Cell of(JsonNode value, Unit unit) {
+    return of(value, "", unit, ZoneOffset.UTC);
+  }
+
+  /** By how many per cent a value differs from the one before. */
+  static Cell change(JsonNode value, JsonNode before) {
+    if (value.isNull() || before.asDouble() == 0) {
+      return new Cell(JsonNodeFactory.instance.nullNode(), NONE);
+    }
+    long percent = Math.round((value.asDouble() / before.asDouble() - 1) * 100);
+    return new Cell(
+        JsonNodeFactory.instance.numberNode(percent), (percent > 0 ? "+" : "") + percent + " %");
+  }
+
+  private static String text(JsonNode value, String type, Unit unit, ZoneId zone) {
     if (value.isNull() || (value.asText().isEmpty() && !value.isArray())) {
       return NONE;
     }
-    if (value.isNumber()) {
+    if (value.isNumber() && unit != null) {
       return number(value.asDouble(), unit);
     }
     if (value.isArray()) {
       List<String> elements = new ArrayList<>();
       value.forEach(element -> elements.add(element.asText()));
-      return elements.isEmpty() ? NONE : shortened(String.join(", ", elements));
+      return elements.isEmpty() ? NONE : String.join(", ", elements);
     }
     if (type.contains("DateTime")) {
       LocalDateTime utc = LocalDateTime.parse(value.asText().replace(' ', 'T'));
       return MINUTE.format(utc.atZone(ZoneOffset.UTC).withZoneSameInstant(zone));
     }
-    return value.asText().startsWith("https://") ? value.asText() : shortened(value.asText());
+    return value.asText();
   }
 
   /** Writes a number, such as {@code 2 d 3 h} or {@code 12 %}. */
@@ -62,7 +84,7 @@ public final class Cell {
   }
 
   /** Writes a series as small bars. A missing value leaves a gap. */
-  static String trend(JsonNode values) {
+  static Cell trend(JsonNode values) {
     double max = 0;
     for (JsonNode value : values) {
       max = Math.max(max, value.asDouble());
@@ -72,7 +94,7 @@ public final class Cell {
       int height = max == 0 ? 0 : (int) Math.round(value.asDouble() / max * (BARS.length() - 1));
       bars.append(value.isNull() ? ' ' : BARS.charAt(height));
     }
-    return bars.toString();
+    return new Cell(values, bars.toString());
   }
 
   private static String plain(double value, boolean withTenths) {
@@ -95,11 +117,5 @@ public final class Cell {
 
   private static String two(long large, String unit, long small, String smallUnit) {
     return large + " " + unit + (small == 0 ? "" : " " + small + " " + smallUnit);
-  }
-
-  /** A title may hold anything, also what controls a terminal. */
-  private static String shortened(String text) {
-    String line = text.replaceAll("[\\p{Cntrl}\\p{Cf}]+", " ");
-    return line.length() > MAX_TEXT ? line.substring(0, MAX_TEXT - 1) + "…" : line;
   }
 }

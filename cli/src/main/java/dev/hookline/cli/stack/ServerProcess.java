@@ -13,28 +13,35 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-/** A gateway as a process of its own, from the same main and file that a container uses. */
-public final class GatewayProcess implements Service {
+/**
+ * The gateway or the console as a process of its own, from the same main and file that a container
+ * uses.
+ */
+public final class ServerProcess implements Service {
 
   private static final Duration START_LIMIT = Duration.ofSeconds(90);
   private static final Duration PROBE_LIMIT = Duration.ofSeconds(2);
 
   private final Launch launch;
+  private final String main;
+  private final String heap;
   private final HttpClient http = HttpClient.newBuilder().connectTimeout(PROBE_LIMIT).build();
   private volatile ChildProcess child;
 
-  private GatewayProcess(Launch launch) {
+  private ServerProcess(Launch launch, String main, String heap) {
+    this.main = main;
+    this.heap = heap;
     this.launch = launch;
   }
 
   /**
-   * What a gateway is started with.
+   * What a server is started with.
    *
    * @param name among the processes, such as {@code gateway}
    * @param lib the folder of its jars
    * @param config its configuration file
    * @param environment the variables that the file refers to
-   * @param endpoint where it takes webhooks, such as {@code http://127.0.0.1:8080}
+   * @param endpoint where it serves, such as {@code http://127.0.0.1:8080}
    * @param admin where it answers {@code /readyz}
    * @param log what it prints
    */
@@ -60,10 +67,17 @@ public final class GatewayProcess implements Service {
    * @return the running gateway
    * @throws dev.hookline.devstack.DevStackException with the log's end when it does not come up
    */
-  public static GatewayProcess start(Launch launch) {
-    GatewayProcess gateway = new GatewayProcess(launch);
+  public static ServerProcess startGateway(Launch launch) {
+    ServerProcess gateway = new ServerProcess(launch, "dev.hookline.gateway.GatewayMain", "512m");
     gateway.begin();
     return gateway;
+  }
+
+  /** Starts the console and waits until it answers. */
+  static ServerProcess startConsole(Launch launch) {
+    ServerProcess console = new ServerProcess(launch, "dev.hookline.console.ConsoleMain", "96m");
+    console.begin();
+    return console;
   }
 
   private void begin() {
@@ -72,13 +86,13 @@ public final class GatewayProcess implements Service {
                 name(),
                 List.of(
                     Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                    "-Xmx512m",
+                    "-Xmx" + heap,
                     "-XX:+UseSerialGC",
                     "-XX:TieredStopAtLevel=1",
                     "-XX:+ExitOnOutOfMemoryError",
                     "-cp",
                     launch.lib() + "/*",
-                    "dev.hookline.gateway.GatewayMain",
+                    main,
                     "--config",
                     launch.config().toString()))
             .environment(launch.environment())

@@ -1,0 +1,50 @@
+package dev.hookline.cli;
+
+import dev.hookline.console.panel.Cell;
+import dev.hookline.console.panel.Table;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Writes a table for a terminal. */
+public final class TextTable {
+  private static final int MAX_TEXT = 60;
+
+  private TextTable() {}
+
+  /** The header and the rows, without a line end after the last one. Numbers are aligned right. */
+  public static String of(Table table) {
+    List<StringBuilder> lines =
+        Stream.generate(StringBuilder::new).limit(table.rows().size() + 1L).toList();
+    for (int i = 0; i < table.columns().size(); i++) {
+      Table.Column column = table.columns().get(i);
+      List<String> texts = new ArrayList<>(List.of(column.label()));
+      for (List<Cell> row : table.rows()) {
+        // A payload may hold anything, also what controls a terminal.
+        String text = row.get(i).text().replaceAll("[\\p{Cc}\\p{Cf}]+", " ");
+        texts.add(Set.of("url", "trend").contains(column.name()) ? text : shortened(text));
+      }
+      int width = texts.stream().mapToInt(TextTable::length).max().orElse(0);
+      for (int line = 0; line < texts.size(); line++) {
+        String text = texts.get(line);
+        String blanks = " ".repeat(width - length(text));
+        lines.get(line).append(column.unit() == null ? text + blanks : blanks + text).append("  ");
+      }
+    }
+    return lines.stream()
+        .map(line -> line.toString().stripTrailing())
+        .collect(Collectors.joining("\n"));
+  }
+
+  private static String shortened(String text) {
+    return length(text) > MAX_TEXT
+        ? text.substring(0, text.offsetByCodePoints(0, MAX_TEXT - 1)) + "…"
+        : text;
+  }
+
+  private static int length(String text) {
+    return text.codePointCount(0, text.length());
+  }
+}

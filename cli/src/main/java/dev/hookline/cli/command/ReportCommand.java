@@ -1,0 +1,58 @@
+package dev.hookline.cli.command;
+
+import dev.hookline.cli.CliContext;
+import dev.hookline.cli.CliFailure;
+import dev.hookline.console.HtmlReport;
+import dev.hookline.console.panel.AnalystClient;
+import dev.hookline.console.panel.PanelFilter;
+import dev.hookline.console.panel.PanelReader;
+import dev.hookline.console.panel.People;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code hookline report}. */
+@Command(
+    name = "report",
+    description =
+        "Write the pages Delivery and Pull requests as one HTML file, for mail and archives.",
+    mixinStandardHelpOptions = true)
+public final class ReportCommand implements Callable<Integer> {
+  private final CliContext context;
+
+  @Mixin private TargetOption target;
+  @Mixin private FilterOptions filter;
+
+  @Option(names = "--period", defaultValue = "week", description = FilterOptions.PERIOD_HELP)
+  private String period;
+
+  @Option(
+      names = "--out",
+      paramLabel = "FILE",
+      defaultValue = "report.html",
+      description = "The file to write. Default: ${DEFAULT-VALUE}.")
+  private Path out;
+
+  ReportCommand(CliContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() {
+    try (AnalystClient analyst = target.load(context).panelClient()) {
+      PanelFilter asked = filter.load(analyst, period, Set.of("repo_id", "team"));
+      Files.writeString(out, HtmlReport.of(new PanelReader(analyst, People.HIDDEN), asked));
+      context.console(false).note("wrote " + out + ": " + asked);
+      return CliFailure.GOOD;
+    } catch (IOException e) {
+      throw CliFailure.undecided(
+          "--out: cannot write " + out + "; name a file in a folder that exists and is writable",
+          e);
+    }
+  }
+}

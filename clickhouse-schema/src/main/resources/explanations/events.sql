@@ -1,0 +1,16 @@
+-- title: Accepted events
+-- unit: number
+-- total: sum
+-- about: Events that were accepted and stored, by hour and type.
+SELECT
+    hour AS at,
+    source AS object,
+    event_type AS title,
+    toNullable(toFloat64(events)) AS value,
+    true AS counted,
+    '' AS why_not,
+    '' AS link,
+    '' AS entity_id
+FROM v_event_counts
+WHERE org = {org:String}
+    AND at >= {from:DateTime64(3, 'UTC')} AND at < {to:DateTime64(3, 'UTC')}

@@ -1,0 +1,21 @@
+-- title: Issues
+-- unit: number
+-- total: sum
+-- about: Issues of GitHub and Jira that were created or resolved.
+SELECT
+    if({series:String} = 'resolved', resolved_at, created_at) AS at,
+    issue_key AS object,
+    title,
+    toNullable(toFloat64(1)) AS value,
+    true AS counted,
+    '' AS why_not,
+    url AS link,
+    concat('issue:', toString(id)) AS entity_id
+FROM v_issues
+WHERE org = {org:String}
+    AND at >= {from:DateTime64(3, 'UTC')} AND at < {to:DateTime64(3, 'UTC')}
+    AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
+    AND ({team:String} = '' OR (source, assignee_id) IN (
+        SELECT a.source, a.account_id
+        FROM v_accounts AS a INNER JOIN v_teams AS t ON a.org = t.org AND a.person = t.person
+        WHERE a.org = {org:String} AND t.team = {team:String}))

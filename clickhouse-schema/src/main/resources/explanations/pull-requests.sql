@@ -1,0 +1,18 @@
+-- title: Pull requests
+-- unit: number
+-- total: sum
+-- about: Pull requests that were opened, merged, or closed without a merge. Those of bots do not count.
+SELECT
+    if({series:String} IN ('', 'opened'), created_at, assumeNotNull(closed_at)) AS at,
+    concat(repo_name, '#', toString(number)) AS object,
+    title,
+    toNullable(toFloat64(1)) AS value,
+    author_kind <> 'bot' AS counted,
+    if(counted, '', 'bot') AS why_not,
+    url AS link,
+    concat('pull_request:', toString(id)) AS entity_id
+FROM v_pull_requests
+WHERE org = {org:String} AND ({series:String} IN ('', 'opened') OR startsWith({series:String}, state))
+    AND at >= {from:DateTime64(3, 'UTC')} AND at < {to:DateTime64(3, 'UTC')}
+    AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
+    AND ({team:String} = '' OR has(teams, {team:String}))

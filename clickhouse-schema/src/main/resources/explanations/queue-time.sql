@@ -1,0 +1,17 @@
+-- title: Queue time
+-- unit: seconds
+-- total: median
+-- about: How long completed workflow runs waited for a machine.
+SELECT
+    ifNull(finished_at, started_at) AS at,
+    concat(repo_name, ' ', workflow) AS object,
+    concat(branch, if(attempt > 1, concat(', attempt ', toString(attempt)), '')) AS title,
+    toFloat64(queued_seconds) AS value,
+    finished_at IS NOT NULL AND queued_seconds IS NOT NULL AS counted,
+    multiIf(counted, '', finished_at IS NULL, 'not completed yet', 'no events about its jobs') AS why_not,
+    url AS link,
+    concat('workflow_run:', toString(run_id), '/', toString(attempt)) AS entity_id
+FROM v_workflow_runs
+WHERE org = {org:String}
+    AND at >= {from:DateTime64(3, 'UTC')} AND at < {to:DateTime64(3, 'UTC')}
+    AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})

@@ -1,0 +1,21 @@
+-- title: Queue time
+-- chart: line
+-- unit: time
+-- about: How long completed runs waited for a machine.
+-- explains: queue-time
+SELECT p.period_start AS period_start, median_seconds, p90_seconds
+FROM v_periods(period = {period:String}, tz = {tz:String},
+    `from` = {from:DateTime64(3, 'UTC')}, `to` = {to:DateTime64(3, 'UTC')}) AS p
+LEFT JOIN
+(
+    SELECT
+        toDate(dateTrunc({period:String}, finished_at, {tz:String})) AS period_start,
+        quantileExactInclusive(0.5)(queued_seconds) AS median_seconds,
+        quantileExactInclusive(0.9)(queued_seconds) AS p90_seconds
+    FROM v_workflow_runs
+    WHERE org = {org:String}
+        AND finished_at >= {from:DateTime64(3, 'UTC')} AND finished_at < {to:DateTime64(3, 'UTC')}
+        AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
+    GROUP BY period_start
+) AS r ON p.period_start = r.period_start
+ORDER BY period_start

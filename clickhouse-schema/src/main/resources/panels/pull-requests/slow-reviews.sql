@@ -1,0 +1,17 @@
+-- title: Longest waits for a review
+-- chart: table
+-- about: The pull requests that got their first review in this time, the longest wait first.
+-- explains: time-to-first-review
+SELECT
+    concat(repo_name, '#', toString(number)) AS pull_request,
+    pickup_seconds AS waited_seconds,
+    title,
+    first_review_at AS reviewed_at,
+    url
+FROM v_pull_requests
+WHERE org = {org:String} AND author_kind <> 'bot'
+    AND first_review_at >= {from:DateTime64(3, 'UTC')} AND first_review_at < {to:DateTime64(3, 'UTC')}
+    AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
+    AND ({team:String} = '' OR has(teams, {team:String}))
+ORDER BY waited_seconds DESC, pull_request
+LIMIT 20

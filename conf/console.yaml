@@ -1,0 +1,14 @@
+# The settings of the console, which serves the web page. docs/configuration.md has the others with their defaults.
+listen: "${HOOKLINE_CONSOLE_HOST:-127.0.0.1}:${HOOKLINE_CONSOLE_PORT:-8083}"
+# in a container: the address of the host at which the port is published
+publishedOn: "${HOOKLINE_CONSOLE_PUBLISHED_ON:-}"
+# required unless the console is reached on loopback only
+password: "${HOOKLINE_CONSOLE_PASSWORD:-}"
+# visible: show logins and payloads
+people: "${HOOKLINE_PEOPLE:-hidden}"
+clickhouse:
+  url: "${HOOKLINE_CLICKHOUSE:-http://127.0.0.1:8123}"
+  analystPassword: "${HOOKLINE_ANALYST_PASSWORD:-demo-analyst-password}"
+# where the page Pipeline gets its figures
+admin: "${HOOKLINE_ADMIN:-http://127.0.0.1:8081}"
+flink: "${HOOKLINE_FLINK:-http://127.0.0.1:8082}"

@@ -1,0 +1,58 @@
+package dev.hookline.console;
+
+import dev.hookline.console.panel.People;
+import dev.hookline.contract.settings.Secret;
+import dev.hookline.contract.settings.Setting;
+import dev.hookline.contract.settings.SettingException;
+import dev.hookline.schema.MigrationSettings;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * The console's settings; docs/configuration.md describes the file.
+ *
+ * @param listen address of the web page
+ * @param publishedOn in a container, the host's address at which the port is published
+ * @param password for Basic authentication with any user name, or as a bearer token
+ * @param people whether logins and payloads are shown
+ * @param clickhouse the server, which is read as the analyst
+ * @param admin where the gateway answers {@code /readyz} and {@code /metrics}
+ * @param flink the JobManager's REST API
+ */
+public record ConsoleConfig(
+    @Setting("127.0.0.1:8083") InetSocketAddress listen,
+    Optional<String> publishedOn,
+    Optional<Secret> password,
+    @Setting("hidden") People people,
+    ClickHouse clickhouse,
+    @Setting(example = "http://127.0.0.1:8081") URI admin,
+    @Setting(example = "http://127.0.0.1:8082") URI flink) {
+
+  /** Refuses a console that other machines can reach without a password. */
+  public ConsoleConfig {
+    String host = publishedOn.orElse(listen.getHostString());
+    if (password.isEmpty() && !AccessCheck.isLoopback(host)) {
+      throw new SettingException(
+          "password",
+          "is missing, and other machines can reach the console at "
+              + host
+              + "; set one, or listen on 127.0.0.1");
+    }
+  }
+
+  /**
+   * A ClickHouse server.
+   *
+   * @param url of the HTTP interface
+   * @param database with Hookline's tables
+   * @param analystPassword of {@code hookline_analyst}
+   * @param timeLimit of one query
+   */
+  public record ClickHouse(
+      @Setting(example = "http://127.0.0.1:8123") URI url,
+      @Setting(MigrationSettings.DEFAULT_DATABASE) String database,
+      Secret analystPassword,
+      @Setting(value = "10s", least = "1s", most = "1min") Duration timeLimit) {}
+}

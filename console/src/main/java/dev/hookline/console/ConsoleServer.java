@@ -1,0 +1,146 @@
+package dev.hookline.console;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.hookline.console.panel.AnalystClient;
+import dev.hookline.console.panel.ParameterException;
+import dev.hookline.console.panel.QueryException;
+import dev.hookline.console.pipeline.PipelineMonitor;
+import io.javalin.Javalin;
+import io.javalin.config.JavalinConfig;
+import io.javalin.http.Context;
+import io.javalin.http.Handler;
+import io.javalin.http.HttpResponseException;
+import io.javalin.http.staticfiles.Location;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Function;
+import org.eclipse.jetty.server.NetworkConnectionLimit;
+import org.eclipse.jetty.util.thread.QueuedThreadPool;
+
+/** Serves the files of the web page and the API that it reads. All routes are GET. */
+public final class ConsoleServer implements AutoCloseable {
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final int THREADS = 32;
+  private static final int MOST_CONNECTIONS = 500;
+  private static final int CACHE_BYTES = 8 << 20;
+  private static final Duration CACHE_TIME = Duration.ofSeconds(5);
+
+  /** ECharts needs inline styles. */
+  private static final String POLICY =
+      "default-src 'self'; style-src 'self' 'unsafe-inline'; object-src 'none'; base-uri 'none';"
+          + " form-action 'self'; frame-ancestors 'none'";
+
+  private final Cache<String, byte[]> answers =
+      Caffeine.newBuilder()
+          .expireAfterWrite(CACHE_TIME)
+          .maximumWeight(CACHE_BYTES)
+          .weigher((String address, byte[] json) -> address.length() + json.length)
+          .build();
+  private final AnalystClient clickhouse;
+  private final Javalin server;
+
+  /** Creates a server that does not listen yet. */
+  public ConsoleServer(ConsoleConfig config) {
+    ConsoleConfig.ClickHouse database = config.clickhouse();
+    clickhouse =
+        new AnalystClient(
+            database.url(), database.database(), database.analystPassword(), database.timeLimit());
+    server =
+        Javalin.create(
+            javalin -> {
+              javalin.startup.showJavalinBanner = false;
+              javalin.startup.showOldJavalinVersionWarning = false;
+              javalin.http.prefer405over404 = true;
+              javalin.jetty.host = config.listen().getHostString();
+              javalin.jetty.port = config.listen().getPort();
+              javalin.jetty.threadPool = new QueuedThreadPool(THREADS, 2);
+              javalin.jetty.modifyServer(
+                  jetty -> jetty.addBean(new NetworkConnectionLimit(MOST_CONNECTIONS, jetty)));
+              javalin.staticFiles.add("/web", Location.CLASSPATH);
+              addRoutes(javalin, config);
+            });
+  }
+
+  private void addRoutes(JavalinConfig javalin, ConsoleConfig config) {
+    AccessCheck access = new AccessCheck(config.password());
+    PanelApi panels = new PanelApi(clickhouse, config.people());
+    PipelineMonitor pipeline = new PipelineMonitor(config.admin(), config.flink(), clickhouse);
+    var routes = javalin.routes;
+    routes.before(
+        request -> {
+          request.header("Content-Security-Policy", POLICY);
+          request.header("X-Content-Type-Options", "nosniff");
+          request.header("Referrer-Policy", "no-referrer");
+          if (!request.path().equals("/readyz")) {
+            access.check(request);
+          }
+        });
+    routes.get("/readyz", request -> request.result("ok\n"));
+    routes.get(
+        "/metrics",
+        request ->
+            request.contentType("text/plain; version=0.0.4").result(pipeline.status().metrics()));
+    routes.get(
+        "/api/pipeline", request -> send(request, JSON.writeValueAsBytes(pipeline.status())));
+    routes.get("/api/pages", cached(parameters -> PanelApi.pages()));
+    routes.get("/api/choices", cached(panels::choices));
+    routes.get("/api/panel", cached(panels::panel));
+    routes.get("/api/facts", cached(panels::facts));
+    routes.get("/api/events", cached(panels::events));
+    routes.get(
+        "/api/payload",
+        request -> send(request, panels.payload(parameters(request)).getBytes(UTF_8)));
+    routes.exception(ParameterException.class, (e, request) -> refuse(request, 400, e));
+    routes.exception(QueryException.class, (e, request) -> refuse(request, 503, e));
+    routes.exception(
+        HttpResponseException.class, (e, request) -> refuse(request, e.getStatus(), e));
+  }
+
+  private Handler cached(Function<Map<String, String>, Object> endpoint) {
+    return request -> {
+      String address = request.path() + "?" + request.queryString();
+      byte[] json = answers.getIfPresent(address);
+      if (json == null) {
+        json = JSON.writeValueAsBytes(endpoint.apply(parameters(request)));
+        answers.put(address, json);
+      }
+      send(request, json);
+    };
+  }
+
+  private static Map<String, String> parameters(Context request) {
+    Map<String, String> parameters = new HashMap<>();
+    request
+        .queryParamMap()
+        .forEach((name, values) -> values.forEach(value -> parameters.put(name, value)));
+    return parameters;
+  }
+
+  private static void send(Context request, byte[] json) {
+    request.header("Cache-Control", "no-store").contentType("application/json").result(json);
+  }
+
+  private static void refuse(Context request, int status, Exception reason) {
+    request.status(status).contentType("text/plain; charset=utf-8").result(reason.getMessage());
+  }
+
+  /**
+   * Starts to listen, also while ClickHouse is down.
+   *
+   * @return the port
+   */
+  public int start() {
+    return server.start().port();
+  }
+
+  @Override
+  public void close() {
+    server.stop();
+    clickhouse.close();
+  }
+}

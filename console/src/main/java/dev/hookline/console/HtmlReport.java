@@ -1,0 +1,64 @@
+package dev.hookline.console;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hookline.console.panel.PanelFilter;
+import dev.hookline.console.panel.PanelReader;
+import dev.hookline.console.panel.Table;
+import dev.hookline.schema.Panel;
+import dev.hookline.schema.Panels;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Base64;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** The pages Delivery and Pull requests as one file, with the web page's own styles and scripts. */
+public final class HtmlReport {
+  private static final List<String> PAGES = List.of("delivery", "pull-requests");
+  private static final Pattern FILE = Pattern.compile("(?<=\")\\./([\\w./-]+\\.(js|css))(?=\")");
+
+  private HtmlReport() {}
+
+  /**
+   * Reads the panels and returns the file's text.
+   *
+   * @throws dev.hookline.console.panel.QueryException if ClickHouse gives no result
+   */
+  public static String of(PanelReader reader, PanelFilter filter) {
+    Map<String, List<PanelApi.PanelHeader>> pages = PanelApi.pages();
+    pages.keySet().retainAll(PAGES);
+    Map<String, Table> tables = new LinkedHashMap<>();
+    for (Panel panel : Panels.all().values()) {
+      if (PAGES.contains(panel.page())) {
+        tables.put(panel.name(), reader.panel(panel, filter));
+      }
+    }
+    JsonNode data =
+        new ObjectMapper()
+            .valueToTree(Map.of("filter", filter.toString(), "pages", pages, "tables", tables));
+    // A title must not be able to end the element that holds the data.
+    return inlined("report.html").replace("{{data}}", data.toString().replace("<", "\\u003c"));
+  }
+
+  /** A file of the web page, with each file that it refers to as a data URL. */
+  private static String inlined(String file) {
+    try (InputStream in = HtmlReport.class.getResourceAsStream("/web/" + file)) {
+      return FILE.matcher(new String(in.readAllBytes(), UTF_8))
+          .replaceAll(
+              found ->
+                  "data:text/%s;charset=utf-8;base64,%s"
+                      .formatted(
+                          found.group(2).equals("js") ? "javascript" : "css",
+                          Base64.getEncoder()
+                              .encodeToString(inlined(found.group(1)).getBytes(UTF_8))));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

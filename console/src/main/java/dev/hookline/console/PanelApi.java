@@ -1,0 +1,123 @@
+package dev.hookline.console;
+
+import dev.hookline.console.panel.AnalystClient;
+import dev.hookline.console.panel.KnownNames;
+import dev.hookline.console.panel.MetricFacts;
+import dev.hookline.console.panel.PanelFilter;
+import dev.hookline.console.panel.PanelReader;
+import dev.hookline.console.panel.ParameterException;
+import dev.hookline.console.panel.People;
+import dev.hookline.console.panel.Table;
+import dev.hookline.schema.Panel;
+import dev.hookline.schema.Panels;
+import io.javalin.http.ForbiddenResponse;
+import io.javalin.http.NotFoundResponse;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+
+/** The API's answers about numbers. Each takes the parameters of the request's address. */
+final class PanelApi {
+  private static final int MOST_FACTS = 200;
+
+  private final People people;
+  private final KnownNames names;
+  private final PanelReader reader;
+
+  PanelApi(AnalystClient clickhouse, People people) {
+    this.people = people;
+    this.names = new KnownNames(clickhouse);
+    this.reader = new PanelReader(clickhouse, people);
+  }
+
+  /** A panel without its SQL. A unit or explanation that it does not have is null. */
+  record PanelHeader(
+      String name,
+      String title,
+      String chart,
+      String unit,
+      String about,
+      String explains,
+      Set<String> parameters) {
+    static PanelHeader of(Panel panel) {
+      return new PanelHeader(
+          panel.name(),
+          panel.title(),
+          panel.chart().name().toLowerCase(Locale.ROOT),
+          panel.unit().orElse(null),
+          panel.about(),
+          panel.explains().orElse(null),
+          panel.parameters());
+    }
+  }
+
+  /** What the filters offer. Without a given organisation, org is the first one. */
+  record Choices(String org, Set<String> orgs, Set<String> teams, Set<String> repos) {}
+
+  /** A panel's rows, and the filter in words. */
+  record PanelAnswer(String filter, Table table) {}
+
+  /** The panels by page, both in the order in which they are shown. */
+  static Map<String, List<PanelHeader>> pages() {
+    Map<String, List<PanelHeader>> pages = new LinkedHashMap<>();
+    for (Panel panel : Panels.all().values()) {
+      pages.computeIfAbsent(panel.page(), page -> new ArrayList<>()).add(PanelHeader.of(panel));
+    }
+    return pages;
+  }
+
+  Choices choices(Map<String, String> parameters) {
+    Set<String> orgs = names.organisations();
+    String org = parameters.getOrDefault("org", orgs.stream().findFirst().orElse(""));
+    return new Choices(org, orgs, names.teams(org), names.repositories(org).keySet());
+  }
+
+  PanelAnswer panel(Map<String, String> parameters) {
+    Panel panel = named(parameters, Panels.all());
+    PanelFilter filter = PanelFilter.parse(parameters, names, Instant.now());
+    return new PanelAnswer(filter.toString(), reader.panel(panel, filter));
+  }
+
+  MetricFacts facts(Map<String, String> parameters) {
+    return reader.facts(
+        named(parameters, Panels.explanations()),
+        PanelFilter.parse(parameters, names, Instant.now()),
+        parameters.getOrDefault("series", ""),
+        MOST_FACTS);
+  }
+
+  Table events(Map<String, String> parameters) {
+    return reader.events(
+        PanelFilter.parse(parameters, names, Instant.now()), required(parameters, "entity"));
+  }
+
+  String payload(Map<String, String> parameters) {
+    if (people == People.HIDDEN) {
+      throw new ForbiddenResponse(
+          "Payloads are hidden. To show them, set 'people: visible' in the console's settings.");
+    }
+    return reader
+        .payload(
+            required(parameters, "org"),
+            required(parameters, "source"),
+            required(parameters, "event"))
+        .orElseThrow(
+            () -> new NotFoundResponse("There is no such event, or its payload is over 1 MiB."));
+  }
+
+  private static <T> T named(Map<String, String> parameters, Map<String, T> known) {
+    return known.get(KnownNames.check("name", required(parameters, "name"), known.keySet()));
+  }
+
+  private static String required(Map<String, String> parameters, String name) {
+    String value = parameters.getOrDefault(name, "");
+    if (value.isEmpty()) {
+      throw new ParameterException(name + " is missing; add it to the address");
+    }
+    return value;
+  }
+}

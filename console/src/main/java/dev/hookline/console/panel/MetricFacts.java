@@ -1,0 +1,98 @@
+package dev.hookline.console.panel;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.console.panel.Table.Column;
+import dev.hookline.schema.Explanation;
+import dev.hookline.schema.Unit;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * What is behind a number.
+ *
+ * @param title of the metric
+ * @param about its definition
+ * @param filter in words
+ * @param total such as {@code 1 d 20 h, the median of 158}
+ * @param notCounted such as {@code 22 bot, 10 draft}; empty if all count
+ * @param candidates how many there are; the table may have fewer
+ * @param table the counted candidates first, the highest values first
+ */
+public record MetricFacts(
+    String title,
+    String about,
+    String filter,
+    String total,
+    String notCounted,
+    long candidates,
+    Table table) {
+
+  /** The facts from the results of an explanation's two queries. */
+  static MetricFacts of(
+      Explanation explanation, PanelFilter filter, String series, JsonNode total, JsonNode rows) {
+    long counted = total.path("counted_rows").asLong();
+    long candidates = counted;
+    List<String> reasons = new ArrayList<>();
+    for (Map.Entry<String, JsonNode> reason : total.path("reasons").properties()) {
+      if (!reason.getKey().isEmpty()) {
+        reasons.add(reason.getValue().asText() + " " + reason.getKey());
+        candidates += reason.getValue().asLong();
+      }
+    }
+    boolean isOfSeries = !series.isEmpty() && explanation.parameters().contains("series");
+    return new MetricFacts(
+        explanation.title() + (isOfSeries ? " (" + series + ")" : ""),
+        explanation.about(),
+        filter.toString(),
+        total.path("total").isNull()
+            ? "no data"
+            : total(explanation, total.path("total").asDouble(), counted),
+        String.join(", ", reasons),
+        candidates,
+        table(explanation.unit(), rows, filter.zone()));
+  }
+
+  private static String total(Explanation explanation, double total, long counted) {
+    String of = " of " + Cell.number((double) counted, Unit.NUMBER);
+    return Cell.number(total, explanation.unit())
+        + switch (explanation.total()) {
+          case SUM -> "";
+          case MEAN ->
+              explanation.unit() == Unit.SHARE
+                  ? ", " + Cell.number(total * counted, Unit.NUMBER) + of
+                  : ", the average" + of;
+          case MEDIAN -> ", the median" + of;
+        };
+  }
+
+  private static Table table(Unit unit, JsonNode candidates, ZoneId zone) {
+    List<List<Cell>> rows = new ArrayList<>();
+    for (JsonNode row : candidates) {
+      JsonNode value = row.get("value");
+      JsonNode counted = row.get("counted");
+      rows.add(
+          List.of(
+              Cell.of(row.get("object"), unit),
+              unit == Unit.SHARE
+                  ? new Cell(value, value.asInt() == 1 ? "yes" : "no")
+                  : Cell.of(value, unit),
+              new Cell(counted, counted.asBoolean() ? "yes" : "no: " + row.get("why_not").asText()),
+              Cell.of(row.get("title"), unit),
+              Cell.of(row.get("at"), "DateTime64", null, zone),
+              Cell.of(row.get("link"), unit),
+              Cell.of(row.get("entity_id"), unit)));
+    }
+    return new Table(
+        List.of(
+            Column.text("object"),
+            Column.number("value"),
+            Column.text("counted"),
+            Column.text("title"),
+            Column.text("at"),
+            Column.text("url"),
+            Column.text("entity_id")),
+        rows);
+  }
+}

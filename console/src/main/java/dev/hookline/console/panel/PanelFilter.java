@@ -1,0 +1,207 @@
+package dev.hookline.console.panel;
+
+import dev.hookline.contract.settings.Durations;
+import java.time.DateTimeException;
+import java.time.DayOfWeek;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.Period;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * What a panel is asked for.
+ *
+ * @param org the organisation
+ * @param repo its name; empty: all
+ * @param repoId 0: all
+ * @param team empty: all
+ * @param from the start
+ * @param to the end, not included
+ * @param period {@code day}, {@code week}, {@code month}, {@code quarter} or {@code year}
+ * @param zone in which days begin
+ */
+public record PanelFilter(
+    String org,
+    String repo,
+    long repoId,
+    String team,
+    Instant from,
+    Instant to,
+    String period,
+    ZoneId zone) {
+
+  private static final DateTimeFormatter DAY =
+      DateTimeFormatter.ofPattern("d MMM yyyy", Locale.ROOT);
+
+  private static final List<String> PERIODS = List.of("day", "week", "month", "quarter", "year");
+  private static final Duration DEFAULT_SPAN = Duration.ofDays(90);
+  private static final Instant EARLIEST = Instant.parse("2000-01-01T00:00:00Z");
+  private static final Instant LATEST = Instant.parse("2100-01-01T00:00:00Z");
+  private static final int MOST_PERIODS = 1_500;
+
+  /**
+   * Reads a filter as users write it.
+   *
+   * @param given org, repo, team, from, to, period and tz, each optional; with at, a day, only the
+   *     period of that day counts
+   * @throws ParameterException if one is wrong; an unknown organisation only has no data
+   */
+  public static PanelFilter parse(Map<String, String> given, KnownNames names, Instant now) {
+    Function<String, Optional<String>> value =
+        name -> Optional.ofNullable(given.get(name)).filter(text -> !text.isEmpty());
+    String period = KnownNames.check("period", value.apply("period").orElse("week"), PERIODS);
+    ZoneId zone =
+        ZoneId.of(
+            KnownNames.check("tz", value.apply("tz").orElse("UTC"), ZoneId.getAvailableZoneIds()));
+    Instant to = value.apply("to").map(text -> moment("to", text, now, zone)).orElse(now);
+    Instant from =
+        value
+            .apply("from")
+            .map(text -> moment("from", text, now, zone))
+            // the first week of a chart is a whole one
+            .orElseGet(
+                () -> startOf("week", to.minus(DEFAULT_SPAN), zone).atStartOfDay(zone).toInstant());
+    if (!from.isBefore(to)) {
+      throw new ParameterException("from must be before the end, " + to + "; got " + from);
+    }
+    if (from.atZone(zone)
+        .plus(length(period).multipliedBy(MOST_PERIODS))
+        .toInstant()
+        .isBefore(to)) {
+      throw new ParameterException(
+          "period '%s' gives more than %d rows; choose a longer period or a shorter time"
+              .formatted(period, MOST_PERIODS));
+    }
+    String org = value.apply("org").orElseGet(names::onlyOrganisation);
+    Map<String, Long> repositories =
+        value.apply("repo").isEmpty() ? Map.of() : names.repositories(org);
+    String repo =
+        value.apply("repo").map(name -> repository(name, repositories.keySet())).orElse("");
+    String team =
+        value
+            .apply("team")
+            .map(name -> KnownNames.check("team", name, names.teams(org)))
+            .orElse("");
+    PanelFilter filter =
+        new PanelFilter(
+            org, repo, repositories.getOrDefault(repo, 0L), team, from, to, period, zone);
+    return value
+        .apply("at")
+        .map(day -> filter.periodOf(moment("at", day, now, zone)))
+        .orElse(filter);
+  }
+
+  /** This filter without the repository or the team, if a query has no parameter for it. */
+  PanelFilter reducedTo(Set<String> parameters) {
+    boolean byRepo = parameters.contains("repo_id");
+    return new PanelFilter(
+        org,
+        byRepo ? repo : "",
+        byRepo ? repoId : 0,
+        parameters.contains("team") ? team : "",
+        from,
+        to,
+        period,
+        zone);
+  }
+
+  /** The time of one point of a chart. The first and the last period may be parts of one. */
+  private PanelFilter periodOf(Instant at) {
+    LocalDate first = startOf(period, at, zone);
+    Instant start = Collections.max(List.of(from, first.atStartOfDay(zone).toInstant()));
+    Instant end =
+        Collections.min(List.of(to, first.plus(length(period)).atStartOfDay(zone).toInstant()));
+    if (!start.isBefore(end)) {
+      throw new ParameterException(
+          "at is outside the chosen time; choose a time that includes " + first);
+    }
+    return new PanelFilter(org, repo, repoId, team, start, end, period, zone);
+  }
+
+  private static LocalDate startOf(String period, Instant at, ZoneId zone) {
+    LocalDate day = LocalDate.ofInstant(at, zone);
+    return switch (period) {
+      case "day" -> day;
+      case "week" -> day.with(DayOfWeek.MONDAY);
+      case "month" -> day.withDayOfMonth(1);
+      case "quarter" -> day.withDayOfMonth(1).with(day.getMonth().firstMonthOfQuarter());
+      default -> day.withDayOfYear(1);
+    };
+  }
+
+  private static Period length(String period) {
+    return switch (period) {
+      case "day" -> Period.ofDays(1);
+      case "week" -> Period.ofWeeks(1);
+      case "month" -> Period.ofMonths(1);
+      case "quarter" -> Period.ofMonths(3);
+      default -> Period.ofYears(1);
+    };
+  }
+
+  /** The owner may be left out. */
+  private static String repository(String name, Set<String> known) {
+    List<String> found = known.stream().filter(full -> full.endsWith("/" + name)).toList();
+    return found.size() == 1 && !known.contains(name)
+        ? found.get(0)
+        : KnownNames.check("repo", name, known);
+  }
+
+  private static Instant moment(String name, String text, Instant now, ZoneId zone) {
+    Instant moment;
+    try {
+      moment =
+          Character.isLetter(text.charAt(text.length() - 1))
+              ? now.minus(Durations.parse(text))
+              : LocalDate.parse(text).atStartOfDay(zone).toInstant();
+    } catch (DateTimeException | IllegalArgumentException | ArithmeticException e) {
+      throw new ParameterException(
+          name + " must be a day such as 2026-03-02, or a time ago such as 7d; got '" + text + "'");
+    }
+    if (moment.isBefore(EARLIEST) || moment.isAfter(LATEST)) {
+      throw new ParameterException(name + " must be in the years 2000 to 2099; got '" + text + "'");
+    }
+    return moment;
+  }
+
+  /** The values of the panels' parameters. */
+  public Map<String, String> parameters() {
+    return Map.of(
+        "org", org,
+        "repo_id", Long.toString(repoId),
+        "team", team,
+        "from", clickHouse(from),
+        "to", clickHouse(to),
+        "period", period,
+        "tz", zone.getId());
+  }
+
+  /** One line such as {@code acme, team core, 22 Dec 2025 to 20 Mar 2026 (UTC)}. */
+  @Override
+  public String toString() {
+    return org
+        + (repo.isEmpty() ? "" : ", " + repo)
+        + (team.isEmpty() ? "" : ", team " + team)
+        + ", "
+        + DAY.format(from.atZone(zone))
+        + " to "
+        // the last moment that counts
+        + DAY.format(to.minusMillis(1).atZone(zone))
+        + " ("
+        + zone.getId()
+        + ")";
+  }
+
+  private static String clickHouse(Instant time) {
+    return String.format(Locale.ROOT, "%d.%03d", time.getEpochSecond(), time.getNano() / 1_000_000);
+  }
+}

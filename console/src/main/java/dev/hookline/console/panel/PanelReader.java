@@ -1,0 +1,105 @@
+package dev.hookline.console.panel;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.console.panel.Table.Column;
+import dev.hookline.schema.Explanation;
+import dev.hookline.schema.Panel;
+import dev.hookline.schema.Panels;
+import dev.hookline.schema.Unit;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Reads a number, the facts behind it, and the events behind each fact. Every method throws a
+ * {@link QueryException} if ClickHouse gives no result.
+ */
+public record PanelReader(AnalystClient clickhouse, People people) {
+
+  // Both read the table: through v_events they would merge all events of the organisation first.
+  private static final String EVENTS =
+      """
+      SELECT event_time AS at, source, event_type, action, actor_login AS login, event_id, event_id AS payload
+      FROM (
+        SELECT event_time, source, event_type, action, actor_login, event_id FROM normalized_events
+        WHERE org = {org:String} AND entity_id = {entity:String}
+        ORDER BY version DESC LIMIT 1 BY source, event_id)
+      ORDER BY at, event_id LIMIT 500
+      """;
+  private static final String PAYLOAD =
+      """
+      SELECT payload FROM normalized_events
+      PREWHERE org = {org:String} AND source = {source:String} AND event_id = {event:String}
+      ORDER BY version DESC LIMIT 1
+      """;
+
+  /** A panel's rows. */
+  public Table panel(Panel panel, PanelFilter filter) {
+    JsonNode result = clickhouse.query(panel.sql(), filter.parameters());
+    return panel.chart() == Panel.Chart.VALUE ? values(result) : Table.of(result, filter, people);
+  }
+
+  /**
+   * What is behind a metric.
+   *
+   * @param series the column or bar of the panel; empty for all
+   * @param limit the most counted candidates, and the most others
+   */
+  public MetricFacts facts(Explanation explanation, PanelFilter filter, String series, int limit) {
+    Map<String, String> parameters = new HashMap<>(filter.parameters());
+    parameters.put("series", series);
+    return MetricFacts.of(
+        explanation,
+        filter.reducedTo(explanation.parameters()),
+        series,
+        clickhouse.query(explanation.totalSql(), parameters).at("/data/0"),
+        clickhouse.query(explanation.candidatesSql(limit), parameters).path("data"));
+  }
+
+  /**
+   * The first 500 events about an object. The column payload has the id to ask for it.
+   *
+   * @param entity such as {@code pull_request:1234}
+   */
+  public Table events(PanelFilter filter, String entity) {
+    return Table.of(
+        clickhouse.query(EVENTS, Map.of("org", filter.org(), "entity", entity)), filter, people);
+  }
+
+  /** An event's JSON; empty if there is no such event or its payload was too large to store. */
+  public Optional<String> payload(String org, String source, String eventId) {
+    JsonNode result =
+        clickhouse.query(PAYLOAD, Map.of("org", org, "source", source, "event", eventId));
+    return Optional.ofNullable(result.at("/data/0/payload").textValue());
+  }
+
+  private static Table values(JsonNode result) {
+    List<List<Cell>> rows = new ArrayList<>();
+    for (JsonNode row : result.path("data")) {
+      Explanation metric = Panels.explanations().get(row.get("metric").asText());
+      Unit unit = metric.unit();
+      Cell value = Cell.of(row.get("value"), unit);
+      rows.add(
+          List.of(
+              new Cell(row.get("metric"), metric.title()),
+              unit == Unit.NUMBER && value.value().isNumber()
+                  ? new Cell(value.value(), value.text() + " " + row.get("unit").asText())
+                  : value,
+              Cell.of(row.get("before"), unit),
+              Cell.change(row.get("value"), row.get("before")),
+              Cell.of(row.get("band"), unit),
+              Cell.trend(row.get("trend"))));
+    }
+    return new Table(
+        List.of(
+            Column.text("metric"),
+            Column.number("value"),
+            Column.number("before"),
+            Column.number("change"),
+            Column.text("band"),
+            Column.text("trend")),
+        rows);
+  }
+}

@@ -1,0 +1,65 @@
+package dev.hookline.console.panel;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.schema.Unit;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A result as people read it. The web page and the commands show the same texts.
+ *
+ * @param columns from left to right
+ * @param rows a cell for each column
+ */
+public record Table(List<Column> columns, List<List<Cell>> rows) {
+
+  /**
+   * A column.
+   *
+   * @param name as in the query
+   * @param label for people
+   * @param unit of its numbers; null if it has none
+   */
+  public record Column(String name, String label, Unit unit) {
+    static Column text(String name) {
+      return new Column(name, name, null);
+    }
+
+    static Column number(String name) {
+      return new Column(name, name, Unit.NUMBER);
+    }
+  }
+
+  /** The table of a query's result, without the columns that may not be shown. */
+  static Table of(JsonNode result, PanelFilter filter, People people) {
+    List<Column> columns = new ArrayList<>();
+    Map<String, String> types = new HashMap<>();
+    for (JsonNode column : result.path("meta")) {
+      String name = column.path("name").asText();
+      types.put(name, column.path("type").asText());
+      if (people.shows(name)) {
+        boolean isNumber = types.get(name).matches("(Nullable\\()?(U?Int|Float|Decimal).*");
+        columns.add(
+            new Column(
+                name,
+                name.equals("period_start") ? filter.period() : label(name),
+                isNumber ? Unit.ofColumn(name) : null));
+      }
+    }
+    List<List<Cell>> rows = new ArrayList<>();
+    for (JsonNode row : result.path("data")) {
+      rows.add(
+          columns.stream()
+              .map(c -> Cell.of(row.get(c.name), types.get(c.name), c.unit, filter.zone()))
+              .toList());
+    }
+    return new Table(columns, rows);
+  }
+
+  /** A column's name for people. */
+  private static String label(String name) {
+    return name.replaceFirst("_(seconds|share)$", "").replace('_', ' ');
+  }
+}

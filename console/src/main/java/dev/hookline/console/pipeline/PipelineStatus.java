@@ -1,0 +1,116 @@
+package dev.hookline.console.pipeline;
+
+import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.hookline.console.panel.Cell;
+import dev.hookline.schema.Unit;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * The pipeline at one moment.
+ *
+ * @param at milliseconds since 1970
+ * @param parts gateway, redis, kafka, job and clickhouse; missing if nothing is known about it
+ * @param figures by name, such as {@code lag_records}; missing if its part did not report it
+ */
+public record PipelineStatus(long at, Map<String, PartState> parts, Map<String, Double> figures) {
+
+  /** Checkpoints are a second apart, and rows are written when one completes. */
+  private static final double STALLED_SECONDS = 60;
+
+  /** What the job reads in about a second. */
+  private static final double BEHIND_RECORDS = 1_000;
+
+  /** Whether a part works, and else why not. */
+  public record PartState(boolean up, String problem) {}
+
+  /**
+   * Whether the numbers have every accepted event.
+   *
+   * @param level good, warning or bad
+   * @param title a few words
+   * @param reason sentences, with the way out
+   */
+  public record Completeness(String level, String title, String reason) {}
+
+  void up(String part) {
+    parts.put(part, new PartState(true, ""));
+  }
+
+  void down(String part, String problem) {
+    parts.put(part, new PartState(false, problem));
+  }
+
+  /** Says "complete" only if an audit has shown it, and the pipeline is working now. */
+  @JsonProperty
+  public Completeness completeness() {
+    if (!isUp("clickhouse")) {
+      return new Completeness(
+          "bad",
+          "ClickHouse is down",
+          "Accepted events wait in Kafka, and are counted when ClickHouse is back.");
+    }
+    if (figures.getOrDefault("audit_ok", 1.0) == 0) {
+      return new Completeness(
+          "bad",
+          "Audit failed",
+          "The last audit found differences. Run 'hookline audit' to see them.");
+    }
+    if (!isUp("gateway") || !isUp("kafka")) {
+      return new Completeness(
+          "bad",
+          "Not receiving",
+          "The gateway accepts no webhooks. GitHub does not repeat them: redeliver them within 3 days.");
+    }
+    if (!isUp("job")
+        || figures.getOrDefault("checkpoint_age_seconds", STALLED_SECONDS) >= STALLED_SECONDS) {
+      return new Completeness(
+          "warning",
+          "Data is behind",
+          "The job is not writing. Accepted events wait in Kafka, and are counted when it is back.");
+    }
+    if (figures.getOrDefault("lag_records", 0.0) > BEHIND_RECORDS) {
+      return new Completeness(
+          "warning",
+          "Data is behind",
+          text("lag_records") + " accepted events are not counted yet.");
+    }
+    if (!figures.containsKey("audit_ok")) {
+      return new Completeness(
+          "warning",
+          "Not audited yet",
+          "The job is up to date. Run 'hookline audit' to check that no event is missing.");
+    }
+    return new Completeness(
+        "good",
+        "Data is complete",
+        "The audit %s ago found none of %s accepted events lost or counted twice, and the job is up to date."
+            .formatted(text("audit_age_seconds"), text("audit_accepted")));
+  }
+
+  /** The figures as people write them. */
+  @JsonProperty
+  public Map<String, String> texts() {
+    return figures.keySet().stream().collect(Collectors.toMap(name -> name, this::text));
+  }
+
+  /** The parts and figures in Prometheus's text format. */
+  public String metrics() {
+    StringBuilder lines = new StringBuilder();
+    parts.forEach(
+        (part, state) ->
+            lines.append(
+                "hookline_pipeline_up{part=\"%s\"} %s\n".formatted(part, state.up ? 1 : 0)));
+    figures.forEach(
+        (name, value) -> lines.append("hookline_pipeline_%s %s\n".formatted(name, value)));
+    return lines.toString();
+  }
+
+  private boolean isUp(String part) {
+    return parts.containsKey(part) && parts.get(part).up;
+  }
+
+  private String text(String figure) {
+    return Cell.number(figures.get(figure), Unit.ofColumn(figure));
+  }
+}

@@ -1,0 +1,16 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<Configuration status="WARN">
+  <Appenders>
+    <Console name="stdout" target="SYSTEM_OUT">
+      <PatternLayout pattern="%d{yyyy-MM-dd'T'HH:mm:ss.SSS'Z'}{UTC} %-5level %c{1} %enc{%m}{CRLF}%n%xEx"/>
+    </Console>
+  </Appenders>
+  <Loggers>
+    <Logger name="io.javalin" level="warn"/>
+    <Logger name="org.eclipse.jetty" level="warn"/>
+    <Logger name="com.clickhouse" level="error"/>
+    <Root level="info">
+      <AppenderRef ref="stdout"/>
+    </Root>
+  </Loggers>
+</Configuration>

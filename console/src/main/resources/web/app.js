@@ -1,0 +1,128 @@
+// Shows the page that the address names, and keeps it up to date.
+import { filters, go, link, parameter } from "./address.js";
+import { get, repeated } from "./api.js";
+import { showDetails } from "./details.js";
+import { element, pageTitle, replace, setText } from "./dom.js";
+import { showFilters } from "./filters.js";
+import { panelCard } from "./panel.js";
+import { pipelineCard, watchPipeline } from "./pipeline.js";
+
+const REFRESH_MS = 15_000;
+const RETRY_MS = 2_000;
+const PIPELINE_PANELS = ["audits", "rejected-events"];
+const main = document.querySelector("main");
+const [content, scope, problem] = ["page", "scope", "problem"].map((id) => document.getElementById(id));
+
+let pages;
+/** The address that was asked for last, and the one whose cards are shown, both without details. */
+let asked, shown;
+/** The answer that each card shows, as JSON. */
+const drawn = new WeakMap();
+
+const showPage = repeated(async (isOutdated) => {
+  const page = parameter("page") || "delivery";
+  let failure;
+  try {
+    pages ??= await loadPages();
+    showNavigation(page);
+    await showCards(page, isOutdated);
+  } catch (error) {
+    failure = error;
+  }
+  if (isOutdated()) return null;
+  if (failure && shown !== asked) showMessage(page);
+  setText(problem, !failure ? "" : failure.isFinal ? `Check the filters: ${failure.message}`
+    : `${failure.message} The page is not up to date, and keeps trying.`);
+  main.ariaBusy = false;
+  return failure && !failure.isFinal ? RETRY_MS : REFRESH_MS;
+});
+
+async function loadPages() {
+  const loaded = new Map(Object.entries(await get("pages")));
+  loaded.set("pipeline", PIPELINE_PANELS.map((name) => loaded.get("data").find((panel) => panel.name === name)));
+  document.querySelector("nav").replaceChildren(
+    ...[...loaded.keys()].map((page) => element("a", { "data-page": page }, pageTitle(page))));
+  return loaded;
+}
+
+function showNavigation(page) {
+  for (const tab of document.querySelectorAll("nav a")) {
+    tab.href = link({ page: tab.dataset.page });
+    tab.ariaCurrent = tab.dataset.page === page ? "page" : null;
+  }
+  document.getElementById("completeness").href = link({ page: "pipeline" });
+  const title = pages.has(page) ? pageTitle(page) : "No such page";
+  setText(document.querySelector("h1"), title);
+  document.title = `${title} · Hookline`;
+}
+
+async function showCards(page, isOutdated) {
+  const choices = await get("choices", { org: parameter("org") });
+  if (isOutdated()) return;
+  if (choices.org && !parameter("org")) {
+    const address = new URL(location.href);
+    address.searchParams.set("org", choices.org);
+    history.replaceState(null, "", address);
+    asked = link();
+    showNavigation(page);
+  }
+  showFilters(choices);
+  if (!pages.has(page)) return showMessage(page, "Choose a page above.");
+  if (!choices.orgs.includes(choices.org)) {
+    return showMessage(page, choices.org ? `No data: no event of the organisation “${choices.org}” has arrived.`
+      : "No data yet. Point a webhook at the gateway, or run “hookline demo”.");
+  }
+  // All cards appear at once, so that nothing moves.
+  const panels = pages.get(page);
+  const answers = await Promise.all(
+    panels.map(({ name }) => get("panel", { name, ...filters() }).catch((error) => ({ error }))));
+  if (isOutdated()) return;
+  const answered = answers.find((answer) => answer.table);
+  if (!answered) throw answers[0].error;
+  if (shown !== asked) showMessage(page);
+  shown = asked;
+  setText(scope, answered.filter);
+  panels.forEach((panel, i) => showCard(panel, answers[i]));
+  const failed = answers.find((answer) => answer.error);
+  if (failed) throw failed.error;
+}
+
+function showCard(panel, answer) {
+  const old = document.getElementById(`panel-${panel.name}`);
+  if (old && (answer.error || drawn.get(old) === JSON.stringify(answer))) return;
+  const ignored = [["team", "team", "teams"], ["repo", "repo_id", "repositories"]]
+    .filter(([filter, name]) => parameter(filter) && !panel.parameters.includes(name))
+    .map(([, , all]) => all);
+  const card = panelCard(panel, { table: answer.table, link, note: ignored.length > 0 && `all ${ignored.join(" and ")}` });
+  drawn.set(card, JSON.stringify(answer));
+  if (old) replace(old, card);
+  else content.append(card);
+}
+
+/** Removes the panels. The drawing of the pipeline stays: it needs no data. */
+function showMessage(page, text) {
+  shown = null;
+  setText(scope, "");
+  content.replaceChildren(...page === "pipeline" ? [pipelineCard] : []);
+  if (text) content.append(element("p", { class: "card wide empty" }, text));
+}
+
+function showAddress() {
+  if (asked !== link()) {
+    asked = link();
+    main.ariaBusy = true;
+    showPage();
+  }
+  showDetails();
+}
+
+addEventListener("popstate", showAddress);
+addEventListener("click", (event) => {
+  const target = event.target.closest("a[href^='?']");
+  if (target && !event.ctrlKey && !event.metaKey && !event.shiftKey) {
+    event.preventDefault();
+    go(target.getAttribute("href"));
+  }
+});
+showAddress();
+watchPipeline();

@@ -1,0 +1,71 @@
+// Behind a number: its facts, and the events of one fact.
+import { filters, go, link, parameter, parameters, query } from "./address.js";
+import { get, repeated } from "./api.js";
+import { capitalized, element } from "./dom.js";
+import { tableView } from "./table.js";
+
+const RETRY_MS = 2_000;
+const dialog = document.querySelector("dialog");
+
+/** Opens the details that the address names, or closes them. */
+export const showDetails = repeated(async (isOutdated) => {
+  if (!parameter("facts")) return dialog.close();
+  if (!dialog.open) {
+    show("Loading");
+    dialog.showModal();
+  }
+  try {
+    const view = await (parameter("entity") ? events() : facts());
+    if (!isOutdated()) show(...view);
+  } catch (error) {
+    if (!isOutdated()) show("Not loaded", element("p", { role: "alert" }, error.message));
+    return !error.isFinal && RETRY_MS;
+  }
+});
+
+function show(title, ...content) {
+  const heading = element("h2", { id: "details-title", tabindex: -1 }, title);
+  document.getElementById("details").replaceChildren(heading, ...content.filter(Boolean));
+  heading.focus();
+}
+
+function factsLink(changes) {
+  return link({ ...parameters("facts", "at", "series"), ...changes });
+}
+
+function cellOf({ columns }, row, name) {
+  return row[columns.findIndex((column) => column.name === name)];
+}
+
+async function facts() {
+  const { title, about, filter, total, notCounted, candidates, table } =
+    await get("facts", { name: parameter("facts"), ...filters(), ...parameters("at", "series") });
+  const entity = table.columns.findIndex(({ name }) => name === "entity_id");
+  table.columns[entity].label = "events";
+  const eventsLink = (row, i) => i === entity && row[i].value
+    && element("a", { href: factsLink({ entity: row[i].value, object: cellOf(table, row, "object").text }) }, "Events");
+  return [
+    title,
+    element("p", {}, filter),
+    element("p", { class: "total" }, capitalized(total)),
+    element("p", {}, about, notCounted && ` Not counted: ${notCounted}.`,
+      table.rows.length < candidates && ` Listed: ${table.rows.length} of ${candidates}, the highest values first.`),
+    candidates > 0 && tableView(table, "Facts", eventsLink),
+  ];
+}
+
+async function events() {
+  const table = await get("events", parameters("org", "tz", "entity"));
+  const payloadLink = (row, i) => table.columns[i].name === "payload" && element("a", {
+    href: "api/payload" + query({ org: parameter("org"), source: cellOf(table, row, "source").value, event: row[i].value }),
+    target: "_blank", class: "external",
+  }, "JSON");
+  return [
+    `Events of ${parameter("object") || parameter("entity")}`,
+    element("p", {}, element("a", { href: factsLink() }, "← Back to the facts")),
+    table.rows.length > 0 ? tableView(table, "Events", payloadLink) : element("p", { class: "empty" }, "No data"),
+  ];
+}
+
+dialog.addEventListener("close", () => !dialog.open && parameter("facts") && go(link()));
+dialog.addEventListener("mousedown", (event) => event.target === dialog && dialog.close());

@@ -1,0 +1,79 @@
+// The form of filters. It shows the address, and a change goes to a new address.
+import { filters, go, link } from "./address.js";
+
+const DAY_MS = 86_400_000;
+const CUSTOM = "Other days";
+const PERIODS = ["day", "week", "month", "quarter", "year"];
+const form = document.getElementById("filters");
+const fields = form.elements;
+let shown;
+
+function addDays(day, days) {
+  return new Date(Date.parse(day) + days * DAY_MS).toISOString().slice(0, 10);
+}
+
+function today() {
+  try {
+    return new Date().toLocaleDateString("sv", { timeZone: filters().tz || "UTC" }); // Swedish has ISO dates
+  } catch {
+    return new Date().toISOString().slice(0, 10); // the API reports the wrong zone
+  }
+}
+
+function ranges() {
+  const monday = addDays(today(), -((new Date(today()).getUTCDay() + 6) % 7));
+  return {
+    "Last 7 days": { from: "7d", to: "", period: "day" },
+    "Last week": { from: addDays(monday, -7), to: monday, period: "day" },
+    "Last 14 days": { from: "14d", to: "", period: "day" },
+    "Last 30 days": { from: "30d", to: "", period: "" },
+    "Last 90 days": { from: "", to: "", period: "" },
+    "Last 365 days": { from: "365d", to: "", period: "month" },
+  };
+}
+
+/** The day of "2026-03-02" or "7d". */
+function dayOf(text, otherwise) {
+  if (/^\d{1,4}d$/.test(text)) return addDays(today(), -parseInt(text));
+  return /^\d{4}-\d\d-\d\d$/.test(text) && Date.parse(text) ? text : otherwise;
+}
+
+function offer(select, values, chosen) {
+  select.replaceChildren(...[...new Set([...values, chosen])].map((value) => new Option(value || "All", value)));
+  select.value = chosen;
+}
+
+function showDays() {
+  fields.from.parentElement.hidden = fields.to.parentElement.hidden = fields.range.value !== CUSTOM;
+}
+
+/** Fills the form with what there is to choose from, unless it shows that already. */
+export function showFilters(choices) {
+  const filter = filters();
+  if (shown === JSON.stringify([choices, filter])) return;
+  shown = JSON.stringify([choices, filter]);
+  const [range] = Object.entries(ranges()).find(([, { from, to }]) => from === filter.from && to === filter.to) ?? [CUSTOM];
+  offer(fields.org, choices.orgs, choices.org);
+  offer(fields.team, ["", ...choices.teams], filter.team);
+  offer(fields.repo, ["", ...choices.repos], filter.repo);
+  offer(fields.period, PERIODS, filter.period || "week");
+  offer(fields.tz, ["UTC", Intl.DateTimeFormat().resolvedOptions().timeZone, ...Intl.supportedValuesOf("timeZone")],
+    filter.tz || "UTC");
+  if (document.activeElement.type === "date") return;
+  offer(fields.range, [...Object.keys(ranges()), CUSTOM], range);
+  // in the address, "to" is the day after the last one
+  fields.to.value = addDays(dayOf(filter.to, addDays(today(), 1)), -1);
+  fields.from.value = dayOf(filter.from, addDays(fields.to.value, -90));
+  showDays();
+}
+
+form.addEventListener("change", ({ target: { name, type, value } }) => {
+  if (type === "date") {
+    if (form.checkValidity()) go(link({ from: fields.from.value, to: addDays(fields.to.value, 1) }));
+  } else if (name === "range") {
+    showDays();
+    if (value !== CUSTOM) go(link(ranges()[value]));
+  } else {
+    go(link(name === "org" ? { org: value, team: "", repo: "" } : { [name]: value }));
+  }
+});

@@ -1,0 +1,64 @@
+// The drawing of the pipeline, and whether the data is complete. An update changes only texts, so nothing flickers.
+import { parameter } from "./address.js";
+import { get, repeated } from "./api.js";
+import { element, setText } from "./dom.js";
+
+function part(name, title, purpose) {
+  return element("div", { class: "part" }, element("strong", {}, title), element("span", { class: "label" }, purpose),
+    name && element("span", { class: "state", "data-part": name }, "Unknown"));
+}
+
+/** An arrow with figures of PipelineStatus. In each text, {} stands for the figure. */
+function arrow(figures) {
+  return element("div", { class: "arrow" }, Object.entries(figures).map(([name, text]) => {
+    const [before, after] = text.split("{}");
+    return element("span", {}, before, element("strong", { "data-figure": name }, "–"), after);
+  }));
+}
+
+const verdict = element("h2", { class: "state" }, "Checking the data");
+const reason = element("p", { class: "reason" });
+const problems = element("p", { class: "problems" });
+
+export const pipelineCard = element("section", { id: "pipeline", class: "card wide" },
+  verdict, reason,
+  element("div", { class: "drawing" },
+    part(null, "GitHub, Jira", "send webhooks"),
+    arrow({ accepted_per_second: "{} events/s", refused: "{} refused" }),
+    part("gateway", "Gateway", "checks and answers"),
+    element("div", { class: "branch" }, arrow({ duplicates: "{} duplicates" }), part("redis", "Redis", "spots duplicates")),
+    arrow({ accepted: "{} accepted" }),
+    part("kafka", "Kafka", "keeps each event"),
+    arrow({ lag_records: "lag {} events", checkpoint_age_seconds: "checkpoint {} ago" }),
+    part("job", "Flink job", "counts each once"),
+    arrow({ rows_per_second: "{} rows/s", rejected: "{} rejected" }),
+    part("clickhouse", "ClickHouse", "has the numbers"),
+    element("div", { class: "branch last" }, arrow({ rows: "{} rows", newest_event_age_seconds: "newest {} ago" }),
+      part(null, "This page", "reads the views"))),
+  element("p", {}, "Accepted webhooks include duplicates that only the job recognises, so there can be fewer rows. ",
+    "The figures are of all organisations, those of the gateway since its last start. A webhook that never arrived is not seen."),
+  problems);
+
+function showState(target, level, text) {
+  target.dataset.level = level;
+  setText(target, text);
+}
+
+function show({ completeness, parts = {}, texts = {} }) {
+  const badge = document.getElementById("completeness");
+  showState(badge, completeness.level, completeness.title);
+  showState(verdict, completeness.level, completeness.title);
+  badge.title = completeness.reason;
+  setText(reason, completeness.reason);
+  for (const state of pipelineCard.querySelectorAll("[data-part]")) {
+    const known = parts[state.dataset.part];
+    showState(state, ...!known ? ["", "Unknown"] : known.up ? ["good", "Up"] : ["bad", "Down"]);
+  }
+  for (const figure of pipelineCard.querySelectorAll("[data-figure]")) setText(figure, texts[figure.dataset.figure] ?? "–");
+  setText(problems, Object.values(parts).map(({ problem }) => problem).filter(Boolean).join("\n"));
+}
+
+export const watchPipeline = repeated(async () => {
+  show(await get("pipeline").catch((error) => ({ completeness: { level: "bad", title: "No connection", reason: error.message } })));
+  return parameter("page") === "pipeline" ? 1_500 : 5_000;
+});

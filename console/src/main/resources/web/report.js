@@ -1,0 +1,13 @@
+// Draws the file that `hookline report` writes. Its data is in the file.
+import { element, pageTitle } from "./dom.js";
+import { panelCard } from "./panel.js";
+
+const { filter, pages, tables } = JSON.parse(document.getElementById("data").textContent);
+const main = document.querySelector("main");
+document.title = `Hookline report · ${filter}`;
+for (const [page, panels] of Object.entries(pages)) {
+  main.append(
+    element("div", { class: "heading" }, element("h1", {}, pageTitle(page)), element("p", {}, filter)),
+    element("div", { class: "cards" }, panels.map((panel) => panelCard(panel, { table: tables[panel.name] }))));
+}
+main.ariaBusy = false;

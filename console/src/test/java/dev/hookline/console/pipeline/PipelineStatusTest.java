@@ -1,0 +1,63 @@
+package dev.hookline.console.pipeline;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class PipelineStatusTest {
+  private final PipelineStatus status =
+      new PipelineStatus(
+          0,
+          new TreeMap<>(),
+          new TreeMap<>(
+              Map.of(
+                  "audit_ok",
+                  1.0,
+                  "audit_accepted",
+                  2000.0,
+                  "audit_age_seconds",
+                  90.0,
+                  "checkpoint_age_seconds",
+                  1.0,
+                  "lag_records",
+                  0.0)));
+
+  @BeforeEach
+  void startAllParts() {
+    List.of("gateway", "redis", "kafka", "job", "clickhouse").forEach(status::up);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "redis, Data is complete",
+    "gateway, Not receiving",
+    "kafka, Not receiving",
+    "job, Data is behind",
+    "clickhouse, ClickHouse is down"
+  })
+  void completeDataNeedsEveryPartButRedis(String part, String title) {
+    status.down(part, "killed");
+
+    assertThat(status.completeness().title()).isEqualTo(title);
+    assertThat(status.metrics()).contains("hookline_pipeline_up{part=\"" + part + "\"} 0\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "audit_ok, 0, Audit failed",
+    "audit_ok, , Not audited yet",
+    "lag_records, 1001, Data is behind",
+    "checkpoint_age_seconds, 60, Data is behind",
+    "checkpoint_age_seconds, , Data is behind"
+  })
+  void completeDataNeedsAGoodAuditAndAJobThatKeepsUp(String figure, Double value, String title) {
+    status.figures().compute(figure, (name, old) -> value);
+
+    assertThat(status.completeness().title()).isEqualTo(title);
+  }
+}

@@ -1,0 +1,27 @@
+# Each alert is silent at first, and fires after its fault. The values are a minute apart.
+rule_files: [alerts.yml]
+tests:
+  - interval: 1m
+    input_series:
+      - {series: 'up{job="hookline-console"}', values: 1x40}
+      - {series: 'up{job="hookline-gateway"}', values: 1x5 0 1x13 0x20}
+      - {series: 'hookline_pipeline_up{part="redis"}', values: 0x40}
+      - {series: 'hookline_pipeline_up{part="clickhouse"}', values: 1x20 0x20}
+      - {series: 'hookline_gateway_answers_seconds_count{source="jira",status="401"}', values: 0+1x40}
+      - {series: 'hookline_gateway_answers_seconds_count{source="jira",status="429"}', values: 1x35 2x5}
+      - {series: 'hookline_gateway_answers_seconds_count{source="github",status="503"}', values: _x35 1x5}
+      - {series: 'hookline_pipeline_checkpoint_age_seconds{job="hookline-console"}', values: 1x20 60+60x15 stale}
+      - {series: hookline_pipeline_lag_records, values: 0x15 20000x25}
+      - {series: hookline_pipeline_audit_ok, values: 1x20 0x20}
+    promql_expr_test:
+      - expr: ALERTS{alertstate="firing"}
+        eval_time: 20m
+        exp_samples: []
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 40m
+        exp_samples:
+          - {labels: '{alertname="HooklinePartDown"}', value: 2}
+          - {labels: '{alertname="HooklineDeliveriesFail"}', value: 2}
+          - {labels: '{alertname="HooklineJobStalled"}', value: 1}
+          - {labels: '{alertname="HooklineJobBehind"}', value: 1}
+          - {labels: '{alertname="HooklineAuditFailed"}', value: 1}

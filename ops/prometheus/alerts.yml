@@ -1,0 +1,46 @@
+# alerts-test.yml tests these rules: promtool test rules alerts-test.yml
+groups:
+  - name: hookline
+    rules:
+      - alert: HooklinePartDown
+        # Redis is left out: without it nothing is lost or late.
+        expr: up{job=~"hookline-.+"} == 0 or hookline_pipeline_up{part=~"kafka|clickhouse"} == 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "{{ or $labels.part $labels.job }} is down."
+          runbook: Run 'hookline status' and start the part. After the gateway or Kafka, redeliver GitHub's failed webhooks.
+
+      - alert: HooklineDeliveriesFail
+        # A counter appears with its first failure, which increase() does not see.
+        expr: |
+          sum by (source) (
+            increase(hookline_gateway_answers_seconds_count{status=~"429|5.."}[10m]) > 0
+            or (hookline_gateway_answers_seconds_count{status=~"429|5.."} unless hookline_gateway_answers_seconds_count offset 10m))
+        labels: {severity: critical}
+        annotations:
+          summary: The gateway could not accept webhooks of {{ $labels.source }}.
+          runbook: Find the cause in 'hookline logs gateway'. Then redeliver GitHub's failed webhooks within 3 days.
+
+      - alert: HooklineJobStalled
+        expr: up{job="hookline-console"} == 1 unless hookline_pipeline_checkpoint_age_seconds < 60
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: The job completes no checkpoints, so no new event is counted.
+          runbook: Run 'hookline status' and fix the error that it shows. Kafka keeps the events for 7 days.
+
+      - alert: HooklineJobBehind
+        expr: hookline_pipeline_lag_records > 10000
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $value }} accepted events are not counted yet."
+          runbook: If the lag falls, wait. Otherwise check the load of ClickHouse, then raise the job's parallelism.
+
+      - alert: HooklineAuditFailed
+        expr: hookline_pipeline_audit_ok == 0
+        labels: {severity: critical}
+        annotations:
+          summary: The last audit found differences between Kafka and ClickHouse.
+          runbook: Run 'hookline audit' and follow "The audit is red" in docs/operations.md.

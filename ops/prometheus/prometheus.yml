@@ -1,0 +1,20 @@
+# Scrapes the stack of docker-compose.yml from the same machine. For a local stack, `./hookline status` shows the ports.
+global:
+  scrape_interval: 30s
+  # the console waits for parts that do not answer
+  scrape_timeout: 30s
+  evaluation_interval: 30s
+
+rule_files:
+  - alerts.yml
+
+scrape_configs:
+  - job_name: hookline-gateway
+    static_configs:
+      - targets: ["127.0.0.1:8081"]
+
+  # The console reports the state of Kafka, the job, ClickHouse and the last audit.
+  - job_name: hookline-console
+    # authorization: {credentials_file: /etc/prometheus/hookline-console-password}
+    static_configs:
+      - targets: ["127.0.0.1:8083"]
