@@ -15,6 +15,7 @@ public final class Checkers {
           new PayloadIntact(),
           new ViewsAgree(),
           new AggregatesAgree(),
+          new ObjectsAgree(),
           new RejectedComplete());
 
   private static final List<Checker> OF_MEASURES = List.of(new StateBounded(), new DrainedInTime());

@@ -1,6 +1,7 @@
 package dev.hookline.chaos.checker;
 
 import dev.hookline.cli.delivery.History;
+import java.util.List;
 
 /**
  * The input of the checkers.
@@ -8,5 +9,13 @@ import dev.hookline.cli.delivery.History;
  * @param history what the senders did and saw
  * @param tables what ClickHouse holds, read once everything had settled
  * @param measures what was measured of the parts
+ * @param objects the object tables, compared with the events
  */
-public record Findings(History history, Tables tables, Measures measures) {}
+public record Findings(
+    History history, Tables tables, Measures measures, List<ObjectsAgree.Comparison> objects) {
+
+  /** Findings of a set-up whose events describe no objects. */
+  public Findings(History history, Tables tables, Measures measures) {
+    this(history, tables, measures, List.of());
+  }
+}

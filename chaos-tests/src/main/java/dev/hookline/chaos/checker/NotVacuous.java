@@ -30,6 +30,12 @@ public final class NotVacuous implements Checker {
     if (findings.tables().events().isEmpty()) {
       violations.add(new Violation(name(), "v_events", "has no row"));
     }
+    for (ObjectsAgree.Comparison one : findings.objects()) {
+      if (one.objects() == 0) {
+        violations.add(
+            new Violation(name(), one.table(), "has no object; ChaosWorkload must send some"));
+      }
+    }
     return violations;
   }
 }

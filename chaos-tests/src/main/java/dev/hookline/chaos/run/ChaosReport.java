@@ -43,6 +43,7 @@ public final class ChaosReport {
   private long payloadMismatch;
   private long viewDifference;
   private long aggregateDifference;
+  private long objectDifference;
   private final Map<String, Tally> recoverySeconds = new TreeMap<>();
   private final Map<String, Integer> revived = new TreeMap<>();
   private final Mutants mutants = new Mutants();
@@ -120,6 +121,7 @@ public final class ChaosReport {
     payloadMismatch += count(result, "PayloadIntact");
     viewDifference += count(result, "ViewsAgree");
     aggregateDifference += count(result, "AggregatesAgree");
+    objectDifference += count(result, "ObjectsAgree");
     result
         .recoverySeconds()
         .forEach(
@@ -219,7 +221,7 @@ public final class ChaosReport {
           schedules  %d, seeds %s
           faults     %d of %d bit, %d started together with another: %s
           deliveries %d, %d acknowledged, %d unknown; %d rows
-          wrong      %d lost, %d duplicated, %d invented, %d payloads, %d views, %d aggregates
+          wrong      %d lost, %d duplicated, %d invented, %d payloads, %d views, %d aggregates, %d objects
           """
               .formatted(
                   commit,
@@ -238,7 +240,8 @@ public final class ChaosReport {
                   invented,
                   payloadMismatch,
                   viewDifference,
-                  aggregateDifference));
+                  aggregateDifference,
+                  objectDifference));
     }
     skipped.forEach((kind, why) -> text.append("skipped    %s: %s%n".formatted(kind, why)));
     failures.forEach(one -> append(text, "WRONG", one));

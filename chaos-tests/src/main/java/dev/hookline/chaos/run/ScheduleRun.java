@@ -4,6 +4,7 @@ import dev.hookline.chaos.checker.Checkers;
 import dev.hookline.chaos.checker.DrainedInTime;
 import dev.hookline.chaos.checker.Findings;
 import dev.hookline.chaos.checker.Measures;
+import dev.hookline.chaos.checker.ObjectsAgree.Comparison;
 import dev.hookline.chaos.checker.Tables;
 import dev.hookline.chaos.checker.Violation;
 import dev.hookline.chaos.nemesis.Done;
@@ -11,12 +12,14 @@ import dev.hookline.chaos.nemesis.Nemesis;
 import dev.hookline.chaos.stack.BreakableView;
 import dev.hookline.chaos.stack.ChaosStack;
 import dev.hookline.chaos.stack.StackPlan;
+import dev.hookline.chaos.tables.ObjectsReader;
 import dev.hookline.chaos.tables.TablesReader;
 import dev.hookline.chaos.workload.ChaosWorkload;
 import dev.hookline.cli.delivery.History;
 import dev.hookline.cli.delivery.Sender;
 import dev.hookline.cli.delivery.Traffic;
 import dev.hookline.devstack.Service;
+import dev.hookline.schema.MigrationSettings;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -220,7 +223,12 @@ final class ScheduleRun {
     Tables tables = new TablesReader(stack.sql(), TablesReader.MOST_ROWS).read();
     rows = tables.events().size();
     Measures measures = Sizes.measure(session, history.intents().size(), drain, DRAIN_LIMIT);
-    violations.addAll(Checkers.check(Checkers.all(), new Findings(history, tables, measures)));
+    List<Comparison> objects = ObjectsReader.read(stack.sql(), MigrationSettings.DEFAULT_DATABASE);
+    progress.accept(
+        "%d objects in %d tables compared"
+            .formatted(objects.stream().mapToLong(Comparison::objects).sum(), objects.size()));
+    violations.addAll(
+        Checkers.check(Checkers.all(), new Findings(history, tables, measures, objects)));
     long difference = new BreakableView(stack.sql()).difference();
     if (difference != 0) {
       violations.add(

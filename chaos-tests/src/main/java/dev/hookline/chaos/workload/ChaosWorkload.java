@@ -115,8 +115,10 @@ public final class ChaosWorkload implements Supplier<Shipment> {
       return random.nextInt(4) == 0 ? jira.unreadable(id) : github.unreadable(id);
     } else if (kind < 28) {
       return jira.next(id);
+    } else if (kind < 38) {
+      return github.ofObject(id);
     }
-    return kind < 42 ? github.uncounted(id) : github.counted(id);
+    return kind < 47 ? github.uncounted(id) : github.counted(id);
   }
 
   private Shipment refused(int number, String org, String id) {

@@ -19,6 +19,7 @@ final class GitHubBodies {
 
   private final RandomGenerator random;
   private final Moments moments;
+  private int objects;
 
   GitHubBodies(RandomGenerator random, Moments moments) {
     this.random = random;
@@ -144,21 +145,14 @@ final class GitHubBodies {
   Meant uncounted(String id) {
     long time = moments.next();
     ObjectNode body = body(id, "created", Actors.github(Actors.any(random)));
-    return switch (random.nextInt(9)) {
+    return switch (random.nextInt(7)) {
       case 0 -> {
-        body.remove("action");
-        ObjectNode commit = object().put("id", "c0ffee").put("message", Texts.any(random));
-        write(commit, "timestamp", time);
-        body.set("head_commit", commit);
-        yield Meant.row(GITHUB, "push", body, time);
-      }
-      case 1 -> {
         ObjectNode comment = object().put("id", random.nextLong(1, 1L << 40));
         write(comment, "created_at", time);
         body.set("comment", comment);
         yield Meant.row(GITHUB, "issue_comment", body, time);
       }
-      case 2 -> {
+      case 1 -> {
         body.put("action", "synchronize");
         ObjectNode pull = pull(Actors.github(Actors.any(random)), time - 3_600_000);
         write(pull, "created_at", time - 86_400_000);
@@ -166,17 +160,11 @@ final class GitHubBodies {
         body.set("pull_request", pull);
         yield Meant.row(GITHUB, "pull_request", body, time);
       }
-      case 3 -> {
-        ObjectNode status = object().put("state", "success");
-        write(status, "created_at", time);
-        body.set("deployment_status", status);
-        yield Meant.row(GITHUB, "deployment_status", body, time);
-      }
       // no time of their own, or none that anybody knows how to read
-      case 4 -> Meant.row(GITHUB, "create", body.put("ref", "main"), 0);
-      case 5 -> Meant.row(GITHUB, "delete", body.put("ref", "main"), 0);
-      case 6 -> Meant.row(GITHUB, "label", body, 0);
-      case 7 -> {
+      case 2 -> Meant.row(GITHUB, "create", body.put("ref", "main"), 0);
+      case 3 -> Meant.row(GITHUB, "delete", body.put("ref", "main"), 0);
+      case 4 -> Meant.row(GITHUB, "label", body, 0);
+      case 5 -> {
         write(body, "created_at", time);
         yield Meant.row(GITHUB, "never_heard_of", body, 0);
       }
@@ -189,6 +177,45 @@ final class GitHubBodies {
         yield Meant.row(GITHUB, "pull_request", body, 0);
       }
     };
+  }
+
+  /**
+   * An event for each object table that the counted events leave empty, in turn. Every object is
+   * new, so no later version can hide a lost row.
+   */
+  Meant ofObject(String id) {
+    long time = moments.next();
+    String at = moments.github(time);
+    ObjectNode body = body(id, "created", Actors.github(Actors.any(random)));
+    ObjectNode thing = object().put("id", random.nextLong(1, 1L << 40));
+    thing.put("created_at", at).put("updated_at", at);
+    return switch (objects++ % 6) {
+      case 0 -> {
+        ObjectNode commit = object().put("id", id).put("distinct", true).put("timestamp", at);
+        body.put("ref", "refs/heads/main").remove("action");
+        body.set("head_commit", commit);
+        body.putArray("commits").add(commit);
+        ((ObjectNode) body.get("repository")).put("pushed_at", time / 1_000);
+        yield Meant.row(GITHUB, "push", body, time);
+      }
+      case 1 -> {
+        body.set("deployment", thing.deepCopy());
+        yield about("deployment_status", thing.put("state", "success"), body, time);
+      }
+      case 2 -> about("release", thing.put("published_at", at), body, time);
+      case 3 -> about("workflow_run", thing, body.put("action", "requested"), time);
+      case 4 -> about("workflow_job", thing.put("run_id", 1), body.put("action", "queued"), time);
+      default -> {
+        body.put("action", "added").set("team", thing);
+        body.set("member", Actors.github(Actors.any(random)));
+        yield Meant.row(GITHUB, "membership", body, 0);
+      }
+    };
+  }
+
+  private static Meant about(String eventType, ObjectNode thing, ObjectNode body, long time) {
+    body.set(eventType, thing);
+    return Meant.row(GITHUB, eventType, body, time);
   }
 
   /** Well-formed JSON whose main object is none. */

@@ -124,6 +124,7 @@ final class JiraBodies {
     ObjectNode fields = issue.putObject("fields");
     fields.put("summary", id + " " + Texts.any(random));
     fields.put("created", moments.jira(created));
+    fields.put("updated", moments.jira(created));
     fields.putObject("project").put("id", "10000").put("key", "CHAOS");
     return issue;
   }

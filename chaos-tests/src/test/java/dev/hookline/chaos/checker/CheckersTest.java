@@ -15,7 +15,7 @@ class CheckersTest extends HandWrittenHistory {
 
   @Test
   void everyCheckerHasItsOwnName() {
-    assertThat(Checkers.all()).extracting(Checker::name).doesNotHaveDuplicates().hasSize(10);
+    assertThat(Checkers.all()).extracting(Checker::name).doesNotHaveDuplicates().hasSize(11);
     assertThat(Checkers.all()).containsAll(Checkers.ofData());
   }
 

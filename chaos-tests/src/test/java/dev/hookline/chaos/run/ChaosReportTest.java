@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hookline.chaos.checker.ObjectsAgree;
 import dev.hookline.chaos.checker.Violation;
 import dev.hookline.chaos.mutants.Mutant;
 import dev.hookline.chaos.mutants.Trial;
@@ -66,11 +67,13 @@ class ChaosReportTest {
   @Test
   void aViolationIsWrongAndHasTheCommandThatReproducesIt() throws IOException {
     Violation loss = new Violation("NoLoss", "acme:github:1", "no row");
-    report.add(result(7, true, List.of(loss), List.of()), "./hookline chaos --seed 7");
+    Violation object = new Violation(new ObjectsAgree().name(), "commits", "lacks version 1");
+    report.add(result(7, true, List.of(loss, object), List.of()), "./hookline chaos --seed 7");
     report.complete();
 
     assertThat(report.exitCode()).isEqualTo(CliFailure.WRONG);
     assertThat(json().path("lost").asInt()).isEqualTo(1);
+    assertThat(json().path("object_difference").asInt()).isEqualTo(1);
     assertThat(json().at("/failures/0/reproduce").asText()).isEqualTo("./hookline chaos --seed 7");
     assertThat(report.text()).contains("WRONG: seed 7, NoLoss: acme:github:1: no row");
   }

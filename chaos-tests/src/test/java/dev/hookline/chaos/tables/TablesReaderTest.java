@@ -7,6 +7,8 @@ import dev.hookline.chaos.checker.Checker;
 import dev.hookline.chaos.checker.Findings;
 import dev.hookline.chaos.checker.Measures;
 import dev.hookline.chaos.checker.NoDuplicates;
+import dev.hookline.chaos.checker.NotVacuous;
+import dev.hookline.chaos.checker.ObjectsAgree;
 import dev.hookline.chaos.checker.Tables;
 import dev.hookline.chaos.checker.Tables.EventRow;
 import dev.hookline.chaos.checker.Tables.LedgerRow;
@@ -238,6 +240,39 @@ class TablesReaderTest {
     assertThat(read().hours()).as("the product's view over it sums").isEqualTo(right);
     assertThat(read().windows())
         .isEqualTo(Map.of(cell("reviews"), 4L, cell("events"), 2L, cell(TablesReader.ROWS), 2L));
+  }
+
+  @Test
+  void anObjectThatIsMissingChangedOrInventedIsAViolation() {
+    run(
+        "INSERT INTO normalized_events (org, source, event_type, event_id, repo_id, repo_name) SELECT 'acme', 'github', 'push', toString(number), number, 'shop' FROM numbers(1, 3)");
+    Findings right = withObjects();
+    assertThat(new ObjectsAgree().check(right)).isEmpty();
+    assertThat(new NotVacuous().check(right))
+        .extracting(Violation::subject)
+        .contains("commits")
+        .doesNotContain("repositories");
+
+    run("DELETE FROM repositories WHERE repo_id = 1");
+    String copy =
+        "INSERT INTO repositories SELECT * REPLACE (%s) FROM (SELECT * FROM repositories WHERE repo_id = 2)";
+    run(copy.formatted("4 AS repo_id"));
+    run(copy.formatted("'other' AS name"));
+
+    assertThat(new ObjectsAgree().check(withObjects()))
+        .extracting(Violation::text)
+        .satisfiesExactly(
+            text -> assertThat(text).contains("1) lacks version"),
+            text -> assertThat(text).contains("2) has other values"),
+            text -> assertThat(text).contains("4) has version"));
+  }
+
+  private Findings withObjects() {
+    return new Findings(
+        History.of(List.of(), List.of()),
+        read(),
+        new Measures(0, 1, Map.of(), Map.of()),
+        ObjectsReader.read(writer, database));
   }
 
   @Test

@@ -77,7 +77,7 @@ class ChaosWorkloadTest {
 
   @Test
   void everyMetricOfTheDocumentationAndEveryFateComesInAScheduleOfAMinute() throws IOException {
-    List<Intent> intents = intents(600);
+    List<Intent> intents = intents(1_200);
     Set<String> metrics =
         intents.stream()
             .flatMap(intent -> intent.contributions().keySet().stream())

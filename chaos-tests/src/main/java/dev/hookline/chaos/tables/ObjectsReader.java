@@ -1,0 +1,45 @@
+package dev.hookline.chaos.tables;
+
+import dev.hookline.chaos.checker.ObjectsAgree.Comparison;
+import dev.hookline.cli.deployment.ObjectTables;
+import dev.hookline.cli.stack.ClickHouseHttp;
+import dev.hookline.schema.ObjectQueries;
+import dev.hookline.schema.ObjectTable;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Compares the object tables with the events, by the queries of the audit. */
+public final class ObjectsReader {
+
+  private ObjectsReader() {}
+
+  /**
+   * Compares all tables. Use it only when everything has settled.
+   *
+   * @param writer must be allowed to create a table
+   * @throws IllegalStateException if the database has no object table
+   */
+  public static List<Comparison> read(ClickHouseHttp writer, String database) {
+    ObjectQueries queries = new ObjectQueries(database);
+    String events = database + ".v_events";
+    String copy = database + ".chaos_events";
+    // With merges held, the events are in thousands of parts. So they are read only once.
+    writer.text(
+        "CREATE OR REPLACE TABLE " + copy + " ENGINE = Memory AS SELECT * FROM " + events, "TSV");
+    List<Comparison> comparisons = new ArrayList<>();
+    for (ObjectTable table : ObjectTables.read(writer, queries)) {
+      writer.rows(
+          queries.comparison(table).replace(events, copy),
+          row -> {
+            List<String> differences = new ArrayList<>();
+            row.get(2).forEach(text -> differences.add(text.asText()));
+            comparisons.add(new Comparison(table.name(), row.get(0).asLong(), differences));
+          });
+    }
+    writer.text("DROP TABLE " + copy + " SYNC", "TSV");
+    if (comparisons.isEmpty()) {
+      throw new IllegalStateException(database + " has no object table");
+    }
+    return comparisons;
+  }
+}
