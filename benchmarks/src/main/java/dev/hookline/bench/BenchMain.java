@@ -17,12 +17,7 @@ import picocli.CommandLine.Command;
     },
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
-    subcommands = {
-      SinkCommand.class,
-      RowsCommand.class,
-      CheckpointsCommand.class,
-      AnalyticsCommand.class
-    })
+    subcommands = {SinkCommand.class, AnalyticsCommand.class})
 public final class BenchMain {
   /** Exit code without a measurement. */
   private static final int NOT_MEASURED = 2;

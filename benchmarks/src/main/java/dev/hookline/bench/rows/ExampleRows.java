@@ -77,15 +77,6 @@ public final class ExampleRows {
     return examples.length;
   }
 
-  /** The mean size of a body, in bytes. */
-  public long meanPayloadBytes() {
-    long bytes = 0;
-    for (NormalizedEvent example : examples) {
-      bytes += example.payload().size();
-    }
-    return bytes / examples.length;
-  }
-
   /**
    * Makes a row.
    *

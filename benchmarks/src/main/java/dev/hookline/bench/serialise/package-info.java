@@ -1,2 +1,0 @@
-/** Measures the encoding of rows, without a server. */
-package dev.hookline.bench.serialise;
