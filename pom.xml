@@ -63,7 +63,6 @@
     <lz4.version>1.11.2</lz4.version>
     <!-- only what the benchmarks compare with and measure by -->
     <flink.connector.jdbc.version>4.0.0-2.0</flink.connector.jdbc.version>
-    <jmh.version>1.37</jmh.version>
 
     <junit.version>5.14.4</junit.version>
     <jqwik.version>1.9.3</jqwik.version>
@@ -122,8 +121,6 @@
       <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-slf4j2-impl</artifactId><version>${log4j.version}</version></dependency>
       <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-slf4j-impl</artifactId><version>${log4j.version}</version></dependency>
 
-      <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><version>${jmh.version}</version></dependency>
-      <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-generator-annprocess</artifactId><version>${jmh.version}</version></dependency>
 
       <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><version>${jqwik.version}</version></dependency>
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version></dependency>
@@ -178,6 +175,9 @@
               <configurationParameters>jqwik.database =</configurationParameters>
             </properties>
             <argLine>${test.heap} -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Djava.io.tmpdir="${project.build.directory}" ${test.jvm.args}</argLine>
+            <environmentVariables>
+              <HOOKLINE_CLASS_ARCHIVES>${maven.multiModuleProjectDirectory}/target/class-archives</HOOKLINE_CLASS_ARCHIVES>
+            </environmentVariables>
             <systemPropertyVariables>
               <hookline.dist>${hookline.dist}</hookline.dist>
               <hookline.root>${maven.multiModuleProjectDirectory}</hookline.root>
@@ -198,6 +198,9 @@
               <configurationParameters>jqwik.database =</configurationParameters>
             </properties>
             <argLine>${test.heap} -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Djava.io.tmpdir="${project.build.directory}" ${test.jvm.args}</argLine>
+            <environmentVariables>
+              <HOOKLINE_CLASS_ARCHIVES>${maven.multiModuleProjectDirectory}/target/class-archives</HOOKLINE_CLASS_ARCHIVES>
+            </environmentVariables>
             <systemPropertyVariables>
               <hookline.dist>${hookline.dist}</hookline.dist>
               <hookline.root>${maven.multiModuleProjectDirectory}</hookline.root>

@@ -67,6 +67,7 @@ public record JavaPart(String name, Path lib, DataFolder folder, Path home) {
     List<String> options = new ArrayList<>(jvmArgs);
     options.add("-XX:+ExitOnOutOfMemoryError");
     options.add("-XX:TieredStopAtLevel=1"); // halves the CPU time of a start
+    options.addAll(ClassArchive.options(lib));
     options.add("-Djava.net.preferIPv4Stack=true");
     options.add("-Dlog4j2.configurationFile=" + log4j.toUri());
     options.add("-Dhookline.log=" + folder.log(name));
