@@ -13,6 +13,8 @@
 
   <properties>
     <test.jvm.args>--add-opens=java.base/java.util=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED</test.jvm.args>
+    <!-- the mutants run while the suite waits for its faults -->
+    <it.forks>2</it.forks>
   </properties>
 
   <dependencies>

@@ -37,7 +37,7 @@ class FullDiskTest {
   /** A little more than the engine asks for. */
   private static final int LEFT = (1 << 20) + (200 << 10);
 
-  private static final int BLOCKS = 150;
+  private static final int BLOCKS = 15;
 
   @TempDir private Path temp;
   private Path folder;

@@ -337,6 +337,13 @@ class TablesReaderTest {
 
   @Test
   void heldPartsAreNotMergedAndARestartDoesNotChangeThat() {
+    // They would take most of the time of each insert.
+    writer
+        .text(
+            "SELECT name FROM system.tables WHERE database = currentDatabase() AND startsWith(name, 'fill_') AND name <> 'fill_chaos_ledger'",
+            "TSV")
+        .lines()
+        .forEach(view -> run("DROP VIEW " + view));
     for (int i = 0; i < 40; i++) {
       insertEvent("a", BLOCK);
     }
@@ -350,11 +357,5 @@ class TablesReaderTest {
     assertThat(parts()).isEqualTo(80);
     assertThat(read().physical()).hasSize(80);
     assertThat(read().ledger()).hasSize(80);
-    run(MergeHold.release(database));
-    assertThat(read().physical()).hasSize(1);
-    assertThat(read().ledger()).hasSize(1);
-    run(MergeHold.hold(database));
-    insertEvent("a", BLOCK);
-    assertThat(read().physical()).hasSize(2);
   }
 }

@@ -26,11 +26,13 @@ import dev.hookline.schema.Migrator;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -72,14 +74,10 @@ class AuditIT {
   @BeforeAll
   static void fillTheLog() throws Exception {
     EmbeddedClickHouse server = STACK.clickHouse();
-    new Migrator(
-            MigrationSettings.of(
-                    URI.create(server.httpUrl()),
-                    EmbeddedClickHouse.WRITER,
-                    server.writerPassword(),
-                    server.analystPassword())
-                .withDatabase(DATABASE))
-        .migrate();
+    URI url = URI.create(server.httpUrl());
+    MigrationSettings settings =
+        MigrationSettings.of(url, server.user(), server.password(), server.analystPassword());
+    new Migrator(settings.withDatabase(DATABASE)).migrate();
     clickHouse =
         new Client.Builder()
             .addEndpoint(server.httpUrl())
@@ -88,6 +86,9 @@ class AuditIT {
             .setDefaultDatabase(DATABASE)
             .setSocketTimeout(LIMIT.toMillis())
             .build();
+    // These views are slow to plan, in each insert and each audit. DemoIT audits their tables.
+    tables("startsWith(name, 'fill_') AND as_select LIKE '%JSONExtract%'")
+        .forEach(view -> run("DROP VIEW " + view));
     admin = Admin.create(Map.of("bootstrap.servers", STACK.kafka().bootstrapServers()));
     NewTopic topic =
         new NewTopic(Topics.WEBHOOK_EVENTS, 2, (short) 1)
@@ -107,14 +108,10 @@ class AuditIT {
   }
 
   private static void produce() throws Exception {
-    Map<String, Object> settings =
-        Map.of(
-            "bootstrap.servers",
-            STACK.kafka().bootstrapServers(),
-            "max.request.size",
-            Topics.MAX_RECORD_BYTES,
-            "buffer.memory",
-            2L * Topics.MAX_RECORD_BYTES);
+    Map<String, Object> settings = new HashMap<>();
+    settings.put("bootstrap.servers", STACK.kafka().bootstrapServers());
+    settings.put("max.request.size", Topics.MAX_RECORD_BYTES);
+    settings.put("buffer.memory", 2L * Topics.MAX_RECORD_BYTES);
     try (var producer =
         new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
       for (String id : List.of("a", "b", "c", "a")) {
@@ -157,10 +154,7 @@ class AuditIT {
   /** What the job would have made of the log: a came late, b and c are in a window. */
   @BeforeEach
   void writeRightRows() throws Exception {
-    String tables = "SELECT name FROM system.tables WHERE engine = 'ReplacingMergeTree' AND ";
-    clickHouse
-        .queryAll(tables + "database = '" + DATABASE + "'")
-        .forEach(table -> run("TRUNCATE TABLE " + table.getString("name")));
+    tables("engine = 'ReplacingMergeTree'").forEach(table -> run("TRUNCATE TABLE " + table));
     run(
         "INSERT INTO normalized_events (org, source, event_type, event_id, payload_time, event_time,"
             + " received_at, late, content_hash, kafka_partition, kafka_offset, person_id,"
@@ -388,6 +382,11 @@ class AuditIT {
             new TopicPartition(Topics.WEBHOOK_EVENTS, 0), new OffsetAndMetadata(first),
             new TopicPartition(Topics.WEBHOOK_EVENTS, 1), new OffsetAndMetadata(second));
     await(admin.alterConsumerGroupOffsets(WebhookLog.JOB_GROUP, offsets).all());
+  }
+
+  private static Stream<String> tables(String where) {
+    String sql = "SELECT name FROM system.tables WHERE database = currentDatabase() AND " + where;
+    return clickHouse.queryAll(sql).stream().map(row -> row.getString("name"));
   }
 
   private static void await(Future<?> answer) throws Exception {

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class MutantsTest {
+class MutantsIT {
 
   private static final Violation LOSS = new Violation("NoLoss", "acme:github:1", "no row");
 
