@@ -3,7 +3,6 @@ package dev.hookline.devstack;
 import dev.hookline.devstack.clickhouse.EmbeddedClickHouse;
 import dev.hookline.devstack.flink.FlinkCluster;
 import dev.hookline.devstack.flink.FlinkJob;
-import dev.hookline.devstack.internal.CloseInReverse;
 import dev.hookline.devstack.kafka.KafkaBroker;
 import dev.hookline.devstack.redis.RedisServer;
 import java.nio.file.Path;

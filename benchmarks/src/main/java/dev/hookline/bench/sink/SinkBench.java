@@ -1,6 +1,7 @@
 package dev.hookline.bench.sink;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hookline.devstack.FileTree;
 import dev.hookline.devstack.clickhouse.EmbeddedClickHouse;
 import dev.hookline.devstack.process.ChildProcess;
 import dev.hookline.schema.MigrationSettings;
@@ -11,12 +12,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /**
  * Runs the variants in turn, in several rounds, so that changes of the machine's speed affect all
@@ -105,7 +104,7 @@ public final class SinkBench {
     VariantRun run = runInProcess(task, folder);
     verify(server, variant, DATABASE + "." + table, run.rowsWritten());
     server.run("DROP TABLE " + DATABASE + "." + table + " SYNC");
-    delete(folder);
+    FileTree.delete(folder);
     return run;
   }
 
@@ -166,14 +165,6 @@ public final class SinkBench {
       throw new BenchFailure(
           "%s: %d rows were written, and the table has %d, %d of them distinct"
               .formatted(variant.label(), expected, rows, distinct));
-    }
-  }
-
-  private static void delete(Path folder) throws IOException {
-    try (Stream<Path> files = Files.walk(folder)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
     }
   }
 }

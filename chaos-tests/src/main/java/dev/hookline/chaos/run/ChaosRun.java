@@ -4,16 +4,13 @@ import dev.hookline.chaos.nemesis.FaultKind;
 import dev.hookline.chaos.stack.SmallDisk;
 import dev.hookline.chaos.stack.StackPlan;
 import dev.hookline.cli.CliFailure;
+import dev.hookline.devstack.FileTree;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.EnumSet;
-import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
-import java.util.stream.Stream;
 
 /**
  * Runs schedules one after the other. A stack serves many of them. It is replaced when a schedule
@@ -164,14 +161,8 @@ public final class ChaosRun {
   }
 
   private static void delete(Path folder) {
-    if (!Files.exists(folder)) {
-      return;
-    }
-    try (Stream<Path> files = Files.walk(folder)) {
-      List<Path> deepestFirst = files.sorted(Comparator.reverseOrder()).toList();
-      for (Path file : deepestFirst) {
-        Files.delete(file);
-      }
+    try {
+      FileTree.delete(folder);
     } catch (IOException e) {
       throw CliFailure.undecided("cannot delete " + folder + ": " + e.getMessage(), e);
     }

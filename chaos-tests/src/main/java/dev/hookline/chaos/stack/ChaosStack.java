@@ -3,6 +3,7 @@ package dev.hookline.chaos.stack;
 import dev.hookline.cli.stack.ClickHouseHttp;
 import dev.hookline.cli.stack.GatewayProcess;
 import dev.hookline.cli.stack.TopicSetup;
+import dev.hookline.devstack.CloseInReverse;
 import dev.hookline.devstack.DataFolder;
 import dev.hookline.devstack.DevStack;
 import dev.hookline.devstack.DevStackException;
@@ -20,9 +21,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,8 +57,7 @@ public final class ChaosStack implements AutoCloseable {
   private final Map<String, FaultyProxy> proxies = new LinkedHashMap<>();
   private final List<GatewayProcess> gateways = new ArrayList<>();
 
-  /** What was opened, the last first. */
-  private final Deque<AutoCloseable> opened = new ArrayDeque<>();
+  private final List<AutoCloseable> opened = new ArrayList<>();
 
   private DevStack parts;
   private KafkaCluster brokers;
@@ -201,7 +199,7 @@ public final class ChaosStack implements AutoCloseable {
   }
 
   private <T extends AutoCloseable> T opened(T one) {
-    opened.push(one);
+    opened.add(one);
     return one;
   }
 
@@ -220,11 +218,6 @@ public final class ChaosStack implements AutoCloseable {
     if (running.value().isEmpty()) {
       throw new DevStackException("the job does not run: " + running.reason());
     }
-  }
-
-  /** What it was made from. */
-  public StackPlan plan() {
-    return plan;
   }
 
   /** Where each part keeps its data and its log. */
@@ -335,24 +328,10 @@ public final class ChaosStack implements AutoCloseable {
   /** Stops everything, the last started first, and loses no exception. */
   @Override
   public void close() {
-    RuntimeException failure = null;
-    while (!opened.isEmpty()) {
-      try {
-        opened.pop().close();
-      } catch (Exception e) {
-        RuntimeException one =
-            e instanceof RuntimeException known
-                ? known
-                : new DevStackException("cannot stop a part: " + e.getMessage(), e);
-        if (failure == null) {
-          failure = one;
-        } else {
-          failure.addSuppressed(one);
-        }
-      }
-    }
-    if (failure != null) {
-      throw failure;
+    try {
+      CloseInReverse.all(opened);
+    } finally {
+      opened.clear();
     }
   }
 }

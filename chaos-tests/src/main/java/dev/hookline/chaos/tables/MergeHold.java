@@ -1,22 +1,18 @@
 package dev.hookline.chaos.tables;
 
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Prevents merges from removing duplicates before the checkers see them. {@code SYSTEM STOP MERGES}
  * does not survive a restart of the server, which faults cause. So table settings make every part
  * too large to be merged.
  *
- * <p>Each insert then adds a part, and every read opens all parts, so release the hold regularly.
+ * <p>Each insert then adds a part, and every read opens all parts, so replace the stack regularly.
  */
 public final class MergeHold {
 
   /** The tables that are read without FINAL. */
   private static final List<String> TABLES = List.of("normalized_events", Ledger.TABLE);
-
-  private static final String LIMITS =
-      "max_bytes_to_merge_at_max_space_in_pool, max_bytes_to_merge_at_min_space_in_pool";
 
   /** Beyond the parts of some hours at a block a second; the server's own limit is 3,000. */
   private static final int MOST_PARTS = 100_000;
@@ -34,22 +30,6 @@ public final class MergeHold {
             table ->
                 "ALTER TABLE %s.%s MODIFY SETTING max_bytes_to_merge_at_max_space_in_pool = 1, max_bytes_to_merge_at_min_space_in_pool = 1, parts_to_delay_insert = %d, parts_to_throw_insert = %3$d"
                     .formatted(database, table, MOST_PARTS))
-        .toList();
-  }
-
-  /**
-   * Statements that merge everything now, and let the server merge again; to be followed by {@link
-   * #hold} for the next schedule.
-   *
-   * @param database where the tables are
-   */
-  public static List<String> release(String database) {
-    return TABLES.stream()
-        .flatMap(
-            table ->
-                Stream.of(
-                    "ALTER TABLE %s.%s RESET SETTING %s".formatted(database, table, LIMITS),
-                    "OPTIMIZE TABLE %s.%s FINAL".formatted(database, table)))
         .toList();
   }
 }

@@ -18,10 +18,6 @@ record IdentityHash(long high, long low) {
     return new IdentityHash(digest.getLong(), digest.getLong());
   }
 
-  static IdentityHash of(String org, String source, String eventId) {
-    return of(org + ":" + source + ":" + eventId);
-  }
-
   /** As SQL has it: 32 lower-case hex digits. */
   String hex() {
     return String.format("%016x%016x", high, low);

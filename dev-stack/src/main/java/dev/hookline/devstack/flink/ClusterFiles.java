@@ -2,7 +2,7 @@ package dev.hookline.devstack.flink;
 
 import dev.hookline.devstack.DataFolder;
 import dev.hookline.devstack.DevStackException;
-import dev.hookline.devstack.internal.FileTree;
+import dev.hookline.devstack.FileTree;
 import dev.hookline.devstack.internal.JavaPart;
 import dev.hookline.devstack.internal.Template;
 import dev.hookline.devstack.process.ChildProcess;

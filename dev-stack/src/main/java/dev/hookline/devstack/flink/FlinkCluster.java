@@ -1,9 +1,9 @@
 package dev.hookline.devstack.flink;
 
+import dev.hookline.devstack.CloseInReverse;
 import dev.hookline.devstack.DataFolder;
 import dev.hookline.devstack.DevStackException;
 import dev.hookline.devstack.Service;
-import dev.hookline.devstack.internal.CloseInReverse;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,17 +40,17 @@ public final class FlinkCluster implements Service {
             "rpcPort",
             rpcPort,
             "slots",
-            options.slots,
+            Builder.SLOTS,
             "parallelism",
             options.job.parallelism(),
             "taskHeapMib",
-            options.taskHeapMib,
+            Builder.TASK_HEAP_MIB,
             "heartbeatTimeoutMs",
             options.heartbeatTimeout.toMillis());
     this.jobManager = new JobManager(files, url, rest);
-    int heap = options.taskHeapMib + Builder.FRAMEWORK_HEAP_MIB;
+    int heap = Builder.TASK_HEAP_MIB + Builder.FRAMEWORK_HEAP_MIB;
     this.taskManagers =
-        IntStream.rangeClosed(1, options.taskManagers)
+        IntStream.rangeClosed(1, Builder.TASK_MANAGERS)
             .mapToObj(n -> new TaskManager(files, "tm-" + n, heap, url, rest, jobManager::isAlive))
             .toList();
   }
@@ -158,8 +158,8 @@ public final class FlinkCluster implements Service {
   /** SIGTERM to all, then a bounded wait for each. The job's state stays for the next start. */
   @Override
   public void close() {
-    jobManager.askToEnd();
-    taskManagers.forEach(TaskManager::askToEnd);
+    jobManager.terminate();
+    taskManagers.forEach(TaskManager::terminate);
     CloseInReverse.all(all());
   }
 
@@ -168,14 +168,14 @@ public final class FlinkCluster implements Service {
     files.prepare(config);
     List<Service> launched = new ArrayList<>();
     try {
-      jobManager.launchAlone();
+      jobManager.launchOnly();
       launched.add(jobManager);
       for (TaskManager taskManager : taskManagers) {
-        taskManager.launchAlone();
+        taskManager.launchOnly();
         launched.add(taskManager);
       }
-      jobManager.awaitJob();
-      taskManagers.forEach(TaskManager::awaitRegistration);
+      jobManager.awaitReadyOrEnd();
+      taskManagers.forEach(TaskManager::awaitReadyOrEnd);
     } catch (RuntimeException e) {
       CloseInReverse.after(e, launched);
       throw e;
@@ -191,15 +191,16 @@ public final class FlinkCluster implements Service {
   /** What a cluster is started with. */
   public static final class Builder {
     private static final int FRAMEWORK_HEAP_MIB = 64;
+    private static final int TASK_HEAP_MIB = 256;
+    private static final int SLOTS = 2;
+    private static final int TASK_MANAGERS = 2; // the job can do without one
 
     private final Path lib;
     private final DataFolder folder;
     private final FlinkJob job;
     private int restPort;
     private String portSetting = "the REST port";
-    private int taskManagers = 2;
-    private int slots = 2;
-    private int taskHeapMib = 256;
+
     private Duration heartbeatTimeout = Duration.ofSeconds(5);
 
     private Builder(Path lib, DataFolder folder, FlinkJob job) {
@@ -216,24 +217,6 @@ public final class FlinkCluster implements Service {
     public Builder restPort(int chosen, String setting) {
       this.restPort = chosen;
       this.portSetting = setting;
-      return this;
-    }
-
-    /** How many TaskManagers; 2 without this call, so that the job can do without one. */
-    public Builder taskManagers(int count) {
-      this.taskManagers = count;
-      return this;
-    }
-
-    /** The slots of each TaskManager; 2 without this call. */
-    public Builder slots(int count) {
-      this.slots = count;
-      return this;
-    }
-
-    /** The heap for the job's tasks in each TaskManager, in MiB; 256 without this call. */
-    public Builder taskHeapMib(int mib) {
-      this.taskHeapMib = mib;
       return this;
     }
 

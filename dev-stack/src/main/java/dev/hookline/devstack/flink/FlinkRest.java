@@ -6,19 +6,15 @@ import dev.hookline.devstack.flink.SavepointOutcome.End;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.URI;
-import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * A client of the REST API of a cluster in application mode (Flink 2.2, "REST API"). Every question
@@ -28,13 +24,7 @@ public final class FlinkRest {
   private static final Duration CONNECT_LIMIT = Duration.ofSeconds(2);
   private static final Duration REQUEST_LIMIT = Duration.ofSeconds(10);
   private static final int MOST_SHOWN = 300;
-  private static final int MOST_METRICS = 40; // the length of a request's first line is limited
   private static final ObjectMapper JSON = new ObjectMapper();
-
-  /** {@code <subtask>.<operator>.KafkaSourceReader.topic.<topic>.partition.<n>.currentOffset}. */
-  private static final Pattern CURRENT_OFFSET =
-      Pattern.compile(
-          "\\d+\\..*KafkaSourceReader\\.topic\\.(.+)\\.partition\\.(\\d+)\\.currentOffset");
 
   private final HttpClient http = HttpClient.newBuilder().connectTimeout(CONNECT_LIMIT).build();
   private final URI base;
@@ -207,48 +197,6 @@ public final class FlinkRest {
           }
           return dataPorts;
         });
-  }
-
-  /**
-   * The offset of the last record that the Kafka source has read, by partition. It is some seconds
-   * old at most (metrics.fetcher.update-interval). A partition is missing as long as nothing was
-   * read from it since the task's last start.
-   */
-  public Reply<Map<Integer, Long>> lastReadOffsets(String topic) {
-    return reply(
-        () -> {
-          Map<Integer, Long> offsets = new HashMap<>();
-          String job = jobPath();
-          for (JsonNode vertex : get(job).path("vertices")) {
-            if (vertex.path("name").asText().startsWith("Source:")) {
-              readOffsets(
-                  job + "/vertices/" + vertex.path("id").asText() + "/metrics", topic, offsets);
-            }
-          }
-          return offsets;
-        });
-  }
-
-  private void readOffsets(String metrics, String topic, Map<Integer, Long> offsets)
-      throws IOException {
-    List<String> names = new ArrayList<>();
-    for (JsonNode metric : get(metrics)) {
-      Matcher matcher = CURRENT_OFFSET.matcher(metric.path("id").asText());
-      if (matcher.matches() && matcher.group(1).equals(topic)) {
-        names.add(matcher.group());
-      }
-    }
-    for (int from = 0; from < names.size(); from += MOST_METRICS) {
-      List<String> some = names.subList(from, Math.min(from + MOST_METRICS, names.size()));
-      String list = URLEncoder.encode(String.join(",", some), StandardCharsets.UTF_8);
-      for (JsonNode metric : get(metrics + "?get=" + list)) {
-        Matcher matcher = CURRENT_OFFSET.matcher(metric.path("id").asText());
-        if (matcher.matches() && metric.path("value").asLong() >= 0) {
-          offsets.merge(
-              Integer.valueOf(matcher.group(2)), metric.path("value").asLong(), Math::max);
-        }
-      }
-    }
   }
 
   /** The innermost cause of the failure that made the job restart last, in one line. */

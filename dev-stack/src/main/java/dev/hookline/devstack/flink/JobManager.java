@@ -21,18 +21,6 @@ final class JobManager extends ProcessService {
     this.rest = rest;
   }
 
-  void launchAlone() {
-    launchOnly();
-  }
-
-  void awaitJob() {
-    awaitReadyOrEnd();
-  }
-
-  void askToEnd() {
-    terminate();
-  }
-
   @Override
   protected ChildProcess launch() {
     Path temp = files.freshTemp(name());

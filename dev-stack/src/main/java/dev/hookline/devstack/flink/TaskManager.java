@@ -40,18 +40,6 @@ final class TaskManager extends ProcessService {
     this.jobManagerAlive = jobManagerAlive;
   }
 
-  void launchAlone() {
-    launchOnly();
-  }
-
-  void awaitRegistration() {
-    awaitReadyOrEnd();
-  }
-
-  void askToEnd() {
-    terminate();
-  }
-
   @Override
   protected ChildProcess launch() {
     formerDataPort = dataPort();

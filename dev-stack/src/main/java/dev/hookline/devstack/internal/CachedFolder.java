@@ -2,6 +2,7 @@ package dev.hookline.devstack.internal;
 
 import dev.hookline.devstack.CacheFolder;
 import dev.hookline.devstack.DevStackException;
+import dev.hookline.devstack.FileTree;
 import dev.hookline.devstack.process.BoundedWait;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -26,12 +26,12 @@ public abstract class ProcessService implements Service {
   }
 
   /** Starts the process; {@link #awaitReadyOrEnd()} must follow. */
-  protected final void launchOnly() {
+  public final void launchOnly() {
     child = launch();
   }
 
   /** Waits until the process is ready. Kills it if that fails. */
-  protected final void awaitReadyOrEnd() {
+  public final void awaitReadyOrEnd() {
     ChildProcess started = child;
     try {
       awaitReady(started);
@@ -46,7 +46,7 @@ public abstract class ProcessService implements Service {
   }
 
   /** Sends SIGTERM without waiting. */
-  protected final void terminate() {
+  public final void terminate() {
     child.signal(Signal.TERM);
     child.signal(Signal.CONT);
   }

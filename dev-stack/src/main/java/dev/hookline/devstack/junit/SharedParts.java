@@ -1,12 +1,12 @@
 package dev.hookline.devstack.junit;
 
+import dev.hookline.devstack.CloseInReverse;
 import dev.hookline.devstack.DataFolder;
 import dev.hookline.devstack.DevStackException;
+import dev.hookline.devstack.FileTree;
 import dev.hookline.devstack.Part;
 import dev.hookline.devstack.Service;
 import dev.hookline.devstack.clickhouse.EmbeddedClickHouse;
-import dev.hookline.devstack.internal.CloseInReverse;
-import dev.hookline.devstack.internal.FileTree;
 import dev.hookline.devstack.kafka.KafkaBroker;
 import dev.hookline.devstack.redis.RedisServer;
 import java.io.IOException;

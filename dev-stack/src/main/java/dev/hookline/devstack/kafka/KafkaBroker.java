@@ -82,21 +82,6 @@ public final class KafkaBroker extends ProcessService {
     return part.folder().log(name());
   }
 
-  /** Starts without waiting. A single broker of a cluster does not become ready. */
-  void launchAlone() {
-    launchOnly();
-  }
-
-  /** Waits until the broker is ready, after {@link #launchAlone()}. */
-  void awaitService() {
-    awaitReadyOrEnd();
-  }
-
-  /** Sends SIGTERM without waiting. */
-  void askToEnd() {
-    terminate();
-  }
-
   @Override
   protected ChildProcess launch() {
     formatIfNew();

@@ -1,9 +1,9 @@
 package dev.hookline.devstack.kafka;
 
+import dev.hookline.devstack.CloseInReverse;
 import dev.hookline.devstack.DataFolder;
 import dev.hookline.devstack.DevStackException;
 import dev.hookline.devstack.Service;
-import dev.hookline.devstack.internal.CloseInReverse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -132,7 +132,7 @@ public final class KafkaCluster implements Service {
   /** Sends SIGTERM to all brokers before it waits for one. */
   @Override
   public void close() {
-    brokers.forEach(KafkaBroker::askToEnd);
+    brokers.forEach(KafkaBroker::terminate);
     CloseInReverse.all(brokers);
   }
 
@@ -142,10 +142,10 @@ public final class KafkaCluster implements Service {
     List<KafkaBroker> launched = new ArrayList<>();
     try {
       for (KafkaBroker broker : brokers) {
-        broker.launchAlone();
+        broker.launchOnly();
         launched.add(broker);
       }
-      brokers.forEach(KafkaBroker::awaitService);
+      brokers.forEach(KafkaBroker::awaitReadyOrEnd);
     } catch (RuntimeException e) {
       CloseInReverse.after(e, launched);
       throw e;

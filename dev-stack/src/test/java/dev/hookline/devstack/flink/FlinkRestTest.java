@@ -15,13 +15,6 @@ import org.junit.jupiter.api.Test;
 
 class FlinkRestTest {
 
-  private static final String OFFSET_0 =
-      "0.Source__webhook-events.KafkaSourceReader.topic.webhook-events.partition.0.currentOffset";
-  private static final String OFFSET_1 =
-      "1.Source__webhook-events.KafkaSourceReader.topic.webhook-events.partition.1.currentOffset";
-  private static final String OFFSET_OTHER =
-      "1.Source__webhook-events.KafkaSourceReader.topic.webhook-events.dlq.partition.1.currentOffset";
-
   private static final String OVERVIEW = "/jobs/overview";
   private static final String CHECKPOINTS = "/jobs/j1/checkpoints";
   private static final String SAVEPOINT = "/jobs/j1/savepoints/t";
@@ -123,20 +116,6 @@ class FlinkRestTest {
     assertThat(rest.workingTaskManager()).isEqualTo(Reply.of("tm-1"));
     server.answer("/jobs/j1/vertices/v1", "{\"subtasks\":[]}");
     assertThat(rest.workingTaskManager().value()).isEmpty();
-  }
-
-  @Test
-  void offsetsAreThoseOfTheTopicAndOnlyOfPartitionsThatWereRead() {
-    String metrics = "/jobs/j1/vertices/v1/metrics";
-    server.answer(
-        metrics,
-        "[{\"id\":\"%s\"},{\"id\":\"%s\"},{\"id\":\"%s\"},{\"id\":\"0.numRecordsOut\"}]"
-            .formatted(OFFSET_0, OFFSET_1, OFFSET_OTHER));
-    server.answer(
-        metrics + "?get=" + OFFSET_0 + "%2C" + OFFSET_1,
-        "[{\"id\":\"%s\",\"value\":\"41\"},{\"id\":\"%s\",\"value\":\"-1\"}]"
-            .formatted(OFFSET_0, OFFSET_1));
-    assertThat(rest.lastReadOffsets("webhook-events")).isEqualTo(Reply.of(Map.of(0, 41L)));
   }
 
   @Test

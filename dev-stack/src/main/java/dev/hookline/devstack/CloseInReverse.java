@@ -1,6 +1,5 @@
-package dev.hookline.devstack.internal;
+package dev.hookline.devstack;
 
-import dev.hookline.devstack.DevStackException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

@@ -1,4 +1,4 @@
-package dev.hookline.devstack.internal;
+package dev.hookline.devstack;
 
 import java.io.IOException;
 import java.nio.file.Files;

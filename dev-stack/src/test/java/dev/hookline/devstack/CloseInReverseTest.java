@@ -1,9 +1,8 @@
-package dev.hookline.devstack.internal;
+package dev.hookline.devstack;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.hookline.devstack.DevStackException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
