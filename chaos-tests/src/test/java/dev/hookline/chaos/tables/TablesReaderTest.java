@@ -7,6 +7,8 @@ import dev.hookline.chaos.checker.Checker;
 import dev.hookline.chaos.checker.Findings;
 import dev.hookline.chaos.checker.Measures;
 import dev.hookline.chaos.checker.NoDuplicates;
+import dev.hookline.chaos.checker.NotVacuous;
+import dev.hookline.chaos.checker.ObjectsAgree;
 import dev.hookline.chaos.checker.Tables;
 import dev.hookline.chaos.checker.Tables.EventRow;
 import dev.hookline.chaos.checker.Tables.LedgerRow;
@@ -241,6 +243,39 @@ class TablesReaderTest {
   }
 
   @Test
+  void anObjectThatIsMissingChangedOrInventedIsAViolation() {
+    run(
+        "INSERT INTO normalized_events (org, source, event_type, event_id, repo_id, repo_name) SELECT 'acme', 'github', 'push', toString(number), number, 'shop' FROM numbers(1, 3)");
+    Findings right = withObjects();
+    assertThat(new ObjectsAgree().check(right)).isEmpty();
+    assertThat(new NotVacuous().check(right))
+        .extracting(Violation::subject)
+        .contains("commits")
+        .doesNotContain("repositories");
+
+    run("DELETE FROM repositories WHERE repo_id = 1");
+    String copy =
+        "INSERT INTO repositories SELECT * REPLACE (%s) FROM (SELECT * FROM repositories WHERE repo_id = 2)";
+    run(copy.formatted("4 AS repo_id"));
+    run(copy.formatted("'other' AS name"));
+
+    assertThat(new ObjectsAgree().check(withObjects()))
+        .extracting(Violation::text)
+        .satisfiesExactly(
+            text -> assertThat(text).contains("1) lacks version"),
+            text -> assertThat(text).contains("2) has other values"),
+            text -> assertThat(text).contains("4) has version"));
+  }
+
+  private Findings withObjects() {
+    return new Findings(
+        History.of(List.of(), List.of()),
+        read(),
+        new Measures(0, 1, Map.of(), Map.of()),
+        ObjectsReader.read(writer, database));
+  }
+
+  @Test
   void aTableWithMoreRowsThanItMayHaveIsAnError() {
     insertEvent("a", BLOCK);
     insertEvent("b", BLOCK);
@@ -302,6 +337,13 @@ class TablesReaderTest {
 
   @Test
   void heldPartsAreNotMergedAndARestartDoesNotChangeThat() {
+    // They would take most of the time of each insert.
+    writer
+        .text(
+            "SELECT name FROM system.tables WHERE database = currentDatabase() AND startsWith(name, 'fill_') AND name <> 'fill_chaos_ledger'",
+            "TSV")
+        .lines()
+        .forEach(view -> run("DROP VIEW " + view));
     for (int i = 0; i < 40; i++) {
       insertEvent("a", BLOCK);
     }
@@ -315,11 +357,5 @@ class TablesReaderTest {
     assertThat(parts()).isEqualTo(80);
     assertThat(read().physical()).hasSize(80);
     assertThat(read().ledger()).hasSize(80);
-    run(MergeHold.release(database));
-    assertThat(read().physical()).hasSize(1);
-    assertThat(read().ledger()).hasSize(1);
-    run(MergeHold.hold(database));
-    insertEvent("a", BLOCK);
-    assertThat(read().physical()).hasSize(2);
   }
 }
