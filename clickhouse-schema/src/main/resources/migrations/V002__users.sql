@@ -9,6 +9,9 @@ CREATE USER IF NOT EXISTS hookline_writer
 GRANT SELECT, INSERT, ALTER, CREATE, DROP, TRUNCATE, OPTIMIZE, SHOW
     ON ${database}.* TO hookline_writer;
 
+-- For SYSTEM REFRESH VIEW and SYSTEM WAIT VIEW, which bring the facts up to date at once.
+GRANT SYSTEM VIEWS ON ${database}.* TO hookline_writer;
+
 -- The sink checks its target tables, their parts and its own settings before it writes.
 GRANT SELECT ON system.* TO hookline_writer;
 
