@@ -10,10 +10,7 @@ SELECT
     d.counted AS counted,
     ifNull(d.why_not, '') AS why_not,
     url AS link,
-    multiIf(
-        method = 'workflow', concat('workflow_run:', toString(deployment_id), '/1'),
-        method = 'release', concat('release:', toString(deployment_id)),
-        concat('deployment:', toString(deployment_id))) AS entity_id
+    entity_id
 FROM v_deployments AS d
 WHERE org = {org:String}
     AND at >= {from:DateTime64(3, 'UTC')} AND at < {to:DateTime64(3, 'UTC')}

@@ -23,7 +23,8 @@ REFRESH EVERY 30 SECOND DEPENDS ON ${database}.v_incidents, ${database}.deployme
     is_rework     Bool COMMENT 'whether it was a rollback, or made while an incident of its service was open',
     counted       Bool COMMENT 'whether the DORA metrics count it',
     why_not       LowCardinality(Nullable(String)) COMMENT 'the reason if they do not',
-    url           String COMMENT 'page of the deployment, such as its log'
+    url           String COMMENT 'page of the deployment, such as its log',
+    entity_id     String COMMENT 'entity_id of its events, such as deployment:1234; for a workflow run those of the first attempt'
 )
 ENGINE = MergeTree ORDER BY (org, created_at, repo_id, deployment_id) EMPTY AS
 WITH
@@ -49,7 +50,11 @@ SELECT
         NOT is_production, 'not production',
         deployment.state IN ('failure', 'error'), 'failed',
         'not successful yet') AS why_not,
-    url
+    url,
+    multiIf(
+        method = 'workflow', concat('workflow_run:', toString(deployment_id), '/1'),
+        method = 'release', concat('release:', toString(deployment_id)),
+        concat('deployment:', toString(deployment_id))) AS entity_id
 FROM (SELECT * FROM ${database}.deployments) AS deployment
 LEFT JOIN
 (
