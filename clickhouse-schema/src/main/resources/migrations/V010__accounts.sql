@@ -8,6 +8,13 @@
 --
 -- So events that come twice, late or in another order give the same rows. These tables need no deduplication window,
 -- and can be filled again at any time: hookline refill.
+--
+-- ClickHouse plans each view again at every insert. Two habits make an insert cheaper:
+--   * Write (body).field, which is planned faster than body.field.
+--   * Start WHERE with the condition that drops most rows: each condition copies the payloads that pass it.
+--
+-- Large tables are sorted by an id that grows with time, before the repository. Their parts then hardly overlap, and FINAL
+-- has little to merge.
 
 -- Accounts that caused an event, or that an event counts for.
 CREATE TABLE IF NOT EXISTS ${database}.accounts

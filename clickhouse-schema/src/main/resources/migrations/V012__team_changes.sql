@@ -21,19 +21,18 @@ WITH JSONExtract(ifNull(payload, ''), 'Tuple(
     team Tuple(id UInt64, slug String),
     member Tuple(id UInt64),
     membership Tuple(user Tuple(id UInt64)))') AS body,
-    if(event_type = 'organization', body.membership.user.id, body.member.id) AS account
+    if(event_type = 'organization', (body).membership.user.id, (body).member.id) AS account
 SELECT
     org,
     source,
     event_id,
     event_time AS at,
-    body.team.id AS team_id,
-    body.team.slug AS team,
+    (body).team.id AS team_id,
+    (body).team.slug AS team,
     if(account > 0, toString(account), '') AS account_id,
     action = 'added' AS joined,
     version
 FROM ${database}.normalized_events
-WHERE source = 'github'
-    AND (event_type, action) IN (
+WHERE (event_type, action) IN (
         ('membership', 'added'), ('membership', 'removed'), ('team', 'deleted'), ('organization', 'member_removed'))
-    AND (team_id > 0 OR event_type = 'organization') AND (account > 0 OR event_type = 'team');
+    AND source = 'github' AND (team_id > 0 OR event_type = 'organization') AND (account > 0 OR event_type = 'team');

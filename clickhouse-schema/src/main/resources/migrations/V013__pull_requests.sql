@@ -41,35 +41,35 @@ WITH
             head Tuple(ref String, repo Tuple(id UInt64)),
             base Tuple(ref String),
             additions UInt64, deletions UInt64, changed_files UInt64))') AS body,
-    body.pull_request AS pr,
-    time(pr.updated_at) AS updated_at
+    (body).pull_request AS pr,
+    time((pr).updated_at) AS updated_at
 SELECT
     org,
     source,
     repo_id,
-    pr.number AS number,
-    pr.id AS id,
-    pr.title AS title,
-    if(pr.user.id > 0, toString(pr.user.id), '') AS author_id,
-    pr.user.login AS author_login,
-    pr.user.type = 'Bot' OR endsWith(pr.user.login, '[bot]') AS author_is_bot,
-    multiIf(pr.merged, 'merged', pr.state = 'closed', 'closed', 'open') AS state,
-    pr.draft AS draft,
-    assumeNotNull(time(pr.created_at)) AS created_at,
-    if(pr.merged, time(pr.merged_at), NULL) AS merged_at,
-    if(pr.state = 'closed', time(pr.closed_at), NULL) AS closed_at,
+    (pr).number AS number,
+    (pr).id AS id,
+    (pr).title AS title,
+    if((pr).user.id > 0, toString((pr).user.id), '') AS author_id,
+    (pr).user.login AS author_login,
+    (pr).user.type = 'Bot' OR endsWith((pr).user.login, '[bot]') AS author_is_bot,
+    multiIf((pr).merged, 'merged', (pr).state = 'closed', 'closed', 'open') AS state,
+    (pr).draft AS draft,
+    assumeNotNull(time((pr).created_at)) AS created_at,
+    if((pr).merged, time((pr).merged_at), NULL) AS merged_at,
+    if((pr).state = 'closed', time((pr).closed_at), NULL) AS closed_at,
     -- An open pull request has one too: a commit that GitHub made to test the merge.
-    if(pr.merged, pr.merge_commit_sha, '') AS merge_commit_sha,
-    pr.head.repo.id AS head_repo_id,
-    pr.head.ref AS head_ref,
-    pr.base.ref AS base_ref,
-    pr.additions AS additions,
-    pr.deletions AS deletions,
-    pr.changed_files AS changed_files,
-    pr.html_url AS url,
+    if((pr).merged, (pr).merge_commit_sha, '') AS merge_commit_sha,
+    (pr).head.repo.id AS head_repo_id,
+    (pr).head.ref AS head_ref,
+    (pr).base.ref AS base_ref,
+    (pr).additions AS additions,
+    (pr).deletions AS deletions,
+    (pr).changed_files AS changed_files,
+    (pr).html_url AS url,
     toUInt64(toUnixTimestamp64Milli(assumeNotNull(updated_at))) * 4194304
-        + multiIf(pr.merged, 3, pr.state = 'closed', 2, action = 'opened', 0, 1) * 524288
+        + multiIf((pr).merged, 3, (pr).state = 'closed', 2, action = 'opened', 0, 1) * 524288
         + cityHash64(payload) % 524288 AS version
 FROM ${database}.normalized_events
-WHERE source = 'github' AND event_type = 'pull_request'
-    AND repo_id > 0 AND pr.id > 0 AND time(pr.created_at) IS NOT NULL AND updated_at IS NOT NULL;
+WHERE event_type = 'pull_request' AND source = 'github'
+    AND repo_id > 0 AND (pr).id > 0 AND time((pr).created_at) IS NOT NULL AND updated_at IS NOT NULL;

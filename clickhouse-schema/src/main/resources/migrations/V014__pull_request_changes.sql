@@ -22,5 +22,5 @@ SELECT
     action,
     toUInt64(0) AS version
 FROM ${database}.normalized_events
-WHERE source = 'github' AND event_type = 'pull_request'
+WHERE event_type = 'pull_request' AND source = 'github'
     AND action IN ('opened', 'ready_for_review', 'converted_to_draft', 'closed', 'reopened') AND pull_request_id > 0;

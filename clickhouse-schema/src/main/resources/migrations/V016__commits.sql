@@ -14,7 +14,7 @@ CREATE TABLE IF NOT EXISTS ${database}.commits
     version           UInt64 COMMENT 'the row with the highest version, which is the first push, wins'
 )
 ENGINE = ReplacingMergeTree(version)
-ORDER BY (org, source, repo_id, on_default_branch, sha)
+ORDER BY (org, source, on_default_branch, repo_id, sha)
 SETTINGS non_replicated_deduplication_window = 0, min_free_disk_bytes_to_perform_insert = 268435456;
 
 CREATE MATERIALIZED VIEW IF NOT EXISTS ${database}.fill_commits TO ${database}.commits AS
@@ -26,25 +26,25 @@ WITH
         commits Array(Tuple(
             id String, distinct Bool, timestamp String,
             added Array(String), removed Array(String), modified Array(String))))') AS body,
-    arrayJoin(arrayZip(arrayEnumerate(body.commits), body.commits)) AS item,
+    arrayJoin(arrayZip(arrayEnumerate((body).commits), (body).commits)) AS item,
     item.2 AS commit
 SELECT
     org,
     source,
     repo_id,
-    body.ref = concat('refs/heads/', body.repository.default_branch) AS on_default_branch,
-    commit.id AS sha,
-    substring(body.ref, 12) AS branch,
-    toDateTime64(body.repository.pushed_at, 3, 'UTC') AS pushed_at,
-    toUInt64(body.repository.pushed_at) * 65536 + item.1 AS place,
-    assumeNotNull(time(commit.timestamp)) AS authored_at,
+    (body).ref = concat('refs/heads/', (body).repository.default_branch) AS on_default_branch,
+    (commit).id AS sha,
+    substring((body).ref, 12) AS branch,
+    toDateTime64((body).repository.pushed_at, 3, 'UTC') AS pushed_at,
+    toUInt64((body).repository.pushed_at) * 65536 + item.1 AS place,
+    assumeNotNull(time((commit).timestamp)) AS authored_at,
     arraySort(arrayDistinct(arrayMap(
         file -> extract(file, '^(?:.*/)?'),
-        arrayConcat(commit.added, commit.removed, commit.modified)))) AS folders,
-    (4294967295 - body.repository.pushed_at) * 4294967296 + cityHash64(payload) % 4294967296 AS version
+        arrayConcat((commit).added, (commit).removed, (commit).modified)))) AS folders,
+    (4294967295 - (body).repository.pushed_at) * 4294967296 + cityHash64(payload) % 4294967296 AS version
 FROM ${database}.normalized_events
-WHERE source = 'github' AND event_type = 'push'
-    AND repo_id > 0 AND body.repository.pushed_at > 0 AND startsWith(body.ref, 'refs/heads/')
-    AND sha <> '' AND time(commit.timestamp) IS NOT NULL
+WHERE event_type = 'push' AND source = 'github'
+    AND repo_id > 0 AND (body).repository.pushed_at > 0 AND startsWith((body).ref, 'refs/heads/')
+    AND sha <> '' AND time((commit).timestamp) IS NOT NULL
     -- On other branches a merge brings many commits that are not new.
-    AND (on_default_branch OR commit.distinct);
+    AND (on_default_branch OR (commit).distinct);

@@ -16,7 +16,7 @@ CREATE TABLE IF NOT EXISTS ${database}.deployment_statuses
     version               UInt64 COMMENT 'the row with the highest version wins'
 )
 ENGINE = ReplacingMergeTree(version)
-ORDER BY (org, source, repo_id, deployment_id, id)
+ORDER BY (org, source, deployment_id, id, repo_id)
 SETTINGS non_replicated_deduplication_window = 0, min_free_disk_bytes_to_perform_insert = 268435456;
 
 CREATE MATERIALIZED VIEW IF NOT EXISTS ${database}.fill_deployment_statuses TO ${database}.deployment_statuses AS
@@ -29,27 +29,27 @@ WITH
         deployment_status Tuple(
             id UInt64, state String, environment String, created_at String, updated_at String,
             log_url String, target_url String))') AS body,
-    body.deployment_status AS status,
-    time(status.updated_at) AS updated_at
+    (body).deployment_status AS status,
+    time((status).updated_at) AS updated_at
 SELECT
     org,
     source,
     repo_id,
-    body.deployment.id AS deployment_id,
-    status.id AS id,
-    status.state AS state,
-    assumeNotNull(time(status.created_at)) AS at,
-    if(status.environment <> '', status.environment, body.deployment.environment) AS environment,
-    body.deployment.production_environment AS is_marked_production,
-    body.deployment.sha AS sha,
-    assumeNotNull(time(body.deployment.created_at)) AS deployment_created_at,
+    (body).deployment.id AS deployment_id,
+    (status).id AS id,
+    (status).state AS state,
+    assumeNotNull(time((status).created_at)) AS at,
+    if((status).environment <> '', (status).environment, (body).deployment.environment) AS environment,
+    (body).deployment.production_environment AS is_marked_production,
+    (body).deployment.sha AS sha,
+    assumeNotNull(time((body).deployment.created_at)) AS deployment_created_at,
     multiIf(
-        status.log_url <> '', status.log_url,
-        status.target_url <> '', status.target_url,
-        concat(body.repository.html_url, '/deployments')) AS url,
+        (status).log_url <> '', (status).log_url,
+        (status).target_url <> '', (status).target_url,
+        concat((body).repository.html_url, '/deployments')) AS url,
     toUInt64(toUnixTimestamp64Milli(assumeNotNull(updated_at))) * 4194304 + cityHash64(payload) % 524288 AS version
 FROM ${database}.normalized_events
-WHERE source = 'github' AND event_type = 'deployment_status'
+WHERE event_type = 'deployment_status' AND source = 'github'
     AND repo_id > 0 AND deployment_id > 0 AND id > 0
-    AND time(status.created_at) IS NOT NULL AND updated_at IS NOT NULL
-    AND time(body.deployment.created_at) IS NOT NULL;
+    AND time((status).created_at) IS NOT NULL AND updated_at IS NOT NULL
+    AND time((body).deployment.created_at) IS NOT NULL;

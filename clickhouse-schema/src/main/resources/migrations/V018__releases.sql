@@ -21,18 +21,18 @@ WITH
     JSONExtract(ifNull(payload, ''), 'Tuple(
         release Tuple(
             id UInt64, tag_name String, prerelease Bool, published_at String, updated_at String, html_url String))') AS body,
-    body.release AS release,
-    time(release.published_at) AS published
+    (body).release AS release,
+    time((release).published_at) AS published
 SELECT
     org,
     source,
     repo_id,
-    release.id AS id,
-    release.tag_name AS tag,
-    release.prerelease AS is_prerelease,
+    (release).id AS id,
+    (release).tag_name AS tag,
+    (release).prerelease AS is_prerelease,
     assumeNotNull(published) AS published_at,
-    release.html_url AS url,
-    toUInt64(toUnixTimestamp64Milli(assumeNotNull(coalesce(time(release.updated_at), published)))) * 4194304
+    (release).html_url AS url,
+    toUInt64(toUnixTimestamp64Milli(assumeNotNull(coalesce(time((release).updated_at), published)))) * 4194304
         + cityHash64(payload) % 524288 AS version
 FROM ${database}.normalized_events
-WHERE source = 'github' AND event_type = 'release' AND repo_id > 0 AND id > 0 AND published IS NOT NULL;
+WHERE event_type = 'release' AND source = 'github' AND repo_id > 0 AND id > 0 AND published IS NOT NULL;

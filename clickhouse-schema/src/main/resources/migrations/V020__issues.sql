@@ -34,34 +34,34 @@ WITH
             created_at String, updated_at String, closed_at String,
             type Tuple(name String), labels Array(Tuple(name String)), assignee Tuple(id UInt64),
             milestone Tuple(due_on String), pull_request Tuple(url String)))') AS body,
-    body.issue AS issue,
-    issue.state = 'closed' AS closed,
-    time(issue.updated_at) AS updated_at
+    (body).issue AS issue,
+    (issue).state = 'closed' AS closed,
+    time((issue).updated_at) AS updated_at
 SELECT
     org,
     source,
-    issue.id AS id,
+    (issue).id AS id,
     repo_id,
-    concat('#', toString(issue.number)) AS issue_key,
-    issue.title AS title,
-    issue.type.name AS type,
+    concat('#', toString((issue).number)) AS issue_key,
+    (issue).title AS title,
+    (issue).type.name AS type,
     '' AS priority,
-    issue.state AS status,
+    (issue).state AS status,
     if(closed, 'done', 'new') AS category,
-    issue.labels.name AS labels,
-    if(issue.assignee.id > 0, toString(issue.assignee.id), '') AS assignee_id,
-    assumeNotNull(time(issue.created_at)) AS created_at,
-    time(issue.milestone.due_on) AS due_at,
-    if(closed, time(issue.closed_at), NULL) AS resolved_at,
-    toUInt64OrZero(extract(issue.body, '(?i)\\bdeployment: ?(\\d+)')) AS named_deployment,
+    (issue).labels.name AS labels,
+    if((issue).assignee.id > 0, toString((issue).assignee.id), '') AS assignee_id,
+    assumeNotNull(time((issue).created_at)) AS created_at,
+    time((issue).milestone.due_on) AS due_at,
+    if(closed, time((issue).closed_at), NULL) AS resolved_at,
+    toUInt64OrZero(extract((issue).body, '(?i)\\bdeployment: ?(\\d+)')) AS named_deployment,
     action IN ('deleted', 'transferred') AS deleted,
-    issue.html_url AS url,
+    (issue).html_url AS url,
     toUInt64(toUnixTimestamp64Milli(assumeNotNull(updated_at))) * 4194304
         + multiIf(deleted, 3, closed, 2, action = 'opened', 0, 1) * 524288
         + cityHash64(payload) % 524288 AS version
 FROM ${database}.normalized_events
-WHERE source = 'github' AND event_type = 'issues' AND issue.pull_request.url = ''
-    AND id > 0 AND time(issue.created_at) IS NOT NULL AND updated_at IS NOT NULL;
+WHERE event_type = 'issues' AND source = 'github' AND (issue).pull_request.url = ''
+    AND id > 0 AND time((issue).created_at) IS NOT NULL AND updated_at IS NOT NULL;
 
 CREATE MATERIALIZED VIEW IF NOT EXISTS ${database}.fill_issues_jira TO ${database}.issues AS
 WITH
@@ -74,34 +74,34 @@ WITH
                 resolutiondate String, issuetype Tuple(name String),
                 priority Tuple(name String), status Tuple(name String, statusCategory Tuple(key String)),
                 assignee Tuple(accountId String, key String, name String), labels Array(String))))') AS body,
-    body.issue.fields AS fields,
-    fields.status.statusCategory.key = 'done' AS done,
-    time(fields.updated) AS updated_at
+    (body).issue.fields AS fields,
+    (fields).status.statusCategory.key = 'done' AS done,
+    time((fields).updated) AS updated_at
 SELECT
     org,
     source,
-    toUInt64OrZero(body.issue.id) AS id,
+    toUInt64OrZero((body).issue.id) AS id,
     repo_id,
-    body.issue.key AS issue_key,
-    fields.summary AS title,
-    fields.issuetype.name AS type,
-    fields.priority.name AS priority,
-    fields.status.name AS status,
-    fields.status.statusCategory.key AS category,
-    fields.labels AS labels,
+    (body).issue.key AS issue_key,
+    (fields).summary AS title,
+    (fields).issuetype.name AS type,
+    (fields).priority.name AS priority,
+    (fields).status.name AS status,
+    (fields).status.statusCategory.key AS category,
+    (fields).labels AS labels,
     multiIf(
-        fields.assignee.accountId <> '', fields.assignee.accountId,
-        fields.assignee.key <> '', fields.assignee.key,
-        fields.assignee.name) AS assignee_id,
-    assumeNotNull(time(fields.created)) AS created_at,
-    time(fields.duedate) AS due_at,
-    time(fields.resolutiondate) AS resolved_at,
-    toUInt64OrZero(extract(fields.description, '(?i)\\bdeployment: ?(\\d+)')) AS named_deployment,
+        (fields).assignee.accountId <> '', (fields).assignee.accountId,
+        (fields).assignee.key <> '', (fields).assignee.key,
+        (fields).assignee.name) AS assignee_id,
+    assumeNotNull(time((fields).created)) AS created_at,
+    time((fields).duedate) AS due_at,
+    time((fields).resolutiondate) AS resolved_at,
+    toUInt64OrZero(extract((fields).description, '(?i)\\bdeployment: ?(\\d+)')) AS named_deployment,
     event_type = 'jira:issue_deleted' AS deleted,
-    concat(extract(body.issue.self, '^https?://[^/]+'), '/browse/', issue_key) AS url,
+    concat(extract((body).issue.self, '^https?://[^/]+'), '/browse/', issue_key) AS url,
     toUInt64(toUnixTimestamp64Milli(assumeNotNull(updated_at))) * 4194304
         + multiIf(deleted, 3, done, 2, event_type = 'jira:issue_created', 0, 1) * 524288
         + cityHash64(payload) % 524288 AS version
 FROM ${database}.normalized_events
 WHERE source = 'jira' AND startsWith(event_type, 'jira:issue_')
-    AND id > 0 AND time(fields.created) IS NOT NULL AND updated_at IS NOT NULL;
+    AND id > 0 AND time((fields).created) IS NOT NULL AND updated_at IS NOT NULL;

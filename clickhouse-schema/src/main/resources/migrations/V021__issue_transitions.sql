@@ -32,7 +32,7 @@ SELECT
     if(action = 'closed', 'done', 'new') AS to_category,
     toUInt64(0) AS version
 FROM ${database}.normalized_events
-WHERE source = 'github' AND event_type = 'issues' AND action IN ('closed', 'reopened') AND issue_id > 0;
+WHERE event_type = 'issues' AND source = 'github' AND action IN ('closed', 'reopened') AND issue_id > 0;
 
 CREATE MATERIALIZED VIEW IF NOT EXISTS ${database}.fill_issue_transitions_jira TO ${database}.issue_transitions AS
 WITH
@@ -41,19 +41,19 @@ WITH
         issue Tuple(id String, fields Tuple(updated String, status Tuple(statusCategory Tuple(key String)))),
         changelog Tuple(items Array(Tuple(
             field String, `from` String, `to` String, fromString String, toString String))))') AS body,
-    arrayJoin(body.changelog.items) AS item,
-    time(body.issue.fields.updated) AS updated_at
+    arrayJoin((body).changelog.items) AS item,
+    time((body).issue.fields.updated) AS updated_at
 SELECT
     org,
     source,
-    toUInt64OrZero(body.issue.id) AS issue_id,
+    toUInt64OrZero((body).issue.id) AS issue_id,
     assumeNotNull(updated_at) AS at,
-    lower(item.field) AS field,
-    item.from AS from_id,
-    item.to AS to_id,
-    item.fromString AS from_name,
-    item.toString AS to_name,
-    body.issue.fields.status.statusCategory.key AS to_category,
+    lower((item).field) AS field,
+    (item).from AS from_id,
+    (item).to AS to_id,
+    (item).fromString AS from_name,
+    (item).toString AS to_name,
+    (body).issue.fields.status.statusCategory.key AS to_category,
     cityHash64(payload) AS version
 FROM ${database}.normalized_events
 WHERE source = 'jira' AND startsWith(event_type, 'jira:issue_')
