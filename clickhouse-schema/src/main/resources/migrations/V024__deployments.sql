@@ -2,6 +2,10 @@
 --
 -- The files from here to V029 join the objects. Refreshable views write the results into tables, so panels read them
 -- within milliseconds. Each refresh replaces the whole table.
+--
+-- Two habits keep the large refreshes short:
+--   * LowCardinality columns become String before a window: sorting them is several times slower.
+--   * query_plan_join_swap_table is off. The server overestimates grouped rows, and would hash the wide side of a join.
 
 -- Deployments of all kinds, each with its service and its place on the default branch. The views below read it.
 CREATE MATERIALIZED VIEW IF NOT EXISTS ${database}.deployments REFRESH EVERY 30 SECOND
@@ -35,17 +39,22 @@ WITH
     (
         SELECT
             org, source, repo_id, deployment_id, 'deployment_status' AS method, '' AS workflow,
-            argMax(status.environment, (at, id)) AS environment,
+            argMax(status.environment, step) AS environment,
             max(status.is_marked_production) AS is_marked_production,
             any(status.sha) AS sha,
             any(deployment_created_at) AS created_at,
             -- "inactive" only says that a newer deployment took over.
-            argMaxIf(status.state, (at, id), status.state <> 'inactive') AS state,
+            argMaxIf(status.state, step, status.state <> 'inactive') AS state,
             minIf(toNullable(at), status.state = 'success') AS succeeded_at,
             maxIf(toNullable(at), status.state = 'success') AS last_succeeded_at,
             maxIf(toNullable(at), status.state IN ('failure', 'error')) AS broke_at,
-            argMax(status.url, (at, id)) AS url
-        FROM (SELECT * FROM ${database}.deployment_statuses FINAL) AS status
+            argMax(status.url, step) AS url
+        FROM
+        (
+            -- One number sorts like (at, id), and is several times faster to compare.
+            SELECT *, bitShiftLeft(toUInt128(toUnixTimestamp64Milli(at)), 64) + id AS step
+            FROM ${database}.deployment_statuses FINAL
+        ) AS status
         GROUP BY org, source, repo_id, deployment_id
         UNION ALL
         SELECT
@@ -99,13 +108,16 @@ WITH
     ),
     placed AS
     (
-        SELECT * EXCEPT (pushed_at, branch_place), if(pushed_at <= created_at, branch_place, 0) AS place
+        SELECT
+            * EXCEPT (commit_hash, pushed_at, branch_place) REPLACE (org::String AS org, source::String AS source),
+            if(pushed_at <= created_at, branch_place, 0) AS place,
+            cityHash64(org, source, repo_id, service, environment, is_delivery) AS series
         FROM deployed
         LEFT JOIN
         (
-            SELECT org, source, repo_id, sha, pushed_at, place AS branch_place
+            SELECT cityHash64(org, source, repo_id, sha) AS commit_hash, pushed_at, place AS branch_place
             FROM ${database}.commits FINAL WHERE on_default_branch
-        ) AS commit USING (org, source, repo_id, sha)
+        ) AS commit ON cityHash64(org, source, repo_id, sha) = commit_hash
     ),
     ordered AS
     (
@@ -116,7 +128,7 @@ WITH
                 AND created_at >= ifNull(anyLast(succeeded_at) OVER earlier, created_at) AS is_rollback
         FROM placed
         WINDOW earlier AS (
-            PARTITION BY org, source, repo_id, service, environment, is_delivery ORDER BY succeeded_at, deployment_id
+            PARTITION BY series ORDER BY succeeded_at, deployment_id
             ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING)
     )
 SELECT
@@ -127,5 +139,6 @@ SELECT
     url
 FROM ordered
 WINDOW later AS (
-    PARTITION BY org, source, repo_id, service, environment, is_delivery ORDER BY succeeded_at, deployment_id
-    ROWS BETWEEN CURRENT ROW AND 1 FOLLOWING);
+    PARTITION BY series ORDER BY succeeded_at, deployment_id
+    ROWS BETWEEN CURRENT ROW AND 1 FOLLOWING)
+SETTINGS query_plan_join_swap_table = 'false';

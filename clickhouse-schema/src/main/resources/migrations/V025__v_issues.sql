@@ -19,7 +19,10 @@ ENGINE = MergeTree ORDER BY (org, at, id) EMPTY AS
 WITH
     changes AS
     (
-        SELECT *, cityHash64(org, source, issue_id) AS issue, cityHash64(org, source, from_id) AS from_status
+        SELECT
+            * REPLACE (
+                org::String AS org, source::String AS source, field::String AS field, to_category::String AS to_category),
+            cityHash64(org, source, issue_id) AS issue, cityHash64(org, source, from_id) AS from_status
         FROM ${database}.issue_transitions FINAL
     )
 SELECT
@@ -49,7 +52,8 @@ LEFT JOIN
     SELECT cityHash64(org, source, to_id) AS from_status, argMax(to_category, at) AS category
     FROM changes WHERE field = 'status' GROUP BY from_status
 ) AS status USING (from_status)
-WINDOW earlier AS (PARTITION BY issue, field ORDER BY at, from_id, to_id ROWS BETWEEN 1 PRECEDING AND CURRENT ROW);
+WINDOW earlier AS (PARTITION BY issue, field ORDER BY at, from_id, to_id ROWS BETWEEN 1 PRECEDING AND CURRENT ROW)
+SETTINGS query_plan_join_swap_table = 'false';
 
 -- Issues of GitHub and Jira.
 CREATE MATERIALIZED VIEW IF NOT EXISTS ${database}.v_issues

@@ -4,10 +4,10 @@ CREATE MATERIALIZED VIEW IF NOT EXISTS ${database}.v_workflow_runs REFRESH EVERY
     org            LowCardinality(String) COMMENT 'organisation',
     source         LowCardinality(String) COMMENT 'provider, such as github',
     repo_id        UInt64 COMMENT 'repository',
-    repo_name      String COMMENT 'newest name of the repository',
+    repo_name      LowCardinality(String) COMMENT 'newest name of the repository',
     run_id         UInt64 COMMENT 'run; a re-run keeps the id',
     attempt        UInt32 COMMENT 'number of the attempt, from 1',
-    workflow       String COMMENT 'name of the workflow',
+    workflow       LowCardinality(String) COMMENT 'name of the workflow',
     event          LowCardinality(String) COMMENT 'what started it, such as push or pull_request',
     branch         String COMMENT 'branch that it ran for',
     conclusion     LowCardinality(Nullable(String)) COMMENT 'such as success, failure or cancelled; NULL until it is completed',
@@ -17,7 +17,8 @@ CREATE MATERIALIZED VIEW IF NOT EXISTS ${database}.v_workflow_runs REFRESH EVERY
     run_seconds    Nullable(Int64) COMMENT 'from then (or from the request) until it was completed',
     url            String COMMENT 'its page'
 )
-ENGINE = MergeTree ORDER BY (org, started_at, repo_id, run_id, attempt) EMPTY AS
+-- The panels filter by repository and group by workflow.
+ENGINE = MergeTree ORDER BY (org, repo_id, workflow, started_at) EMPTY AS
 WITH
     if(status = 'completed', toNullable(updated_at), NULL) AS completed_at,
     -- The clocks of runs and jobs may differ by a second.
@@ -40,4 +41,5 @@ LEFT JOIN
 (
     SELECT cityHash64(org, source, repo_id, run_id, attempt) AS id, min(started_at) AS job_started_at
     FROM ${database}.workflow_jobs FINAL GROUP BY id
-) AS job USING (id);
+) AS job USING (id)
+SETTINGS query_plan_join_swap_table = 'false';
