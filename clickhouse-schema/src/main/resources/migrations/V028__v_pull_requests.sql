@@ -101,8 +101,10 @@ WITH
         ) AS commit
         ASOF INNER JOIN
         (
-            SELECT pull_request, branch, ifNull(closed_at, toDateTime64('2200-01-01', 3, 'UTC')) AS open_until
-            FROM requests
+            -- Of several that are open, the oldest gets the commits. ASOF JOIN would take any of them.
+            SELECT argMin(pull_request, id) AS pull_request, branch,
+                ifNull(closed_at, toDateTime64('2200-01-01', 3, 'UTC')) AS open_until
+            FROM requests GROUP BY branch, open_until
         ) AS request ON commit.branch = request.branch AND commit.pushed_at <= request.open_until
     ),
     services AS
@@ -148,6 +150,8 @@ WITH
     (
         SELECT
             deployment_id, succeeded_at,
+            -- One number that sorts like (succeeded_at, deployment_id).
+            bitShiftLeft(toUInt128(toUnixTimestamp64Milli(assumeNotNull(succeeded_at))), 64) + deployment_id AS rank,
             arrayJoin([
                 if(place > 0, ('commit', place), ('unknown commit', created_ms)),
                 ('any commit', created_ms)]) AS point,
@@ -162,15 +166,15 @@ WITH
     (
         SELECT
             merge.pull_request AS pull_request,
-            min((
-                delivery.succeeded_at, delivery.deployment_id,
-                if(merge.point.1 = 'commit', 'commit', 'time'))) AS delivery
+            min(delivery.succeeded_at) AS deployed_at,
+            argMin(toNullable(delivery.deployment_id), delivery.rank) AS deployment_id,
+            argMin(toNullable(if(merge.point.1 = 'commit', 'commit', 'time')), delivery.rank) AS link_method
         FROM merges AS merge
         ASOF INNER JOIN
         (
             -- Without those that a later one overtook, the next one on the line is the first one that succeeded.
             SELECT *, position > max(position) OVER (
-                PARTITION BY line ORDER BY succeeded_at, deployment_id
+                PARTITION BY line ORDER BY rank
                 ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING) AS is_new
             FROM deliveries
             QUALIFY is_new
@@ -196,10 +200,7 @@ SELECT
     created_at, ready_at, first_commit_at,
     arrayFirstOrNull(at -> ifNull(at >= ready_at, false), reviews_by_others.1) AS first_review_at,
     arrayFirstOrNull((at, approved) -> approved, reviews_by_others.1, reviews_by_others.4) AS approved_at,
-    merged_at, closed_at,
-    nullIf(delivery.1, toDateTime64(0, 3, 'UTC')) AS deployed_at,
-    nullIf(delivery.2, 0) AS deployment_id,
-    nullIf(delivery.3, '') AS link_method,
+    merged_at, closed_at, deployed_at, deployment_id, link_method,
     additions, deletions, changed_files,
     arrayCount(review -> review.3, reviews_by_others) AS reviews,
     dateDiff('second', started_at, ready_at) AS coding_seconds,
@@ -228,4 +229,5 @@ LEFT JOIN
 (
     SELECT pull_request, min(toNullable(authored_at)) AS first_commit_at FROM branch_commits GROUP BY pull_request
 ) AS written USING (pull_request)
-LEFT JOIN delivered USING (pull_request);
+LEFT JOIN delivered USING (pull_request)
+SETTINGS query_plan_join_swap_table = 'false';

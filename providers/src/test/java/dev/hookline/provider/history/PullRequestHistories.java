@@ -18,6 +18,7 @@ final class PullRequestHistories {
 
   static void addTo(Histories histories) {
     addTimes(histories);
+    addFirstCommits(histories);
     addReviews(histories);
     addLinks(histories);
     addPeople(histories);
@@ -77,6 +78,9 @@ final class PullRequestHistories {
               "closed - 2 10:00 closed without a merge",
               "open - - not merged yet");
         });
+  }
+
+  private static void addFirstCommits(Histories histories) {
     histories.add(
         "a branch name that is used again starts with its own commits",
         h -> {
@@ -87,6 +91,13 @@ final class PullRequestHistories {
               "SELECT first_commit_at, coding_seconds FROM v_pull_requests ORDER BY number",
               "2 08:00 3600",
               "4 08:00 3600");
+        });
+    histories.add(
+        "of two open pull requests of one branch the older one gets the commits",
+        h -> {
+          h.open("2 09:00", "fix");
+          h.open("4 09:00", "fix");
+          h.expect("SELECT first_commit_at FROM v_pull_requests ORDER BY number", "2 08:00", "-");
         });
     histories.add(
         "a rebase does not change when the first commit was written",
