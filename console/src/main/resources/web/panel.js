@@ -56,7 +56,7 @@ function chartAndTable(panel, table, facts, actions) {
 }
 
 function valueView([metric, value, before, change, band, trend], link) {
-  const comparison = before.value === null ? "no data before"
+  const comparison = before.value === null ? "nothing to compare with"
     : change.value === null ? `before: ${before.text}` : `${change.text} from ${before.text}`;
   return element(link ? "a" : "div", { href: link?.({ facts: metric.value }) },
     element("span", { class: "label" }, metric.text),

@@ -3,6 +3,10 @@
 -- about: How fast changes are delivered and how often that fails, compared with as much time before.
 WITH
     dateDiff('second', {from:DateTime64(3, 'UTC')}, {to:DateTime64(3, 'UTC')}) AS seconds,
+    -- The time before the first event, and the future, say nothing about how often an organisation deploys.
+    (SELECT min(hour) FROM v_event_counts WHERE org = {org:String}) AS first_event,
+    least(seconds, greatest(604800, dateDiff('second',
+        greatest({from:DateTime64(3, 'UTC')}, first_event), least({to:DateTime64(3, 'UTC')}, now64(3))))) AS observed_seconds,
     dora AS
     (
         SELECT
@@ -10,7 +14,7 @@ WITH
             grouping(period_start) = 1 AS is_total,
             period_start,
             toFloat64(countIf(fact = 'deployment')) AS deployments,
-            uniqExactIf(toDate(at, {tz:String}), fact = 'deployment') * 604800 / seconds AS days_a_week,
+            uniqExactIf(toDate(at, {tz:String}), fact = 'deployment') * 604800 / observed_seconds AS days_a_week,
             toFloat64(quantileExactInclusiveIf(0.5)(lead_seconds, fact = 'change')) AS lead_time,
             toFloat64(quantileExactInclusiveIf(0.5)(recovery_seconds, recovery_seconds IS NOT NULL)) AS recovery_time,
             countIf(failed) / nullIf(deployments, 0) AS failure_rate,
@@ -28,7 +32,8 @@ SELECT
     m.2 AS metric,
     m.3 AS unit,
     maxIf(m.4, is_total AND NOT is_before) AS value,
-    maxIf(m.4, is_total AND is_before) AS before,
+    if(m.1 = 1 AND first_event > {from:DateTime64(3, 'UTC')} - toIntervalSecond(seconds),
+        NULL, maxIf(m.4, is_total AND is_before)) AS before,
     if(value IS NULL, '', maxIf(m.5, is_total AND NOT is_before)) AS band,
     arraySort(groupArrayIf((period_start, m.4), NOT is_total AND NOT is_before)).2 AS trend
 FROM

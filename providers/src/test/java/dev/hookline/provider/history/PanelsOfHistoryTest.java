@@ -126,6 +126,16 @@ class PanelsOfHistoryTest {
     }
   }
 
+  @Test
+  void theTimeBeforeTheFirstEventDoesNotLowerTheFrequencyOfDeployments() {
+    String sql = Panels.all().get("dora").sql();
+    List<String> years = database.read(sql, with(ALL, "from", "2022-01-03 00:00:00")).get(0);
+    List<String> weeks = database.read(sql, with(ALL, "from", "2026-02-09 00:00:00")).get(0);
+
+    assertThat(years.subList(3, 5)).as("before, band").containsExactly("-", "high");
+    assertThat(weeks.get(3)).as("before").matches("[1-9]\\d*");
+  }
+
   /** All of the time is in one year, so the charts have one row. */
   @Test
   void theChartsAreTheTotalsOfTheirExplanations() {
