@@ -3,6 +3,7 @@ package dev.hookline.schema;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.devstack.clickhouse.ClickHouseServer;
+import dev.hookline.schema.internal.SqlFiles;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -136,7 +137,8 @@ abstract class EventsByHourContract {
   }
 
   private void migrate() {
-    new Migrator(database.settings()).migrate();
+    // The later files add objects and facts, and take most of the time.
+    database.migrate(SqlFiles.migrations().stream().filter(file -> file.version() < 10).toList());
     stopMerges();
   }
 

@@ -27,7 +27,7 @@ class SinkBenchTest {
             500,
             64_000_000,
             256,
-            List.of(),
+            List.of("-XX:TieredStopAtLevel=1"),
             false,
             folder);
 

@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -65,6 +66,11 @@ class BrokenPayloadsTest {
   @BeforeAll
   static void migrate() {
     database = new EventDatabase(STACK.clickHouse(), "broken");
+  }
+
+  @AfterAll
+  static void drop() {
+    database.drop();
   }
 
   @Test

@@ -82,6 +82,11 @@ public final class EventDatabase {
     RefreshableViews.refresh(name).forEach(this::run);
   }
 
+  /** Drops the database, so that its views are not refreshed during later tests. */
+  public void drop() {
+    run("DROP DATABASE " + name);
+  }
+
   /** Runs a statement and returns its lines, with blanks between the columns and - for NULL. */
   public List<String> run(String sql) {
     return ask(sql, "").lines().map(line -> line.replace('\t', ' ')).toList();

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -62,6 +63,11 @@ class MetricsOfHistoriesTest {
     }
     database.insert("catalogs", catalogs);
     database.refreshFacts();
+  }
+
+  @AfterAll
+  static void drop() {
+    database.drop();
   }
 
   @TestFactory

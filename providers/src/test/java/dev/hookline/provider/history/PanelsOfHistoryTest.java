@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.assertj.core.data.Offset;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -55,6 +56,11 @@ class PanelsOfHistoryTest {
             .map(EventDatabase::row)
             .toList());
     database.refreshFacts();
+  }
+
+  @AfterAll
+  static void drop() {
+    database.drop();
   }
 
   @Test
