@@ -30,6 +30,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -44,12 +46,20 @@ class TablesReaderTest {
   private static final String SHA256_OF_BRACES =
       "44136fa355b3678a1146ad16f7e8649e94fb4fc21fe77e8310c060f61caaff8a";
 
-  private String database;
-  private ClickHouseHttp writer;
-  private ClickHouseHttp analyst;
+  /** Shared until a test changes a definition, because a migration takes seconds. Else null. */
+  private static String database;
+
+  private static ClickHouseHttp writer;
+  private static ClickHouseHttp analyst;
+  private boolean definitionChanged;
 
   @BeforeEach
-  void migrate() {
+  void migrateOrEmpty() {
+    if (database != null) {
+      tables("engine = 'ReplacingMergeTree' AND total_rows > 0")
+          .forEach(table -> run("TRUNCATE TABLE " + table));
+      return;
+    }
     EmbeddedClickHouse server = STACK.clickHouse();
     database = "chaos" + UUID.randomUUID().toString().replace("-", "");
     URI uri = URI.create(server.httpUrl());
@@ -66,14 +76,31 @@ class TablesReaderTest {
         new ClickHouseHttp(uri, EmbeddedClickHouse.ANALYST, server.analystPassword(), database);
     run(Ledger.create(database));
     run(MergeHold.hold(database));
+    definitionChanged = false;
   }
 
   @AfterEach
-  void drop() {
-    run("DROP DATABASE " + database);
+  void dropIfChanged() {
+    if (definitionChanged) {
+      drop();
+    }
+  }
+
+  @AfterAll
+  static void drop() {
+    if (database != null) {
+      writer.text("DROP DATABASE " + database, "TSV");
+      database = null;
+    }
+  }
+
+  private static Stream<String> tables(String where) {
+    String sql = "SELECT name FROM system.tables WHERE database = currentDatabase() AND " + where;
+    return writer.text(sql, "TSV").lines();
   }
 
   private void run(String sql) {
+    definitionChanged |= sql.matches("(CREATE|ALTER|DROP) .*");
     writer.text(sql, "TabSeparated");
   }
 
@@ -338,11 +365,7 @@ class TablesReaderTest {
   @Test
   void heldPartsAreNotMergedAndARestartDoesNotChangeThat() {
     // They would take most of the time of each insert.
-    writer
-        .text(
-            "SELECT name FROM system.tables WHERE database = currentDatabase() AND startsWith(name, 'fill_') AND name <> 'fill_chaos_ledger'",
-            "TSV")
-        .lines()
+    tables("startsWith(name, 'fill_') AND name <> 'fill_chaos_ledger'")
         .forEach(view -> run("DROP VIEW " + view));
     for (int i = 0; i < 40; i++) {
       insertEvent("a", BLOCK);
