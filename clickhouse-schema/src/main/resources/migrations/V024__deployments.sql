@@ -79,20 +79,25 @@ WITH
     ),
     deployed AS
     (
+        WITH
+            arrayFilter(known -> known.repository = repo_name, services) AS of_repository,
+            arrayFilter(known -> lower(known.environment) = lower(environment), of_repository) AS of_environment,
+            if(empty(of_environment), arrayFilter(known -> known.environment = '', of_repository), of_environment) AS matching
         SELECT
             * EXCEPT (environment, workflow, is_marked_production, rules, production, services),
             arrayFirst(rule -> rule.by = method AND rule.name IN ('', workflow), rules) AS rule,
             if(found.environment <> '', found.environment, rule.environment) AS environment,
             multiIf(
+                -- a pre-release
+                method = 'release' AND NOT is_marked_production, false,
                 -- only workflows and releases
                 environment = '', is_marked_production,
                 notEmpty(production), has(production, lower(environment)),
                 match(lower(environment), '^(prod|production|live)([-_/ ]|$)')
                     OR (is_marked_production AND method = 'deployment_status')) AS is_production,
             is_production AND succeeded_at IS NOT NULL AS is_delivery,
-            arrayFirst(
-                known -> known.repository = repo_name AND known.environment IN ('', environment),
-                services) AS known_service,
+            -- The service that names the environment wins. Several that are deployed together count as their repository.
+            arrayFirst(known -> length(matching) = 1, matching) AS known_service,
             if(known_service.name <> '', known_service.name, repo_name) AS service,
             if(known_service.path = '', '', replaceRegexpOne(known_service.path, '/*$', '/')) AS path
         FROM found
@@ -121,11 +126,19 @@ WITH
     ),
     ordered AS
     (
+        WITH
+            groupArray(cityHash64(sha)) OVER (
+                PARTITION BY series ORDER BY succeeded_at, deployment_id
+                ROWS BETWEEN 10 PRECEDING AND 1 PRECEDING) AS recent_commits,
+            -- Without a place, a commit is the older one if it was live before the current one.
+            if(place > 0,
+                place < ifNull(anyLast(nullIf(place, 0)) OVER earlier, 0),
+                sha <> '' AND indexOf(recent_commits, cityHash64(sha))
+                    BETWEEN 1 AND indexOf(recent_commits, recent_commits[-1]) - 1) AS is_older
         SELECT
             *,
             -- One that was created before the newer commit was live is no rollback. It was only slower.
-            is_delivery AND place > 0 AND place < ifNull(anyLast(nullIf(place, 0)) OVER earlier, 0)
-                AND created_at >= ifNull(anyLast(succeeded_at) OVER earlier, created_at) AS is_rollback
+            is_delivery AND is_older AND created_at >= ifNull(anyLast(succeeded_at) OVER earlier, created_at) AS is_rollback
         FROM placed
         WINDOW earlier AS (
             PARTITION BY series ORDER BY succeeded_at, deployment_id

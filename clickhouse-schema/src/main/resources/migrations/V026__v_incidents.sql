@@ -23,9 +23,19 @@ WITH
             issue.*,
             arrayDistinct(arrayConcat(
                 if(source = 'github', [project], []),
-                arrayFilter(known -> project IN (known.repository, known.project), catalog.services).name)) AS services
+                arrayFilter(
+                    (name, known) -> project IN (known.repository, known.project),
+                    catalog.deployed_as, catalog.services))) AS services
         FROM (SELECT * FROM ${database}.v_issues) AS issue
-        INNER JOIN (SELECT * FROM ${database}.v_catalog) AS catalog USING (org)
+        INNER JOIN
+        (
+            -- Services that are deployed together count as their repository.
+            WITH arrayMap(known -> (known.repository, lower(known.environment)), services) AS targets
+            SELECT *, arrayMap(
+                (known, target) -> if(countEqual(targets, target) > 1, known.repository, known.name),
+                services, targets) AS deployed_as
+            FROM ${database}.v_catalog
+        ) AS catalog USING (org)
         WHERE hasAny(catalog.incident_labels, arrayMap(label -> lower(label), issue.labels))
             OR has(catalog.incident_types, lower(ifNull(issue.type, '')))
     ),
@@ -43,9 +53,13 @@ SELECT
 FROM incidents
 LEFT JOIN
 (
-    SELECT org, source, id, argMax(toNullable(delivery.deployment_id), delivery.succeeded_at) AS last_deployment
+    SELECT org, source, id, argMax(toNullable(delivery.newest), (delivery.succeeded_at, delivery.newest)) AS last_deployment
     FROM (SELECT org, source, id, created_at, arrayJoin(services) AS service FROM incidents) AS incident
-    ASOF INNER JOIN deliveries AS delivery
+    ASOF INNER JOIN
+    (
+        -- Of several that succeeded at once, ASOF JOIN would take any.
+        SELECT org, service, succeeded_at, max(deployment_id) AS newest FROM deliveries GROUP BY org, service, succeeded_at
+    ) AS delivery
         ON incident.org = delivery.org AND incident.service = delivery.service
         AND incident.created_at >= delivery.succeeded_at
     GROUP BY org, source, id

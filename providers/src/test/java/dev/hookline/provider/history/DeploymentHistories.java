@@ -43,6 +43,27 @@ final class DeploymentHistories {
               "true");
         });
     histories.add(
+        "without push events a return to an earlier commit is a rollback",
+        h -> {
+          String older = h.push("2 09:00");
+          String newer = h.push("2 10:00");
+          h.deploy("2 09:10", older);
+          h.deploy("2 10:10", newer);
+          h.merged("2 10:00", "2 11:00", "fix");
+          h.deploy("2 12:00", older);
+          h.deploy("2 13:00", h.shop.head());
+          h.deploy("2 14:00", h.shop.head());
+          h.withoutEvents("push");
+          h.expect(
+              FAILURES,
+              "2 09:15 false - false",
+              "2 10:15 true 2 12:05 false",
+              "2 12:05 false - true",
+              "2 13:05 false - false",
+              "2 14:05 false - false");
+          h.expect("SELECT deployed_at FROM v_pull_requests", "2 13:05");
+        });
+    histories.add(
         "going forward again after a rollback is no rollback",
         h -> {
           String first = h.push("2 09:00");
@@ -203,6 +224,16 @@ final class DeploymentHistories {
           h.expect("SELECT succeeded_at FROM v_deployments WHERE failed", "2 09:05");
         });
     histories.add(
+        "of deployments that succeeded in the same second the newest gets the incident",
+        h -> {
+          String sha = h.push("2 08:00");
+          h.deploy("2 09:00", sha, "prod-eu");
+          h.deploy("2 09:00", sha, "prod-us");
+          Deployment newest = h.deploy("2 09:00", sha, "prod-asia");
+          h.shop.issue(h.bob, at("2 10:00"), null, "incident");
+          h.expect("SELECT deployment_id FROM v_incidents", "" + newest.id());
+        });
+    histories.add(
         "an incident during a deployment never gives a negative recovery",
         h -> {
           Deployment deployment = h.deploy("2 09:00", h.push("2 08:00"));
@@ -276,6 +307,43 @@ final class DeploymentHistories {
           h.expect(
               "SELECT method, succeeded_at, counted FROM v_deployments", "release 2 10:00 true");
           h.expect("SELECT deployed_at, link_method FROM v_pull_requests", "2 10:00 time");
+        });
+    histories.add(
+        "a pre-release is not production, whatever environment releases have",
+        h -> {
+          h.catalog("{'deployments': [{'by': 'release', 'environment': 'production'}]}");
+          h.merged("2 08:00", "2 09:00", "fix");
+          h.shop.release(h.ada, at("2 10:00"), "v1-rc1");
+          h.replace("\"prerelease\":false", "\"prerelease\":true");
+          h.shop.release(h.ada, at("3 10:00"), "v1");
+          h.expect("SELECT counted FROM v_deployments ORDER BY created_at", "false", "true");
+          h.expect("SELECT deployed_at FROM v_pull_requests", "3 10:00");
+        });
+    histories.add(
+        "services that are deployed together keep their changes and incidents",
+        h -> {
+          h.catalog(
+              ("{'services': [{'name': 'api', 'repository': '%1$s/shop', 'path': 'api'},"
+                      + "{'name': 'web', 'repository': '%1$s/shop', 'path': 'web', 'project': 'WEB'}]}")
+                  .formatted(h.org()));
+          h.merged("2 08:00", "2 09:00", "one", "api/Cart.java");
+          h.merged("2 08:00", "2 09:10", "two", "web/cart.ts");
+          h.deploy("2 10:00", h.shop.head());
+          h.company.jiraProject("WEB").issue(h.bob, at("2 11:00"), "Incident", "High");
+          h.expect("SELECT deployed_at FROM v_pull_requests", "2 10:05", "2 10:05");
+          h.expect("SELECT service, incidents FROM v_deployments", h.org() + "/shop 1");
+        });
+    histories.add(
+        "the service that names the environment wins, in upper or lower case",
+        h -> {
+          h.catalog(
+              ("{'services': [{'name': 'api', 'repository': '%1$s/shop'},"
+                      + "{'name': 'web', 'repository': '%1$s/shop', 'environment': 'prod-web'}]}")
+                  .formatted(h.org()));
+          h.deploy("2 09:00", h.push("2 08:00"));
+          h.deploy("2 10:00", h.shop.head(), "prod-web");
+          h.deploy("2 11:00", h.shop.head(), "Prod-Web");
+          h.expect("SELECT service FROM v_deployments ORDER BY created_at", "api", "web", "web");
         });
     histories.add(
         "a service gets the changes of its folder",

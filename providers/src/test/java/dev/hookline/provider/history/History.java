@@ -118,6 +118,11 @@ final class History {
   /** Gives an issue a text in all webhooks so far. */
   void describe(Issue issue, String text) {
     String url = "\"html_url\":\"" + issue.url() + "\"";
+    replace(url, url + ",\"body\":\"" + text + "\"");
+  }
+
+  /** Replaces a text in all webhooks so far. */
+  void replace(String text, String replacement) {
     webhooks.replaceAll(
         webhook ->
             new Webhook(
@@ -125,9 +130,7 @@ final class History {
                 webhook.eventType(),
                 webhook.deliveryId(),
                 webhook.at(),
-                new String(webhook.body(), UTF_8)
-                    .replace(url, url + ",\"body\":\"" + text + "\"")
-                    .getBytes(UTF_8)));
+                new String(webhook.body(), UTF_8).replace(text, replacement).getBytes(UTF_8)));
   }
 
   /**
