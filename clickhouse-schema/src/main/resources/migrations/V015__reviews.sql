@@ -9,6 +9,7 @@ CREATE TABLE IF NOT EXISTS ${database}.reviews
     id           UInt64 COMMENT 'the provider''s id of the review or comment',
     submitted_at DateTime64(3, 'UTC') COMMENT 'when it was submitted',
     reviewer_id  String COMMENT 'account that wrote it; empty if it was deleted',
+    is_by_author Bool COMMENT 'whether that account opened the pull request',
     state        LowCardinality(String) COMMENT 'approved, changes_requested, commented or dismissed',
     deleted      Bool COMMENT 'whether it was deleted',
     version      UInt64 COMMENT 'the row with the highest version wins'
@@ -21,8 +22,8 @@ CREATE MATERIALIZED VIEW IF NOT EXISTS ${database}.fill_reviews TO ${database}.r
 WITH
     text -> if(match(text, '^(19[7-9]|20[0-9])[0-9]-'), parseDateTime64BestEffortOrNull(text, 3, 'UTC'), NULL) AS time,
     JSONExtract(ifNull(payload, ''), 'Tuple(
-        pull_request Tuple(number UInt64, updated_at String),
-        issue Tuple(number UInt64, pull_request Tuple(url String)),
+        pull_request Tuple(number UInt64, updated_at String, user Tuple(id UInt64)),
+        issue Tuple(number UInt64, pull_request Tuple(url String), user Tuple(id UInt64)),
         review Tuple(id UInt64, state String, submitted_at String, user Tuple(id UInt64)),
         comment Tuple(id UInt64, created_at String, updated_at String, user Tuple(id UInt64)))') AS body,
     event_type = 'pull_request_review' AS is_review,
@@ -39,6 +40,7 @@ SELECT
     if(is_review, (body).review.id, (body).comment.id) AS id,
     assumeNotNull(written_at) AS submitted_at,
     if(user_id > 0, toString(user_id), '') AS reviewer_id,
+    user_id = if(event_type = 'issue_comment', (body).issue.user.id, (body).pull_request.user.id) AS is_by_author,
     if(is_review, lower((body).review.state), 'commented') AS state,
     action = 'deleted' AS deleted,
     toUInt64(toUnixTimestamp64Milli(assumeNotNull(updated_at))) * 4194304

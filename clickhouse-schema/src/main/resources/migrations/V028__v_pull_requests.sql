@@ -23,7 +23,7 @@ REFRESH EVERY 30 SECOND DEPENDS ON ${database}.deployments, ${database}.v_teams
     created_at      DateTime64(3, 'UTC') COMMENT 'when it was opened',
     ready_at        Nullable(DateTime64(3, 'UTC')) COMMENT 'when it was ready for review first; NULL if it was a draft all the time',
     first_commit_at Nullable(DateTime64(3, 'UTC')) COMMENT 'when its first commit was written; NULL if no push reported it',
-    first_review_at Nullable(DateTime64(3, 'UTC')) COMMENT 'first review or comment by another human, after ready_at and before the merge',
+    first_review_at Nullable(DateTime64(3, 'UTC')) COMMENT 'first review or comment by another human, after ready_at and before it was merged or closed',
     approved_at     Nullable(DateTime64(3, 'UTC')) COMMENT 'first approval by another human before the merge',
     merged_at       Nullable(DateTime64(3, 'UTC')) COMMENT 'when it was merged',
     closed_at       Nullable(DateTime64(3, 'UTC')) COMMENT 'when it was merged or closed',
@@ -189,7 +189,8 @@ WITH
     -- The end of a draft is dated by the last change of the pull request, which may be seconds later.
     if(became_ready_at > merged_at, merged_at, became_ready_at) AS ready_at,
     arrayFilter(
-        review -> review.2 <> person AND ifNull(review.1 <= merged_at, true), reviewed.reviews) AS reviews_by_others
+        review -> review.2 <> person AND ifNull(review.1 <= ifNull(merged_at, closed_at), true),
+        reviewed.reviews) AS reviews_by_others
 SELECT
     org, source, repo_id, repo_name, number, id, title, state, draft, base_ref,
     nullIf(request.author_id, '') AS author_id,

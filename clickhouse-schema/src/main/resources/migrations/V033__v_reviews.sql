@@ -1,4 +1,4 @@
--- Reviews by humans, without comments.
+-- Reviews by humans, without comments. GitHub reports an author's reply as a review too; those are left out.
 CREATE MATERIALIZED VIEW IF NOT EXISTS ${database}.v_reviews REFRESH EVERY 30 SECOND DEPENDS ON ${database}.v_teams
 (
     org          LowCardinality(String) COMMENT 'organisation',
@@ -19,7 +19,7 @@ SELECT
 FROM
 (
     SELECT *, cityHash64(org, source, reviewer_id) AS account
-    FROM ${database}.reviews FINAL WHERE kind = 'review' AND NOT deleted
+    FROM ${database}.reviews FINAL WHERE kind = 'review' AND NOT deleted AND NOT is_by_author
 ) AS review
 INNER JOIN
 (

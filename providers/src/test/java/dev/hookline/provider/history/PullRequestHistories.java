@@ -155,6 +155,22 @@ final class PullRequestHistories {
               "- 2 10:00 1 600 0");
         });
     histories.add(
+        "a comment on a closed pull request is no first review",
+        h -> {
+          PullRequest change = h.open("2 09:00", "fix");
+          change.close(h.ada, at("2 10:00"));
+          change.comment(h.bob, at("20 10:00"));
+          h.expect("SELECT first_review_at, pickup_seconds FROM v_pull_requests", "- -");
+        });
+    histories.add(
+        "replies of the author are no review load",
+        h -> {
+          PullRequest change = h.open("2 09:00", "fix");
+          change.review(h.bob, at("2 10:00"), "changes_requested");
+          change.review(h.ada, at("2 11:00"), "commented");
+          h.expect("SELECT submitted_at FROM v_reviews", "2 10:00");
+        });
+    histories.add(
         "a dismissed approval is a review",
         h -> {
           PullRequest change = h.open("2 09:00", "fix");
@@ -301,6 +317,16 @@ final class PullRequestHistories {
               "SELECT team, member_from, member_until FROM v_teams ORDER BY team",
               "core 2 08:00 3 08:00",
               "web 3 08:00 4 08:00");
+        });
+    histories.add(
+        "a member from the catalog can leave the team",
+        h -> {
+          h.catalog("{'teams': [{'name': 'core', 'members': ['github:ada']}]}");
+          h.open("2 09:00", "one");
+          h.company.team("core").remove(h.ada, at("3 08:00"));
+          h.open("4 09:00", "two");
+          h.expect("SELECT teams FROM v_pull_requests ORDER BY number", "['core']", "[]");
+          h.expect("SELECT team, member_until FROM v_teams", "core 3 08:00");
         });
     histories.add(
         "the catalog knows members from before the first event",
