@@ -11,6 +11,7 @@ SELECT
     multiIf(
         counted, '',
         author_kind = 'bot', 'bot',
+        reviews > 0, 'reviewed only as a draft',
         state = 'merged', 'merged without review',
         state = 'closed', 'closed without review',
         draft, 'draft',

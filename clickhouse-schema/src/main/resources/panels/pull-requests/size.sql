@@ -7,7 +7,7 @@ SELECT
     count() AS pull_requests,
     quantileExactInclusiveIf(0.5)(pickup_seconds, first_review_at IS NOT NULL) AS time_to_first_review_seconds,
     quantileExactInclusive(0.5)(pickup_seconds + review_seconds) AS time_to_merge_seconds,
-    countIf(first_review_at IS NULL) / pull_requests AS without_review_share
+    countIf(first_review_at IS NULL AND reviews = 0) / pull_requests AS without_review_share
 FROM
 (
     SELECT *, 1 + arrayCount(limit -> additions + deletions > limit, [10, 100, 500, 1000]) AS size
