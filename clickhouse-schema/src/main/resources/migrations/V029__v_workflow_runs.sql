@@ -40,6 +40,7 @@ LEFT JOIN
 LEFT JOIN
 (
     SELECT cityHash64(org, source, repo_id, run_id, attempt) AS id, min(started_at) AS job_started_at
-    FROM ${database}.workflow_jobs FINAL GROUP BY id
+    -- A skipped job has a start too, but never had a machine.
+    FROM ${database}.workflow_jobs FINAL WHERE conclusion <> 'skipped' GROUP BY id
 ) AS job USING (id)
 SETTINGS query_plan_join_swap_table = 'false';

@@ -81,6 +81,18 @@ final class IssueHistories {
               "SELECT service, incidents, recovery_seconds FROM v_deployments", "cart 1 10800");
         });
     histories.add(
+        "a skipped job does not end the wait for a machine",
+        h -> {
+          h.push("2 08:00");
+          WorkflowRun run = h.shop.workflowRun(h.ada, at("2 09:00"), "ci", "push", "main");
+          WorkflowRun.Job skipped = run.job(at("2 09:00"), "publish");
+          skipped.start(at("2 09:00"));
+          skipped.complete(at("2 09:00"), "skipped");
+          run.job(at("2 09:00"), "test").start(at("2 09:10"));
+          run.complete(at("2 09:15"), "success");
+          h.expect("SELECT queued_seconds, run_seconds FROM v_workflow_runs", "600 300");
+        });
+    histories.add(
         "a re-run that passes is another attempt",
         h -> {
           h.push("2 08:00");
