@@ -1,7 +1,8 @@
--- A time of each day, so that periods in which nothing happened have a row too.
+-- A time of each day, so that periods in which nothing happened have a row too. The step is 12 hours, because a day
+-- may have only 23.
 CREATE VIEW IF NOT EXISTS ${database}.v_days AS
-SELECT least({from:DateTime64(3, 'UTC')} + toIntervalDay(number), {to:DateTime64(3, 'UTC')} - toIntervalMillisecond(1)) AS at
-FROM numbers(toUInt64(greatest(0, dateDiff('day', {from:DateTime64(3, 'UTC')}, {to:DateTime64(3, 'UTC')}) + 2)))
+SELECT least({from:DateTime64(3, 'UTC')} + toIntervalHour(12 * number), {to:DateTime64(3, 'UTC')} - toIntervalMillisecond(1)) AS at
+FROM numbers(toUInt64(greatest(0, 2 * dateDiff('day', {from:DateTime64(3, 'UTC')}, {to:DateTime64(3, 'UTC')}) + 3)))
 WHERE {from:DateTime64(3, 'UTC')} < {to:DateTime64(3, 'UTC')};
 
 -- What the DORA metrics add up: the rows of v_deployments and v_pull_requests with counted = 1.
@@ -33,7 +34,7 @@ UNION ALL
 SELECT org, 'change', id, assumeNotNull(deployed_at), repo_id, teams, lead_seconds, false, NULL, false
 FROM ${database}.v_pull_requests WHERE counted;
 
--- Those of an organisation, repository or team, and a row for each day.
+-- Those of an organisation, repository or team, and rows for each day.
 CREATE VIEW IF NOT EXISTS ${database}.v_dora_facts AS
 SELECT fact, at, lead_seconds, failed, recovery_seconds, is_rework
 FROM ${database}.dora_facts

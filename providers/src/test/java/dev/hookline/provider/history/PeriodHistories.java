@@ -32,6 +32,18 @@ final class PeriodHistories {
               "2026-03-09 0 0");
         });
     histories.add(
+        "the short day at the start of summer time has a row",
+        h -> {
+          h.push("2 08:00");
+          h.expectDora(
+              "period_start",
+              "repo_id = 0, team = '', period = 'day', tz = 'America/New_York',"
+                  + " `from` = '2026-03-08 04:00:00', `to` = '2026-03-10 04:00:00'",
+              "2026-03-07",
+              "2026-03-08",
+              "2026-03-09");
+        });
+    histories.add(
         "a period without deployments has counts of 0 and no medians",
         h -> {
           h.open("2 09:00", "fix");
