@@ -19,9 +19,9 @@ CREATE TABLE IF NOT EXISTS ${database}.pull_requests
     head_repo_id     UInt64 COMMENT 'repository of its branch; another one if it comes from a fork',
     head_ref         String COMMENT 'its branch',
     base_ref         LowCardinality(String) COMMENT 'branch that it goes into',
-    additions        UInt64 COMMENT 'lines added',
-    deletions        UInt64 COMMENT 'lines deleted',
-    changed_files    UInt64 COMMENT 'files changed',
+    additions        Nullable(UInt64) COMMENT 'lines added; NULL if unknown',
+    deletions        Nullable(UInt64) COMMENT 'lines deleted; NULL if unknown',
+    changed_files    Nullable(UInt64) COMMENT 'files changed; NULL if unknown',
     url              String COMMENT 'its page',
     version          UInt64 COMMENT 'the row with the highest version wins'
 )
@@ -40,7 +40,7 @@ WITH
             created_at String, updated_at String, merged_at String, closed_at String, merge_commit_sha String,
             head Tuple(ref String, repo Tuple(id UInt64)),
             base Tuple(ref String),
-            additions UInt64, deletions UInt64, changed_files UInt64))') AS body,
+            additions Nullable(UInt64), deletions Nullable(UInt64), changed_files Nullable(UInt64)))') AS body,
     (body).pull_request AS pr,
     time((pr).updated_at) AS updated_at
 SELECT
@@ -50,7 +50,7 @@ SELECT
     (pr).number AS number,
     (pr).id AS id,
     (pr).title AS title,
-    if((pr).user.id > 0, toString((pr).user.id), '') AS author_id,
+    if((pr).user.id > 0 AND (pr).user.login <> 'ghost', toString((pr).user.id), '') AS author_id,
     (pr).user.login AS author_login,
     (pr).user.type = 'Bot' OR endsWith((pr).user.login, '[bot]') AS author_is_bot,
     multiIf((pr).merged, 'merged', (pr).state = 'closed', 'closed', 'open') AS state,

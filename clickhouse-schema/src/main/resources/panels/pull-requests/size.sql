@@ -3,14 +3,15 @@
 -- about: Merged pull requests by the number of changed lines. Small ones are usually reviewed sooner.
 -- explains: time-to-merge
 SELECT
-    ['up to 10', '11 to 100', '101 to 500', '501 to 1000', 'over 1000'][size] AS changed_lines,
+    ['up to 10', '11 to 100', '101 to 500', '501 to 1000', 'over 1000', 'unknown'][size] AS changed_lines,
     count() AS pull_requests,
     quantileExactInclusiveIf(0.5)(pickup_seconds, first_review_at IS NOT NULL) AS time_to_first_review_seconds,
     quantileExactInclusive(0.5)(pickup_seconds + review_seconds) AS time_to_merge_seconds,
     countIf(first_review_at IS NULL AND reviews = 0) / pull_requests AS without_review_share
 FROM
 (
-    SELECT *, 1 + arrayCount(limit -> additions + deletions > limit, [10, 100, 500, 1000]) AS size
+    SELECT *, additions + deletions AS lines,
+        ifNull(1 + (lines > 10) + (lines > 100) + (lines > 500) + (lines > 1000), 6) AS size
     FROM v_pull_requests
     WHERE org = {org:String} AND author_kind <> 'bot'
         AND merged_at >= {from:DateTime64(3, 'UTC')} AND merged_at < {to:DateTime64(3, 'UTC')}
