@@ -1,13 +1,15 @@
 -- title: Workflows
 -- chart: table
--- about: Each workflow with its speed and reliability. A flaky run failed at first and passed when it was run again.
+-- about: Each workflow with its speed and reliability. A flaky run has a failed attempt and a re-run that passed.
 -- explains: success-rate
 SELECT
     repo_name AS repository,
     workflow,
     uniqExact(run_id) AS runs,
     avgOrNullIf(conclusion = 'success', conclusion IN ('success', 'failure', 'timed_out', 'startup_failure')) AS success_share,
-    uniqExactIf(run_id, attempt > 1 AND conclusion = 'success') / runs AS flaky_share,
+    length(arrayIntersect(
+        groupArrayIf(run_id, attempt > 1 AND conclusion = 'success'),
+        groupArrayIf(run_id, conclusion IN ('failure', 'timed_out', 'startup_failure')))) / runs AS flaky_share,
     quantileExactInclusiveIf(0.5)(run_seconds, conclusion = 'success') AS median_seconds,
     quantileExactInclusive(0.5)(queued_seconds) AS queued_median_seconds
 FROM v_workflow_runs
