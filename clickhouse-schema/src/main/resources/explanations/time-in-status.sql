@@ -7,8 +7,9 @@ SELECT
     issue_key AS object,
     concat(ifNull(from_name, ''), ' → ', ifNull(to_name, ''), ': ', issue.title) AS title,
     toNullable(toFloat64(from_seconds)) AS value,
-    ifNull(from_category <> 'done', false) AS counted,
-    multiIf(counted, '', from_category IS NULL, 'kind of status unknown', 'was done') AS why_not,
+    -- The category of Jira's first status is unknown until an issue returns to it.
+    ifNull(from_category <> 'done', true) AS counted,
+    if(counted, '', 'was done') AS why_not,
     url AS link,
     concat('issue:', toString(id)) AS entity_id
 FROM v_issue_transitions

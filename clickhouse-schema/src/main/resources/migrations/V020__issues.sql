@@ -98,7 +98,7 @@ SELECT
     time((fields).resolutiondate) AS resolved_at,
     toUInt64OrZero(extract((fields).description, '(?i)\\bdeployment: ?(\\d+)')) AS named_deployment,
     event_type = 'jira:issue_deleted' AS deleted,
-    concat(extract((body).issue.self, '^https?://[^/]+'), '/browse/', issue_key) AS url,
+    concat(extract((body).issue.self, '^(https?://.+?)/rest/'), '/browse/', issue_key) AS url,
     toUInt64(toUnixTimestamp64Milli(assumeNotNull(updated_at))) * 4194304
         + multiIf(deleted, 3, done, 2, event_type = 'jira:issue_created', 0, 1) * 524288
         + cityHash64(payload) % 524288 AS version

@@ -8,7 +8,7 @@ SELECT
     quantileExactInclusive(0.5)(from_seconds) AS median_seconds,
     quantileExactInclusive(0.8)(from_seconds) AS p80_seconds
 FROM v_issue_transitions
-WHERE org = {org:String} AND field = 'status' AND from_category <> 'done'
+WHERE org = {org:String} AND field = 'status' AND ifNull(from_category <> 'done', true)
     AND at >= {from:DateTime64(3, 'UTC')} AND at < {to:DateTime64(3, 'UTC')}
     AND ({repo_id:UInt64} = 0
         OR id IN (SELECT id FROM v_issues WHERE org = {org:String} AND repo_id = {repo_id:UInt64}))
