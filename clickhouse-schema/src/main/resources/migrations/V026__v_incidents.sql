@@ -13,6 +13,8 @@ REFRESH EVERY 30 SECOND DEPENDS ON ${database}.v_issues, ${database}.deployments
     resolved_at   Nullable(DateTime64(3, 'UTC')) COMMENT 'when it was resolved; NULL while it is open',
     deployment_id Nullable(UInt64) COMMENT 'production deployment that caused it; NULL if there is none',
     link_method   LowCardinality(Nullable(String)) COMMENT 'how that was found: named (in its text) or time; NULL if there is none',
+    counted       Bool COMMENT 'whether it counts as the failure of a deployment',
+    why_not       LowCardinality(Nullable(String)) COMMENT 'the reason if it does not',
     url           String COMMENT 'its page'
 )
 ENGINE = MergeTree ORDER BY (org, opened_at, incident_id) EMPTY AS
@@ -49,6 +51,8 @@ SELECT
     org, source, id AS incident_id, issue_key, title, services, created_at AS opened_at, resolved_at,
     if(is_named, named_deployment, last_deployment) AS deployment_id,
     multiIf(is_named, 'named', last_deployment IS NOT NULL, 'time', NULL) AS link_method,
+    link_method IS NOT NULL AS counted,
+    multiIf(counted, NULL, empty(services), 'project has no service', 'no production deployment before it') AS why_not,
     url
 FROM incidents
 LEFT JOIN

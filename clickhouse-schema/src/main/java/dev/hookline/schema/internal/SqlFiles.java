@@ -88,6 +88,7 @@ public final class SqlFiles {
           "change-failure-rate.sql",
           "recovery-time.sql",
           "rework-rate.sql",
+          "incidents.sql",
           "pull-requests.sql",
           "authors.sql",
           "time-to-first-review.sql",
