@@ -3,11 +3,12 @@
 organisation: acme
 
 # What counts as a deployment. Without this part: GitHub's deployment statuses.
+# A deployment that matches two entries counts twice.
 deployments:
   - by: deployment_status
-  - by: workflow               # each successful run of a workflow
-    name: Deploy
-    environment: production
+# - by: workflow               # each successful run of a workflow
+#   name: Deploy
+#   environment: production
 # - by: release                # each published release
 
 # Without this part: environments that GitHub marks, and names such as production, prod-eu and live.
@@ -35,3 +36,6 @@ teams:
 
 # Coding agents, beside well-known ones such as Copilot and Claude.
 agents: [github:acme-agent]
+
+# Bots with an ordinary account, which the provider does not mark.
+bots: [github:acme-ci]

@@ -22,7 +22,8 @@ CREATE VIEW IF NOT EXISTS ${database}.v_catalog
     services        Array(Tuple(name String, repository String, path String, environment String, project String)) COMMENT 'services with their repository, folder, environment and Jira project',
     people          Array(Tuple(name String, accounts Array(String))) COMMENT 'persons with several accounts, in lower case, such as github:octocat',
     teams           Array(Tuple(name String, members Array(String))) COMMENT 'members of teams: persons or accounts',
-    agents          Array(String) COMMENT 'accounts of coding agents in lower case, beside the well-known ones'
+    agents          Array(String) COMMENT 'accounts of coding agents in lower case, beside the well-known ones',
+    bots            Array(String) COMMENT 'accounts of bots in lower case, beside those that the provider marks'
 ) AS
 WITH
     JSONExtract(applied.document, 'Tuple(
@@ -33,7 +34,8 @@ WITH
         services Array(Tuple(name String, repository String, path String, environment String, project String)),
         people Array(Tuple(name String, accounts Array(String))),
         teams Array(Tuple(name String, members Array(String))),
-        agents Array(String))') AS catalog,
+        agents Array(String),
+        bots Array(String))') AS catalog,
     texts -> arrayMap(text -> lower(text), texts) AS lower_case
 SELECT
     known.org AS org,
@@ -44,7 +46,8 @@ SELECT
     catalog.services AS services,
     arrayMap(person -> (person.name, lower_case(person.accounts)), catalog.people) AS people,
     catalog.teams AS teams,
-    lower_case(catalog.agents) AS agents
+    lower_case(catalog.agents) AS agents,
+    lower_case(catalog.bots) AS bots
 FROM (SELECT DISTINCT org FROM ${database}.accounts) AS known
 LEFT JOIN (SELECT org, document FROM ${database}.catalogs FINAL) AS applied ON known.org = applied.org;
 
@@ -68,6 +71,7 @@ SELECT
     account.account_id AS account_id,
     account.login AS login,
     multiIf(
+        hasAny(catalog.bots, arrayPushBack(names, name)), 'bot',
         hasAny(catalog.agents, arrayPushBack(names, name))
             OR (account.kind = 'bot' AND replaceRegexpOne(name, '\\[bot\\]$', '') IN (
                 'amazon-q-developer', 'chatgpt-codex-connector', 'claude', 'coderabbitai', 'codex', 'copilot',

@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param people persons with several accounts, by name
  * @param teams members of each team: names of people, or accounts
  * @param agents logins of coding agents, beside the well-known ones
+ * @param bots accounts of bots, beside those that the provider marks
  */
 public record Catalog(
     @Setting(example = "acme") String organisation,
@@ -27,7 +28,8 @@ public record Catalog(
     Map<String, Service> services,
     Map<String, List<String>> people,
     Map<String, List<String>> teams,
-    List<String> agents) {
+    List<String> agents,
+    List<String> bots) {
 
   /**
    * One kind of deployment.

@@ -54,6 +54,7 @@ public record CatalogDocument(JsonNode json) {
     addNamed(json.putArray("people"), "accounts", catalog.people());
     addNamed(json.putArray("teams"), "members", catalog.teams());
     add(json.putArray("agents"), catalog.agents());
+    add(json.putArray("bots"), catalog.bots());
     return new CatalogDocument(json);
   }
 
@@ -127,6 +128,7 @@ public record CatalogDocument(JsonNode json) {
       put(entries, "teams." + YamlText.of(team.path("name")), team.path("members"));
     }
     put(entries, "agents", json.path("agents"));
+    put(entries, "bots", json.path("bots"));
     return entries;
   }
 

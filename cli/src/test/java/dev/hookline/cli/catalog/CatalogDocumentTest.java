@@ -24,7 +24,9 @@ class CatalogDocumentTest {
 
     assertThat(shown).isEqualTo(example);
     assertThat(example.changesTo(shown)).isEmpty();
-    assertThat(example.json().fieldNames()).toIterable().hasSize(8);
+    assertThat(example.json().fieldNames()).toIterable().hasSize(9);
+    assertThat(example.json().path("bots")).hasToString("[\"github:acme-ci\"]");
+    assertThat(example.json().path("deployments")).hasSize(1);
   }
 
   @Test
