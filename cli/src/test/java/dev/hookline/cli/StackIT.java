@@ -7,10 +7,20 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.cli.stack.Home;
 import dev.hookline.cli.stack.StackState;
 import dev.hookline.cli.stack.StackState.Phase;
+import dev.hookline.devstack.organisation.Commit;
+import dev.hookline.devstack.organisation.Organisation;
+import dev.hookline.devstack.organisation.PullRequest;
+import dev.hookline.devstack.organisation.PullRequest.MergeMethod;
+import dev.hookline.devstack.organisation.Repository;
+import dev.hookline.devstack.organisation.User;
+import dev.hookline.devstack.organisation.Webhook;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -55,11 +65,12 @@ class StackIT {
   }
 
   /**
-   * Set-up: an empty home. Timeline: up; up again; a pull request is sent and sent again; a
-   * TaskManager and the gateway are killed; all public examples are sent; audit; down; up in a
-   * terminal; Ctrl-C. Proves that up and down are idempotent, that what was sent is counted once
-   * and visible within seconds, that a dead part is restarted, that data and addresses outlive
-   * down, and that nothing is left after either end.
+   * Set-up: an empty home. Timeline: up; up again; a pull request is sent and sent again; the
+   * history of a deployed change is sent; a TaskManager and the gateway are killed; all public
+   * examples are sent; audit; down; up in a terminal; Ctrl-C. Proves that up and down are
+   * idempotent, that what was sent is counted once and visible within seconds, that the change has
+   * its lead time, that a dead part is restarted, that data and addresses outlive down, and that
+   * nothing is left after either end.
    */
   @Test
   void aStackStartsCountsOnceRestartsItsPartsKeepsItsDataAndLeavesNothing() throws Exception {
@@ -74,6 +85,10 @@ class StackIT {
     awaitQuery("SELECT count() FROM v_events WHERE event_type = 'pull_request'", "1");
     awaitQuery("SELECT sum(pr_opened) FROM v_employee_metrics_hourly", "1");
     knowsACopy(body);
+    List<Webhook> history = deployedChange();
+    for (Webhook webhook : history) {
+      deliver(webhook);
+    }
 
     kill("flink-tm-1");
     kill("gateway");
@@ -84,7 +99,7 @@ class StackIT {
     assertThat(accepted).as(examples.toString()).isGreaterThan(300);
     JsonNode audit = good("audit", "--wait", Long.toString(LIMIT.toSeconds()), "--json");
     long rows = audit.path("rows").asLong();
-    assertThat(rows).isBetween(accepted + 1, MOST_ROWS);
+    assertThat(rows - history.size()).isBetween(accepted + 1, MOST_ROWS);
     assertThat(audit.path("accepted").asLong()).isEqualTo(rows);
     assertThat(audit.path("rejected").asLong()).isZero();
     await("the status to show the deliveries")
@@ -93,6 +108,11 @@ class StackIT {
             () ->
                 assertThat(run("status").out())
                     .contains("behind by 0 records", "last delivery of acme: 20"));
+    // Checked this late so that the views were refreshed in the meantime.
+    awaitQuery(
+        "SELECT coding_seconds, pickup_seconds, review_seconds, deploy_seconds, lead_seconds,"
+            + " link_method FROM v_pull_requests WHERE repo_name = 'acme/shop'",
+        "7200\t10800\t1800\t2100\t21900\tcommit");
 
     List<ProcessHandle> processes = processes();
     assertThat(good("down", "--json").path("stopped")).hasSize(processes.size());
@@ -128,6 +148,46 @@ class StackIT {
     builder.environment().put("HOOKLINE_HOME", home.toString());
     builder.redirectErrorStream(true).redirectOutput(home.resolve("terminal.log").toFile());
     return builder.start();
+  }
+
+  /** A change that was written, reviewed, merged and deployed yesterday. */
+  private static List<Webhook> deployedChange() {
+    String day = LocalDate.now(ZoneOffset.UTC).minusDays(1).toString();
+    List<Webhook> webhooks = new ArrayList<>();
+    Organisation acme = new Organisation("acme", 1, webhooks::add);
+    User ada = acme.user("ada");
+    User bob = acme.user("bob");
+    Repository shop = acme.repository("shop");
+    Commit commit = shop.commit(ada, at(day, "08:00"), "README");
+    PullRequest change = shop.draftPullRequest(ada, at(day, "09:00"), "fix", commit);
+    change.readyForReview(ada, at(day, "10:00"));
+    change.review(bob, at(day, "13:00"), "approved");
+    change.merge(bob, at(day, "13:30"), MergeMethod.SQUASH);
+    shop.deploy(at(day, "14:00"), "production", shop.head()).status(at(day, "14:05"), "success");
+    return webhooks;
+  }
+
+  private static Instant at(String day, String time) {
+    return Instant.parse(day + "T" + time + ":00Z");
+  }
+
+  private void deliver(Webhook webhook) throws IOException {
+    Path body = Files.write(home.resolve("webhook.json"), webhook.body());
+    String[] send = {
+      "send",
+      "--source=github",
+      "--event=" + webhook.eventType(),
+      "--body=" + body,
+      "--delivery=" + webhook.deliveryId(),
+      "--keep-times"
+    };
+    await("the delivery to be acknowledged")
+        .atMost(LIMIT)
+        .untilAsserted(
+            () -> {
+              CommandRun sent = run(send);
+              assertThat(sent.exitCode()).as("%s%s", sent.out(), sent.err()).isZero();
+            });
   }
 
   /** The answer to the first attempt that is acknowledged. */

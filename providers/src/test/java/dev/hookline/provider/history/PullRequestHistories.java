@@ -25,6 +25,7 @@ final class PullRequestHistories {
   }
 
   private static void addTimes(Histories histories) {
+    // StackIT sends the same history through the gateway, Kafka and the job.
     histories.add(
         "the four parts add up to the lead time",
         h -> {
@@ -37,6 +38,7 @@ final class PullRequestHistories {
               "SELECT first_commit_at, coding_seconds, pickup_seconds, review_seconds, deploy_seconds, lead_seconds"
                   + " FROM v_pull_requests",
               "2 08:00 7200 10800 1800 2100 21900");
+          h.expect("SELECT repo_name, link_method FROM v_pull_requests", h.org() + "/shop commit");
           h.expect(
               "SELECT countIf(coding_seconds + pickup_seconds + review_seconds + deploy_seconds = lead_seconds)"
                   + " FROM v_pull_requests",
