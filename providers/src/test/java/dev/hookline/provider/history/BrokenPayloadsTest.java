@@ -13,6 +13,7 @@ import dev.hookline.devstack.organisation.Webhook;
 import dev.hookline.provider.Bodies;
 import dev.hookline.provider.NormalizeResult;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,6 +30,7 @@ class BrokenPayloadsTest {
   @RegisterExtension static final DevStackExtension STACK = DevStackExtension.with(Part.CLICKHOUSE);
 
   private static final ObjectMapper JSON = new ObjectMapper();
+  private static final Path JIRA_BODIES = Path.of("src/test/resources/dev/hookline/provider/jira");
   private static final Instant NOW = Instant.parse("2026-03-31T00:00:00Z");
 
   /** JSON in place of any value; an empty text removes the field. */
@@ -71,6 +73,9 @@ class BrokenPayloadsTest {
   void noViewThrowsAndEachEventKeepsItsRow() throws IOException {
     for (Bodies.Example example : Bodies.githubExamples()) {
       addBroken("github", example.eventType(), example.body(), FAULTS.size());
+    }
+    for (Bodies.Example example : Bodies.jiraBodies(JIRA_BODIES).values()) {
+      addBroken("jira", example.eventType(), example.body(), FAULTS.size());
     }
     Map<String, Integer> seen = new HashMap<>();
     for (History history : Histories.all().values()) {

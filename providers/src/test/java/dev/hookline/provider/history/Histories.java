@@ -15,6 +15,7 @@ final class Histories {
     PullRequestHistories.addTo(histories);
     IssueHistories.addTo(histories);
     PeriodHistories.addTo(histories);
+    PayloadHistories.addTo(histories);
     return histories.byName;
   }
 

@@ -19,6 +19,7 @@ import dev.hookline.provider.Bodies;
 import dev.hookline.provider.EventTimeSource;
 import dev.hookline.provider.NormalizeResult;
 import dev.hookline.provider.NormalizedEvent;
+import dev.hookline.schema.Panels;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -28,6 +29,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.function.UnaryOperator;
 
 /**
  * What happened in a small company, and what the views must say about it. Times are written as day
@@ -123,6 +125,11 @@ final class History {
 
   /** Replaces a text in all webhooks so far. */
   void replace(String text, String replacement) {
+    rewrite(body -> body.replace(text, replacement));
+  }
+
+  /** Changes the bodies of all webhooks so far. */
+  void rewrite(UnaryOperator<String> change) {
     webhooks.replaceAll(
         webhook ->
             new Webhook(
@@ -130,7 +137,7 @@ final class History {
                 webhook.eventType(),
                 webhook.deliveryId(),
                 webhook.at(),
-                new String(webhook.body(), UTF_8).replace(text, replacement).getBytes(UTF_8)));
+                change.apply(new String(webhook.body(), UTF_8)).getBytes(UTF_8)));
   }
 
   /**
@@ -147,6 +154,27 @@ final class History {
   void expectDora(String columns, String arguments, String... rows) {
     expected.put(
         "SELECT %s FROM v_dora(org = '%s', %s)".formatted(columns, org, arguments), List.of(rows));
+  }
+
+  /** Adds columns of a panel for all of March, and their rows. */
+  void expectPanel(String name, String columns, String... rows) {
+    expect(ofMarch(columns, Panels.all().get(name).sql()), rows);
+  }
+
+  /** The same for the candidates of a metric. */
+  void expectExplanation(String metric, String columns, String... rows) {
+    expect(ofMarch(columns, Panels.explanations().get(metric).sql()), rows);
+  }
+
+  private String ofMarch(String columns, String sql) {
+    return "SELECT %s FROM (%s) ORDER BY 1"
+        .formatted(columns, sql)
+        .replace("{org:String}", "'" + org + "'")
+        .replace("{repo_id:UInt64}", "0")
+        .replace("{team:String}", "''")
+        .replace("{series:String}", "''")
+        .replace("{from:DateTime64(3, 'UTC')}", "'2026-03-01'")
+        .replace("{to:DateTime64(3, 'UTC')}", "'2026-04-01'");
   }
 
   String org() {

@@ -16,6 +16,12 @@ final class IssueHistories {
   private IssueHistories() {}
 
   static void addTo(Histories histories) {
+    addIssues(histories);
+    addIncidents(histories);
+    addRuns(histories);
+  }
+
+  private static void addIssues(Histories histories) {
     histories.add(
         "an issue that was reopened twice is resolved by its last end",
         h -> {
@@ -60,7 +66,13 @@ final class IssueHistories {
               "SELECT from_name, from_category, to_category, from_seconds FROM v_issue_transitions ORDER BY at",
               "To Do - indeterminate 3600",
               "In Progress indeterminate done 10800");
+          h.expectPanel(
+              "time-in-status", "status, median_seconds", "In Progress 10800", "To Do 3600");
+          h.expectExplanation("time-in-status", "value, why_not = ''", "3600 1", "10800 1");
         });
+  }
+
+  private static void addIncidents(Histories histories) {
     histories.add(
         "an incident in Jira belongs to the service of its project",
         h -> {
@@ -79,6 +91,35 @@ final class IssueHistories {
               "OPS-1 ['cart'] time");
           h.expect(
               "SELECT service, incidents, recovery_seconds FROM v_deployments", "cart 1 10800");
+          h.expectExplanation(
+              "incidents",
+              "object, counted, why_not",
+              "HR-1 false project has no service",
+              "OPS-1 true ");
+        });
+    histories.add(
+        "an incident before the first deployment does not count",
+        h -> {
+          h.shop.issue(h.bob, at("2 08:30"), null, "incident");
+          h.deploy("2 09:00", h.push("2 08:00"));
+          h.expect(
+              "SELECT counted, why_not FROM v_incidents",
+              "false no production deployment before it");
+        });
+  }
+
+  private static void addRuns(Histories histories) {
+    histories.add(
+        "a re-run is flaky only if an attempt failed",
+        h -> {
+          h.push("2 08:00");
+          for (String first : new String[] {"failure", "timed_out", "cancelled", "success"}) {
+            WorkflowRun run = h.shop.workflowRun(h.ada, at("2 09:00"), "ci", "push", "main");
+            run.complete(at("2 09:05"), first);
+            run.rerun(at("2 10:00"));
+            run.complete(at("2 10:05"), "success");
+          }
+          h.expectPanel("workflows", "runs, flaky_share", "4 0.5");
         });
     histories.add(
         "a skipped job does not end the wait for a machine",
