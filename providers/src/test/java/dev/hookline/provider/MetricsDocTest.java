@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Compares the tables of docs/metrics.md and docs/event-fields.md with the code. */
+/** Compares the tables of docs/hourly-metrics.md and docs/event-fields.md with the code. */
 class MetricsDocTest {
 
   private static final Path DOCS = Path.of(System.getProperty("hookline.root", ".."), "docs");
@@ -83,7 +83,7 @@ class MetricsDocTest {
 
   /** The cells of the first table below a heading, without its two header lines. */
   private static Stream<List<String>> rows(String heading) throws IOException {
-    return Stream.of("metrics.md", "event-fields.md")
+    return Stream.of("hourly-metrics.md", "event-fields.md")
         .flatMap(page -> lines(DOCS.resolve(page)))
         .dropWhile(line -> !line.equals(heading))
         .dropWhile(line -> !line.startsWith("|"))

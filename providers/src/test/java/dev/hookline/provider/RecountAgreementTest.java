@@ -32,10 +32,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * The job and the audit count by two programs from one page of definitions: docs/metrics.md. Here
- * both count the same bodies: what GitHub publishes, the project's own, and each of those that are
- * counted with every odd time and every odd account put into it. Each body is an organisation of
- * its own, so a difference names its body.
+ * The job and the audit count by two programs from one page of definitions: docs/hourly-metrics.md.
+ * Here both count the same bodies: what GitHub publishes, the project's own, and each of those that
+ * are counted with every odd time and every odd account put into it. Each body is an organisation
+ * of its own, so a difference names its body.
  */
 class RecountAgreementTest {
 

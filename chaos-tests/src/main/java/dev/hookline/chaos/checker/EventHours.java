@@ -2,7 +2,10 @@ package dev.hookline.chaos.checker;
 
 import dev.hookline.cli.delivery.Intent;
 
-/** What docs/metrics.md says about hours and lateness, written down once more for the checkers. */
+/**
+ * What docs/hourly-metrics.md says about hours and lateness, written down once more for the
+ * checkers.
+ */
 final class EventHours {
 
   private static final long HOUR_MILLIS = 3_600_000;

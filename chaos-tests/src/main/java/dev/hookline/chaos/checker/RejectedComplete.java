@@ -22,7 +22,7 @@ import java.util.TreeMap;
  * unreadable record is one.
  *
  * <p>The senders' only unreadable body is JSON with a text in place of an object, for which
- * docs/metrics.md has one reason.
+ * docs/hourly-metrics.md has one reason.
  */
 public final class RejectedComplete implements Checker {
 

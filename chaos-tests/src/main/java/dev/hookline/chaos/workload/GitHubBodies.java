@@ -9,8 +9,8 @@ import java.util.random.RandomGenerator;
 
 /**
  * GitHub's bodies, cut down to what a reader may look at, and beside each what it means by
- * docs/metrics.md. Traps of real bodies are kept: times that look like the right one, a merge
- * commit on what was not merged, people who sound like bots.
+ * docs/hourly-metrics.md. Traps of real bodies are kept: times that look like the right one, a
+ * merge commit on what was not merged, people who sound like bots.
  */
 final class GitHubBodies {
 

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 
-/** Jira Cloud's bodies, and beside each what it means by docs/metrics.md. */
+/** Jira Cloud's bodies, and beside each what it means by docs/hourly-metrics.md. */
 final class JiraBodies {
 
   private static final String JIRA = "jira";

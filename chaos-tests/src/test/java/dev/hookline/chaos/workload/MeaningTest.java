@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * What a delivery means to its sender is what the job makes of it. The two share no code: were this
- * red, one of the two would misread docs/metrics.md, and every run would be red.
+ * red, one of the two would misread docs/hourly-metrics.md, and every run would be red.
  */
 class MeaningTest {
 

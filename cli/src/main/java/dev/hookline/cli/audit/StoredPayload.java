@@ -7,7 +7,9 @@ import dev.hookline.contract.MalformedBodyException;
 import dev.hookline.contract.WebhookRecord;
 import java.util.Optional;
 
-/** What must stand in a row's column {@code payload}, by docs/metrics.md and the table's DDL. */
+/**
+ * What must stand in a row's column {@code payload}, by docs/hourly-metrics.md and the table's DDL.
+ */
 final class StoredPayload {
 
   /** A body with more bytes is not stored: the column is NULL then. */

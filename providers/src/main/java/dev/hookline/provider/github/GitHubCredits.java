@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What GitHub's events count for, and for whom: docs/metrics.md. */
+/** What GitHub's events count for, and for whom: docs/hourly-metrics.md. */
 final class GitHubCredits {
 
   /** Means something only when the action is closed; reviews carry a pull request without it. */

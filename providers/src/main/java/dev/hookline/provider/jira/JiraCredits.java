@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What Jira's events count for, and for whom: docs/metrics.md. Comments count for nothing, so the
- * comment that Server sends twice ({@code comment_created} and {@code jira:issue_updated}) does no
- * harm.
+ * What Jira's events count for, and for whom: docs/hourly-metrics.md. Comments count for nothing,
+ * so the comment that Server sends twice ({@code comment_created} and {@code jira:issue_updated})
+ * does no harm.
  */
 final class JiraCredits {
 
