@@ -23,16 +23,16 @@ REFRESH EVERY 30 SECOND DEPENDS ON ${database}.deployments, ${database}.v_teams
     created_at      DateTime64(3, 'UTC') COMMENT 'when it was opened',
     ready_at        Nullable(DateTime64(3, 'UTC')) COMMENT 'when it was ready for review first; NULL if it was a draft all the time',
     first_commit_at Nullable(DateTime64(3, 'UTC')) COMMENT 'when its first commit was written; NULL if no push reported it',
-    first_review_at Nullable(DateTime64(3, 'UTC')) COMMENT 'first review or comment by another human, after ready_at and before the merge',
+    first_review_at Nullable(DateTime64(3, 'UTC')) COMMENT 'first review or comment by another human, after ready_at and before it was merged or closed',
     approved_at     Nullable(DateTime64(3, 'UTC')) COMMENT 'first approval by another human before the merge',
     merged_at       Nullable(DateTime64(3, 'UTC')) COMMENT 'when it was merged',
     closed_at       Nullable(DateTime64(3, 'UTC')) COMMENT 'when it was merged or closed',
     deployed_at     Nullable(DateTime64(3, 'UTC')) COMMENT 'first successful production deployment that contains it',
     deployment_id   Nullable(UInt64) COMMENT 'that deployment',
     link_method     LowCardinality(Nullable(String)) COMMENT 'how it was found: by commit, or by time if a commit is unknown',
-    additions       UInt64 COMMENT 'lines added',
-    deletions       UInt64 COMMENT 'lines deleted',
-    changed_files   UInt64 COMMENT 'files changed',
+    additions       Nullable(UInt64) COMMENT 'lines added; NULL if unknown',
+    deletions       Nullable(UInt64) COMMENT 'lines deleted; NULL if unknown',
+    changed_files   Nullable(UInt64) COMMENT 'files changed; NULL if unknown',
     reviews         UInt64 COMMENT 'reviews by other humans before the merge, without comments',
     coding_seconds  Nullable(Int64) COMMENT 'from the first commit to ready_at',
     pickup_seconds  Nullable(Int64) COMMENT 'from ready_at to the first review, or to the merge if there was none',
@@ -189,7 +189,8 @@ WITH
     -- The end of a draft is dated by the last change of the pull request, which may be seconds later.
     if(became_ready_at > merged_at, merged_at, became_ready_at) AS ready_at,
     arrayFilter(
-        review -> review.2 <> person AND ifNull(review.1 <= merged_at, true), reviewed.reviews) AS reviews_by_others
+        review -> review.2 <> person AND ifNull(review.1 <= ifNull(merged_at, closed_at), true),
+        reviewed.reviews) AS reviews_by_others
 SELECT
     org, source, repo_id, repo_name, number, id, title, state, draft, base_ref,
     nullIf(request.author_id, '') AS author_id,

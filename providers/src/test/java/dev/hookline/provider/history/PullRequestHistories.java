@@ -25,6 +25,7 @@ final class PullRequestHistories {
   }
 
   private static void addTimes(Histories histories) {
+    // StackIT sends the same history through the gateway, Kafka and the job.
     histories.add(
         "the four parts add up to the lead time",
         h -> {
@@ -37,6 +38,7 @@ final class PullRequestHistories {
               "SELECT first_commit_at, coding_seconds, pickup_seconds, review_seconds, deploy_seconds, lead_seconds"
                   + " FROM v_pull_requests",
               "2 08:00 7200 10800 1800 2100 21900");
+          h.expect("SELECT repo_name, link_method FROM v_pull_requests", h.org() + "/shop commit");
           h.expect(
               "SELECT countIf(coding_seconds + pickup_seconds + review_seconds + deploy_seconds = lead_seconds)"
                   + " FROM v_pull_requests",
@@ -153,6 +155,22 @@ final class PullRequestHistories {
               "SELECT first_review_at, approved_at, reviews, pickup_seconds, review_seconds"
                   + " FROM v_pull_requests",
               "- 2 10:00 1 600 0");
+        });
+    histories.add(
+        "a comment on a closed pull request is no first review",
+        h -> {
+          PullRequest change = h.open("2 09:00", "fix");
+          change.close(h.ada, at("2 10:00"));
+          change.comment(h.bob, at("20 10:00"));
+          h.expect("SELECT first_review_at, pickup_seconds FROM v_pull_requests", "- -");
+        });
+    histories.add(
+        "replies of the author are no review load",
+        h -> {
+          PullRequest change = h.open("2 09:00", "fix");
+          change.review(h.bob, at("2 10:00"), "changes_requested");
+          change.review(h.ada, at("2 11:00"), "commented");
+          h.expect("SELECT submitted_at FROM v_reviews", "2 10:00");
         });
     histories.add(
         "a dismissed approval is a review",
@@ -301,6 +319,16 @@ final class PullRequestHistories {
               "SELECT team, member_from, member_until FROM v_teams ORDER BY team",
               "core 2 08:00 3 08:00",
               "web 3 08:00 4 08:00");
+        });
+    histories.add(
+        "a member from the catalog can leave the team",
+        h -> {
+          h.catalog("{'teams': [{'name': 'core', 'members': ['github:ada']}]}");
+          h.open("2 09:00", "one");
+          h.company.team("core").remove(h.ada, at("3 08:00"));
+          h.open("4 09:00", "two");
+          h.expect("SELECT teams FROM v_pull_requests ORDER BY number", "['core']", "[]");
+          h.expect("SELECT team, member_until FROM v_teams", "core 3 08:00");
         });
     histories.add(
         "the catalog knows members from before the first event",
