@@ -1,11 +1,12 @@
 -- title: Change failure rate
 -- unit: share
 -- total: mean
+-- value: failed
 -- about: Share of the deployments to production that needed an incident, a rollback or a repair afterwards.
 SELECT
     ifNull(succeeded_at, created_at) AS at,
     service AS object,
-    concat(environment, ' ', substring(ifNull(sha, ''), 1, 7), ', incidents: ', toString(incidents)) AS title,
+    concat(environment, ' ', substring(ifNull(sha, ''), 1, 7), ifNull(concat(': ', failure), '')) AS title,
     toNullable(toFloat64(failed)) AS value,
     d.counted AS counted,
     ifNull(d.why_not, '') AS why_not,

@@ -1,6 +1,7 @@
 -- title: Merged without review
 -- unit: share
 -- total: mean
+-- value: without review
 -- about: Share of the merged pull requests that no other human reviewed or commented on.
 SELECT
     assumeNotNull(coalesce(closed_at, created_at)) AS at,

@@ -5,7 +5,7 @@
 SELECT
     assumeNotNull(succeeded_at) AS at,
     service AS object,
-    concat(environment, ' ', substring(ifNull(sha, ''), 1, 7), ', incidents: ', toString(incidents)) AS title,
+    concat(environment, ' ', substring(ifNull(sha, ''), 1, 7), ifNull(concat(': ', failure), '')) AS title,
     toFloat64(recovery_seconds) AS value,
     recovery_seconds IS NOT NULL AS counted,
     if(counted, '', 'not recovered yet') AS why_not,

@@ -1,6 +1,7 @@
 -- title: Rework rate
 -- unit: share
 -- total: mean
+-- value: rework
 -- about: Share of the deployments to production that were unplanned: a rollback, or made while an incident was open.
 SELECT
     ifNull(succeeded_at, created_at) AS at,

@@ -1,6 +1,7 @@
 -- title: Success rate
 -- unit: share
 -- total: mean
+-- value: succeeded
 -- about: Share of the completed workflow runs that succeeded, each attempt on its own.
 SELECT
     ifNull(finished_at, started_at) AS at,

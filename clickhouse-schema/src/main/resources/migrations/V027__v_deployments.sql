@@ -16,6 +16,7 @@ REFRESH EVERY 30 SECOND DEPENDS ON ${database}.v_incidents, ${database}.deployme
     created_at    DateTime64(3, 'UTC') COMMENT 'when it was created',
     succeeded_at  Nullable(DateTime64(3, 'UTC')) COMMENT 'when it succeeded first; NULL if it did not',
     failed        Bool COMMENT 'whether it succeeded and then needed intervention: an incident, a rollback, or a failure afterwards',
+    failure       LowCardinality(Nullable(String)) COMMENT 'why it failed: incident, rolled back, or failure status; NULL if it did not',
     recovered_at  Nullable(DateTime64(3, 'UTC')) COMMENT 'when a failed deployment was fixed: its incidents were resolved, or else it or the next deployment succeeded',
     recovery_seconds Nullable(Int64) COMMENT 'from its success to its recovery',
     incidents     UInt64 COMMENT 'number of its incidents',
@@ -34,6 +35,7 @@ SELECT
     org, source, repo_id, repo_name, service, deployment_id, method, environment, is_production,
     nullIf(deployment.sha, '') AS sha, nullIf(deployment.state, '') AS state, created_at, succeeded_at,
     is_delivery AND (incidents > 0 OR is_rolled_back OR broke) AS failed,
+    multiIf(NOT failed, NULL, incidents > 0, 'incident', is_rolled_back, 'rolled back', 'failure status') AS failure,
     multiIf(
         NOT failed, NULL,
         incidents = 0, fixed_at,
@@ -48,7 +50,7 @@ SELECT
     multiIf(
         counted, NULL,
         NOT is_production, 'not production',
-        deployment.state IN ('failure', 'error'), 'failed',
+        deployment.state IN ('failure', 'error'), 'never succeeded',
         'not successful yet') AS why_not,
     url,
     multiIf(

@@ -24,7 +24,7 @@ function ranges() {
   const monday = addDays(today(), -((new Date(today()).getUTCDay() + 6) % 7));
   return {
     "Last 7 days": { from: "7d", to: "", period: "day" },
-    "Last week": { from: addDays(monday, -7), to: monday, period: "day" },
+    "Last full week": { from: addDays(monday, -7), to: monday, period: "day" },
     "Last 14 days": { from: "14d", to: "", period: "day" },
     "Last 30 days": { from: "30d", to: "", period: "" },
     "Last 90 days": { from: "", to: "", period: "" },

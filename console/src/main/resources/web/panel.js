@@ -17,9 +17,10 @@ export function panelCard(panel, { table, link, note }) {
     element("p", {}, panel.about));
   card.classList.toggle("wide", panel.chart === "value" || table?.columns.length > 5);
   if (!rows?.length) {
-    card.append(element("p", { class: "empty" }, table ? "No data" : "Not loaded"));
+    card.append(element("p", { class: "empty" }, !table ? "Not loaded" : panel.chart === "table" ? "None" : "No data"));
   } else if (panel.chart === "value") {
-    card.append(element("div", { class: "values" }, rows.map((row) => valueView(row, link))));
+    const start = rows[0].at(-1).value.findIndex((_, i) => rows.some((row) => row.at(-1).value[i]));
+    card.append(element("div", { class: "values" }, rows.map((row) => valueView(row, start, link))));
   } else if (panel.chart === "table") {
     card.append(tableView({ ...table, rows }, panel.title));
   } else {
@@ -55,24 +56,22 @@ function chartAndTable(panel, table, facts, actions) {
   return element("div", { class: "figure" }, chart, numbers);
 }
 
-function valueView([metric, value, before, change, band, trend], link) {
-  const comparison = before.value === null ? "nothing to compare with"
-    : change.value === null ? `before: ${before.text}` : `${change.text} from ${before.text}`;
+function valueView([metric, value, before, change, band, trend], start, link) {
+  const comparison = change.value === null ? `before: ${before.text}` : `${change.text} from ${before.text}`;
   return element(link ? "a" : "div", { href: link?.({ facts: metric.value }) },
     element("span", { class: "label" }, metric.text),
-    element("span", { class: "amount" },
-      element("strong", {}, value.value === null ? "No data" : value.text),
-      band.value && element("span", { class: `tag ${band.value}`, title: "DORA band: elite, high, medium or low" },
-        capitalized(band.value))),
-    element("span", { class: "label" }, comparison),
-    sparkline(trend.value));
+    element("strong", {}, value.value === null ? "No data" : value.text),
+    element("span", { class: "rating" },
+      band.value && element("span", { class: `tag ${band.value}` }, `${capitalized(band.value)} performer`),
+      before.value !== null && element("span", { class: "label" }, comparison)),
+    sparkline(trend.value.slice(start)));
 }
 
-function sparkline(trend) {
-  const values = trend.slice(Math.max(0, trend.findIndex(Boolean) - 1));
+/** A bar for each period. A value of 0 is a thin one, and no value is a gap. */
+function sparkline(values) {
   const highest = Math.max(...values) || 1;
-  const path = values.map((value, i) => value === null ? ""
-    : `${values[i - 1] == null ? "M" : "L"}${100 * i / (values.length - 1 || 1)} ${20 - 20 * value / highest}h0`);
+  const step = 100 / Math.max(values.length, 8);
+  const path = values.map((value, i) => value === null ? "" : `M${i * step} 20v${-1 - 19 * value / highest}h${0.8 * step}V20z`);
   return element("svg", { viewBox: "0 0 100 20", preserveAspectRatio: "none", "aria-hidden": "true" },
     element("path", { d: path.join("") }));
 }

@@ -1,6 +1,6 @@
 -- title: Audits
 -- chart: table
--- about: Whether the tables have each accepted event once: the results of hookline audit, the newest first.
+-- about: Whether the tables have each accepted event of all organisations once: the results of hookline audit, the newest first.
 SELECT
     audited_at,
     multiIf(NOT settled, 'not settled', ok, 'good', 'wrong') AS result,

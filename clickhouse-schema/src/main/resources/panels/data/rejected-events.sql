@@ -1,6 +1,6 @@
 -- title: Rejected events
 -- chart: table
--- about: Events that could not be read or counted, by reason.
+-- about: Accepted events that could not be read or counted. Requests that the gateway refused are not stored.
 SELECT
     source,
     event_type,

@@ -1,7 +1,7 @@
 -- title: Deployments
 -- chart: stacked
 -- unit: deployments
--- about: Successful production deployments. A failed one needed an incident, a rollback or a repair afterwards.
+-- about: Deployments that reached production. A failed one then had an incident, a rollback or a failure status.
 -- explains: change-failure-rate
 SELECT period_start, deployments - failed_deployments AS good, failed_deployments AS failed
 FROM v_dora(

@@ -1,6 +1,6 @@
 -- title: DORA metrics
 -- chart: value
--- about: How fast changes are delivered and how often that fails, compared with as much time before.
+-- about: How fast changes are delivered and how often that fails, rated by DORA's bands and compared with the time before.
 WITH
     dateDiff('second', {from:DateTime64(3, 'UTC')}, {to:DateTime64(3, 'UTC')}) AS seconds,
     -- The time before the first event, and the future, say nothing about how often an organisation deploys.

@@ -6,6 +6,7 @@ SELECT
     d.succeeded_at AS deployed_at,
     d.service AS service,
     d.recovery_seconds AS recovery_seconds,
+    d.failure AS cause,
     i.titles AS incidents,
     d.url AS url
 FROM v_deployments AS d

@@ -1,6 +1,6 @@
 -- title: Slowest changes
 -- chart: table
--- about: The deployed pull requests with the longest lead time, and where the time went.
+-- about: The deployed pull requests with the longest lead time, and where the time went. Without a review, pickup lasts until the merge.
 -- explains: lead-time
 SELECT
     concat(repo_name, '#', toString(number)) AS pull_request,

@@ -1,6 +1,6 @@
 -- title: Longest waits for a review
 -- chart: table
--- about: The pull requests that got their first review in this time, the longest wait first.
+-- about: The pull requests that got their first review in this time, the longest wait first. Nights and weekends count.
 -- explains: time-to-first-review
 SELECT
     concat(repo_name, '#', toString(number)) AS pull_request,

@@ -2,6 +2,7 @@ package dev.hookline.schema;
 
 import dev.hookline.schema.internal.SqlHeader;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -17,13 +18,20 @@ import java.util.Set;
  * @param title for people
  * @param unit of the values
  * @param total how the values make the metric
+ * @param value what the value of one candidate is called, such as failed
  * @param about one or two sentences for people
  * @param sql one SELECT
  */
 public record Explanation(
-    String metric, String title, Unit unit, Total total, String about, String sql) {
+    String metric,
+    String title,
+    Unit unit,
+    Total total,
+    Optional<String> value,
+    String about,
+    String sql) {
 
-  private static final List<String> KEYS = List.of("title", "unit", "total", "about");
+  private static final List<String> KEYS = List.of("title", "unit", "total", "value", "about");
 
   /** How the values of the counted candidates make one number. */
   public enum Total {
@@ -55,6 +63,7 @@ public record Explanation(
         header.required("title"),
         header.choice("unit", Unit.class),
         header.choice("total", Total.class),
+        header.optional("value"),
         header.required("about"),
         header.sql());
   }

@@ -12,6 +12,8 @@ import dev.hookline.schema.Panels;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,7 +43,16 @@ public final class HtmlReport {
     }
     JsonNode data =
         new ObjectMapper()
-            .valueToTree(Map.of("filter", filter.toString(), "pages", pages, "tables", tables));
+            .valueToTree(
+                Map.of(
+                    "filter",
+                    filter.toString(),
+                    "created",
+                    Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(),
+                    "pages",
+                    pages,
+                    "tables",
+                    tables));
     // A title must not be able to end the element that holds the data.
     return inlined("report.html").replace("{{data}}", data.toString().replace("<", "\\u003c"));
   }

@@ -77,6 +77,7 @@ final class StackWatch implements AutoCloseable {
 
   /** Starts to kill once a share of the deliveries is answered. */
   void killDuring(Traffic traffic, int events) {
+    console.note("a TaskManager will be killed on purpose");
     killing =
         CompletableFuture.supplyAsync(
             () -> {

@@ -51,7 +51,7 @@ public record MetricFacts(
             : total(explanation, total.path("total").asDouble(), counted),
         String.join(", ", reasons),
         candidates,
-        table(explanation.unit(), rows, filter.zone()));
+        table(explanation, rows, filter.zone()));
   }
 
   private static String total(Explanation explanation, double total, long counted) {
@@ -67,7 +67,8 @@ public record MetricFacts(
         };
   }
 
-  private static Table table(Unit unit, JsonNode candidates, ZoneId zone) {
+  private static Table table(Explanation explanation, JsonNode candidates, ZoneId zone) {
+    Unit unit = explanation.unit();
     List<List<Cell>> rows = new ArrayList<>();
     for (JsonNode row : candidates) {
       JsonNode value = row.get("value");
@@ -87,7 +88,10 @@ public record MetricFacts(
     return new Table(
         List.of(
             Column.text("object"),
-            Column.number("value"),
+            new Column(
+                "value",
+                explanation.value().orElse(unit == Unit.SECONDS ? "time" : "number"),
+                unit),
             Column.text("counted"),
             Column.text("title"),
             Column.text("at"),

@@ -147,7 +147,7 @@ final class DeploymentHistories {
           h.deploy("2 12:00", h.shop.head());
           h.expect(
               "SELECT created_at, state, succeeded_at, counted, why_not, failed FROM v_deployments ORDER BY created_at",
-              "2 09:00 failure - false failed false",
+              "2 09:00 failure - false never succeeded false",
               "2 10:00 in_progress - false not successful yet false",
               "2 12:00 success 2 12:05 true - false");
         });
