@@ -61,10 +61,10 @@ public record CliContext(
    * Where a command writes.
    *
    * @param json whether the command was asked for JSON
-   * @return a console on {@link #out} and {@link #err}
+   * @return a terminal on {@link #out} and {@link #err}
    */
-  public Console console(boolean json) {
-    return new Console(out, err, json);
+  public Terminal terminal(boolean json) {
+    return new Terminal(out, err, json);
   }
 
   /** This context with a value for a variable that is not set. */

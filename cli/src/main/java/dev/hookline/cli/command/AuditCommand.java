@@ -2,8 +2,8 @@ package dev.hookline.cli.command;
 
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.CliFailure;
-import dev.hookline.cli.Console;
 import dev.hookline.cli.Progress;
+import dev.hookline.cli.Terminal;
 import dev.hookline.cli.audit.Audit;
 import dev.hookline.cli.audit.AuditLog;
 import dev.hookline.cli.audit.AuditReport;
@@ -61,15 +61,15 @@ public final class AuditCommand implements Callable<Integer> {
     if (wait < 0) {
       throw CliFailure.undecided("--wait must be 0 or more; got " + wait);
     }
-    Console console = context.console(json);
+    Terminal terminal = context.terminal(json);
     Target deployment = target.load(context);
     AuditReport report;
-    try (Progress progress = console.progress("audit")) {
+    try (Progress progress = terminal.progress("audit")) {
       report = new Audit(deployment, Duration.ofSeconds(wait), afterReplay, progress::at).run();
     }
-    AuditLog.add(deployment, report).ifPresent(console::note);
-    AuditText.of(report).forEach(console::say);
-    console.result(report.toJson());
+    AuditLog.add(deployment, report).ifPresent(terminal::note);
+    AuditText.of(report).forEach(terminal::say);
+    terminal.result(report.toJson());
     return switch (report.verdict()) {
       case GOOD -> CliFailure.GOOD;
       case WRONG -> CliFailure.WRONG;

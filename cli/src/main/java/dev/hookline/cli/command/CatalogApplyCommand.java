@@ -2,7 +2,7 @@ package dev.hookline.cli.command;
 
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.CliFailure;
-import dev.hookline.cli.Console;
+import dev.hookline.cli.Terminal;
 import dev.hookline.cli.catalog.Catalog;
 import dev.hookline.cli.catalog.CatalogCheck;
 import dev.hookline.cli.catalog.CatalogDocument;
@@ -43,28 +43,28 @@ public final class CatalogApplyCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Console console = context.console(false);
+    Terminal terminal = context.terminal(false);
     Catalog catalog = load();
     Target deployment = target.load(context);
     CatalogTable table = new CatalogTable(deployment);
     try (AnalystClient analyst = deployment.panelClient()) {
       CatalogCheck.warnings(catalog, new KnownNames(analyst))
-          .forEach(warning -> console.note("warning: " + warning));
+          .forEach(warning -> terminal.note("warning: " + warning));
     }
     CatalogTable.Stored before = table.read(catalog.organisation());
     CatalogDocument document = CatalogDocument.of(catalog);
     List<String> changes = before.document().changesTo(document);
     if (changes.isEmpty()) {
-      console.say("nothing to change");
+      terminal.say("nothing to change");
       return CliFailure.GOOD;
     }
-    changes.forEach(console::say);
+    changes.forEach(terminal::say);
     if (dryRun) {
-      console.say("not applied, because of --dry-run");
+      terminal.say("not applied, because of --dry-run");
       return CliFailure.GOOD;
     }
     table.replace(catalog.organisation(), before, document);
-    console.say("applied; the numbers follow within a minute");
+    terminal.say("applied; the numbers follow within a minute");
     return CliFailure.GOOD;
   }
 

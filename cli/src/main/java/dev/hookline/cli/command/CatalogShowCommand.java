@@ -42,9 +42,9 @@ public final class CatalogShowCommand implements Callable<Integer> {
     }
     CatalogTable.Stored stored = new CatalogTable(deployment).read(organisation);
     if (stored.version() == 0) {
-      context.console(false).note("no catalog was applied; the defaults of docs/catalog.md apply");
+      context.terminal(false).note("no catalog was applied; the defaults of docs/catalog.md apply");
     }
-    context.console(false).say(stored.document().yaml(organisation).stripTrailing());
+    context.terminal(false).say(stored.document().yaml(organisation).stripTrailing());
     return CliFailure.GOOD;
   }
 }

@@ -65,6 +65,6 @@ public final class DemoCommand implements Callable<Integer> {
           "--events must be 1 or more and --rate 0 or more; got " + events + " and " + rate);
     }
     Optional<Target> remote = target.given(context).map(file -> target.load(context));
-    return new Demo(context, remote, context.console(json), events, rate, seed, exit).run();
+    return new Demo(context, remote, context.terminal(json), events, rate, seed, exit).run();
   }
 }

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.CliFailure;
-import dev.hookline.cli.Console;
 import dev.hookline.cli.Progress;
+import dev.hookline.cli.Terminal;
 import dev.hookline.cli.stack.Home;
 import dev.hookline.cli.stack.StackStop;
 import java.util.List;
@@ -31,18 +31,18 @@ public final class DownCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Console console = context.console(json);
+    Terminal terminal = context.terminal(json);
     List<String> stopped;
-    try (Progress progress = console.progress("stopping")) {
+    try (Progress progress = terminal.progress("stopping")) {
       stopped = StackStop.stop(new Home(context.home()), progress::at);
     }
-    console.say(
+    terminal.say(
         stopped.isEmpty()
             ? "nothing was up in " + context.home()
             : "stopped " + String.join(", ", stopped));
     ObjectNode result = JsonNodeFactory.instance.objectNode();
     stopped.forEach(result.putArray("stopped")::add);
-    console.result(result);
+    terminal.result(result);
     return CliFailure.GOOD;
   }
 }

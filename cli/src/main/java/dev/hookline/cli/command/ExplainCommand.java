@@ -2,8 +2,8 @@ package dev.hookline.cli.command;
 
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.CliFailure;
-import dev.hookline.cli.Console;
 import dev.hookline.cli.Progress;
+import dev.hookline.cli.Terminal;
 import dev.hookline.cli.TextTable;
 import dev.hookline.console.panel.AnalystClient;
 import dev.hookline.console.panel.KnownNames;
@@ -54,11 +54,11 @@ public final class ExplainCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Console console = context.console(false);
+    Terminal terminal = context.terminal(false);
     if (metric == null) {
       Panels.explanations()
           .values()
-          .forEach(known -> console.say("%-24s %s".formatted(known.metric(), known.about())));
+          .forEach(known -> terminal.say("%-24s %s".formatted(known.metric(), known.about())));
       return CliFailure.GOOD;
     }
     if (limit < 1 || limit > 5000) {
@@ -68,20 +68,20 @@ public final class ExplainCommand implements Callable<Integer> {
         Panels.explanations()
             .get(KnownNames.check("metric", metric, Panels.explanations().keySet()));
     try (AnalystClient analyst = target.load(context).panelClient();
-        Progress progress = console.progress("querying")) {
+        Progress progress = terminal.progress("querying")) {
       progress.at("ClickHouse");
       PanelFilter asked = filter.load(analyst, "week", explanation.parameters());
       MetricFacts facts =
           new PanelReader(analyst, People.VISIBLE).facts(explanation, asked, series, limit);
-      console.say(facts.title() + ": " + facts.total());
+      terminal.say(facts.title() + ": " + facts.total());
       if (!facts.notCounted().isEmpty()) {
-        console.say("Not counted: " + facts.notCounted());
+        terminal.say("Not counted: " + facts.notCounted());
       }
-      console.say(facts.about() + " " + asked);
-      console.say("");
-      console.say(facts.candidates() == 0 ? "nothing to count" : TextTable.of(facts.table()));
+      terminal.say(facts.about() + " " + asked);
+      terminal.say("");
+      terminal.say(facts.candidates() == 0 ? "nothing to count" : TextTable.of(facts.table()));
       if (facts.table().rows().size() < facts.candidates()) {
-        console.say(
+        terminal.say(
             "\n%d of %d; --limit lists more"
                 .formatted(facts.table().rows().size(), facts.candidates()));
       }

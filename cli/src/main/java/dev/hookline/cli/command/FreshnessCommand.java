@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.CliFailure;
-import dev.hookline.cli.Console;
 import dev.hookline.cli.Progress;
+import dev.hookline.cli.Terminal;
 import dev.hookline.cli.delivery.DeliveryAnswer;
 import dev.hookline.cli.delivery.OutgoingDelivery;
 import dev.hookline.cli.delivery.WebhookClient;
@@ -66,33 +66,33 @@ public final class FreshnessCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    Console console = context.console(json);
+    Terminal terminal = context.terminal(json);
     if (target.given(context).isPresent()
         || new Home(context.home()).state().filter(StackState::supervised).isPresent()) {
-      return measure(console, target.load(context));
+      return measure(terminal, target.load(context));
     }
-    try (Supervisor stack = start(console)) {
-      return measure(console, stack.target());
+    try (Supervisor stack = start(terminal)) {
+      return measure(terminal, stack.target());
     }
   }
 
-  private Supervisor start(Console console) {
-    try (Progress progress = console.progress("starting")) {
+  private Supervisor start(Terminal terminal) {
+    try (Progress progress = terminal.progress("starting")) {
       return Supervisor.start(context, context.root().resolve("conf/demo.yaml"), progress::at);
     }
   }
 
-  private int measure(Console console, Target deployment) throws InterruptedException {
-    try (Progress progress = console.progress("measuring")) {
+  private int measure(Terminal terminal, Target deployment) throws InterruptedException {
+    try (Progress progress = terminal.progress("measuring")) {
       Run run = new Run(deployment);
       progress.at("the first event, which is not counted");
       run.send(1);
       progress.at(EVENTS + " events");
-      return report(console, run.send(EVENTS));
+      return report(terminal, run.send(EVENTS));
     }
   }
 
-  private static int report(Console console, List<Double> seconds) {
+  private static int report(Terminal terminal, List<Double> seconds) {
     Collections.sort(seconds);
     double median = seconds.get(seconds.size() / 2);
     double max = seconds.get(seconds.size() - 1);
@@ -101,8 +101,8 @@ public final class FreshnessCommand implements Callable<Integer> {
     result.put("median_s", median);
     result.put("p90_s", seconds.get(seconds.size() * 9 / 10));
     result.put("max_s", max);
-    result.properties().forEach(field -> console.say(field.getKey() + " " + field.getValue()));
-    console.result(result);
+    result.properties().forEach(field -> terminal.say(field.getKey() + " " + field.getValue()));
+    terminal.result(result);
     return median < MEDIAN_GOAL && max < MAX_GOAL ? CliFailure.GOOD : CliFailure.WRONG;
   }
 

@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.CliFailure;
-import dev.hookline.cli.Console;
 import dev.hookline.cli.Progress;
+import dev.hookline.cli.Terminal;
 import dev.hookline.cli.deployment.HealthChecks;
 import dev.hookline.cli.deployment.HealthChecks.Server;
 import dev.hookline.cli.deployment.Migrations;
@@ -47,10 +47,10 @@ public final class MigrateCommand implements Callable<Integer> {
     if (wait < 0) {
       throw CliFailure.undecided("--wait must be 0 or more; got " + wait);
     }
-    Console console = context.console(json);
+    Terminal terminal = context.terminal(json);
     Target deployment = target.load(context);
     List<String> done;
-    try (Progress progress = console.progress("migrating")) {
+    try (Progress progress = terminal.progress("migrating")) {
       if (wait > 0) {
         Duration limit = Duration.ofSeconds(wait);
         HealthChecks.await(deployment, Server.CLICKHOUSE, limit, progress::at);
@@ -59,14 +59,14 @@ public final class MigrateCommand implements Callable<Integer> {
       progress.at("ClickHouse and Kafka");
       done = Migrations.apply(deployment);
     }
-    done.forEach(console::say);
+    done.forEach(terminal::say);
     if (done.isEmpty()) {
-      console.say("nothing to do: schema and topics are those of this release");
+      terminal.say("nothing to do: schema and topics are those of this release");
     }
     ObjectNode result = JsonNodeFactory.instance.objectNode();
     ArrayNode lines = result.putArray("done");
     done.forEach(lines::add);
-    console.result(result);
+    terminal.result(result);
     return CliFailure.GOOD;
   }
 }

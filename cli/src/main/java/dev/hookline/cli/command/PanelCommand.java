@@ -2,8 +2,8 @@ package dev.hookline.cli.command;
 
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.CliFailure;
-import dev.hookline.cli.Console;
 import dev.hookline.cli.Progress;
+import dev.hookline.cli.Terminal;
 import dev.hookline.cli.TextTable;
 import dev.hookline.console.panel.AnalystClient;
 import dev.hookline.console.panel.KnownNames;
@@ -44,36 +44,36 @@ public final class PanelCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Console console = context.console(false);
+    Terminal terminal = context.terminal(false);
     if (name == null) {
-      list(console);
+      list(terminal);
       return CliFailure.GOOD;
     }
     Panel panel = Panels.all().get(KnownNames.check("panel", name, Panels.all().keySet()));
     try (AnalystClient analyst = target.load(context).panelClient();
-        Progress progress = console.progress("querying")) {
+        Progress progress = terminal.progress("querying")) {
       progress.at("ClickHouse");
       PanelFilter asked = filter.load(analyst, period, panel.parameters());
       Table table = new PanelReader(analyst, People.VISIBLE).panel(panel, asked);
-      console.say(panel.title() + " · " + asked);
-      console.say(panel.about());
-      console.say("");
-      console.say(table.rows().isEmpty() ? "no data" : TextTable.of(table));
+      terminal.say(panel.title() + " · " + asked);
+      terminal.say(panel.about());
+      terminal.say("");
+      terminal.say(table.rows().isEmpty() ? "no data" : TextTable.of(table));
     }
     panel
         .explains()
-        .ifPresent(metric -> console.say("\nWhat is behind it: hookline explain " + metric));
+        .ifPresent(metric -> terminal.say("\nWhat is behind it: hookline explain " + metric));
     return CliFailure.GOOD;
   }
 
-  private static void list(Console console) {
+  private static void list(Terminal terminal) {
     String page = "";
     for (Panel panel : Panels.all().values()) {
       if (!panel.page().equals(page)) {
         page = panel.page();
-        console.say(page);
+        terminal.say(page);
       }
-      console.say("  %-24s %s".formatted(panel.name(), panel.title()));
+      terminal.say("  %-24s %s".formatted(panel.name(), panel.title()));
     }
   }
 }

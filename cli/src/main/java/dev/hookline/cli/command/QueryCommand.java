@@ -2,8 +2,8 @@ package dev.hookline.cli.command;
 
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.CliFailure;
-import dev.hookline.cli.Console;
 import dev.hookline.cli.Progress;
+import dev.hookline.cli.Terminal;
 import dev.hookline.cli.deployment.Target;
 import java.io.IOException;
 import java.io.InputStream;
@@ -40,15 +40,15 @@ public final class QueryCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    try (InputStream answer = run(context.console(false), target.load(context))) {
+    try (InputStream answer = run(context.terminal(false), target.load(context))) {
       answer.transferTo(context.out());
       context.out().flush();
     }
     return CliFailure.GOOD;
   }
 
-  private InputStream run(Console console, Target deployment) {
-    try (Progress progress = console.progress("querying")) {
+  private InputStream run(Terminal terminal, Target deployment) {
+    try (Progress progress = terminal.progress("querying")) {
       progress.at("ClickHouse");
       return deployment.analyst().run(sql, format);
     }

@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.CliFailure;
-import dev.hookline.cli.Console;
 import dev.hookline.cli.Progress;
+import dev.hookline.cli.Terminal;
 import dev.hookline.cli.deployment.ObjectTables;
 import dev.hookline.cli.deployment.Target;
 import dev.hookline.cli.stack.ClickHouseHttp;
@@ -46,7 +46,7 @@ public final class RefillCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Console console = context.console(json);
+    Terminal terminal = context.terminal(json);
     Target deployment = target.load(context);
     ClickHouseHttp writer =
         deployment
@@ -57,18 +57,18 @@ public final class RefillCommand implements Callable<Integer> {
                         "the target's file has no clickhouse.writerPassword: 'refill' writes with"
                             + " it"));
     List<String> filled;
-    try (Progress progress = console.progress("filling")) {
+    try (Progress progress = terminal.progress("filling")) {
       ObjectQueries queries = new ObjectQueries(deployment.clickhouse().database());
       filled = ObjectTables.refill(writer, queries, tables, progress::at);
     }
-    filled.forEach(table -> console.say("filled " + table));
+    filled.forEach(table -> terminal.say("filled " + table));
     if (filled.isEmpty()) {
-      console.say("nothing to do: there is no table of objects");
+      terminal.say("nothing to do: there is no table of objects");
     }
     ObjectNode result = JsonNodeFactory.instance.objectNode();
     ArrayNode names = result.putArray("filled");
     filled.forEach(names::add);
-    console.result(result);
+    terminal.result(result);
     return CliFailure.GOOD;
   }
 }

@@ -47,7 +47,7 @@ public final class ReportCommand implements Callable<Integer> {
     try (AnalystClient analyst = target.load(context).panelClient()) {
       PanelFilter asked = filter.load(analyst, period, Set.of("repo_id", "team"));
       Files.writeString(out, HtmlReport.of(new PanelReader(analyst, People.HIDDEN), asked));
-      context.console(false).note("wrote " + out + ": " + asked);
+      context.terminal(false).note("wrote " + out + ": " + asked);
       return CliFailure.GOOD;
     } catch (IOException e) {
       throw CliFailure.undecided(

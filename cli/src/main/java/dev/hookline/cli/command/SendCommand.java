@@ -8,8 +8,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.CliFailure;
-import dev.hookline.cli.Console;
 import dev.hookline.cli.Progress;
+import dev.hookline.cli.Terminal;
 import dev.hookline.cli.delivery.DeliveryAnswer;
 import dev.hookline.cli.delivery.OutgoingDelivery;
 import dev.hookline.cli.delivery.WebhookClient;
@@ -103,7 +103,7 @@ public final class SendCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    Console console = context.console(json);
+    Terminal terminal = context.terminal(json);
     Provider provider =
         Providers.find(source)
             .orElseThrow(
@@ -133,30 +133,30 @@ public final class SendCommand implements Callable<Integer> {
     AnswerCounts tally = new AnswerCounts();
     if (bodies.file != null) {
       OutgoingDelivery one = made.file(bodies.file, event, delivery);
-      sayMoved(console, made);
-      return sendOne(console, client, secret, one, tally);
+      sayMoved(terminal, made);
+      return sendOne(terminal, client, secret, one, tally);
     }
     List<OutgoingDelivery> all =
         bodies.examples ? made.examples() : made.folder(bodies.folder, event);
-    sayMoved(console, made);
-    return sendAll(console, client, secret, all, tally);
+    sayMoved(terminal, made);
+    return sendAll(terminal, client, secret, all, tally);
   }
 
-  private static void sayMoved(Console console, DeliverySource made) {
+  private static void sayMoved(Terminal terminal, DeliverySource made) {
     if (made.hasMovedTimes()) {
-      console.note("times moved to now; --keep-times sends the file as it is");
+      terminal.note("times moved to now; --keep-times sends the file as it is");
     }
   }
 
   private int sendOne(
-      Console console,
+      Terminal terminal,
       WebhookClient client,
       String secret,
       OutgoingDelivery one,
       AnswerCounts tally) {
     DeliveryAnswer first = null;
     DeliveryAnswer last = null;
-    try (Progress progress = console.progress("sending")) {
+    try (Progress progress = terminal.progress("sending")) {
       for (int i = 0; i < repeat && !tally.unansweredFrom(PATIENCE); i++) {
         progress.at((i + 1) + " of " + repeat);
         last = client.send(one.request(secret)).join();
@@ -174,7 +174,7 @@ public final class SendCommand implements Callable<Integer> {
       tally.into(result);
     }
     // With --repeat, the first answer gives the delivery's outcome.
-    console.say(
+    terminal.say(
         AnswerCounts.outcome(first)
             + (first.isMissing() ? "" : " (" + first.status() + ")")
             + " "
@@ -184,20 +184,20 @@ public final class SendCommand implements Callable<Integer> {
                 ? ": " + AnswerCounts.reason(first)
                 : ""));
     if (repeat > 1) {
-      tally.failures().stream().distinct().forEach(console::note);
-      leaveOut(console, result, repeat - tally.sent());
+      tally.failures().stream().distinct().forEach(terminal::note);
+      leaveOut(terminal, result, repeat - tally.sent());
     }
-    console.result(result);
+    terminal.result(result);
     return tally.exitCode();
   }
 
   private int sendAll(
-      Console console,
+      Terminal terminal,
       WebhookClient client,
       String secret,
       List<OutgoingDelivery> all,
       AnswerCounts tally) {
-    try (Progress progress = console.progress("sending")) {
+    try (Progress progress = terminal.progress("sending")) {
       for (OutgoingDelivery next : all) {
         for (int i = 0; i < repeat && !tally.unansweredFrom(PATIENCE); i++) {
           tally.add(next, client.send(next.request(secret)).join());
@@ -205,19 +205,19 @@ public final class SendCommand implements Callable<Integer> {
         progress.at(tally.sent() + " of " + (long) all.size() * repeat);
       }
     }
-    console.say("sent " + tally.sent() + ", answers " + tally.byStatus());
-    tally.failures().forEach(console::note);
+    terminal.say("sent " + tally.sent() + ", answers " + tally.byStatus());
+    tally.failures().forEach(terminal::note);
     ObjectNode result = JsonNodeFactory.instance.objectNode();
     tally.into(result);
-    leaveOut(console, result, (long) all.size() * repeat - tally.sent());
-    console.result(result);
+    leaveOut(terminal, result, (long) all.size() * repeat - tally.sent());
+    terminal.result(result);
     return tally.exitCode();
   }
 
-  private static void leaveOut(Console console, ObjectNode result, long attempts) {
+  private static void leaveOut(Terminal terminal, ObjectNode result, long attempts) {
     result.put("left_out", attempts);
     if (attempts > 0) {
-      console.note(
+      terminal.note(
           "none of the first "
               + PATIENCE
               + " had an answer, the other "

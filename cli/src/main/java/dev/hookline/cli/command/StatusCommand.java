@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.CliFailure;
-import dev.hookline.cli.Console;
 import dev.hookline.cli.Progress;
+import dev.hookline.cli.Terminal;
 import dev.hookline.cli.deployment.Target;
 import dev.hookline.cli.deployment.TargetStatus;
 import dev.hookline.cli.deployment.WebhookLog;
@@ -43,47 +43,47 @@ public final class StatusCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Console console = context.console(json);
+    Terminal terminal = context.terminal(json);
     Home home = new Home(context.home());
     Optional<StackState> local =
         target.given(context).isPresent()
             ? Optional.empty()
             : home.state().filter(StackState::supervised);
     if (target.given(context).isEmpty() && local.isEmpty()) {
-      console.say("no stack is up in " + home.folder() + ": './hookline up --detach' starts one");
-      console.result(JsonNodeFactory.instance.objectNode().put("up", false));
+      terminal.say("no stack is up in " + home.folder() + ": './hookline up --detach' starts one");
+      terminal.result(JsonNodeFactory.instance.objectNode().put("up", false));
       return CliFailure.WRONG;
     }
     Target deployment = target.load(context);
     TargetStatus status;
-    try (Progress progress = console.progress("asking")) {
+    try (Progress progress = terminal.progress("asking")) {
       progress.at("the gateway, Kafka, Flink and ClickHouse");
       status = TargetStatus.read(deployment);
     }
     List<StackProcess> processes = local.map(StackState::processes).orElse(List.of());
     local
         .filter(stack -> stack.phase() != StackState.Phase.READY)
-        .ifPresent(stack -> console.note("the stack is " + stack.phase().label()));
-    print(console, deployment, status, processes);
-    console.result(json(deployment, status, processes));
+        .ifPresent(stack -> terminal.note("the stack is " + stack.phase().label()));
+    print(terminal, deployment, status, processes);
+    terminal.result(json(deployment, status, processes));
     return status.good() ? CliFailure.GOOD : CliFailure.WRONG;
   }
 
   private static void print(
-      Console console, Target target, TargetStatus status, List<StackProcess> processes) {
+      Terminal terminal, Target target, TargetStatus status, List<StackProcess> processes) {
     status
         .servers()
         .forEach(
             (server, health) ->
-                console.say(
+                terminal.say(
                     "%-16s %-10s %s"
                         .formatted(
                             server.label(), health.state().label(), server.address(target))));
     processes.forEach(
         process ->
-            console.say(
+            terminal.say(
                 "%-16s %-10s pid %d".formatted(process.name(), process.state(), process.pid())));
-    console.say(
+    terminal.say(
         "job %s, %s, %s"
             .formatted(
                 status.jobState(),
@@ -99,9 +99,9 @@ public final class StatusCommand implements Callable<Integer> {
                     .orElse("no checkpoint known")));
     status
         .lastDelivery()
-        .forEach((org, time) -> console.say("last delivery of " + org + ": " + time));
-    target.console().ifPresent(page -> console.say("web page: " + page));
-    status.problems().forEach(console::note);
+        .forEach((org, time) -> terminal.say("last delivery of " + org + ": " + time));
+    target.console().ifPresent(page -> terminal.say("web page: " + page));
+    status.problems().forEach(terminal::note);
   }
 
   private static String text(Duration duration) {

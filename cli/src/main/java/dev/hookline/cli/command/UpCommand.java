@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.CliFailure;
-import dev.hookline.cli.Console;
 import dev.hookline.cli.Progress;
+import dev.hookline.cli.Terminal;
 import dev.hookline.cli.deployment.HealthChecks.Server;
 import dev.hookline.cli.deployment.Target;
 import dev.hookline.cli.stack.DetachedSupervisor;
@@ -55,7 +55,7 @@ public final class UpCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    Console console = context.console(json);
+    Terminal terminal = context.terminal(json);
     Home home = new Home(context.home());
     Path gatewayConfig = config == null ? context.root().resolve("conf/demo.yaml") : config;
     Optional<StackState> running =
@@ -65,14 +65,14 @@ public final class UpCommand implements Callable<Integer> {
       ProcessHandle supervisor =
           ProcessHandle.of(running.get().supervisor().pid())
               .orElseThrow(() -> CliFailure.undecided("the stack has just ended: start it again"));
-      return report(console, DetachedSupervisor.await(home, supervisor, console));
+      return report(terminal, DetachedSupervisor.await(home, supervisor, terminal));
     }
     if (detach) {
-      return report(console, DetachedSupervisor.start(context, gatewayConfig, console));
+      return report(terminal, DetachedSupervisor.start(context, gatewayConfig, terminal));
     }
-    try (Supervisor supervisor = startHere(console, gatewayConfig)) {
-      int code = report(console, home.state().orElseThrow());
-      console.note("Ctrl-C stops everything; the data stays in " + context.home());
+    try (Supervisor supervisor = startHere(terminal, gatewayConfig)) {
+      int code = report(terminal, home.state().orElseThrow());
+      terminal.note("Ctrl-C stops everything; the data stays in " + context.home());
       supervisor.awaitClosed();
       return code;
     }
@@ -88,20 +88,20 @@ public final class UpCommand implements Callable<Integer> {
     }
   }
 
-  private Supervisor startHere(Console console, Path gatewayConfig) {
+  private Supervisor startHere(Terminal terminal, Path gatewayConfig) {
     AtomicReference<Consumer<String>> steps = new AtomicReference<>();
-    try (Progress progress = console.progress("up")) {
+    try (Progress progress = terminal.progress("up")) {
       steps.set(progress::at);
       Supervisor supervisor =
           Supervisor.start(context, gatewayConfig, step -> steps.get().accept(step));
-      steps.set(console::note); // what follows is the stop after a Ctrl-C
+      steps.set(terminal::note); // what follows is the stop after a Ctrl-C
       return supervisor;
     }
   }
 
-  private int report(Console console, StackState state) {
+  private int report(Terminal terminal, StackState state) {
     Target target = Target.load(new Home(context.home()).targetFile(), context.environment());
-    console.say("up");
+    terminal.say("up");
     ObjectNode result = JsonNodeFactory.instance.objectNode();
     result.put("message", state.message());
     result.put("supervisor", state.supervisor().pid());
@@ -111,17 +111,17 @@ public final class UpCommand implements Callable<Integer> {
         .ifPresent(
             page -> {
               endpoints.put("console", page.toString());
-              console.say("  web page   " + page);
+              terminal.say("  web page   " + page);
             });
     for (Server server : Server.values()) {
       endpoints.put(server.label(), server.address(target));
-      console.say("  %-10s %s".formatted(server.label(), server.address(target)));
+      terminal.say("  %-10s %s".formatted(server.label(), server.address(target)));
     }
-    console.say("read ClickHouse by ./hookline query 'SHOW TABLES'");
+    terminal.say("read ClickHouse by ./hookline query 'SHOW TABLES'");
     if (!state.message().isEmpty()) {
-      console.note(state.message());
+      terminal.note(state.message());
     }
-    console.result(result);
+    terminal.result(result);
     return state.message().isEmpty() ? CliFailure.GOOD : CliFailure.WRONG;
   }
 }

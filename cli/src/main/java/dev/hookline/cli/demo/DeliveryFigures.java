@@ -3,7 +3,7 @@ package dev.hookline.cli.demo;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.hookline.cli.Console;
+import dev.hookline.cli.Terminal;
 import dev.hookline.cli.TextTable;
 import dev.hookline.cli.deployment.Target;
 import dev.hookline.cli.stack.ClickHouseHttp;
@@ -93,16 +93,16 @@ record DeliveryFigures(PanelFilter filter, Table weeks, JsonNode leadTime) {
   }
 
   /** Prints both for people. */
-  void show(Console console) {
-    console.say(BY_WEEK.title() + " · " + filter);
-    console.say(TextTable.of(weeks));
+  void show(Terminal terminal) {
+    terminal.say(BY_WEEK.title() + " · " + filter);
+    terminal.say(TextTable.of(weeks));
     if (leadTime.path("total").isNull()) {
       return;
     }
-    console.say("");
-    console.say("On average a change took " + text("total") + " from its first commit:");
+    terminal.say("");
+    terminal.say("On average a change took " + text("total") + " from its first commit:");
     PARTS.forEach(
-        (part, end) -> console.say("  %s  %11s  until %s".formatted(part, text(part), end)));
+        (part, end) -> terminal.say("  %s  %11s  until %s".formatted(part, text(part), end)));
   }
 
   private String text(String part) {

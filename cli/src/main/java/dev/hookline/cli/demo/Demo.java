@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.CliFailure;
-import dev.hookline.cli.Console;
 import dev.hookline.cli.Progress;
+import dev.hookline.cli.Terminal;
 import dev.hookline.cli.audit.Audit;
 import dev.hookline.cli.audit.AuditLog;
 import dev.hookline.cli.audit.AuditReport;
@@ -56,7 +56,7 @@ public final class Demo {
   private final long startedNanos = System.nanoTime();
   private final CliContext context;
   private final Optional<Target> remote;
-  private final Console console;
+  private final Terminal terminal;
   private final int events;
   private final double rate;
   private final long seed;
@@ -67,7 +67,7 @@ public final class Demo {
    *
    * @param context what the command finds around itself
    * @param remote the deployment to send to; empty to start the local stack
-   * @param console for progress and results
+   * @param terminal for progress and results
    * @param events how many deliveries, 1 or more
    * @param rate deliveries a second, or 0 for as fast as they are answered
    * @param seed of the deliveries; null for another one in each run
@@ -76,14 +76,14 @@ public final class Demo {
   public Demo(
       CliContext context,
       Optional<Target> remote,
-      Console console,
+      Terminal terminal,
       int events,
       double rate,
       Long seed,
       boolean exit) {
     this.context = context;
     this.remote = remote;
-    this.console = console;
+    this.terminal = terminal;
     this.events = events;
     this.rate = rate;
     this.seed = seed == null ? Clock.systemUTC().millis() : seed;
@@ -98,7 +98,7 @@ public final class Demo {
   public int run() throws IOException, InterruptedException {
     if (remote.isPresent()) {
       DemoReport report = sendAndCheck(remote.get(), null);
-      DemoText.proof(console, report);
+      DemoText.proof(terminal, report);
       conclude(report);
       return report.exitCode();
     }
@@ -111,21 +111,21 @@ public final class Demo {
               });
       Target target = stack.target();
       DemoReport report;
-      try (StackWatch watch = new StackWatch(stack, console)) {
+      try (StackWatch watch = new StackWatch(stack, terminal)) {
         report = sendAndCheck(target, watch);
       }
       applyCatalog(target);
       DeliveryFigures figures = DeliveryFigures.read(target, ORG);
       figures.into(report.json().putObject("delivery"));
-      DemoText.proof(console, report);
-      figures.show(console);
-      DemoText.nextCommands(console, exit);
+      DemoText.proof(terminal, report);
+      figures.show(terminal);
+      DemoText.nextCommands(terminal, exit);
       if (!exit) {
-        DemoText.addresses(console, target);
+        DemoText.addresses(terminal, target);
       }
       conclude(report);
       if (!exit) {
-        console.note("everything stays up; Ctrl-C stops it, the data stays");
+        terminal.note("everything stays up; Ctrl-C stops it, the data stays");
         stack.awaitClosed();
       }
       return report.exitCode();
@@ -133,7 +133,7 @@ public final class Demo {
   }
 
   private Supervisor start() {
-    try (Progress progress = console.progress("starting")) {
+    try (Progress progress = terminal.progress("starting")) {
       // the people of the demo are simulated
       return Supervisor.start(
           context.withDefault("HOOKLINE_PEOPLE", "visible"),
@@ -153,8 +153,8 @@ public final class Demo {
   }
 
   private void conclude(DemoReport report) {
-    console.say(report.verdict());
-    console.result(report.json());
+    terminal.say(report.verdict());
+    terminal.result(report.json());
   }
 
   /**
@@ -164,7 +164,7 @@ public final class Demo {
    */
   private DemoReport sendAndCheck(Target target, StackWatch watch)
       throws IOException, InterruptedException {
-    console.note("seed " + seed);
+    terminal.note("seed " + seed);
     Instant start = Instant.now();
     History history = send(target, watch);
     AuditReport audit = audit(target);
@@ -194,7 +194,7 @@ public final class Demo {
     try (HistoryLog log = new HistoryLog(context.home().resolve("demo-history.jsonl"));
         Sender sender = new Sender(List.of(target.gateway()), log);
         Traffic traffic = new Traffic(sender, workload, events, rate, AT_ONCE);
-        Progress progress = console.progress("sending")) {
+        Progress progress = terminal.progress("sending")) {
       FLAWS.forEach(flaw -> sendBad(flaw, workload.bad(flaw), sender, log));
       progress.at(events + " deliveries; what has no final answer is sent again");
       traffic.start();
@@ -228,10 +228,10 @@ public final class Demo {
   }
 
   private AuditReport audit(Target target) throws InterruptedException {
-    try (Progress progress = console.progress("auditing")) {
+    try (Progress progress = terminal.progress("auditing")) {
       progress.at("until what was sent is settled, then Kafka against ClickHouse");
       AuditReport report = new Audit(target, AUDIT_LIMIT, false, step -> {}).run();
-      AuditLog.add(target, report).ifPresent(console::note);
+      AuditLog.add(target, report).ifPresent(terminal::note);
       return report;
     }
   }

@@ -2,7 +2,7 @@ package dev.hookline.cli.demo;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.CliFailure;
-import dev.hookline.cli.Console;
+import dev.hookline.cli.Terminal;
 import dev.hookline.cli.delivery.Traffic;
 import dev.hookline.cli.deployment.WebhookLog;
 import dev.hookline.cli.stack.Supervisor;
@@ -28,7 +28,7 @@ final class StackWatch implements AutoCloseable {
   private static final double KILL_AFTER_SHARE = 0.3;
 
   private final Supervisor stack;
-  private final Console console;
+  private final Terminal terminal;
   private final WebhookLog log;
   private final ScheduledExecutorService ticker = Executors.newSingleThreadScheduledExecutor();
   private CompletableFuture<List<CheckpointKill.Kill>> killing;
@@ -37,9 +37,9 @@ final class StackWatch implements AutoCloseable {
   private volatile long peakPssKib;
   private volatile double maxLagSeconds;
 
-  StackWatch(Supervisor stack, Console console) {
+  StackWatch(Supervisor stack, Terminal terminal) {
     this.stack = stack;
-    this.console = console;
+    this.terminal = terminal;
     this.log = new WebhookLog(stack.target().kafka());
     var unused = ticker.scheduleWithFixedDelay(this::sample, 0, 1, TimeUnit.SECONDS);
   }
@@ -77,7 +77,7 @@ final class StackWatch implements AutoCloseable {
 
   /** Starts to kill once a share of the deliveries is answered. */
   void killDuring(Traffic traffic, int events) {
-    console.note("a TaskManager will be killed on purpose");
+    terminal.note("a TaskManager will be killed on purpose");
     killing =
         CompletableFuture.supplyAsync(
             () -> {
@@ -97,7 +97,7 @@ final class StackWatch implements AutoCloseable {
     try {
       kills = killing.join();
     } catch (CompletionException e) {
-      console.note("the kill failed: " + e.getCause().getMessage());
+      terminal.note("the kill failed: " + e.getCause().getMessage());
     }
   }
 

@@ -2,9 +2,9 @@ package dev.hookline.cli.stack;
 
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.CliFailure;
-import dev.hookline.cli.Console;
 import dev.hookline.cli.HooklineMain;
 import dev.hookline.cli.Progress;
+import dev.hookline.cli.Terminal;
 import dev.hookline.cli.stack.StackState.Phase;
 import java.io.File;
 import java.io.IOException;
@@ -34,7 +34,7 @@ public final class DetachedSupervisor {
    * @return the state of the stack, ready
    * @throws CliFailure when the stack did not start, with the reason
    */
-  public static StackState start(CliContext context, Path gatewayConfig, Console console) {
+  public static StackState start(CliContext context, Path gatewayConfig, Terminal terminal) {
     Home home = new Home(context.home());
     StackSettings settings = StackSettings.of(context, gatewayConfig);
     List<String> command =
@@ -61,7 +61,7 @@ public final class DetachedSupervisor {
               .redirectOutput(home.supervisorLog().toFile());
       builder.environment().putAll(context.environment());
       builder.environment().put("HOOKLINE_HOME", home.folder().toString());
-      return await(home, builder.start().toHandle(), console);
+      return await(home, builder.start().toHandle(), terminal);
     } catch (IOException e) {
       throw CliFailure.undecided("cannot start the supervisor: " + e.getMessage(), e);
     }
@@ -74,9 +74,9 @@ public final class DetachedSupervisor {
    * @return the state of the stack, ready
    * @throws CliFailure when the stack did not start, with the reason
    */
-  public static StackState await(Home home, ProcessHandle supervisor, Console console) {
+  public static StackState await(Home home, ProcessHandle supervisor, Terminal terminal) {
     long deadline = System.nanoTime() + LIMIT.toNanos();
-    try (Progress progress = console.progress("up")) {
+    try (Progress progress = terminal.progress("up")) {
       while (System.nanoTime() - deadline < 0 && !Thread.currentThread().isInterrupted()) {
         boolean alive = supervisor.isAlive(); // before the state, which is written before the end
         Optional<StackState> state =

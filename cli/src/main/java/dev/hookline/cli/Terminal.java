@@ -7,20 +7,20 @@ import java.io.PrintStream;
  * Where a command writes. With {@code --json} the result is one object on the last line of stdout
  * and everything else goes to stderr; without it the text for people is on stdout.
  */
-public final class Console {
+public final class Terminal {
 
   private final PrintStream out;
   private final PrintStream err;
   private final boolean json;
 
   /**
-   * Makes a console.
+   * Makes a terminal.
    *
    * @param out for results
    * @param err for everything else
    * @param json whether results are JSON
    */
-  public Console(PrintStream out, PrintStream err, boolean json) {
+  public Terminal(PrintStream out, PrintStream err, boolean json) {
     this.out = out;
     this.err = err;
     this.json = json;
