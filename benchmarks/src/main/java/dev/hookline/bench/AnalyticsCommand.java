@@ -3,6 +3,7 @@ package dev.hookline.bench;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.bench.analytics.AnalyticsBench;
 import dev.hookline.bench.analytics.AnalyticsReport;
+import dev.hookline.bench.analytics.Workload;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -30,8 +31,19 @@ final class AnalyticsCommand implements Callable<Integer> {
   @Option(names = "--json", description = "Print one JSON object.")
   private boolean json;
 
-  @Option(names = "--events", paramLabel = "N", description = "Events, within 10 percent.")
+  @Option(names = "--events", paramLabel = "N", description = "About how many events.")
   private long events = 10_000_000;
+
+  @Option(
+      names = "--full-bodies",
+      description = "Give GitHub's bodies their real size, about 10 kB instead of 1 kB.")
+  private boolean fullBodies;
+
+  @Option(
+      names = "--block-bytes",
+      paramLabel = "N",
+      description = "A block ends at this size or at 10,000 rows. The sink's default is 8000000.")
+  private int blockBytes = 128_000_000;
 
   @Option(names = "--keep", description = "Keep the tables in the folder.")
   private boolean keep;
@@ -43,7 +55,10 @@ final class AnalyticsCommand implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException, ExecutionException {
     AnalyticsReport report =
         new AnalyticsBench(
-                events, folder, keep, line -> spec.commandLine().getErr().println("bench: " + line))
+                new Workload(events, fullBodies, blockBytes),
+                folder,
+                keep,
+                line -> spec.commandLine().getErr().println("bench: " + line))
             .run();
     if (json) {
       spec.commandLine().getOut().println(new ObjectMapper().writeValueAsString(report));

@@ -29,10 +29,11 @@ public final class AnalyticsBench {
 
   private static final String WITH_VIEWS = MigrationSettings.DEFAULT_DATABASE;
   private static final String WITHOUT_VIEWS = "hookline_without_views";
+  private static final int REFRESH_RUNS = 3;
   private static final int PANEL_RUNS = 9;
   private static final long PROGRESS_ROWS = 500_000;
 
-  private final long events;
+  private final Workload workload;
   private final Path folder;
   private final boolean keep;
   private final Consumer<String> progress;
@@ -40,20 +41,19 @@ public final class AnalyticsBench {
   /**
    * A benchmark.
    *
-   * @param events about how many to insert
    * @param folder for data and logs; created if missing
    * @param keep whether the data stays there
    * @param progress gets a line for each step
    */
-  public AnalyticsBench(long events, Path folder, boolean keep, Consumer<String> progress) {
-    this.events = events;
+  public AnalyticsBench(Workload workload, Path folder, boolean keep, Consumer<String> progress) {
+    this.workload = workload;
     this.folder = folder;
     this.keep = keep;
     this.progress = progress;
   }
 
   /**
-   * Takes about 4 minutes for a million events.
+   * Takes 1 to 2 minutes for a million events.
    *
    * @throws IOException if the server refuses a statement or does not answer
    */
@@ -121,13 +121,14 @@ public final class AnalyticsBench {
       throws IOException, InterruptedException, ExecutionException {
     try (BlockInserter with = inserter(clickHouse, WITH_VIEWS);
         BlockInserter without = inserter(clickHouse, WITHOUT_VIEWS)) {
-      HistoryBlocks history = new HistoryBlocks(events);
+      HistoryBlocks history = new HistoryBlocks(workload);
       long rows = 0;
       long nanosWith = 0;
       long nanosWithout = 0;
-      boolean withFirst = false;
+      long count = 0;
       for (List<SealedBlock> blocks = history.next(); !blocks.isEmpty(); blocks = history.next()) {
         for (SealedBlock block : blocks) {
+          boolean withFirst = count++ % 2 == 1;
           if (withFirst) {
             nanosWith += nanos(with, block);
           }
@@ -135,14 +136,14 @@ public final class AnalyticsBench {
           if (!withFirst) {
             nanosWith += nanos(with, block);
           }
-          withFirst = !withFirst;
           rows += block.rows();
           if (rows / PROGRESS_ROWS > (rows - block.rows()) / PROGRESS_ROWS) {
             progress.accept("inserted %,d events".formatted(rows));
           }
         }
       }
-      return new AnalyticsReport.Inserts(rows, nanosWithout / 1e9, nanosWith / 1e9);
+      return new AnalyticsReport.Inserts(
+          rows, count, history.bodyBytes(), nanosWithout / 1e9, nanosWith / 1e9);
     }
   }
 
@@ -158,22 +159,34 @@ public final class AnalyticsBench {
     return System.nanoTime() - begun;
   }
 
-  /** Returns the duration of each view's refresh in milliseconds. */
+  /** Returns the median duration of each view's refresh in milliseconds. */
   private Map<String, Long> refresh(BenchServer server) throws IOException, InterruptedException {
     progress.accept("refreshing the views");
     Map<String, Long> millis = new LinkedHashMap<>();
     for (String view : RefreshableViews.names()) {
-      for (String action : List.of("REFRESH", "WAIT")) {
-        server.run("SYSTEM " + action + " VIEW " + WITH_VIEWS + "." + view);
+      long[] runs = new long[REFRESH_RUNS];
+      for (int run = 0; run < REFRESH_RUNS; run++) {
+        runs[run] = refreshMillis(server, view);
       }
-      String duration =
-          server.run(
-              "SELECT last_success_duration_ms FROM system.view_refreshes WHERE view = '"
-                  + view
-                  + "'");
-      millis.put(view, Long.parseLong(duration));
+      millis.put(view, median(runs));
     }
     return millis;
+  }
+
+  private static long refreshMillis(BenchServer server, String view)
+      throws IOException, InterruptedException {
+    for (String action : List.of("REFRESH", "WAIT")) {
+      server.run("SYSTEM " + action + " VIEW " + WITH_VIEWS + "." + view);
+    }
+    return Long.parseLong(
+        server.run(
+            "SELECT last_success_duration_ms FROM system.view_refreshes WHERE view = '"
+                + view
+                + "'"));
+  }
+
+  private static long median(long[] values) {
+    return Arrays.stream(values).sorted().toArray()[values.length / 2];
   }
 
   /** Returns the median of each panel in milliseconds. */
@@ -203,8 +216,7 @@ public final class AnalyticsBench {
         analyst.run(panel.sql(), parameters);
         nanos[run] = System.nanoTime() - begun;
       }
-      Arrays.sort(nanos);
-      millis.put(panel.name(), nanos[PANEL_RUNS / 2] / 1e6);
+      millis.put(panel.name(), median(nanos) / 1e6);
     }
     return millis;
   }

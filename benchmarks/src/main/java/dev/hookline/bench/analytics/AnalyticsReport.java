@@ -12,7 +12,7 @@ import java.util.Map;
  * The result of {@link AnalyticsBench}.
  *
  * @param pullRequests among the events
- * @param refreshMs duration of one refresh, by view
+ * @param refreshMs median duration of a refresh, by view
  * @param panelMs median duration, by panel
  */
 public record AnalyticsReport(
@@ -29,11 +29,14 @@ public record AnalyticsReport(
   /**
    * The same blocks in two databases.
    *
+   * @param bodyBytes of all events together
    * @param secondsWithout without the views that fill the object tables
    * @param secondsWith with them
    */
   public record Inserts(
       long events,
+      long blocks,
+      @JsonProperty("body_bytes") long bodyBytes,
       @JsonProperty("seconds_without_views") double secondsWithout,
       @JsonProperty("seconds_with_views") double secondsWith) {
 
@@ -73,13 +76,16 @@ public record AnalyticsReport(
     Map<String, Goal> goals = goals();
     List<String> text = new ArrayList<>();
     text.add("%,d events, %,d pull requests".formatted(inserts.events(), pullRequests));
+    text.add(
+        "%,d blocks, bodies of %,d bytes on average"
+            .formatted(inserts.blocks(), inserts.bodyBytes() / inserts.events()));
     text.add("insert, events/s");
     text.add(line("without object views", inserts.events() / inserts.secondsWithout()));
     text.add(line("with object views", inserts.events() / inserts.secondsWith()));
     text.add(
         line("more time, %", inserts.growth() * 100)
             + verdict(goals.get("insert_growth"), MAX_GROWTH * 100));
-    text.add("refresh, ms");
+    text.add("refresh, median ms");
     slowest(refreshMs).forEach(view -> text.add(line(view.getKey(), view.getValue())));
     Goal refresh = goals.get("refresh_ms");
     text.add(line("all", refresh.measured()) + verdict(refresh, MAX_REFRESH_MS));

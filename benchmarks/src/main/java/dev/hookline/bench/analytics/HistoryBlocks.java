@@ -18,11 +18,13 @@ import dev.hookline.sink.clickhouse.internal.row.BlockHeader;
 import dev.hookline.sink.clickhouse.internal.row.RowBuffer;
 import dev.hookline.sink.clickhouse.internal.row.RowEncoder;
 import dev.hookline.sink.clickhouse.internal.settings.BlockLimits;
+import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * The history of an organisation with 500 people and 200 repositories, normalized and sealed in
@@ -40,7 +42,6 @@ final class HistoryBlocks {
   static final Duration SPAN = Duration.ofDays(730);
 
   private static final int BLOCK_ROWS = 10_000;
-  private static final int BLOCK_BYTES = 64_000_000;
   private static final int PEOPLE = 500;
   private static final int REPOSITORIES = 200;
 
@@ -52,30 +53,29 @@ final class HistoryBlocks {
       new WebhookNormalizer(new Lateness(Duration.ofDays(4)));
   private final RowEncoder<NormalizedEvent> encoder =
       new RowEncoder<>(EventRows.SCHEMA, EventRows::write);
-  private final BlockAssembler assembler =
-      new BlockAssembler(
-          BlockHeader.of(EventRows.SCHEMA),
-          BlockLimits.of(BLOCK_ROWS, BLOCK_BYTES),
-          BlockToken.source(),
-          Clock.systemUTC());
+  private final Function<Webhook, byte[]> bodies;
+  private final BlockAssembler assembler;
   private long offset;
+  private long bodyBytes;
 
-  /**
-   * Starts a history.
-   *
-   * @param events its length, which is met within 10 percent
-   */
-  HistoryBlocks(long events) {
+  HistoryBlocks(Workload workload) throws IOException {
+    this.bodies = workload.fullBodies() ? new FullBodies()::of : Webhook::body;
+    this.assembler =
+        new BlockAssembler(
+            BlockHeader.of(EventRows.SCHEMA),
+            BlockLimits.of(BLOCK_ROWS, workload.blockBytes()),
+            BlockToken.source(),
+            Clock.systemUTC());
     this.webhooks =
         new OrganisationHistory(1, END)
             .span(SPAN)
             .size(PEOPLE, REPOSITORIES)
-            .events(events, JOBS_OF_BUILD)
+            .events(workload.events(), JOBS_OF_BUILD)
             .webhooks()
             .iterator();
   }
 
-  /** The next blocks, of 10,000 rows each except at the end. An empty list is the end. */
+  /** The next blocks. An empty list is the end. */
   List<SealedBlock> next() {
     while (webhooks.hasNext()) {
       NormalizedEvent event = normalized(webhooks.next());
@@ -88,7 +88,14 @@ final class HistoryBlocks {
     return assembler.sealAll();
   }
 
+  /** The size of all bodies so far. */
+  long bodyBytes() {
+    return bodyBytes;
+  }
+
   private NormalizedEvent normalized(Webhook webhook) {
+    byte[] body = bodies.apply(webhook);
+    bodyBytes += body.length;
     WebhookRecord record =
         new WebhookRecord(
             new EventIdentity(ORG, webhook.source(), webhook.deliveryId()),
@@ -97,8 +104,8 @@ final class HistoryBlocks {
             webhook.eventType(),
             ContentType.JSON,
             webhook.at().plusSeconds(1),
-            ContentHash.of(webhook.body()),
-            webhook.body());
+            ContentHash.of(body),
+            body);
     return normalizer
         .normalize(record, 0, offset++)
         .match(

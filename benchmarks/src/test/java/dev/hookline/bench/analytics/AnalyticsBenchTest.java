@@ -13,9 +13,11 @@ class AnalyticsBenchTest {
 
   @Test
   void measuresEachViewAndEachPanel(@TempDir Path folder) throws Exception {
-    AnalyticsReport report = new AnalyticsBench(2000, folder, false, line -> {}).run();
+    AnalyticsReport report =
+        new AnalyticsBench(new Workload(2000, true, 8_000_000), folder, false, line -> {}).run();
 
     assertThat(report.inserts().events()).isBetween(1500L, 3000L);
+    assertThat(report.inserts().bodyBytes() / report.inserts().events()).isGreaterThan(5000);
     assertThat(report.pullRequests()).isPositive();
     assertThat(report.refreshMs()).containsOnlyKeys(RefreshableViews.names());
     assertThat(report.panelMs()).containsOnlyKeys(Panels.all().keySet());

@@ -12,7 +12,7 @@ class AnalyticsReportTest {
 
   private static final AnalyticsReport REPORT =
       new AnalyticsReport(
-          new Inserts(10_000, 1, 1.5),
+          new Inserts(10_000, 1, 10_000_000, 1, 1.5),
           100,
           Map.of("v_issues", 3000L, "v_teams", 2001L),
           Map.of("a", 1.0, "b", 6.0, "c", 100.0, "d", 4.0, "e", 5.0, "f", 3.0));
