@@ -12,6 +12,7 @@ tests:
       - {series: 'hookline_gateway_answers_seconds_count{source="github",status="503"}', values: _x35 1x5}
       - {series: 'hookline_pipeline_checkpoint_age_seconds{job="hookline-console"}', values: 1x20 60+60x15 stale}
       - {series: hookline_pipeline_lag_records, values: 0x15 20000x25}
+      - {series: 'hookline_pipeline_refresh_age_seconds{instance="b"}', values: 30x15 60+60x25}
       - {series: hookline_pipeline_audit_ok, values: 1x20 0x20}
     promql_expr_test:
       - expr: ALERTS{alertstate="firing"}
@@ -23,5 +24,5 @@ tests:
           - {labels: '{alertname="HooklinePartDown"}', value: 2}
           - {labels: '{alertname="HooklineDeliveriesFail"}', value: 2}
           - {labels: '{alertname="HooklineJobStalled"}', value: 1}
-          - {labels: '{alertname="HooklineJobBehind"}', value: 1}
+          - {labels: '{alertname="HooklineDataBehind"}', value: 2}
           - {labels: '{alertname="HooklineAuditFailed"}', value: 1}

@@ -30,13 +30,13 @@ groups:
           summary: The job completes no checkpoints, so no new event is counted.
           runbook: Run 'hookline status' and fix the error that it shows. Kafka keeps the events for 7 days.
 
-      - alert: HooklineJobBehind
-        expr: hookline_pipeline_lag_records > 10000
+      - alert: HooklineDataBehind
+        expr: hookline_pipeline_lag_records > 10000 or hookline_pipeline_refresh_age_seconds > 180
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $value }} accepted events are not counted yet."
-          runbook: If the lag falls, wait. Otherwise check the load of ClickHouse, then raise the job's parallelism.
+          summary: The job lags, or ClickHouse does not refresh the numbers.
+          runbook: The page Pipeline says which. Check the load of ClickHouse and system.view_refreshes, then the job's parallelism.
 
       - alert: HooklineAuditFailed
         expr: hookline_pipeline_audit_ok == 0

@@ -5,14 +5,14 @@
 SELECT
     ifNull(succeeded_at, created_at) AS at,
     service AS object,
-    concat(environment, ' ', substring(ifNull(sha, ''), 1, 7)) AS title,
+    concat(environment, ' ', substring(ifNull(sha, ''), 1, 7), ifNull(concat(': ', failure), '')) AS title,
     toNullable(toFloat64(1)) AS value,
     d.counted AS counted,
     ifNull(d.why_not, '') AS why_not,
     url AS link,
     entity_id
 FROM v_deployments AS d
-WHERE org = {org:String}
+WHERE org = {org:String} AND ({series:String} = '' OR {series:String} = if(failed, 'failed', 'good'))
     AND at >= {from:DateTime64(3, 'UTC')} AND at < {to:DateTime64(3, 'UTC')}
     AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
     AND ({team:String} = '' OR deployment_id IN (

@@ -21,3 +21,6 @@ CREATE USER IF NOT EXISTS hookline_analyst
     SETTINGS readonly = 2;
 
 GRANT SELECT, SHOW ON ${database}.* TO hookline_analyst;
+
+-- The console reports views that are no longer refreshed.
+GRANT SELECT ON system.view_refreshes TO hookline_analyst;

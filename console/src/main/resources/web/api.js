@@ -1,13 +1,11 @@
 // Reads the console's API: the routes of ConsoleServer.
 import { query } from "./address.js";
 
-const LIMIT_MS = 90_000;
-
 /** The JSON of an answer. Throws an error with a message for people; isFinal if asking again will not help. */
-export async function get(path, parameters = {}) {
+export async function get(path, parameters = {}, limitMs = 90_000) {
   // without a user and password that the page's address may have: fetch refuses them
   const url = new URL(`api/${path}${query(parameters)}`, location.origin + location.pathname);
-  const answer = await fetch(url, { signal: AbortSignal.timeout(LIMIT_MS) }).catch(() => {
+  const answer = await fetch(url, { signal: AbortSignal.timeout(limitMs) }).catch(() => {
     throw new Error("The console does not answer.");
   });
   if (!answer.ok) throw Object.assign(new Error(await answer.text()), { isFinal: answer.status < 500 });

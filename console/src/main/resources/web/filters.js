@@ -20,8 +20,12 @@ function today() {
   }
 }
 
+function mondayOf(day) {
+  return addDays(day, -((new Date(day).getUTCDay() + 6) % 7));
+}
+
 function ranges() {
-  const monday = addDays(today(), -((new Date(today()).getUTCDay() + 6) % 7));
+  const monday = mondayOf(today());
   return {
     "Last 7 days": { from: "7d", to: "", period: "day" },
     "Last full week": { from: addDays(monday, -7), to: monday, period: "day" },
@@ -59,14 +63,16 @@ export function showFilters(choices) {
   offer(fields.period, PERIODS, filter.period || "week");
   offer(fields.tz, ["UTC", Intl.DateTimeFormat().resolvedOptions().timeZone, ...Intl.supportedValuesOf("timeZone")],
     filter.tz || "UTC");
-  if (document.activeElement.type === "date") return;
+  if (document.activeElement.type === "date") return; // the user is typing
   offer(fields.range, [...Object.keys(ranges()), CUSTOM], range);
   // in the address, "to" is the day after the last one
   fields.to.value = addDays(dayOf(filter.to, addDays(today(), 1)), -1);
-  fields.from.value = dayOf(filter.from, addDays(fields.to.value, -90));
+  fields.from.value = dayOf(filter.from, mondayOf(addDays(fields.to.value, -90)));
   showDays();
 }
 
+// After the browser's Back the dates must follow the address.
+addEventListener("popstate", (event) => event.isTrusted && form.querySelector("input:focus")?.blur());
 form.addEventListener("change", ({ target: { name, type, value } }) => {
   if (type === "date") {
     if (form.checkValidity()) go(link({ from: fields.from.value, to: addDays(fields.to.value, 1) }));

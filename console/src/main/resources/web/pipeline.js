@@ -3,6 +3,8 @@ import { parameter } from "./address.js";
 import { get, repeated } from "./api.js";
 import { element, setText } from "./dom.js";
 
+const LIMIT_MS = 25_000;
+
 function part(name, title, purpose) {
   return element("div", { class: "part" }, element("strong", {}, title), element("span", { class: "label" }, purpose),
     name && element("span", { class: "state", "data-part": name }, "Unknown"));
@@ -59,6 +61,7 @@ function show({ completeness, parts = {}, texts = {} }) {
 }
 
 export const watchPipeline = repeated(async () => {
-  show(await get("pipeline").catch((error) => ({ completeness: { level: "bad", title: "No connection", reason: error.message } })));
+  show(await get("pipeline", {}, LIMIT_MS)
+    .catch((error) => ({ completeness: { level: "bad", title: "No connection", reason: error.message } })));
   return parameter("page") === "pipeline" ? 1_500 : 5_000;
 });

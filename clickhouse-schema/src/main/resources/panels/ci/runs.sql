@@ -2,7 +2,7 @@
 -- chart: stacked
 -- unit: runs
 -- about: Completed runs of CI workflows, each attempt on its own. Others were cancelled or skipped, for example.
--- explains: success-rate
+-- explains: runs
 SELECT p.period_start AS period_start, succeeded, failed, others
 FROM v_periods(period = {period:String}, tz = {tz:String},
     `from` = {from:DateTime64(3, 'UTC')}, `to` = {to:DateTime64(3, 'UTC')}) AS p

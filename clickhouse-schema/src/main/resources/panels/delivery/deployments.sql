@@ -2,7 +2,7 @@
 -- chart: stacked
 -- unit: deployments
 -- about: Deployments that reached production. A failed one then had an incident, a rollback or a failure status.
--- explains: change-failure-rate
+-- explains: deployment-frequency
 SELECT period_start, deployments - failed_deployments AS good, failed_deployments AS failed
 FROM v_dora(
     org = {org:String}, repo_id = {repo_id:UInt64}, team = {team:String}, period = {period:String}, tz = {tz:String},

@@ -5,8 +5,7 @@
 -- explains: time-in-status
 SELECT
     from_name AS status,
-    quantileExactInclusive(0.5)(from_seconds) AS median_seconds,
-    quantileExactInclusive(0.8)(from_seconds) AS p80_seconds
+    quantileExactInclusive(0.5)(from_seconds) AS median_seconds
 FROM v_issue_transitions
 WHERE org = {org:String} AND field = 'status' AND ifNull(from_category <> 'done', true)
     AND at >= {from:DateTime64(3, 'UTC')} AND at < {to:DateTime64(3, 'UTC')}

@@ -1,10 +1,9 @@
 -- title: Waiting for review now
 -- chart: table
 -- about: Open pull requests that are ready, and that no other human has reviewed or commented on, the oldest first.
--- explains: time-to-first-review
 SELECT
     concat(repo_name, '#', toString(number)) AS pull_request,
-    dateDiff('second', ready_at, now64(3)) AS waiting_seconds,
+    greatest(0, dateDiff('second', ready_at, now64(3))) AS waiting_seconds,
     title,
     additions + deletions AS changed_lines,
     url

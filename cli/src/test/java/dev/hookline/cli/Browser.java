@@ -156,9 +156,11 @@ final class Browser implements AutoCloseable, WebSocket.Listener {
     return result.at("/result/value");
   }
 
-  /** Uncaught exceptions and violations of the Content-Security-Policy. */
-  List<String> errors() {
-    return errors;
+  /** Uncaught exceptions and violations of the Content-Security-Policy since the last call. */
+  List<String> takeErrors() {
+    List<String> taken = List.copyOf(errors);
+    errors.removeAll(taken);
+    return taken;
   }
 
   private static String literal(String text) {

@@ -101,7 +101,7 @@ abstract class WebPageChecks {
 
   @AfterEach
   void noScriptFailed() {
-    assertThat(browser.errors()).isEmpty();
+    assertThat(browser.takeErrors()).isEmpty();
   }
 
   @AfterAll
@@ -122,12 +122,19 @@ abstract class WebPageChecks {
     assertThat(
             browser.strings(
                 """
-            [...document.querySelectorAll("hookline-chart")].map(chart =>
-              echarts.getInstanceByDom(chart).getOption().series.every((series, i) =>
-                [...chart.nextSibling.querySelector("tbody").rows].every((row, r) =>
-                  (row.cells[i + 1].textContent === "–") === (series.data[r] == null))))
+            [...document.querySelectorAll("hookline-chart")].map(chart => {
+              const amount = text => [...text.replaceAll(",", "").matchAll(/([0-9.]+) ?([a-z]*)/g)]
+                .reduce((sum, [, n, unit]) => sum + n * ({ min: 60, h: 3600, d: 86400 }[unit] ?? 1), 0);
+              const { series, yAxis } = echarts.getInstanceByDom(chart).getOption();
+              const unit = amount(yAxis[0].axisLabel.formatter.replace("{value}", 1));
+              return series.every(({ data }, i) => [...chart.nextSibling.querySelector("tbody").rows].every((row, r) => {
+                const text = row.cells[i + 1].textContent;
+                const rounding = text.includes("d") ? 3601 : /h|min/.test(text) ? 61 : 0.51;
+                return text === "–" ? data[r] == null : Math.abs(data[r] * unit - amount(text)) < rounding;
+              }));
+            })
             """))
-        .as("whether each chart has a point for each number of its table")
+        .as("whether each chart draws the numbers of its table")
         .containsOnly("true");
   }
 
@@ -153,6 +160,11 @@ abstract class WebPageChecks {
     browser.awaitText("dialog a[href^='api/payload']", "JSON");
     browser.click("dialog button");
     browser.awaitTrue("!location.search.includes('facts')");
+
+    String p90 = "#panel-lead-time tbody td:nth-child(3) a";
+    browser.click(p90);
+    browser.awaitText(
+        "dialog[open] .total", browser.texts(p90).get(0) + ", the 90th percentile of ");
   }
 
   @Test

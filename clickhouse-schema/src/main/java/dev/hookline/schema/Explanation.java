@@ -69,13 +69,14 @@ public record Explanation(
   }
 
   /**
-   * One row: total (NULL if nothing counts), counted_rows, and reasons: a map from each reason not
-   * to count to its number of candidates.
+   * One row: total (NULL if nothing counts), the percentiles p80 and p90, counted_rows, and
+   * reasons: a map from each reason not to count to its number of candidates.
    */
   public String totalSql() {
     return "SELECT "
         + total.sql
-        + " AS total, countIf(counted) AS counted_rows,"
+        + " AS total, quantileExactInclusiveIf(0.8)(value, counted) AS p80,"
+        + " quantileExactInclusiveIf(0.9)(value, counted) AS p90, countIf(counted) AS counted_rows,"
         + " sumMap(map(why_not, toUInt64(NOT counted))) AS reasons FROM (\n"
         + sql
         + ")";

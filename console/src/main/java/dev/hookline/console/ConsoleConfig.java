@@ -1,5 +1,6 @@
 package dev.hookline.console;
 
+import dev.hookline.console.panel.AnalystClient;
 import dev.hookline.console.panel.People;
 import dev.hookline.contract.settings.Secret;
 import dev.hookline.contract.settings.Setting;
@@ -54,5 +55,10 @@ public record ConsoleConfig(
       @Setting(example = "http://127.0.0.1:8123") URI url,
       @Setting(MigrationSettings.DEFAULT_DATABASE) String database,
       Secret analystPassword,
-      @Setting(value = "10s", least = "1s", most = "1min") Duration timeLimit) {}
+      @Setting(value = "10s", least = "1s", most = "1min") Duration timeLimit) {
+
+    AnalystClient client() {
+      return new AnalystClient(url, database, analystPassword, timeLimit);
+    }
+  }
 }

@@ -42,14 +42,16 @@ public final class ConsoleServer implements AutoCloseable {
           .weigher((String address, byte[] json) -> address.length() + json.length)
           .build();
   private final AnalystClient clickhouse;
+
+  /** A client of its own, so that slow panels do not look like a ClickHouse that is down. */
+  private final AnalystClient monitorClient;
+
   private final Javalin server;
 
   /** Creates a server that does not listen yet. */
   public ConsoleServer(ConsoleConfig config) {
-    ConsoleConfig.ClickHouse database = config.clickhouse();
-    clickhouse =
-        new AnalystClient(
-            database.url(), database.database(), database.analystPassword(), database.timeLimit());
+    clickhouse = config.clickhouse().client();
+    monitorClient = config.clickhouse().client();
     server =
         Javalin.create(
             javalin -> {
@@ -69,7 +71,7 @@ public final class ConsoleServer implements AutoCloseable {
   private void addRoutes(JavalinConfig javalin, ConsoleConfig config) {
     AccessCheck access = new AccessCheck(config.password());
     PanelApi panels = new PanelApi(clickhouse, config.people());
-    PipelineMonitor pipeline = new PipelineMonitor(config.admin(), config.flink(), clickhouse);
+    PipelineMonitor pipeline = new PipelineMonitor(config.admin(), config.flink(), monitorClient);
     var routes = javalin.routes;
     routes.before(
         request -> {
@@ -142,5 +144,6 @@ public final class ConsoleServer implements AutoCloseable {
   public void close() {
     server.stop();
     clickhouse.close();
+    monitorClient.close();
   }
 }

@@ -144,7 +144,13 @@ class ConsoleServerTest {
   void partsThatDoNotAnswerAreReportedAsDown() throws IOException {
     start(Map.of());
     assertThat(get("/metrics", LOCAL))
-        .contains("\"gateway\"} 0", "\"job\"} 0", "\"clickhouse\"} 1", "_rejected 1")
+        .contains(
+            "\"gateway\"} 0",
+            "\"job\"} 0",
+            "\"clickhouse\"} 1",
+            "_rejected 1",
+            "_too_large 0",
+            "_refresh_age_seconds ")
         .doesNotContain("lag");
   }
 
@@ -179,8 +185,7 @@ class ConsoleServerTest {
   }
 
   private static AnalystClient client() {
-    ConsoleConfig.ClickHouse server = config(Map.of()).clickhouse();
-    return new AnalystClient(server.url(), DATABASE, server.analystPassword(), server.timeLimit());
+    return config(Map.of()).clickhouse().client();
   }
 
   private static ConsoleConfig config(Map<String, String> changes) {

@@ -94,6 +94,7 @@ public final class SqlFiles {
           "time-to-first-review.sql",
           "time-to-merge.sql",
           "merged-without-review.sql",
+          "runs.sql",
           "success-rate.sql",
           "run-time.sql",
           "queue-time.sql",

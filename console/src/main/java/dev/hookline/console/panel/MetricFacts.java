@@ -32,8 +32,7 @@ public record MetricFacts(
   /** The facts from the results of an explanation's two queries. */
   static MetricFacts of(
       Explanation explanation, PanelFilter filter, String series, JsonNode total, JsonNode rows) {
-    long counted = total.path("counted_rows").asLong();
-    long candidates = counted;
+    long candidates = total.path("counted_rows").asLong();
     List<String> reasons = new ArrayList<>();
     for (Map.Entry<String, JsonNode> reason : total.path("reasons").properties()) {
       if (!reason.getKey().isEmpty()) {
@@ -46,15 +45,20 @@ public record MetricFacts(
         explanation.title() + (isOfSeries ? " (" + series + ")" : ""),
         explanation.about(),
         filter.toString(),
-        total.path("total").isNull()
-            ? "no data"
-            : total(explanation, total.path("total").asDouble(), counted),
+        total(explanation, series, total),
         String.join(", ", reasons),
         candidates,
         table(explanation, rows, filter.zone()));
   }
 
-  private static String total(Explanation explanation, double total, long counted) {
+  private static String total(Explanation explanation, String series, JsonNode row) {
+    long counted = row.path("counted_rows").asLong();
+    if (counted == 0 && explanation.total() != Explanation.Total.SUM) {
+      return "no data";
+    }
+    boolean isPercentile =
+        explanation.total() == Explanation.Total.MEDIAN && series.matches("p[89]0");
+    double total = row.path(isPercentile ? series : "total").asDouble();
     String of = " of " + Cell.number((double) counted, Unit.NUMBER);
     return Cell.number(total, explanation.unit())
         + switch (explanation.total()) {
@@ -63,7 +67,9 @@ public record MetricFacts(
               explanation.unit() == Unit.SHARE
                   ? ", " + Cell.number(total * counted, Unit.NUMBER) + of
                   : ", the average" + of;
-          case MEDIAN -> ", the median" + of;
+          case MEDIAN ->
+              (isPercentile ? ", the " + series.substring(1) + "th percentile" : ", the median")
+                  + of;
         };
   }
 

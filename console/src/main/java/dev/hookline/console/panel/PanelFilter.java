@@ -46,6 +46,8 @@ public record PanelFilter(
   private static final Duration DEFAULT_SPAN = Duration.ofDays(90);
   private static final Instant EARLIEST = Instant.parse("2000-01-01T00:00:00Z");
   private static final Instant LATEST = Instant.parse("2100-01-01T00:00:00Z");
+  private static final List<String> ZONES =
+      ZoneId.getAvailableZoneIds().stream().filter(zone -> !zone.startsWith("SystemV/")).toList();
   private static final int MOST_PERIODS = 1_500;
 
   /**
@@ -59,9 +61,7 @@ public record PanelFilter(
     Function<String, Optional<String>> value =
         name -> Optional.ofNullable(given.get(name)).filter(text -> !text.isEmpty());
     String period = KnownNames.check("period", value.apply("period").orElse("week"), PERIODS);
-    ZoneId zone =
-        ZoneId.of(
-            KnownNames.check("tz", value.apply("tz").orElse("UTC"), ZoneId.getAvailableZoneIds()));
+    ZoneId zone = ZoneId.of(KnownNames.check("tz", value.apply("tz").orElse("UTC"), ZONES));
     Instant to = value.apply("to").map(text -> moment("to", text, now, zone)).orElse(now);
     Instant from =
         value

@@ -48,6 +48,7 @@ record JobProbe(URI flink) {
           "checkpoint_age_seconds",
           Math.max(0, job.path("now").asLong() - completed.asLong()) / 1000.0);
     }
+    figures.put("running_seconds", Math.max(0, job.at("/vertices/0/duration").asLong()) / 1000.0);
     // The source is the first vertex. It reports no lag until it has read a record.
     String metrics = path + "/vertices/" + job.at("/vertices/0/id").asText() + "/subtasks/metrics";
     for (String name : get(metrics).findValuesAsText("id")) {

@@ -18,14 +18,16 @@ public final class PipelineMonitor {
   private static final String STORED =
       """
       SELECT count() AS rows, greatest(0, dateDiff('second', max(received_at), now64(3))) AS age,
-        (SELECT count() FROM v_rejected_events) AS rejected
+        sum(payload.null) AS too_large, (SELECT count() FROM v_rejected_events) AS rejected,
+        (SELECT max(ifNull(dateDiff('second', last_success_time, now()), uptime()))
+          FROM system.view_refreshes WHERE database = currentDatabase()) AS refresh_age
       FROM normalized_events
       """;
 
   /** An audit that did not settle, or had nothing to compare, has decided nothing. */
   private static final String AUDIT =
       """
-      SELECT ok, accepted, greatest(0, dateDiff('second', audited_at, now64(3))) AS age
+      SELECT ok, accepted, unreadable_payloads, greatest(0, dateDiff('second', audited_at, now64(3))) AS age
       FROM v_audits WHERE settled AND accepted + rows + invented > 0 ORDER BY audited_at DESC LIMIT 1
       """;
 
@@ -69,12 +71,15 @@ public final class PipelineMonitor {
       JsonNode stored = clickhouse.query(STORED, Map.of()).at("/data/0");
       figures.put("rows", stored.path("rows").asDouble());
       figures.put("rejected", stored.path("rejected").asDouble());
+      figures.put("too_large", stored.path("too_large").asDouble());
+      figures.put("refresh_age_seconds", stored.path("refresh_age").asDouble());
       if (stored.path("rows").asLong() > 0) {
         figures.put("newest_event_age_seconds", stored.path("age").asDouble());
       }
       for (JsonNode audit : clickhouse.query(AUDIT, Map.of()).path("data")) {
         figures.put("audit_ok", audit.path("ok").asDouble());
         figures.put("audit_accepted", audit.path("accepted").asDouble());
+        figures.put("audit_unreadable", audit.path("unreadable_payloads").asDouble());
         figures.put("audit_age_seconds", audit.path("age").asDouble());
       }
       status.up("clickhouse");

@@ -4,7 +4,9 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.hookline.console.panel.Cell;
 import dev.hookline.schema.Unit;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The pipeline at one moment.
@@ -17,6 +19,10 @@ public record PipelineStatus(long at, Map<String, PartState> parts, Map<String, 
 
   /** Checkpoints are a second apart, and rows are written when one completes. */
   private static final double STALLED_SECONDS = 60;
+
+  private static final double STARTING_SECONDS = 30;
+  private static final double STALE_VIEW_SECONDS = 180;
+  private static final double OLD_AUDIT_SECONDS = 2 * 86_400;
 
   /** What the job reads in about a second. */
   private static final double BEHIND_RECORDS = 1_000;
@@ -62,30 +68,56 @@ public record PipelineStatus(long at, Map<String, PartState> parts, Map<String, 
           "Not receiving",
           "The gateway accepts no webhooks. GitHub does not repeat them: redeliver them within 3 days.");
     }
-    if (!isUp("job")
-        || figures.getOrDefault("checkpoint_age_seconds", STALLED_SECONDS) >= STALLED_SECONDS) {
-      return new Completeness(
-          "warning",
-          "Data is behind",
+    return whyBehind()
+        .map(reason -> new Completeness("warning", "Data is behind", reason))
+        .orElseGet(this::byAudit);
+  }
+
+  private Optional<String> whyBehind() {
+    if (!isUp("job") || age("checkpoint_age_seconds") >= STALLED_SECONDS) {
+      return Optional.of(
           "The job is not writing. Accepted events wait in Kafka, and are counted when it is back.");
     }
     if (figures.getOrDefault("lag_records", 0.0) > BEHIND_RECORDS) {
-      return new Completeness(
-          "warning",
-          "Data is behind",
-          text("lag_records") + " accepted events are not counted yet.");
+      return Optional.of(text("lag_records") + " accepted events are not counted yet.");
     }
-    if (!figures.containsKey("audit_ok")) {
+    // Flink's lag leaves out records that are fetched and not yet written.
+    if (age("running_seconds") < Math.min(STARTING_SECONDS, age("audit_age_seconds"))) {
+      return Optional.of("The job has just started, and may still be catching up.");
+    }
+    if (age("refresh_age_seconds") > STALE_VIEW_SECONDS) {
+      return Optional.of(
+          "ClickHouse no longer refreshes the numbers. Its table system.view_refreshes shows why.");
+    }
+    return Optional.empty();
+  }
+
+  private Completeness byAudit() {
+    if (age("audit_age_seconds") > OLD_AUDIT_SECONDS) {
       return new Completeness(
           "warning",
-          "Not audited yet",
+          "No recent audit",
           "The job is up to date. Run 'hookline audit' to check that no event is missing.");
     }
-    return new Completeness(
-        "good",
-        "Data is complete",
+    double unread =
+        Stream.of("rejected", "too_large", "audit_unreadable")
+            .mapToDouble(figure -> figures.getOrDefault(figure, 0.0))
+            .sum();
+    String reason =
         "The audit %s ago found none of %s accepted events lost or counted twice, and the job is up to date."
-            .formatted(text("audit_age_seconds"), text("audit_accepted")));
+            .formatted(text("audit_age_seconds"), text("audit_accepted"));
+    return unread == 0
+        ? new Completeness("good", "Data is complete", reason)
+        : new Completeness(
+            "good",
+            "Complete, " + Cell.number(unread, Unit.NUMBER) + " unreadable",
+            reason
+                + " Events that are rejected, unreadable or over 1 MiB are missing in the metrics.");
+  }
+
+  /** What never happened is infinitely old. */
+  private double age(String figure) {
+    return figures.getOrDefault(figure, Double.POSITIVE_INFINITY);
   }
 
   /** The figures as people write them. */

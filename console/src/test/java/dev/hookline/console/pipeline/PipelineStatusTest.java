@@ -16,6 +16,8 @@ class PipelineStatusTest {
           new TreeMap<>(),
           new TreeMap<>(
               Map.of(
+                  "refresh_age_seconds",
+                  30.0,
                   "audit_ok",
                   1.0,
                   "audit_accepted",
@@ -50,7 +52,11 @@ class PipelineStatusTest {
   @ParameterizedTest
   @CsvSource({
     "audit_ok, 0, Audit failed",
-    "audit_ok, , Not audited yet",
+    "audit_age_seconds, , No recent audit",
+    "audit_age_seconds, 200000, No recent audit",
+    "refresh_age_seconds, 181, Data is behind",
+    "running_seconds, 29, Data is behind",
+    "too_large, 2, 'Complete, 2 unreadable'",
     "lag_records, 1001, Data is behind",
     "checkpoint_age_seconds, 60, Data is behind",
     "checkpoint_age_seconds, , Data is behind"

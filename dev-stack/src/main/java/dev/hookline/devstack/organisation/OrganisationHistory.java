@@ -65,7 +65,7 @@ public final class OrganisationHistory {
   /**
    * Sets the number of webhooks.
    *
-   * @param number is met within 10 percent
+   * @param number is met within about 10 percent
    * @param jobsOfBuild at least 1. With 1, 30 webhooks belong to a pull request; with 6, 70.
    */
   public OrganisationHistory events(long number, int jobsOfBuild) {

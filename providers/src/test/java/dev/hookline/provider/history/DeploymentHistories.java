@@ -123,7 +123,8 @@ final class DeploymentHistories {
           h.deploy("2 11:00", h.push("2 10:30"));
           h.expect(FAILURES, "2 09:05 true 2 11:05 false", "2 11:05 false - false");
           h.expect(
-              "SELECT recovery_seconds, state FROM v_deployments WHERE failed", "7200 failure");
+              "SELECT recovery_seconds, state, failure FROM v_deployments WHERE failed",
+              "7200 failure failure status");
         });
     histories.add(
         "a deployment that fails after its success may fix itself",

@@ -108,7 +108,7 @@ class PanelsOfHistoryTest {
     }
     for (Explanation explanation : Panels.explanations().values()) {
       assertThat(database.read(explanation.totalSql(), nobody))
-          .containsExactly(List.of("-", "0", "{}"));
+          .containsExactly(List.of("-", "-", "-", "0", "{}"));
     }
   }
 
@@ -167,15 +167,26 @@ class PanelsOfHistoryTest {
   void eachSeriesAndBarIsTheTotalOfItsFacts() {
     Map<String, String> year = with(ALL, "period", "year");
     Map.of(
-            "lead-time-parts", List.of("coding", "pickup", "review", "deploy"),
-            "pull-requests", List.of("opened", "merged", "closed unmerged"),
-            "authors", List.of("humans", "agents", "bots"),
-            "issues", List.of("created", "resolved"))
+            "lead-time-parts",
+            List.of("coding", "pickup", "review", "deploy"),
+            "pull-requests",
+            List.of("opened", "merged", "closed unmerged"),
+            "deployments",
+            List.of("good", "failed"),
+            "runs",
+            List.of("succeeded", "failed", "others"),
+            "authors",
+            List.of("humans", "agents", "bots"),
+            "issues",
+            List.of("created", "resolved"))
         .forEach(
             (name, series) -> {
               List<String> row = database.read(Panels.all().get(name).sql(), year).get(0);
               for (int i = 0; i < series.size(); i++) {
-                assertTotal(name, row.get(i + 1), with(year, "series", series.get(i)));
+                assertTotal(
+                    Panels.all().get(name).explains().orElseThrow(),
+                    row.get(i + 1),
+                    with(year, "series", series.get(i)));
               }
             });
     for (List<String> bar : database.read(Panels.all().get("time-in-status").sql(), year)) {

@@ -1,0 +1,19 @@
+-- title: Workflow runs
+-- unit: number
+-- total: sum
+-- about: Completed workflow runs, each attempt on its own.
+SELECT
+    finished_at AS at,
+    concat(repo_name, ' ', workflow) AS object,
+    concat(branch, if(attempt > 1, concat(', attempt ', toString(attempt)), '')) AS title,
+    toNullable(toFloat64(1)) AS value,
+    true AS counted,
+    '' AS why_not,
+    url AS link,
+    concat('workflow_run:', toString(run_id), '/', toString(attempt)) AS entity_id
+FROM v_workflow_runs
+WHERE org = {org:String}
+    AND at >= {from:DateTime64(3, 'UTC')} AND at < {to:DateTime64(3, 'UTC')}
+    AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
+    AND ({series:String} = '' OR {series:String} = multiIf(
+        conclusion = 'success', 'succeeded', conclusion IN ('failure', 'timed_out', 'startup_failure'), 'failed', 'others'))
