@@ -49,7 +49,7 @@ SELECT
     repo_id,
     (pr).number AS number,
     (pr).id AS id,
-    (pr).title AS title,
+    leftUTF8((pr).title, 300) AS title,
     if((pr).user.id > 0 AND (pr).user.login <> 'ghost', toString((pr).user.id), '') AS author_id,
     (pr).user.login AS author_login,
     (pr).user.type = 'Bot' OR endsWith((pr).user.login, '[bot]') AS author_is_bot,

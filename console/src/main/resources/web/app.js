@@ -111,7 +111,8 @@ function showAddress() {
   if (asked !== link()) {
     asked = link();
     main.ariaBusy = true;
-    showPage();
+    // The numbers come first, unless they are slow.
+    Promise.race([showPage(), new Promise((resolve) => setTimeout(resolve, 1_000))]).then(watchPipeline);
   }
   showDetails();
 }
@@ -125,4 +126,3 @@ addEventListener("click", (event) => {
   }
 });
 showAddress();
-watchPipeline();

@@ -61,8 +61,7 @@ export function showFilters(choices) {
   offer(fields.team, ["", ...choices.teams], filter.team);
   offer(fields.repo, ["", ...choices.repos], filter.repo);
   offer(fields.period, PERIODS, filter.period || "week");
-  offer(fields.tz, ["UTC", Intl.DateTimeFormat().resolvedOptions().timeZone, ...Intl.supportedValuesOf("timeZone")],
-    filter.tz || "UTC");
+  offer(fields.tz, [...fields.tz.options].map(({ value }) => value), filter.tz || "UTC");
   if (document.activeElement.type === "date") return; // the user is typing
   offer(fields.range, [...Object.keys(ranges()), CUSTOM], range);
   // in the address, "to" is the day after the last one
@@ -71,6 +70,9 @@ export function showFilters(choices) {
   showDays();
 }
 
+// 400 zones would delay the first page.
+fields.tz.addEventListener("focus", () => offer(fields.tz,
+  ["UTC", Intl.DateTimeFormat().resolvedOptions().timeZone, ...Intl.supportedValuesOf("timeZone")], fields.tz.value), { once: true });
 // After the browser's Back the dates must follow the address.
 addEventListener("popstate", (event) => event.isTrusted && form.querySelector("input:focus")?.blur());
 form.addEventListener("change", ({ target: { name, type, value } }) => {

@@ -51,7 +51,7 @@ class PanelsTest {
                 assertThat(TABLE.matcher(sql).results().map(found -> found.group(1)))
                     .as(sql)
                     .isNotEmpty()
-                    .allMatch(table -> table.startsWith("v_") || table.equals("dora")));
+                    .allMatch(table -> table.startsWith("v_")));
   }
 
   @Test

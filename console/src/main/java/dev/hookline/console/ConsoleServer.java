@@ -10,6 +10,7 @@ import dev.hookline.console.panel.ParameterException;
 import dev.hookline.console.panel.QueryException;
 import dev.hookline.console.pipeline.PipelineMonitor;
 import io.javalin.Javalin;
+import io.javalin.compression.CompressionStrategy;
 import io.javalin.config.JavalinConfig;
 import io.javalin.http.Context;
 import io.javalin.http.Handler;
@@ -58,6 +59,8 @@ public final class ConsoleServer implements AutoCloseable {
               javalin.startup.showJavalinBanner = false;
               javalin.startup.showOldJavalinVersionWarning = false;
               javalin.http.prefer405over404 = true;
+              // on loopback it only costs time; elsewhere the proxy compresses
+              javalin.http.compressionStrategy = CompressionStrategy.NONE;
               javalin.jetty.host = config.listen().getHostString();
               javalin.jetty.port = config.listen().getPort();
               javalin.jetty.threadPool = new QueuedThreadPool(THREADS, 2);

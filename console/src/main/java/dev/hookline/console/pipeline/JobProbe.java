@@ -50,6 +50,7 @@ record JobProbe(URI flink) {
     }
     figures.put("running_seconds", Math.max(0, job.at("/vertices/0/duration").asLong()) / 1000.0);
     // The source is the first vertex. It reports no lag until it has read a record.
+    // Flink fetches metrics after it was asked, so the lag is that of the reading before.
     String metrics = path + "/vertices/" + job.at("/vertices/0/id").asText() + "/subtasks/metrics";
     for (String name : get(metrics).findValuesAsText("id")) {
       if (name.endsWith(".pendingRecords")) {
