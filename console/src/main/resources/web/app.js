@@ -20,12 +20,11 @@ let asked, shown;
 const drawn = new WeakMap();
 
 const showPage = repeated(async (isOutdated) => {
-  const page = parameter("page") || "delivery";
+  const page = currentPage();
   let failure;
   try {
-    pages ??= await loadPages();
-    showNavigation(page);
-    await showCards(page, isOutdated);
+    const [choices] = await Promise.all([get("choices", { org: parameter("org") }), showNavigation()]);
+    if (!isOutdated()) await showCards(page, choices, isOutdated);
   } catch (error) {
     failure = error;
   }
@@ -37,6 +36,10 @@ const showPage = repeated(async (isOutdated) => {
   return failure && !failure.isFinal ? RETRY_MS : REFRESH_MS;
 });
 
+function currentPage() {
+  return parameter("page") || "delivery";
+}
+
 async function loadPages() {
   const loaded = new Map(Object.entries(await get("pages")));
   loaded.set("pipeline", PIPELINE_PANELS.map((name) => loaded.get("data").find((panel) => panel.name === name)));
@@ -45,7 +48,9 @@ async function loadPages() {
   return loaded;
 }
 
-function showNavigation(page) {
+async function showNavigation() {
+  pages ??= await loadPages();
+  const page = currentPage();
   for (const tab of document.querySelectorAll("nav a")) {
     tab.href = link({ page: tab.dataset.page });
     tab.ariaCurrent = tab.dataset.page === page ? "page" : null;
@@ -56,17 +61,15 @@ function showNavigation(page) {
   document.title = `${title} · Hookline`;
 }
 
-async function showCards(page, isOutdated) {
-  const choices = await get("choices", { org: parameter("org") });
-  if (isOutdated()) return;
+async function showCards(page, choices, isOutdated) {
   if (choices.org && !parameter("org")) {
     const address = new URL(location.href);
     address.searchParams.set("org", choices.org);
     history.replaceState(null, "", address);
     asked = link();
-    showNavigation(page);
+    showNavigation();
   }
-  showFilters(choices);
+  setTimeout(() => showFilters(choices)); // while the panels are read
   if (!pages.has(page)) return showMessage(page, "Choose a page above.");
   if (!choices.orgs.includes(choices.org)) {
     return showMessage(page, choices.org ? `No data: no event of the organisation “${choices.org}” has arrived.`

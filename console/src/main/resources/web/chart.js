@@ -3,11 +3,10 @@ import { capitalized, element } from "./dom.js";
 
 const DARK = matchMedia("(prefers-color-scheme: dark)");
 const TIME_UNITS = [[86_400, " d"], [3_600, " h"], [60, " min"], [1, " s"]];
-const DATE_FORMATS = { year: { year: "numeric" }, day: { day: "numeric", month: "short" } };
-DATE_FORMATS.week = DATE_FORMATS.day;
+const MONTHS = "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec".split(" ");
 
 /** Draws when it has a size, and frees the chart when it is removed. */
-customElements.define("hookline-chart", class extends HTMLElement {
+class Chart extends HTMLElement {
   #chart;
   #draw = () => this.#chart?.setOption(this.options());
   #size = new ResizeObserver(() => {
@@ -28,7 +27,10 @@ customElements.define("hookline-chart", class extends HTMLElement {
     DARK.removeEventListener("change", this.#draw);
     this.#chart?.dispose();
   }
-});
+}
+
+// ECharts is loaded last, while the first requests are already running.
+addEventListener("DOMContentLoaded", () => customElements.define("hookline-chart", Chart));
 
 /** A chart of a table. If there is an open(row, column), a click on a bar or point calls it. */
 export function chartView(panel, table, open) {
@@ -45,12 +47,14 @@ function colour(name) {
 function scale({ columns, rows }) {
   if (columns[1].unit !== "SECONDS") return columns[1].unit === "SHARE" ? [0.01, " %"] : [1, ""];
   const highest = Math.max(...rows.map((row) => row.slice(1).reduce((sum, { value }) => sum + value, 0)));
-  return TIME_UNITS.find(([seconds]) => highest >= 2 * seconds) ?? TIME_UNITS.at(-1);
+  return TIME_UNITS.find(([seconds]) => highest >= 3 * seconds) ?? TIME_UNITS.at(-1);
 }
 
 function axisText({ name, label }, text) {
-  const format = DATE_FORMATS[label] ?? { month: "short", year: "numeric" };
-  return name === "period_start" ? new Date(text).toLocaleDateString("en-GB", { ...format, timeZone: "UTC" }) : text;
+  if (name !== "period_start") return text;
+  const [year, month, day] = text.split("-").map(Number);
+  if (label === "year") return year;
+  return ["day", "week"].includes(label) ? `${day} ${MONTHS[month - 1]}` : `${MONTHS[month - 1]} ${year}`;
 }
 
 function seriesName({ label }) {

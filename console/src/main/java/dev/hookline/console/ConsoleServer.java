@@ -2,6 +2,7 @@ package dev.hookline.console;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
@@ -75,6 +76,7 @@ public final class ConsoleServer implements AutoCloseable {
     AccessCheck access = new AccessCheck(config.password());
     PanelApi panels = new PanelApi(clickhouse, config.people());
     PipelineMonitor pipeline = new PipelineMonitor(config.admin(), config.flink(), monitorClient);
+    JsonNode pages = JSON.valueToTree(PanelApi.pages());
     var routes = javalin.routes;
     routes.before(
         request -> {
@@ -92,7 +94,7 @@ public final class ConsoleServer implements AutoCloseable {
             request.contentType("text/plain; version=0.0.4").result(pipeline.status().metrics()));
     routes.get(
         "/api/pipeline", request -> send(request, JSON.writeValueAsBytes(pipeline.status())));
-    routes.get("/api/pages", cached(parameters -> PanelApi.pages()));
+    routes.get("/api/pages", cached(parameters -> pages));
     routes.get("/api/choices", cached(panels::choices));
     routes.get("/api/panel", cached(panels::panel));
     routes.get("/api/facts", cached(panels::facts));

@@ -17,7 +17,7 @@ public record KnownNames(AnalystClient clickhouse) {
 
   /** Organisations with an event. */
   public Set<String> organisations() {
-    return column("SELECT org FROM v_catalog", "");
+    return column("SELECT DISTINCT org FROM accounts", "");
   }
 
   /**
