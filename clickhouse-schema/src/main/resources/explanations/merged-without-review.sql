@@ -7,7 +7,7 @@ SELECT
     assumeNotNull(coalesce(closed_at, created_at)) AS at,
     concat(repo_name, '#', toString(number)) AS object,
     title,
-    toFloat64(first_review_at IS NULL AND reviews = 0) AS value,
+    toNullable(toFloat64(first_review_at IS NULL AND reviews = 0)) AS value,
     merged_at IS NOT NULL AND author_kind <> 'bot' AS counted,
     multiIf(
         counted, '',

@@ -7,7 +7,7 @@ SELECT
     ifNull(finished_at, started_at) AS at,
     concat(repo_name, ' ', workflow) AS object,
     concat(branch, if(attempt > 1, concat(', attempt ', toString(attempt)), '')) AS title,
-    toFloat64(conclusion = 'success') AS value,
+    toNullable(toFloat64(conclusion = 'success')) AS value,
     ifNull(conclusion, '') IN ('success', 'failure', 'timed_out', 'startup_failure') AS counted,
     multiIf(counted, '', finished_at IS NULL, 'not completed yet', ifNull(conclusion, '')) AS why_not,
     url AS link,
