@@ -38,6 +38,8 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <hookline.dist>${maven.multiModuleProjectDirectory}/target/dist</hookline.dist>
     <test.heap>-Xmx512m</test.heap>
+    <!-- The tests start some hundred JVMs. Verifying the same classes again takes a sixth of each start. -->
+    <test.every.jvm>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.every.jvm>
     <!-- what a module's tests need beyond the heap, such as add-opens -->
     <test.jvm.args></test.jvm.args>
     <!-- JVMs that run a module's test classes side by side: most of them wait for other processes
@@ -184,6 +186,7 @@
             <argLine>${test.heap} -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Djava.io.tmpdir="${project.build.directory}" ${test.jvm.args}</argLine>
             <environmentVariables>
               <HOOKLINE_CLASS_ARCHIVES>${maven.multiModuleProjectDirectory}/target/class-archives</HOOKLINE_CLASS_ARCHIVES>
+              <JAVA_TOOL_OPTIONS>${test.every.jvm}</JAVA_TOOL_OPTIONS>
             </environmentVariables>
             <systemPropertyVariables>
               <hookline.dist>${hookline.dist}</hookline.dist>
@@ -207,6 +210,7 @@
             <argLine>${test.heap} -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Djava.io.tmpdir="${project.build.directory}" ${test.jvm.args}</argLine>
             <environmentVariables>
               <HOOKLINE_CLASS_ARCHIVES>${maven.multiModuleProjectDirectory}/target/class-archives</HOOKLINE_CLASS_ARCHIVES>
+              <JAVA_TOOL_OPTIONS>${test.every.jvm}</JAVA_TOOL_OPTIONS>
             </environmentVariables>
             <systemPropertyVariables>
               <hookline.dist>${hookline.dist}</hookline.dist>

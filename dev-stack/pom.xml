@@ -11,6 +11,11 @@
   <artifactId>dev-stack</artifactId>
   <description>Starts and stops Kafka, Flink, Redis and ClickHouse as real processes.</description>
 
+  <properties>
+    <!-- no other module is tested meanwhile: all of them wait for this one -->
+    <test.forks>4</test.forks>
+  </properties>
+
   <dependencies>
     <dependency><groupId>net.java.dev.jna</groupId><artifactId>jna</artifactId></dependency>
     <dependency><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId></dependency>

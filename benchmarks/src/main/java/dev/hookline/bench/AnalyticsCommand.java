@@ -55,7 +55,7 @@ final class AnalyticsCommand implements Callable<Integer> {
   public Integer call() throws IOException, InterruptedException, ExecutionException {
     AnalyticsReport report =
         new AnalyticsBench(
-                new Workload(events, fullBodies, blockBytes),
+                new Workload(events, fullBodies, blockBytes, 3, 9),
                 folder,
                 keep,
                 line -> spec.commandLine().getErr().println("bench: " + line))

@@ -24,6 +24,7 @@ import org.slf4j.LoggerFactory;
 public final class Migrator {
 
   private static final Logger LOG = LoggerFactory.getLogger(Migrator.class);
+  private static final int FIRST_OBJECT_VERSION = 10;
 
   private final MigrationSettings settings;
   private final List<Migration> migrations;
@@ -32,6 +33,19 @@ public final class Migrator {
   /** Uses the migrations of this release. */
   public Migrator(MigrationSettings settings) {
     this(settings, SqlFiles.migrations(), Clock.systemUTC());
+  }
+
+  /**
+   * A migrator without the tables of objects and facts, which take most of the time to create and
+   * to fill. It is for tests of events and hours.
+   */
+  public static Migrator withoutObjects(MigrationSettings settings) {
+    return new Migrator(
+        settings,
+        SqlFiles.migrations().stream()
+            .filter(file -> file.version() < FIRST_OBJECT_VERSION)
+            .toList(),
+        Clock.systemUTC());
   }
 
   Migrator(MigrationSettings settings, List<Migration> migrations, Clock clock) {

@@ -24,7 +24,8 @@ class BlockIndexTest {
 
   @BeforeAll
   static void migrate() {
-    database = TestDatabase.migrated(STACK.clickHouse());
+    database = new TestDatabase(STACK.clickHouse());
+    Migrator.withoutObjects(database.settings()).migrate();
   }
 
   @AfterAll

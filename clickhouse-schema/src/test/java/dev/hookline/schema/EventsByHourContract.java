@@ -3,7 +3,6 @@ package dev.hookline.schema;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.devstack.clickhouse.ClickHouseServer;
-import dev.hookline.schema.internal.SqlFiles;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -137,8 +136,7 @@ abstract class EventsByHourContract {
   }
 
   private void migrate() {
-    // The later files add objects and facts, and take most of the time.
-    database.migrate(SqlFiles.migrations().stream().filter(file -> file.version() < 10).toList());
+    Migrator.withoutObjects(database.settings()).migrate();
     stopMerges();
   }
 

@@ -32,7 +32,8 @@ abstract class RecountedTables {
 
   @BeforeAll
   static void migrate() {
-    database = TestDatabase.migrated(STACK.clickHouse());
+    database = new TestDatabase(STACK.clickHouse());
+    Migrator.withoutObjects(database.settings()).migrate();
   }
 
   @AfterAll

@@ -155,7 +155,7 @@ class RecountAgreementTest {
   static void migrate() {
     http = HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(5)).build();
     EmbeddedClickHouse server = STACK.clickHouse();
-    new Migrator(
+    Migrator.withoutObjects(
             MigrationSettings.of(
                     URI.create(server.httpUrl()),
                     EmbeddedClickHouse.WRITER,

@@ -29,8 +29,6 @@ public final class AnalyticsBench {
 
   private static final String WITH_VIEWS = MigrationSettings.DEFAULT_DATABASE;
   private static final String WITHOUT_VIEWS = "hookline_without_views";
-  private static final int REFRESH_RUNS = 3;
-  private static final int PANEL_RUNS = 9;
   private static final long PROGRESS_ROWS = 500_000;
 
   private final Workload workload;
@@ -164,8 +162,8 @@ public final class AnalyticsBench {
     progress.accept("refreshing the views");
     Map<String, Long> millis = new LinkedHashMap<>();
     for (String view : RefreshableViews.names()) {
-      long[] runs = new long[REFRESH_RUNS];
-      for (int run = 0; run < REFRESH_RUNS; run++) {
+      long[] runs = new long[workload.refreshRuns()];
+      for (int run = 0; run < workload.refreshRuns(); run++) {
         runs[run] = refreshMillis(server, view);
       }
       millis.put(view, median(runs));
@@ -210,8 +208,8 @@ public final class AnalyticsBench {
     Map<String, Double> millis = new LinkedHashMap<>();
     progress.accept("reading the panels");
     for (Panel panel : Panels.all().values()) {
-      long[] nanos = new long[PANEL_RUNS];
-      for (int run = 0; run < PANEL_RUNS; run++) {
+      long[] nanos = new long[workload.panelRuns()];
+      for (int run = 0; run < workload.panelRuns(); run++) {
         long begun = System.nanoTime();
         analyst.run(panel.sql(), parameters);
         nanos[run] = System.nanoTime() - begun;

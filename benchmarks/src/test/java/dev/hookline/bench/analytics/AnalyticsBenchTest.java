@@ -14,7 +14,8 @@ class AnalyticsBenchTest {
   @Test
   void measuresEachViewAndEachPanel(@TempDir Path folder) throws Exception {
     AnalyticsReport report =
-        new AnalyticsBench(new Workload(2000, true, 8_000_000), folder, false, line -> {}).run();
+        new AnalyticsBench(new Workload(2000, true, 8_000_000, 1, 1), folder, false, line -> {})
+            .run();
 
     assertThat(report.inserts().events()).isBetween(1500L, 3000L);
     assertThat(report.inserts().bodyBytes() / report.inserts().events()).isGreaterThan(5000);

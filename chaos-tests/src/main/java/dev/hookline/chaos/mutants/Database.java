@@ -48,7 +48,7 @@ final class Database implements AutoCloseable {
     this.clickHouse = clickHouse;
     URI server = URI.create(clickHouse.httpUrl());
     String password = clickHouse.writerPassword();
-    new Migrator(
+    Migrator.withoutObjects(
             MigrationSettings.of(
                     server, EmbeddedClickHouse.WRITER, password, clickHouse.analystPassword())
                 .withDatabase(name))

@@ -36,7 +36,7 @@ class FullDiskWorkerTest {
     try (SmallDisk disk = mounted(folder);
         EmbeddedClickHouse server = EmbeddedClickHouse.start(folder, 0);
         FaultyProxy proxy = FaultyProxy.to(URI.create(server.httpUrl()).getPort())) {
-      new Migrator(
+      Migrator.withoutObjects(
               MigrationSettings.of(
                   URI.create(server.httpUrl()),
                   EmbeddedClickHouse.WRITER,

@@ -29,7 +29,7 @@ class BreakableViewTest {
   void create() {
     EmbeddedClickHouse server = STACK.clickHouse();
     URI uri = URI.create(server.httpUrl());
-    new Migrator(
+    Migrator.withoutObjects(
             MigrationSettings.of(
                 uri, EmbeddedClickHouse.WRITER, server.writerPassword(), server.analystPassword()))
         .migrate();

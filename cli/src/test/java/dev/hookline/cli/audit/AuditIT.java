@@ -3,6 +3,7 @@ package dev.hookline.cli.audit;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import com.clickhouse.client.api.Client;
 import dev.hookline.cli.CliFailure;
@@ -77,7 +78,7 @@ class AuditIT {
     URI url = URI.create(server.httpUrl());
     MigrationSettings settings =
         MigrationSettings.of(url, server.user(), server.password(), server.analystPassword());
-    new Migrator(settings.withDatabase(DATABASE)).migrate();
+    Migrator.withoutObjects(settings.withDatabase(DATABASE)).migrate();
     clickHouse =
         new Client.Builder()
             .addEndpoint(server.httpUrl())
@@ -86,9 +87,6 @@ class AuditIT {
             .setDefaultDatabase(DATABASE)
             .setSocketTimeout(LIMIT.toMillis())
             .build();
-    // These views are slow to plan, in each insert and each audit. DemoIT audits their tables.
-    tables("startsWith(name, 'fill_') AND as_select LIKE '%JSONExtract%'")
-        .forEach(view -> run("DROP VIEW " + view));
     admin = Admin.create(Map.of("bootstrap.servers", STACK.kafka().bootstrapServers()));
     NewTopic topic =
         new NewTopic(Topics.WEBHOOK_EVENTS, 2, (short) 1)

@@ -21,13 +21,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class DemoWorkloadTest {
 
+  private static final ObjectMapper JSON = new ObjectMapper();
   private static final Instant END = Instant.parse("2026-06-15T12:00:00Z");
 
   @Test
   void theSameSeedAndEndMakeTheSameDeliveries() {
-    assertThat(deliveries(300, 7, END))
+    assertThat(deliveries(30, 7, END))
         .usingRecursiveFieldByFieldElementComparator()
-        .isEqualTo(deliveries(300, 7, END));
+        .isEqualTo(deliveries(30, 7, END));
   }
 
   @Test
@@ -61,7 +62,7 @@ class DemoWorkloadTest {
     int late = 0;
     for (OutgoingDelivery delivery : deliveries(events, seed, end)) {
       Instant at =
-          EventMoment.of(delivery.eventType(), new ObjectMapper().readTree(json(delivery)))
+          EventMoment.of(delivery.eventType(), JSON.readTree(json(delivery)))
               .orElse(end.minus(Duration.ofDays(28)));
       Duration age = Duration.between(at, end);
       assertThat(age).isBetween(Duration.ZERO, Duration.ofDays(28));
