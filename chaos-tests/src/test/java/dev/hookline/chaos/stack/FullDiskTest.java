@@ -1,6 +1,7 @@
 package dev.hookline.chaos.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -108,6 +109,25 @@ class FullDiskTest {
     server.restart();
     assertThat(count("normalized_events FINAL")).isEqualTo(BLOCKS);
     assertThat(count("(SELECT DISTINCT ingest_block FROM normalized_events)")).isEqualTo(BLOCKS);
+  }
+
+  @Test
+  void aRefreshOnAFullDiskDoesNotKeepTheServerFromStarting() {
+    List<String> refresh =
+        List.of("SYSTEM REFRESH VIEW v_event_counts", "SYSTEM WAIT VIEW v_event_counts");
+    disk.fill();
+    // It fails only if a scheduled refresh has already done the damage.
+    catchThrowable(() -> refresh.forEach(statement -> writer.text(statement, "TSV")));
+    disk.empty();
+
+    server.restart();
+
+    assertThat(server.log())
+        .content()
+        .contains("Recreated the table of the view in v_event_counts.sql");
+    assertThat(insert(UUID.randomUUID())).isTrue();
+    refresh.forEach(statement -> writer.text(statement, "TSV"));
+    assertThat(count("v_event_counts")).isEqualTo(1);
   }
 
   private boolean insert(UUID block) {

@@ -2,6 +2,7 @@ package dev.hookline.devstack.clickhouse.embedded;
 
 import com.sun.jna.Pointer;
 import com.sun.jna.StringArray;
+import java.io.IOException;
 import java.nio.file.Path;
 
 /**
@@ -22,7 +23,8 @@ final class Engine implements AutoCloseable {
   }
 
   /** Loads the library and opens the data folder, which is created if missing. */
-  static Engine open(Path library, Path data) throws EngineException {
+  static Engine open(Path library, Path data) throws EngineException, IOException {
+    RefreshRepair.run(data);
     Chdb.load(library);
     return new Engine(data);
   }
