@@ -281,7 +281,7 @@ class GatewayProcessTest {
         launch("wrong-key", config("wrong-key", "limits: {deadlin: 8s}"))) {
       assertThat(gateway.process().awaitExit(LIMIT)).isTrue();
       assertThat(gateway.process().exitCode()).isEqualTo(2);
-      assertThat(gateway.log().strip())
+      assertThat(gateway.log().replaceFirst("^Picked up JAVA_TOOL_OPTIONS.*", "").strip())
           .startsWith("hookline gateway: ")
           .contains(".yaml: limits.deadlin: is unknown; did you mean deadline?")
           .doesNotContain("\n");
