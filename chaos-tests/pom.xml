@@ -15,6 +15,7 @@
     <test.jvm.args>--add-opens=java.base/java.util=ALL-UNNAMED --add-opens=java.base/java.lang=ALL-UNNAMED</test.jvm.args>
     <!-- the mutants run while the suite waits for its faults -->
     <it.forks>2</it.forks>
+    <test.forks>3</test.forks>
   </properties>
 
   <dependencies>

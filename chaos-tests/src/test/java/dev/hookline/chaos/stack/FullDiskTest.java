@@ -117,7 +117,7 @@ class FullDiskTest {
         List.of("SYSTEM REFRESH VIEW v_event_counts", "SYSTEM WAIT VIEW v_event_counts");
     disk.fill();
     // It fails only if a scheduled refresh has already done the damage.
-    catchThrowable(() -> refresh.forEach(statement -> writer.text(statement, "TSV")));
+    var unused = catchThrowable(() -> refresh.forEach(statement -> writer.text(statement, "TSV")));
     disk.empty();
 
     server.restart();
