@@ -26,7 +26,8 @@ class EnvironmentPageTest {
           "conf",
           "hookline",
           "docker-compose.yml",
-          "ops/images");
+          "ops/images",
+          "ops/kubernetes");
 
   @Test
   void everyVariableThatIsReadIsDocumentedAndNoOther() throws IOException {

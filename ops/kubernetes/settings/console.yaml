@@ -1,0 +1,7 @@
+listen: 0.0.0.0:8083
+password: "${HOOKLINE_CONSOLE_PASSWORD}"
+admin: http://hookline-admin:8081
+flink: http://hookline-job-rest:8081
+clickhouse:
+  url: "${HOOKLINE_CLICKHOUSE}"
+  analystPassword: "${HOOKLINE_ANALYST_PASSWORD}"
