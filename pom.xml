@@ -76,6 +76,12 @@
     <awaitility.version>4.3.0</awaitility.version>
     <archunit.version>1.4.1</archunit.version>
     <testcontainers.version>2.0.5</testcontainers.version>
+    <!-- the validator of kubernetes-tests, with the libraries that it was built on -->
+    <operator.version>1.7.0</operator.version>
+    <operator.flink.version>1.17.1</operator.flink.version>
+    <operator.guava.version>30.1.1-jre-16.1</operator.guava.version>
+    <operator.sdk.version>4.4.4</operator.sdk.version>
+    <fabric8.version>6.8.1</fabric8.version>
     <errorprone.version>2.42.0</errorprone.version>
     <google.java.format.version>1.24.0</google.java.format.version>
   </properties>
@@ -235,6 +241,8 @@
     <profile>
       <id>checks</id>
       <activation><property><name>!fast</name></property></activation>
+      <!-- Only tests: `./hookline build` does not download their dependencies. -->
+      <modules><module>kubernetes-tests</module></modules>
       <build>
         <plugins>
           <plugin>
