@@ -8,5 +8,5 @@ FROM
         -- An unpaired surrogate is legal JSON, but ClickHouse refuses the whole body for it. Only labels can contain one,
         -- and no metric depends on a label, so it can be replaced.
         if(isValidJSON(json), json, replaceRegexpAll(json, '\\\\u[dD][89a-fA-F][0-9a-fA-F]{2}', '\\\\ufffd')) AS body
-    FROM ${database}.v_events
+    FROM ${events_of_hours}
 )

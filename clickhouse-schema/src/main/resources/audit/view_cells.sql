@@ -25,13 +25,15 @@ FROM
         -- The view divides the same two integers, so equal averages are equal to the last digit.
         sum(payload_size) / nullIf(countIf(payload_size > 0), 0) AS counted_size,
         CAST(NULL, 'Nullable(Float64)') AS view_size,
-        max(${beyond_range}) AS beyond
+        max(${beyond_range}) AS beyond,
+        max(${in_range}) AS changed
     FROM ${database}.v_events
     GROUP BY org, source, event_type, hour
 
     UNION ALL
 
-    SELECT org, source, event_type, hour, 0, events, NULL, payload_size_avg, 0
+    SELECT org, source, event_type, hour, 0, events, NULL, payload_size_avg, 0, 0
     FROM ${database}.v_events_by_hour
 )
 GROUP BY org, source, event_type, hour
+HAVING max(changed) OR NOT ${partial}

@@ -2,6 +2,7 @@
 CREATE TABLE IF NOT EXISTS ${database}.audits
 (
     audited_at           DateTime64(3, 'UTC') COMMENT 'when the audit ended',
+    since                Nullable(DateTime64(3, 'UTC')) COMMENT 'the time from which records were compared; NULL for all',
     ok                   Bool COMMENT 'whether it was settled, compared something, and found nothing wrong',
     settled              Bool COMMENT 'whether the job had processed everything; if not, the numbers are preliminary',
     accepted             UInt64 COMMENT 'different identities in Kafka',

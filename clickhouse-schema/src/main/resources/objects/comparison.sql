@@ -33,4 +33,6 @@ FROM
         )
     )
     GROUP BY object
+    -- With a part of the events, an object or a newer version may come from the other part.
+    HAVING NOT ${partial} OR (expected <> 0 AND stored_version <= expected_version)
 )

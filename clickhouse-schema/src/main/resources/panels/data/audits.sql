@@ -4,6 +4,7 @@
 SELECT
     audited_at,
     multiIf(NOT settled, 'not settled', ok, 'good', 'wrong') AS result,
+    ifNull(formatDateTime(since, 'since %F %R UTC'), 'all') AS records,
     accepted,
     rows,
     lost,

@@ -1,6 +1,8 @@
 package dev.hookline.bench;
 
-import dev.hookline.bench.sink.BenchFailure;
+import dev.hookline.bench.gateway.GatewayBench;
+import dev.hookline.bench.job.PipelineBench;
+import dev.hookline.bench.job.StateBench;
 import java.io.PrintWriter;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -17,7 +19,13 @@ import picocli.CommandLine.Command;
     },
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
-    subcommands = {SinkCommand.class, AnalyticsCommand.class})
+    subcommands = {
+      GatewayBench.class,
+      PipelineBench.class,
+      StateBench.class,
+      SinkCommand.class,
+      AnalyticsCommand.class
+    })
 public final class BenchMain {
   /** Exit code without a measurement. */
   private static final int NOT_MEASURED = 2;

@@ -25,6 +25,7 @@ public final class AuditQueries {
 
   private static final Pattern HASH = Pattern.compile("[0-9a-f]{32}");
 
+  private final ObjectQueries objects;
   private final String inRange;
   private final SqlTemplate template;
 
@@ -37,14 +38,51 @@ public final class AuditQueries {
    * @throws IllegalArgumentException if the database's name is not an identifier
    */
   public AuditQueries(String database, String topic, OffsetRanges audited) {
+    this(database, topic, audited, false);
+  }
+
+  /**
+   * Queries that may leave out the history.
+   *
+   * @param partial whether to compare only the hours and objects that the audited events changed.
+   *     The payloads of other hours are then not read
+   */
+  public AuditQueries(String database, String topic, OffsetRanges audited, boolean partial) {
     this.inRange = audited.containsSql();
-    this.template =
+    String events =
+        partial
+            ? "(SELECT * FROM " + database + ".normalized_events FINAL PREWHERE " + inRange + ")"
+            : database + ".v_events";
+    this.objects = new ObjectQueries(database, events, partial);
+    SqlTemplate base =
         new SqlTemplate()
+            .sql("events", events)
+            .sql("partial", Boolean.toString(partial))
             .identifier("database", database)
             .text("topic", topic)
             .sql("in_range", inRange)
             .sql("beyond_range", audited.beyondSql())
             .sql("recounted_sources", quoted(RECOUNTED));
+    String changed = base.fill(SqlFiles.read("audit/changed_hours.sql"));
+    this.template =
+        base.sql(
+                "hour_is_compared",
+                partial
+                    ? "(org, source, person_id, toDateTime(hour)) IN (" + changed + ")"
+                    : "true")
+            .sql(
+                "events_of_hours",
+                partial
+                    ? "("
+                        + base.sql("changed_hours", changed)
+                            .fill(SqlFiles.read("audit/changed_hour_events.sql"))
+                        + ")"
+                    : events);
+  }
+
+  /** The queries that compare the tables of objects with these events. */
+  public ObjectQueries objects() {
+    return objects;
   }
 
   /**

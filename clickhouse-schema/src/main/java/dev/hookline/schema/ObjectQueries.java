@@ -10,6 +10,7 @@ import dev.hookline.schema.internal.SqlTemplate;
 public final class ObjectQueries {
 
   private final String database;
+  private final String comparedEvents;
   private final SqlTemplate template;
 
   /**
@@ -18,8 +19,16 @@ public final class ObjectQueries {
    * @throws IllegalArgumentException if the database's name is not an identifier
    */
   public ObjectQueries(String database) {
+    this(database, database + ".v_events", false);
+  }
+
+  ObjectQueries(String database, String comparedEvents, boolean partial) {
     this.database = database;
-    this.template = new SqlTemplate().identifier("database", database);
+    this.comparedEvents = comparedEvents;
+    this.template =
+        new SqlTemplate()
+            .identifier("database", database)
+            .sql("partial", Boolean.toString(partial));
   }
 
   /** One row for each table, with the components of {@link ObjectTable} in their order. */
@@ -33,7 +42,7 @@ public final class ObjectQueries {
    * give.
    */
   public String comparison(ObjectTable table) {
-    return of(table, database + ".v_events")
+    return of(table, comparedEvents)
         .sql("key", table.key())
         .sql("version", table.version())
         .sql("limit", Integer.toString(AuditQueries.MAX_CELLS))

@@ -49,7 +49,7 @@ public final class WebhookAnalyticsMain {
    *
    * @return no Kryo; objects are passed on without copying, because they are never modified
    */
-  static Configuration flinkSettings() {
+  public static Configuration flinkSettings() {
     Configuration settings = new Configuration();
     settings.set(PipelineOptions.GENERIC_TYPES, false);
     settings.set(PipelineOptions.OBJECT_REUSE, true);

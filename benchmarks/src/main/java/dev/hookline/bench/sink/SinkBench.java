@@ -1,6 +1,7 @@
 package dev.hookline.bench.sink;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hookline.bench.BenchFailure;
 import dev.hookline.devstack.FileTree;
 import dev.hookline.devstack.clickhouse.EmbeddedClickHouse;
 import dev.hookline.devstack.process.ChildProcess;

@@ -1,6 +1,7 @@
 package dev.hookline.bench.sink;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.hookline.bench.BenchFailure;
 import dev.hookline.bench.sink.VariantRun.Checkpoint;
 import java.util.ArrayList;
 import java.util.EnumMap;

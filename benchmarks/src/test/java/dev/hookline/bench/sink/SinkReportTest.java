@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hookline.bench.BenchFailure;
 import dev.hookline.bench.sink.VariantRun.Checkpoint;
 import java.util.EnumMap;
 import java.util.List;

@@ -11,15 +11,16 @@ import dev.hookline.contract.Topics;
 import dev.hookline.contract.WireRecord;
 import dev.hookline.devstack.flink.FlinkRest;
 import dev.hookline.schema.AuditQueries;
-import dev.hookline.schema.ObjectQueries;
 import dev.hookline.schema.OffsetRanges;
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
@@ -36,7 +37,11 @@ public final class Audit {
   /** The consequence of windows.fireInterval (5 s) and clickhouse.flushInterval (1 s). */
   private static final Duration FIRING_AND_FLUSH = Duration.ofSeconds(6);
 
+  /** The step at which the audit holds all records in memory. */
+  public static final String COMPARING = "comparing rows";
+
   private final Target target;
+  private final Optional<Instant> since;
   private final ClickHouseHttp tables;
   private final Duration bound;
   private final boolean afterReplay;
@@ -47,23 +52,32 @@ public final class Audit {
    * Prepares an audit.
    *
    * @param target what to audit; its analyst may be read-only
+   * @param since only the records from this time on, and the numbers that they changed; empty for
+   *     all
    * @param bound how long to wait at most until the job has settled
    * @param afterReplay whether the job was started without its state, from an older savepoint, or
    *     so long after its savepoint that its blocks have left the server's deduplication window.
    *     Then physical duplicates and view counts that are too high are reported, but are not errors
    * @param progress receives the current step
    */
-  public Audit(Target target, Duration bound, boolean afterReplay, Consumer<String> progress) {
-    this(target, bound, afterReplay, Waiting.REAL, progress);
+  public Audit(
+      Target target,
+      Optional<Instant> since,
+      Duration bound,
+      boolean afterReplay,
+      Consumer<String> progress) {
+    this(target, since, bound, afterReplay, Waiting.REAL, progress);
   }
 
   Audit(
       Target target,
+      Optional<Instant> since,
       Duration bound,
       boolean afterReplay,
       Waiting waiting,
       Consumer<String> progress) {
     this.target = target;
+    this.since = since;
     this.tables = target.analyst();
     this.bound = bound;
     this.afterReplay = afterReplay;
@@ -88,17 +102,18 @@ public final class Audit {
   }
 
   private AuditReport run(WebhookLog log) throws InterruptedException {
-    OffsetRanges cut = log.now();
+    OffsetRanges cut = since.map(log::since).orElseGet(log::now);
     AuditComparison comparison = new AuditComparison(cut);
     progress.accept("reading " + cut.size() + " offsets of " + Topics.WEBHOOK_EVENTS);
     log.read(
         cut, record -> take(record, comparison), read -> progress.accept(read + " records read"));
     AuditQueries queries =
-        new AuditQueries(target.clickhouse().database(), Topics.WEBHOOK_EVENTS, cut);
+        new AuditQueries(
+            target.clickhouse().database(), Topics.WEBHOOK_EVENTS, cut, since.isPresent());
     Settling settling =
         new Settling(new Parts(log, cut, queries), waiting, FIRING_AND_FLUSH, progress);
     boolean settled = settling.await(cut, bound);
-    progress.accept("comparing rows");
+    progress.accept(COMPARING);
     compare(log, queries, comparison);
     AuditComparison.Findings findings = comparison.findings();
     List<AuditReport.Example> copies =
@@ -107,14 +122,18 @@ public final class Audit {
     progress.accept("recounting the aggregates");
     Recounts.Hours hours = recounts.hours(queries.aggregateSummary());
     Recounts.View view = recounts.view(queries.viewSummary());
-    Recounts.Objects objects = recounts.objects(new ObjectQueries(target.clickhouse().database()));
+    Recounts.Objects objects = recounts.objects(queries.objects());
     List<AuditReport.Example> examples = new ArrayList<>();
     if (!settled) {
       examples.add(new AuditReport.Example("settled", settling.reason()));
     }
     if (findings.accepted() == 0) {
       examples.add(
-          new AuditReport.Example("accepted", "the log holds no record: nothing was compared"));
+          new AuditReport.Example(
+              "accepted",
+              "the log holds no record"
+                  + since.map(time -> " since " + time).orElse("")
+                  + ": nothing was compared"));
     }
     examples.addAll(comparison.examples());
     examples.addAll(copies);
@@ -125,6 +144,7 @@ public final class Audit {
         .forEach(text -> examples.add(new AuditReport.Example("object_difference", text)));
     return new AuditReport(
         settled,
+        since,
         cut,
         findings,
         new AuditReport.Aggregates(hours.cells(), hours.unverified(), hours.differing().count()),
@@ -153,7 +173,7 @@ public final class Audit {
     if (result instanceof DecodeResult.Decoded decoded) {
       into.record(record.partition(), record.offset(), decoded.record());
     } else {
-      into.undecodableRecord(record.partition(), record.offset(), record.value());
+      into.undecodableRecord(record.partition(), record.offset());
     }
   }
 
@@ -169,11 +189,7 @@ public final class Audit {
     tables.rows(queries.eventRows(), row -> comparison.row(eventRow(row)));
     tables.rows(queries.physicalRows(), row -> comparison.physicalRow(eventRow(row)));
     tables.rows(queries.doubledElsewhere(), row -> comparison.rowElsewhere(eventRow(row)));
-    // Retention does not explain more missing identities than this: the rest count as lost.
-    List<String> missing = comparison.missing(AuditQueries.MAX_IDENTITIES);
-    if (!missing.isEmpty()) {
-      tables.rows(queries.rowsOf(missing), row -> comparison.rowElsewhere(eventRow(row)));
-    }
+    findEarlierRows(queries, comparison);
     List<EventRow> beyond = new ArrayList<>();
     // Read the rows before the log's end: a record is in the log before its row exists.
     tables.rows(queries.rowsBeyond(comparison.cut()), row -> keep(beyond, eventRow(row)));
@@ -181,6 +197,19 @@ public final class Audit {
     beyond.stream()
         .filter(row -> !now.ranges().containsKey(row.partition()) || row.offset() >= end(now, row))
         .forEach(comparison::rowFromNowhere);
+  }
+
+  /**
+   * The row of a redelivery may be older than the cut. The search ends when a whole batch is lost.
+   */
+  private void findEarlierRows(AuditQueries queries, AuditComparison comparison) {
+    List<String> asked = List.of();
+    List<String> missing = comparison.missing(AuditQueries.MAX_IDENTITIES);
+    while (!missing.isEmpty() && !Set.copyOf(asked).containsAll(missing)) {
+      tables.rows(queries.rowsOf(missing), row -> comparison.rowElsewhere(eventRow(row)));
+      asked = missing;
+      missing = comparison.missing(AuditQueries.MAX_IDENTITIES);
+    }
   }
 
   private static void keep(List<EventRow> rows, EventRow row) {

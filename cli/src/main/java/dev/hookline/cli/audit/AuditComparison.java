@@ -3,16 +3,18 @@ package dev.hookline.cli.audit;
 import dev.hookline.contract.RejectReason;
 import dev.hookline.contract.WebhookRecord;
 import dev.hookline.schema.OffsetRanges;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
 /**
  * Compares the log with the rows. It does no I/O. Add all records first, then rejects and rows in
- * any order, then read {@link #findings}. Holds about 200 bytes per record.
+ * any order, then read {@link #findings}. Holds about 180 bytes per record.
  */
 public final class AuditComparison {
 
@@ -25,10 +27,13 @@ public final class AuditComparison {
 
   private final OffsetRanges cut;
   private final Map<IdentityHash, Tally> identities = new HashMap<>();
-  private final Map<Integer, Map<Long, Place>> places = new HashMap<>();
+
+  /** By partition and {@link #index}; null where an offset has no record. */
+  private final Map<Integer, List<Place>> places = new HashMap<>();
+
   private final List<AuditReport.Example> examples = new ArrayList<>();
   private final Map<String, Integer> examplesOf = new HashMap<>();
-  private final Set<List<Long>> rejectedPlaces = new HashSet<>();
+  private final Map<Integer, BitSet> rejectedPlaces = new HashMap<>();
   private long undecodable;
   private long rows;
   private long late;
@@ -64,10 +69,17 @@ public final class AuditComparison {
       long expired) {}
 
   /**
-   * One record of the log: its identity (null if unreadable), the hash of its body, and the hash of
-   * the payload to be stored (null if none).
+   * One record of the log: its identity (null if unreadable), the SHA-256 of its body in four
+   * parts, and the first 8 bytes of that of the payload to be stored (0 if none).
    */
-  private record Place(IdentityHash identity, BodyHash body, BodyHash payload) {}
+  private record Place(IdentityHash identity, long a, long b, long c, long d, long payload) {
+    static final Place UNREADABLE = new Place(null, 0, 0, 0, 0, 0);
+
+    String body() {
+      return HexFormat.of()
+          .formatHex(ByteBuffer.allocate(32).putLong(a).putLong(b).putLong(c).putLong(d).array());
+    }
+  }
 
   /** The counts of one identity. Mutable. */
   private static final class Tally {
@@ -103,13 +115,22 @@ public final class AuditComparison {
    *
    * @param partition where it is
    * @param offset where it is
-   * @param record what it holds; not kept
+   * @param record as RecordCodec has read it, which computes the hash of the body again; not kept
    */
   public void record(int partition, long offset, WebhookRecord record) {
     IdentityHash hash = IdentityHash.of(record.identity().toString());
     identities.computeIfAbsent(hash, h -> new Tally(partition, offset)).records++;
-    BodyHash payload = StoredPayload.hashOf(record).orElse(null);
-    place(partition, offset, new Place(hash, BodyHash.of(record.body()), payload));
+    ByteBuffer body = ByteBuffer.wrap(HexFormat.of().parseHex(record.contentHash()));
+    place(
+        partition,
+        offset,
+        new Place(
+            hash,
+            body.getLong(),
+            body.getLong(),
+            body.getLong(),
+            body.getLong(),
+            shortened(StoredPayload.hashOf(record))));
   }
 
   /**
@@ -117,15 +138,31 @@ public final class AuditComparison {
    *
    * @param partition where it is
    * @param offset where it is
-   * @param body its value; null where it has none
    */
-  public void undecodableRecord(int partition, long offset, byte[] body) {
+  public void undecodableRecord(int partition, long offset) {
     undecodable++;
-    place(partition, offset, new Place(null, BodyHash.of(body == null ? new byte[0] : body), null));
+    place(partition, offset, Place.UNREADABLE);
   }
 
   private void place(int partition, long offset, Place place) {
-    places.computeIfAbsent(partition, p -> new HashMap<>()).put(offset, place);
+    List<Place> known = places.computeIfAbsent(partition, p -> new ArrayList<>());
+    int index = index(partition, offset);
+    while (known.size() <= index) {
+      known.add(null);
+    }
+    known.set(index, place);
+  }
+
+  private int index(int partition, long offset) {
+    return Math.toIntExact(offset - cut.ranges().get(partition).from());
+  }
+
+  private BitSet rejectedIn(int partition) {
+    return rejectedPlaces.computeIfAbsent(partition, p -> new BitSet());
+  }
+
+  private static long shortened(String hash) {
+    return hash.isEmpty() ? 0 : HexFormat.fromHexDigitsToLong(hash, 0, 16);
   }
 
   /**
@@ -145,7 +182,8 @@ public final class AuditComparison {
       example("expired", identity + " at " + at(partition, offset) + ": its window was removed");
       return;
     }
-    boolean first = rejectedPlaces.add(List.of((long) partition, offset));
+    boolean first = !rejectedIn(partition).get(index(partition, offset));
+    rejectedIn(partition).set(index(partition, offset));
     Place place = placeAt(partition, offset);
     if (!first || BESIDE_A_ROW.contains(reason) || place == null || place.identity() == null) {
       return;
@@ -228,11 +266,13 @@ public final class AuditComparison {
     if (!IdentityHash.of(row.identity()).equals(place.identity())) {
       return "the record there is another event's";
     }
-    if (!place.body().is(row.contentHash())) {
+    if (!place.body().equals(row.contentHash())) {
       return "the row has hash " + row.contentHash() + ", the record " + place.body();
     }
-    String stored = place.payload() == null ? "" : place.payload().toString();
-    return stored.equals(row.payloadHash()) ? "" : "the row's payload is not the record's";
+
+    return place.payload() == shortened(row.payloadHash())
+        ? ""
+        : "the row's payload is not the record's";
   }
 
   /**
@@ -275,7 +315,7 @@ public final class AuditComparison {
     }
     return new Findings(
         identities.size() + undecodable,
-        rejectedPlaces.size(),
+        rejectedPlaces.values().stream().mapToLong(BitSet::cardinality).sum(),
         late,
         rows,
         lost + lostUndecodable(),
@@ -297,12 +337,15 @@ public final class AuditComparison {
 
   private long lostUndecodable() {
     long lost = 0;
-    for (Map.Entry<Integer, Map<Long, Place>> partition : places.entrySet()) {
-      for (Map.Entry<Long, Place> entry : partition.getValue().entrySet()) {
-        List<Long> key = List.of(partition.getKey().longValue(), entry.getKey());
-        if (entry.getValue().identity() == null && !rejectedPlaces.contains(key)) {
+    for (int partition : places.keySet()) {
+      List<Place> known = places.get(partition);
+      for (int index = 0; index < known.size(); index++) {
+        if (Place.UNREADABLE.equals(known.get(index)) && !rejectedIn(partition).get(index)) {
           lost++;
-          example("lost", "the unreadable record at " + at(partition.getKey(), entry.getKey()));
+          example(
+              "lost",
+              "the unreadable record at "
+                  + at(partition, cut.ranges().get(partition).from() + index));
         }
       }
     }
@@ -314,7 +357,9 @@ public final class AuditComparison {
   }
 
   private Place placeAt(int partition, long offset) {
-    return places.getOrDefault(partition, Map.of()).get(offset);
+    List<Place> known = places.getOrDefault(partition, List.of());
+    int index = index(partition, offset);
+    return index < known.size() ? known.get(index) : null;
   }
 
   private static String at(int partition, long offset) {

@@ -3,13 +3,16 @@ package dev.hookline.cli.audit;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.schema.OffsetRanges;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What the audit found. docs/audit.md defines each number.
  *
  * @param settled whether the job had finished processing the cut when the rows were read
+ * @param since the time from which records were compared; empty for all
  * @param cut the offsets that were compared
  * @param findings from the comparison, identity by identity
  * @param aggregates from the recount of people's hours
@@ -20,6 +23,7 @@ import java.util.List;
  */
 public record AuditReport(
     boolean settled,
+    Optional<Instant> since,
     OffsetRanges cut,
     AuditComparison.Findings findings,
     Aggregates aggregates,
@@ -142,6 +146,7 @@ public record AuditReport(
   public ObjectNode toJson() {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("settled", settled);
+    since.ifPresent(time -> json.put("since", time.toString()));
     ObjectNode from = json.putObject("from_offsets");
     ObjectNode to = json.putObject("to_offsets");
     cut.ranges()

@@ -2,7 +2,8 @@ package dev.hookline.cli.audit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.nio.ByteBuffer;
+import dev.hookline.contract.ContentHash;
+import java.util.HexFormat;
 
 /**
  * An identity in 16 bytes: the first half of the SHA-256 of its text. At 10^9 identities the chance
@@ -14,8 +15,9 @@ import java.nio.ByteBuffer;
 record IdentityHash(long high, long low) {
 
   static IdentityHash of(String identity) {
-    ByteBuffer digest = ByteBuffer.wrap(BodyHash.sha256(identity.getBytes(UTF_8)));
-    return new IdentityHash(digest.getLong(), digest.getLong());
+    String hex = ContentHash.of(identity.getBytes(UTF_8));
+    return new IdentityHash(
+        HexFormat.fromHexDigitsToLong(hex, 0, 16), HexFormat.fromHexDigitsToLong(hex, 16, 32));
   }
 
   /** As SQL has it: 32 lower-case hex digits. */

@@ -2,10 +2,11 @@ package dev.hookline.cli.audit;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.hookline.contract.ContentHash;
 import dev.hookline.contract.JsonBody;
 import dev.hookline.contract.MalformedBodyException;
 import dev.hookline.contract.WebhookRecord;
-import java.util.Optional;
+import java.util.Arrays;
 
 /**
  * What must stand in a row's column {@code payload}, by docs/hourly-metrics.md and the table's DDL.
@@ -23,16 +24,17 @@ final class StoredPayload {
    *
    * @return empty where nothing is stored
    */
-  static Optional<BodyHash> hashOf(WebhookRecord record) {
+  static String hashOf(WebhookRecord record) {
     if (record.body().length > MAX_BODY_BYTES) {
-      return Optional.empty();
+      return "";
     }
     try {
       byte[] json = JsonBody.json(record.contentType(), record.body());
-      return Optional.of(BodyHash.of(new String(json, UTF_8).getBytes(UTF_8)));
+      byte[] stored = new String(json, UTF_8).getBytes(UTF_8);
+      return Arrays.equals(stored, record.body()) ? record.contentHash() : ContentHash.of(stored);
     } catch (MalformedBodyException e) {
       // there is no JSON in it, so the job rejects it and there is no row
-      return Optional.empty();
+      return "";
     }
   }
 }

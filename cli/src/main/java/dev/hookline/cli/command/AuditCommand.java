@@ -8,7 +8,13 @@ import dev.hookline.cli.audit.Audit;
 import dev.hookline.cli.audit.AuditLog;
 import dev.hookline.cli.audit.AuditReport;
 import dev.hookline.cli.deployment.Target;
+import dev.hookline.contract.settings.Durations;
+import java.time.DateTimeException;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -52,6 +58,13 @@ public final class AuditCommand implements Callable<Integer> {
       })
   private boolean afterReplay;
 
+  @Option(
+      names = "--since",
+      paramLabel = "TIME",
+      description =
+          "Only the records of the last 90min, 6h or 2d, or since 2026-03-02 (UTC) or 2026-03-02T14:00:00Z.")
+  private String since;
+
   AuditCommand(CliContext context) {
     this.context = context;
   }
@@ -61,11 +74,13 @@ public final class AuditCommand implements Callable<Integer> {
     if (wait < 0) {
       throw CliFailure.undecided("--wait must be 0 or more; got " + wait);
     }
+    Optional<Instant> from = Optional.ofNullable(since).map(text -> time(text, Instant.now()));
     Terminal terminal = context.terminal(json);
     Target deployment = target.load(context);
     AuditReport report;
     try (Progress progress = terminal.progress("audit")) {
-      report = new Audit(deployment, Duration.ofSeconds(wait), afterReplay, progress::at).run();
+      report =
+          new Audit(deployment, from, Duration.ofSeconds(wait), afterReplay, progress::at).run();
     }
     AuditLog.add(deployment, report).ifPresent(terminal::note);
     AuditText.of(report).forEach(terminal::say);
@@ -75,5 +90,21 @@ public final class AuditCommand implements Callable<Integer> {
       case WRONG -> CliFailure.WRONG;
       case NOTHING_COMPARED -> CliFailure.UNDECIDED;
     };
+  }
+
+  static Instant time(String text, Instant now) {
+    try {
+      Instant time =
+          text.matches("\\d{4}-.*")
+              ? OffsetDateTime.parse(text.contains("T") ? text : text + "T00:00Z").toInstant()
+              : now.minus(Durations.parse(text));
+      return time.isBefore(Instant.EPOCH) ? Instant.EPOCH : time.truncatedTo(ChronoUnit.SECONDS);
+    } catch (DateTimeException | IllegalArgumentException e) {
+      throw CliFailure.undecided(
+          "--since must be an age such as 90min, 6h or 2d, a day such as 2026-03-02, or a time such as 2026-03-02T14:00:00Z; got '"
+              + text
+              + "'",
+          e);
+    }
   }
 }

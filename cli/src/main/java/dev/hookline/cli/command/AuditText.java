@@ -50,7 +50,9 @@ public final class AuditText {
   private static String verdict(AuditReport report, List<String> wrong) {
     return switch (report.verdict()) {
       case GOOD ->
-          "audit: good; every accepted event is counted exactly once"
+          "audit: good; every accepted event"
+              + report.since().map(time -> " since " + time).orElse("")
+              + " is counted exactly once"
               + (report.leftByReplay() ? "; what a replay has left behind is shown above" : "");
       case NOTHING_COMPARED -> "audit: there was nothing to compare, which proves nothing";
       case WRONG ->

@@ -29,6 +29,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +42,9 @@ public final class Demo {
   private static final int AT_ONCE = 16;
   private static final Duration ANSWER_LIMIT = Duration.ofMinutes(5);
   private static final Duration AUDIT_LIMIT = Duration.ofMinutes(5);
+
+  /** How far the clock of a gateway on another machine may be behind. */
+  private static final Duration CLOCK_DIFFERENCE = Duration.ofMinutes(5);
 
   /** What the gateway must refuse. */
   private static final List<Flaw> FLAWS =
@@ -167,7 +171,7 @@ public final class Demo {
     terminal.note("seed " + seed);
     Instant start = Instant.now();
     History history = send(target, watch);
-    AuditReport audit = audit(target);
+    AuditReport audit = audit(target, remote.isPresent() ? start.minus(CLOCK_DIFFERENCE) : start);
     HistoryCheck check = HistoryCheck.read(history, target.analyst(), start);
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("sent", history.sent().size());
@@ -227,10 +231,18 @@ public final class Demo {
     }
   }
 
-  private AuditReport audit(Target target) throws InterruptedException {
+  /** Audits only this run, so that an old log does not slow down the demo. */
+  private AuditReport audit(Target target, Instant since) throws InterruptedException {
     try (Progress progress = terminal.progress("auditing")) {
       progress.at("until what was sent is settled, then Kafka against ClickHouse");
-      AuditReport report = new Audit(target, AUDIT_LIMIT, false, step -> {}).run();
+      AuditReport report =
+          new Audit(
+                  target,
+                  Optional.of(since.truncatedTo(ChronoUnit.SECONDS)),
+                  AUDIT_LIMIT,
+                  false,
+                  step -> {})
+              .run();
       AuditLog.add(target, report).ifPresent(terminal::note);
       return report;
     }

@@ -93,6 +93,29 @@ public final class WebhookLog implements AutoCloseable {
     }
   }
 
+  /** The offsets that the log holds now, from each partition's first record at or after a time. */
+  public OffsetRanges since(Instant time) {
+    Map<Integer, OffsetRanges.Range> spans = new TreeMap<>(now().ranges());
+    Map<TopicPartition, Long> times = new HashMap<>();
+    spans
+        .keySet()
+        .forEach(
+            partition ->
+                times.put(new TopicPartition(TOPIC, partition), Math.max(0, time.toEpochMilli())));
+    try {
+      var firsts = consumer.offsetsForTimes(times);
+      spans.replaceAll(
+          (partition, all) -> {
+            var first = firsts.get(new TopicPartition(TOPIC, partition));
+            return new OffsetRanges.Range(
+                first == null ? all.to() : Math.min(first.offset(), all.to()), all.to());
+          });
+      return new OffsetRanges(spans);
+    } catch (KafkaException e) {
+      throw noAnswer(e);
+    }
+  }
+
   /** What the job has committed: partition to the offset of the next record. */
   public Map<Integer, Long> committed() {
     try {

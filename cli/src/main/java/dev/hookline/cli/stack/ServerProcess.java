@@ -3,6 +3,7 @@ package dev.hookline.cli.stack;
 import dev.hookline.devstack.Service;
 import dev.hookline.devstack.process.ChildProcess;
 import dev.hookline.devstack.process.ChildProcess.Signal;
+import dev.hookline.devstack.process.Jvm;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -10,7 +11,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -84,17 +84,7 @@ public final class ServerProcess implements Service {
     ChildProcess started =
         ChildProcess.builder(
                 name(),
-                List.of(
-                    Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                    "-Xmx" + heap,
-                    "-XX:+UseSerialGC",
-                    "-XX:TieredStopAtLevel=1",
-                    "-XX:+ExitOnOutOfMemoryError",
-                    "-cp",
-                    launch.lib() + "/*",
-                    main,
-                    "--config",
-                    launch.config().toString()))
+                Jvm.command(heap, launch.lib(), main, "--config", launch.config().toString()))
             .environment(launch.environment())
             .log(log())
             .start();

@@ -176,14 +176,14 @@ class AuditComparisonTest {
   void aRejectWhoseIdentityCouldNotBeReadIsKnownByItsPlace() {
     record(0, 10, "a");
     comparison.reject(0, 10, "::", "content_hash_mismatch");
-    comparison.undecodableRecord(0, 11, null);
+    comparison.undecodableRecord(0, 11);
     comparison.reject(0, 11, "::", "missing_header");
     assertThat(comparison.findings()).isEqualTo(new Findings(2, 2, 0, 0, 0, 0, 0, 0, 0, 0));
   }
 
   @Test
   void anUnreadableRecordThatIsNowhereIsLost() {
-    comparison.undecodableRecord(0, 11, new byte[] {1});
+    comparison.undecodableRecord(0, 11);
     assertThat(comparison.findings().lost()).isEqualTo(1);
     assertThat(details()).containsExactly("the unreadable record at partition 0, offset 11");
   }

@@ -66,6 +66,7 @@ class AuditIT {
   private static final String OTHER_BLOCK = "018f0000-0000-7000-8000-000000000002";
   private static final String OTHER_CONTENT =
       "lower(hex(SHA256('x'))) AS content_hash, generateUUIDv7() AS ingest_block";
+  private static final Instant AFTER_B = Instant.now().minus(Duration.ofHours(1));
   private static final int BIG = 20 * 1024 * 1024;
 
   private static FakeFlink flink;
@@ -112,7 +113,19 @@ class AuditIT {
     settings.put("buffer.memory", 2L * Topics.MAX_RECORD_BYTES);
     try (var producer =
         new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
-      for (String id : List.of("a", "b", "c", "a")) {
+      for (String id : List.of("a", "b")) {
+        var old = kafkaRecord(0, id, opened());
+        await(
+            producer.send(
+                new ProducerRecord<>(
+                    old.topic(),
+                    0,
+                    AFTER_B.toEpochMilli() - 1,
+                    old.key(),
+                    old.value(),
+                    old.headers())));
+      }
+      for (String id : List.of("c", "a")) {
         await(producer.send(kafkaRecord(0, id, opened())));
       }
       await(producer.send(kafkaRecord(0, "big", bigBody())));
@@ -262,7 +275,7 @@ class AuditIT {
   @Test
   void aViewThatMissesABlockIsRedAfterAReplayToo() throws Exception {
     run("TRUNCATE TABLE events_by_hour");
-    AuditReport report = audit(Duration.ofSeconds(60), true);
+    AuditReport report = audit(Optional.empty(), Duration.ofSeconds(60), true);
     assertThat(report.wrongFields()).containsExactly("view_difference");
   }
 
@@ -276,6 +289,10 @@ class AuditIT {
       AuditReport report = audit(Duration.ofSeconds(60));
       assertThat(report.wrongFields()).containsExactly("object_difference");
       assertThat(report.examples().get(0).detail()).contains("4 (run 'hookline refill things')");
+      run("INSERT INTO things VALUES ('big', 2), ('older', 1)");
+      assertThat(audit(Optional.of(AFTER_B), LIMIT, false).objects().differing())
+          .as("c lacks its row; older events may explain the others")
+          .isOne();
     } finally {
       run("DROP VIEW fill_things");
       run("DROP TABLE things");
@@ -307,6 +324,25 @@ class AuditIT {
   }
 
   @Test
+  void sinceComparesLaterRecordsAndTheWholeHoursThatTheyChanged() throws Exception {
+    run(
+        "INSERT INTO employee_metrics_hourly (org, source, person_id, hour, pr_opened, version) VALUES ('acme', 'github', '7', '2020-01-01 10:00:00', 9, 9)");
+    AuditReport good = audit(Optional.of(AFTER_B), LIMIT, false);
+    assertThat(good.examples())
+        .as("the copy of a has an older row; 2020 is not compared")
+        .isEmpty();
+    assertThat(good.cut().size()).isEqualTo(5);
+    assertThat(good.aggregates().cells()).isOne();
+
+    run("DELETE FROM normalized_events WHERE event_id = 'a'");
+    assertThat(audit(Optional.of(AFTER_B), LIMIT, false).wrongFields())
+        .containsExactly("lost", "view_difference");
+    run("DELETE FROM normalized_events WHERE event_id = 'b'");
+    assertThat(audit(Optional.of(AFTER_B), LIMIT, false).wrongFields())
+        .contains("aggregate_difference");
+  }
+
+  @Test
   void anExpiredEventIsRed() throws Exception {
     run(
         "INSERT INTO rejected_events (topic, kafka_partition, kafka_offset, reason, org, source,"
@@ -330,7 +366,8 @@ class AuditIT {
   @Test
   void aPartThatIsNotThereLeavesItUndecided() {
     Target target = Targets.of(Map.of("HOOKLINE_KAFKA", STACK.kafka().bootstrapServers()));
-    assertThatThrownBy(() -> new Audit(target, Duration.ZERO, false, step -> {}).run())
+    assertThatThrownBy(
+            () -> new Audit(target, Optional.empty(), Duration.ZERO, false, step -> {}).run())
         .isInstanceOfSatisfying(CliFailure.class, e -> assertThat(e.exitCode()).isEqualTo(2))
         .hasMessageContaining("ClickHouse at http://127.0.0.1:1");
   }
@@ -343,10 +380,10 @@ class AuditIT {
   }
 
   private static AuditReport audit(Duration bound) throws InterruptedException {
-    return audit(bound, false);
+    return audit(Optional.empty(), bound, false);
   }
 
-  private static AuditReport audit(Duration bound, boolean afterReplay)
+  private static AuditReport audit(Optional<Instant> since, Duration bound, boolean afterReplay)
       throws InterruptedException {
     URI address = flink.address();
     Target target =
@@ -366,7 +403,7 @@ class AuditIT {
             Optional.empty());
     for (int audits = 1; ; audits++) {
       try {
-        return new Audit(target, bound, afterReplay, new ManualTime(), step -> {}).run();
+        return new Audit(target, since, bound, afterReplay, new ManualTime(), step -> {}).run();
       } catch (CliFailure e) {
         if (audits == MOST_AUDITS) {
           throw e;

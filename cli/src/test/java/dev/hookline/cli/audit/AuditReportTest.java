@@ -7,6 +7,7 @@ import dev.hookline.schema.OffsetRanges;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class AuditReportTest {
@@ -136,6 +137,7 @@ class AuditReportTest {
       boolean afterReplay) {
     return new AuditReport(
         settled,
+        Optional.empty(),
         new OffsetRanges(Map.of(1, new OffsetRanges.Range(0, 0), 0, new OffsetRanges.Range(1, 9))),
         findings,
         new AuditReport.Aggregates(8, 0, differing),

@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -130,6 +131,7 @@ class ObjectTablesTest {
     AuditReport report =
         new AuditReport(
             true,
+            Optional.empty(),
             new OffsetRanges(Map.of(0, new OffsetRanges.Range(0, 9))),
             new AuditComparison.Findings(9, 0, 0, 8, 1, 0, 0, 0, 0, 0),
             new AuditReport.Aggregates(1, 2, 0),

@@ -7,6 +7,7 @@ import dev.hookline.cli.audit.AuditReport;
 import dev.hookline.schema.OffsetRanges;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class AuditTextTest {
@@ -48,6 +49,7 @@ class AuditTextTest {
   private static AuditReport report(long lost, long copies, long differing, boolean afterReplay) {
     return new AuditReport(
         true,
+        Optional.empty(),
         new OffsetRanges(Map.of(0, new OffsetRanges.Range(0, 9))),
         new Findings(9, 0, 0, 9 - lost, lost, 0, 0, 0, copies, 0),
         new AuditReport.Aggregates(8, 0, 0),

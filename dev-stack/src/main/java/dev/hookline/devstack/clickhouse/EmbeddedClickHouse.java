@@ -5,11 +5,14 @@ import dev.hookline.devstack.LoopbackPort;
 import dev.hookline.devstack.clickhouse.embedded.EmbeddedClickHouseMain;
 import dev.hookline.devstack.internal.ProcessService;
 import dev.hookline.devstack.process.ChildProcess;
+import dev.hookline.devstack.process.Jvm;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
@@ -148,14 +151,13 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
   }
 
   private List<String> command() {
-    return List.of(
-        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+    List<String> command = new ArrayList<>(List.of(Jvm.JAVA.toString()));
+    command.addAll(Jvm.options());
+    Collections.addAll(
+        command,
         "-Xms32m",
         "-Xmx256m",
         "-Xss4m", // the engine's parser is recursive and runs on Java threads
-        "-XX:+UseSerialGC",
-        "-XX:TieredStopAtLevel=1",
-        "-XX:+ExitOnOutOfMemoryError",
         "-XX:-CreateCoredumpOnCrash",
         "-XX:ErrorFile=" + folder.resolve("crash-%p.log"),
         "-cp",
@@ -169,6 +171,7 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
         HOST,
         "--port",
         Integer.toString(port));
+    return command;
   }
 
   /** The process id tells this process from another server on the same port. */

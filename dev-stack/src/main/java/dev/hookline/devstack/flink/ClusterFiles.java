@@ -6,11 +6,11 @@ import dev.hookline.devstack.FileTree;
 import dev.hookline.devstack.internal.JavaPart;
 import dev.hookline.devstack.internal.Template;
 import dev.hookline.devstack.process.ChildProcess;
+import dev.hookline.devstack.process.Jvm;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -53,7 +53,9 @@ final class ClusterFiles {
           home.resolve("plugins")); // Flink warns at every start if it is missing
       FileTree.delete(home.resolve("usrlib"));
       Files.createDirectories(home.resolve("usrlib"));
-      Files.copy(job.jar(), home.resolve("usrlib/job.jar"), StandardCopyOption.REPLACE_EXISTING);
+      for (Path jar : job.jars()) {
+        Files.copy(jar, home.resolve("usrlib").resolve(jar.getFileName()));
+      }
     } catch (IOException e) {
       throw new DevStackException("cannot write to " + home + ": " + e, e);
     }
@@ -98,14 +100,14 @@ final class ClusterFiles {
 
   private static List<String> jvm(List<String> memory) {
     List<String> jvm = new ArrayList<>(memory);
-    jvm.add("-XX:+UseSerialGC");
+
     Template.read("flink/add-opens.txt").lines().forEach(jvm::add);
     return jvm;
   }
 
   private Map<String, String> environment() {
     Map<String, String> variables = new HashMap<>(job.environment());
-    variables.put("PATH", JavaPart.JAVA_BIN + File.pathSeparator + System.getenv("PATH"));
+    variables.put("PATH", Jvm.JAVA.getParent() + File.pathSeparator + System.getenv("PATH"));
     variables.put("FLINK_CONF_DIR", home.resolve("conf").toString());
     variables.put(
         "FLINK_LIB_DIR", home.resolve("lib").toString()); // not there: for usrlib beside it

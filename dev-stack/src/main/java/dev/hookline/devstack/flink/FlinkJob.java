@@ -13,19 +13,24 @@ import java.util.jar.Manifest;
 /**
  * The one job that a cluster runs (application mode: its main method runs in the JobManager).
  *
- * @param jar the jar with the job and what it needs beyond Flink's own jars
+ * @param jars with the job and what it needs beyond Flink's own jars
  * @param main the class that defines the job
  * @param args the arguments of main
  * @param environment variables of the JobManager and the TaskManagers
  * @param parallelism the default parallelism, at least 1
  */
 public record FlinkJob(
-    Path jar, String main, List<String> args, Map<String, String> environment, int parallelism) {
+    List<Path> jars,
+    String main,
+    List<String> args,
+    Map<String, String> environment,
+    int parallelism) {
 
   public FlinkJob {
     if (parallelism < 1) {
       throw new IllegalArgumentException("parallelism: at least 1, not " + parallelism);
     }
+    jars = List.copyOf(jars);
     args = List.copyOf(args);
     environment = Map.copyOf(environment);
   }
@@ -37,7 +42,7 @@ public record FlinkJob(
    * @throws DevStackException if there is no such jar, or it names no main class
    */
   public static FlinkJob of(Path jar) {
-    return new FlinkJob(jar, main(jar), List.of(), Map.of(), 2);
+    return new FlinkJob(List.of(jar), main(jar), List.of(), Map.of(), 2);
   }
 
   private static String main(Path jar) {
@@ -61,16 +66,16 @@ public record FlinkJob(
 
   /** The same job with these arguments. */
   public FlinkJob withArgs(String... values) {
-    return new FlinkJob(jar, main, List.of(values), environment, parallelism);
+    return new FlinkJob(jars, main, List.of(values), environment, parallelism);
   }
 
   /** The same job with this environment. */
   public FlinkJob withEnvironment(Map<String, String> variables) {
-    return new FlinkJob(jar, main, args, variables, parallelism);
+    return new FlinkJob(jars, main, args, variables, parallelism);
   }
 
   /** The same job with another default parallelism. */
   public FlinkJob withParallelism(int value) {
-    return new FlinkJob(jar, main, args, environment, value);
+    return new FlinkJob(jars, main, args, environment, value);
   }
 }

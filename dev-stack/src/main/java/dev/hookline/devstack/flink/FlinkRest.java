@@ -177,6 +177,12 @@ public final class FlinkRest {
         });
   }
 
+  /** How many records all tasks together have received from other tasks. */
+  public Reply<Long> recordsReceived() {
+    return reply(
+        () -> get(jobPath()).findValues("read-records").stream().mapToLong(JsonNode::asLong).sum());
+  }
+
   /** The resource id of a TaskManager that runs a task of the job. */
   public Reply<String> workingTaskManager() {
     Reply<List<Task>> tasks = tasks();

@@ -3,7 +3,7 @@ package dev.hookline.devstack.internal;
 import dev.hookline.devstack.DataFolder;
 import dev.hookline.devstack.DevStackException;
 import dev.hookline.devstack.process.ChildProcess;
-import java.io.File;
+import dev.hookline.devstack.process.Jvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,9 +22,6 @@ import java.util.stream.Stream;
  * @param home the working folder
  */
 public record JavaPart(String name, Path lib, DataFolder folder, Path home) {
-
-  /** The folder of the program {@code java} that runs this process. */
-  public static final Path JAVA_BIN = Path.of(System.getProperty("java.home"), "bin");
 
   /**
    * @throws DevStackException if the folder holds no jars
@@ -54,7 +51,7 @@ public record JavaPart(String name, Path lib, DataFolder folder, Path home) {
    */
   public ChildProcess start(
       List<String> jvmArgs, String main, List<String> args, Map<String, String> environment) {
-    List<String> command = new ArrayList<>(List.of(JAVA_BIN.resolve("java").toString()));
+    List<String> command = new ArrayList<>(List.of(Jvm.JAVA.toString()));
     command.addAll(jvmOptions(jvmArgs));
     command.add(main);
     command.addAll(args);
@@ -65,13 +62,10 @@ public record JavaPart(String name, Path lib, DataFolder folder, Path home) {
   public List<String> jvmOptions(List<String> jvmArgs) {
     Path log4j = Template.write("log4j2.properties", Map.of(), home.resolve("log4j2.properties"));
     List<String> options = new ArrayList<>(jvmArgs);
-    options.add("-XX:+ExitOnOutOfMemoryError");
-    options.add("-XX:TieredStopAtLevel=1"); // halves the CPU time of a start
-    options.addAll(ClassArchive.options(lib));
+    options.addAll(Jvm.options(lib));
     options.add("-Djava.net.preferIPv4Stack=true");
     options.add("-Dlog4j2.configurationFile=" + log4j.toUri());
     options.add("-Dhookline.log=" + folder.log(name));
-    options.addAll(List.of("-cp", lib.toAbsolutePath() + File.separator + "*"));
     return options;
   }
 

@@ -86,7 +86,7 @@ public final class KafkaBroker extends ProcessService {
   protected ChildProcess launch() {
     formatIfNew();
     return part.start(
-        List.of("-Xms" + heapMib + "m", "-Xmx" + heapMib + "m", "-XX:+UseSerialGC"),
+        List.of("-Xms" + heapMib + "m", "-Xmx" + heapMib + "m"),
         "kafka.Kafka",
         List.of(config.toString()),
         Map.of());
@@ -107,7 +107,7 @@ public final class KafkaBroker extends ProcessService {
     }
     try (ChildProcess format =
         part.start(
-            List.of("-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"),
+            List.of("-Xmx128m"),
             "kafka.tools.StorageTool",
             List.of("format", "-t", clusterId, "-c", config.toString()),
             Map.of())) {

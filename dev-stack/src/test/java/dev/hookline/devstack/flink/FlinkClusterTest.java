@@ -68,7 +68,7 @@ class FlinkClusterTest {
       awaitNumberAbove(atTaskManagerKill);
 
       awaitCheckpointAfter(flink, reply(flink.rest()::latestCheckpoint).id());
-      Files.write(job.jar(), jar);
+      Files.write(job.jars().get(0), jar);
       atKill = lastNumber();
       flink.jobManager().kill();
     }
@@ -88,8 +88,8 @@ class FlinkClusterTest {
 
   /** As a build may do while the cluster runs. No job can be loaded from what it leaves. */
   private byte[] spoilTheJarThatWasGiven() throws IOException {
-    byte[] jar = Files.readAllBytes(job.jar());
-    Files.writeString(job.jar(), "no jar any more");
+    byte[] jar = Files.readAllBytes(job.jars().get(0));
+    Files.writeString(job.jars().get(0), "no jar any more");
     return jar;
   }
 

@@ -86,7 +86,8 @@ public final class KafkaEventPublisher implements EventPublisher {
     }
   }
 
-  static Map<String, Object> settings(GatewayConfig.Kafka kafka, PublishTimeouts timeouts) {
+  /** The settings of the producer, in a new map. */
+  public static Map<String, Object> settings(GatewayConfig.Kafka kafka, PublishTimeouts timeouts) {
     Map<String, Object> settings = new HashMap<>(kafka.clientProperties().properties());
     settings.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, kafka.bootstrapServers());
     settings.put(ProducerConfig.CLIENT_ID_CONFIG, "hookline-gateway");
@@ -158,7 +159,8 @@ public final class KafkaEventPublisher implements EventPublisher {
         : new PublishOutcome.Unknown(error.toString());
   }
 
-  private static ProducerRecord<byte[], byte[]> kafkaRecord(WebhookRecord record) {
+  /** The Kafka record of a delivery. */
+  public static ProducerRecord<byte[], byte[]> kafkaRecord(WebhookRecord record) {
     WireRecord wire = RecordCodec.encode(record);
     ProducerRecord<byte[], byte[]> message =
         new ProducerRecord<>(Topics.WEBHOOK_EVENTS, wire.key(), wire.value());

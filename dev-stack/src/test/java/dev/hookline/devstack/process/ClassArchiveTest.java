@@ -1,4 +1,4 @@
-package dev.hookline.devstack.internal;
+package dev.hookline.devstack.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

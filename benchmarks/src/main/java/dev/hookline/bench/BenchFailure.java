@@ -1,4 +1,4 @@
-package dev.hookline.bench.sink;
+package dev.hookline.bench;
 
 /** A measurement that says nothing: a variant failed, or rows are missing. */
 public final class BenchFailure extends RuntimeException {

@@ -1,7 +1,6 @@
-package dev.hookline.devstack.internal;
+package dev.hookline.devstack.process;
 
 import dev.hookline.devstack.DevStackException;
-import dev.hookline.devstack.process.ChildProcess;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -76,7 +75,7 @@ final class ClassArchive {
     Path unfinished = archive.resolveSibling("unfinished.jsa");
     List<String> command =
         List.of(
-            JavaPart.JAVA_BIN.resolve("java").toString(),
+            Jvm.JAVA.toString(),
             "-Xshare:dump",
             "-Xmx256m",
             "-XX:+UseSerialGC",

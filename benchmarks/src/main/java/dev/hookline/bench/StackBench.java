@@ -1,0 +1,71 @@
+package dev.hookline.bench;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hookline.devstack.DataFolder;
+import dev.hookline.devstack.FileTree;
+import dev.hookline.devstack.Part;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+
+/** A benchmark on real processes with new data. Only their logs stay. */
+@Command(
+    mixinStandardHelpOptions = true,
+    showDefaultValues = true,
+    footer = {
+      "",
+      "Exit code: 0 if all goals are met, 1 if one is missed, 2 without a measurement."
+    })
+public abstract class StackBench implements Callable<Integer> {
+  /** The checkout. */
+  protected static final Path ROOT = Path.of(System.getProperty("hookline.root", "."));
+
+  /** What the build has made. */
+  protected static final Path DIST = ROOT.resolve("target/dist");
+
+  @Spec private CommandSpec spec;
+
+  @Option(names = "--json", description = "Print one JSON object.")
+  private boolean json;
+
+  /** Starts what it needs in an empty folder, measures, and stops it. */
+  protected abstract void measure(DataFolder folder, Report report)
+      throws IOException, InterruptedException;
+
+  @Override
+  public final Integer call() throws IOException, InterruptedException {
+    Path folder = ROOT.resolve("target/bench").resolve(spec.name());
+    FileTree.delete(folder);
+    Files.createDirectories(folder);
+    Report report = new Report();
+    try {
+      measure(new DataFolder(folder), report);
+    } finally {
+      for (Part part : Part.values()) {
+        FileTree.delete(folder.resolve(part.label()));
+      }
+    }
+    List<String> lines =
+        json ? List.of(new ObjectMapper().writeValueAsString(report)) : report.text();
+    lines.forEach(spec.commandLine().getOut()::println);
+    return report.met() ? 0 : 1;
+  }
+
+  /** Prints what is being done. */
+  protected final void progress(String step) {
+    spec.commandLine().getErr().println("bench: " + step);
+  }
+
+  /** Refuses an option that is too small for a measurement. */
+  protected static void requireAtLeast(String option, long value, long least) {
+    if (value < least) {
+      throw new BenchFailure(option + " must be at least " + least + "; got " + value);
+    }
+  }
+}

@@ -1,0 +1,45 @@
+package dev.hookline.devstack.process;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** How the Java processes of a local stack are started. */
+public final class Jvm {
+  /** The program that runs this process. */
+  public static final Path JAVA = Path.of(System.getProperty("java.home"), "bin", "java");
+
+  /** Without the optimizing compiler a start takes half the CPU time, and a heavy load far more. */
+  private static final String QUICK_START = "-XX:TieredStopAtLevel=1";
+
+  private Jvm() {}
+
+  /** The options of every process. HOOKLINE_JVM_OPTIONS replaces those for a quick start. */
+  public static List<String> options() {
+    List<String> options =
+        new ArrayList<>(List.of("-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError"));
+    String chosen = System.getenv().getOrDefault("HOOKLINE_JVM_OPTIONS", "").strip();
+    options.addAll(List.of((chosen.isEmpty() ? QUICK_START : chosen).split("\\s+")));
+    return options;
+  }
+
+  /** The options of a process whose class path is a folder of jars. */
+  public static List<String> options(Path lib) {
+    List<String> options = options();
+    options.addAll(ClassArchive.options(lib));
+    options.addAll(List.of("-cp", lib.toAbsolutePath() + "/*"));
+    return options;
+  }
+
+  /**
+   * The command line of such a process.
+   *
+   * @param heap such as {@code 512m}
+   */
+  public static List<String> command(String heap, Path lib, String... mainAndArguments) {
+    List<String> command = new ArrayList<>(List.of(JAVA.toString(), "-Xmx" + heap));
+    command.addAll(options(lib));
+    command.addAll(List.of(mainAndArguments));
+    return command;
+  }
+}
