@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 import java.util.Objects;
+import java.util.regex.Pattern;
 
 /**
  * One accepted delivery as it travels. Nothing of it is parsed away: the body is the bytes that
@@ -31,6 +32,8 @@ public record WebhookRecord(
   /** The longest event type, hook id and delivery id, in characters. */
   public static final int MAX_LABEL_LENGTH = 255;
 
+  private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
+
   /**
    * Checks each part.
    *
@@ -45,7 +48,7 @@ public record WebhookRecord(
     checkLabel("hook id", hookId, 0);
     checkLabel("delivery id", deliveryId, 0);
     checkLabel("event type", eventType, 1);
-    if (contentHash == null || !contentHash.matches("[0-9a-f]{64}")) {
+    if (contentHash == null || !HASH.matcher(contentHash).matches()) {
       throw new IllegalArgumentException("content hash must be 64 lower-case hex digits");
     }
     if (!receivedAt.equals(receivedAt.truncatedTo(ChronoUnit.MILLIS))) {

@@ -125,7 +125,7 @@ final class SmallGateway implements AutoCloseable {
     @Override
     public CompletableFuture<PublishOutcome> publish(WebhookRecord record, Duration timeout) {
       if (mutant.equals(Optional.of(Mutant.DONE_BEFORE_THE_SEND))) {
-        store.complete(new ClaimKey(topicId, record.identity()), record.contentHash());
+        store.complete(new ClaimKey(topicId, record.identity()), record.contentHash()).join();
       }
       CompletableFuture<PublishOutcome> outcome = kafka.publish(record, timeout);
       sends.add(outcome);

@@ -20,15 +20,16 @@ import org.eclipse.jetty.util.thread.QueuedThreadPool;
 /** The HTTP server for webhooks. */
 public final class GatewayServer implements AutoCloseable {
 
-  private static final int THREADS = 32;
+  /** They never wait, so more would only take the cores from Kafka's and Redis's clients. */
+  private static final int THREADS = 4 + 2 * Runtime.getRuntime().availableProcessors();
 
-  /** Threads that complete or release claims and write answers. */
-  private static final int SETTLERS = 8;
+  /** Threads that write answers. */
+  private static final int WRITERS = 8;
 
   private final InFlightRequests requests;
   private final ScheduledThreadPoolExecutor timer =
       new ScheduledThreadPoolExecutor(1, task -> daemon(task, "body-timer"));
-  private final ThreadPoolExecutor settlers;
+  private final ThreadPoolExecutor writers;
   private final Javalin server;
   private volatile boolean draining;
 
@@ -50,15 +51,15 @@ public final class GatewayServer implements AutoCloseable {
     timer.setRemoveOnCancelPolicy(true);
     GatewayConfig.Limits limits = config.limits();
     requests = new InFlightRequests(limits.requests());
-    settlers =
+    writers =
         new ThreadPoolExecutor(
-            SETTLERS,
-            SETTLERS,
+            WRITERS,
+            WRITERS,
             0,
             TimeUnit.SECONDS,
-            // A request submits at most two tasks.
-            new LinkedBlockingQueue<>(2 * limits.requests() + SETTLERS),
-            task -> daemon(task, "settle"),
+            // A request submits at most one task.
+            new LinkedBlockingQueue<>(limits.requests() + WRITERS),
+            task -> daemon(task, "answer"),
             new ThreadPoolExecutor.CallerRunsPolicy());
     InFlightBytes bytes = new InFlightBytes(limits.inFlight().bytes());
     metrics.watch(bytes, requests);
@@ -66,7 +67,7 @@ public final class GatewayServer implements AutoCloseable {
     WebhookEndpoint endpoint =
         new WebhookEndpoint(
             check,
-            new WebhookHandler(check, bytes, claims, publisher, settlers, metrics),
+            new WebhookHandler(check, bytes, claims, publisher, writers, metrics),
             new WebhookEndpoint.Bounds(bytes, requests, limits.deadline()),
             clock,
             timer,
@@ -130,7 +131,7 @@ public final class GatewayServer implements AutoCloseable {
   public void close() {
     server.stop();
     timer.shutdownNow();
-    settlers.shutdown();
+    writers.shutdown();
   }
 
   private static Thread daemon(Runnable task, String name) {

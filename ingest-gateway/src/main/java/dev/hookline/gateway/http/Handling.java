@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
  * @param answer completes with the response, within the deadline
  * @param bodyReleased completes when nothing refers to the body any more, possibly after the answer
  */
-record Handling(CompletableFuture<Answer> answer, CompletableFuture<?> bodyReleased) {
+record Handling(CompletableFuture<Answer> answer, CompletableFuture<Void> bodyReleased) {
 
   /** A delivery that is already answered. */
   static Handling of(Answer answer) {

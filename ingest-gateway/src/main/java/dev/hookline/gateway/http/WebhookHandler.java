@@ -16,7 +16,10 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Handles one delivery: verify → identify → claim → publish → complete → answer. */
+/**
+ * Handles one delivery: verify → identify → claim → publish → complete → answer. From the claim on,
+ * each step runs in the thread that finished the one before, so none may block.
+ */
 final class WebhookHandler {
 
   private static final Logger LOG = LoggerFactory.getLogger(WebhookHandler.class);
@@ -28,7 +31,7 @@ final class WebhookHandler {
   private final InFlightBytes inFlightBytes;
   private final Claims claims;
   private final EventPublisher publisher;
-  private final Executor settling;
+  private final Executor writers;
   private final GatewayMetrics metrics;
 
   WebhookHandler(
@@ -36,13 +39,13 @@ final class WebhookHandler {
       InFlightBytes inFlightBytes,
       Claims claims,
       EventPublisher publisher,
-      Executor settling,
+      Executor writers,
       GatewayMetrics metrics) {
     this.check = check;
     this.inFlightBytes = inFlightBytes;
     this.claims = claims;
     this.publisher = publisher;
-    this.settling = settling;
+    this.writers = writers;
     this.metrics = metrics;
   }
 
@@ -69,7 +72,15 @@ final class WebhookHandler {
   }
 
   private Handling claim(WebhookRecord record, Deadline deadline) {
-    Claim claim = claims.claim(record.identity());
+    CompletableFuture<Handling> claimed =
+        claims.claim(record.identity()).thenApply(claim -> decide(record, claim, deadline));
+    return new Handling(
+        // Writing to a sender may block, so it has threads of its own.
+        claimed.thenCompose(Handling::answer).whenCompleteAsync((answer, error) -> {}, writers),
+        claimed.thenCompose(Handling::bodyReleased));
+  }
+
+  private Handling decide(WebhookRecord record, Claim claim, Deadline deadline) {
     metrics.claimed(claim.outcome());
     return claim
         .outcome()
@@ -92,21 +103,18 @@ final class WebhookHandler {
         published
             .copy()
             .completeOnTimeout(TOO_LATE, deadline.remaining().toNanos(), TimeUnit.NANOSECONDS)
-            .thenApplyAsync(outcome -> settle(identity, contentHash, claim, outcome), settling);
+            .thenCompose(outcome -> settle(identity, contentHash, claim, outcome));
     CompletableFuture<Void> end =
-        published.thenAcceptBothAsync(
-            answer, (outcome, given) -> confirmLate(contentHash, claim, outcome, given), settling);
+        published.thenAcceptBoth(
+            answer, (outcome, given) -> confirmLate(contentHash, claim, outcome, given));
     return new Handling(answer, end);
   }
 
-  private Answer settle(
+  private CompletableFuture<Answer> settle(
       EventIdentity identity, String contentHash, Claim claim, PublishOutcome outcome) {
     metrics.published(outcome);
     return outcome.match(
-        confirmed -> {
-          claim.complete(contentHash);
-          return Answer.accepted(identity);
-        },
+        confirmed -> claim.complete(contentHash).thenApply(done -> Answer.accepted(identity)),
         failed -> notConfirmed(identity, claim, "not stored", failed.reason()),
         unknown -> notConfirmed(identity, claim, "not confirmed", unknown.reason()));
   }
@@ -115,15 +123,20 @@ final class WebhookHandler {
   private static void confirmLate(
       String contentHash, Claim claim, PublishOutcome outcome, Answer given) {
     if (outcome instanceof PublishOutcome.Confirmed && given.status() != Answer.ACCEPTED) {
-      claim.complete(contentHash);
+      var unused = claim.complete(contentHash);
     }
   }
 
-  private static Answer notConfirmed(
+  private static CompletableFuture<Answer> notConfirmed(
       EventIdentity identity, Claim claim, String state, String reason) {
-    claim.release();
+
     LOG.warn("{} is {}: {}; answered 503", identity, state, reason);
-    return Answer.notConfirmed(identity, "the event is " + state + " by Kafka; send it again");
+    return claim
+        .release()
+        .thenApply(
+            released ->
+                Answer.notConfirmed(
+                    identity, "the event is " + state + " by Kafka; send it again"));
   }
 
   private static WebhookRecord record(

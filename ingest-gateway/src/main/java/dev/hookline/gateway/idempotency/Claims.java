@@ -2,6 +2,7 @@ package dev.hookline.gateway.idempotency;
 
 import dev.hookline.contract.EventIdentity;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
@@ -30,12 +31,14 @@ public final class Claims {
    * @param identity the event
    * @return the claim, which the caller completes or releases
    */
-  public Claim claim(EventIdentity identity) {
+  public CompletableFuture<Claim> claim(EventIdentity identity) {
     Optional<ClaimKey> key = topicId.get().map(id -> new ClaimKey(id, identity));
-    ClaimOutcome outcome =
-        key.map(store::claim)
-            .orElseGet(() -> new ClaimOutcome.Unavailable("the topic's id is unknown"));
-    return new Claim(key, outcome);
+    return key.map(store::claim)
+        .orElseGet(
+            () ->
+                CompletableFuture.completedFuture(
+                    new ClaimOutcome.Unavailable("the topic's id is unknown")))
+        .thenApply(outcome -> new Claim(key, outcome));
   }
 
   /** The claim of one event. It may be completed or released after any outcome. */
@@ -63,8 +66,9 @@ public final class Claims {
      * @param contentHash of the body that was confirmed
      * @return the store's result
      */
-    public Transition complete(String contentHash) {
-      return key.map(k -> store.complete(k, contentHash)).orElse(Transition.UNAVAILABLE);
+    public CompletableFuture<Transition> complete(String contentHash) {
+      return key.map(k -> store.complete(k, contentHash))
+          .orElseGet(() -> CompletableFuture.completedFuture(Transition.UNAVAILABLE));
     }
 
     /**
@@ -72,12 +76,10 @@ public final class Claims {
      *
      * @return the store's result
      */
-    public Transition release() {
-      return outcome.match(
-          acquired -> key.map(k -> store.release(k, acquired)).orElse(Transition.NOT_OURS),
-          inFlight -> Transition.NOT_OURS,
-          published -> Transition.NOT_OURS,
-          unavailable -> Transition.NOT_OURS);
+    public CompletableFuture<Transition> release() {
+      return outcome instanceof ClaimOutcome.Acquired acquired
+          ? store.release(key.orElseThrow(), acquired)
+          : CompletableFuture.completedFuture(Transition.NOT_OURS);
     }
   }
 }

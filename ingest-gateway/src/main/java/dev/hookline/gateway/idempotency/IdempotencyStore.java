@@ -1,11 +1,13 @@
 package dev.hookline.gateway.idempotency;
 
+import java.util.concurrent.CompletableFuture;
+
 /**
  * Stores claims. A claim is first absent, then {@code pending} (short-lived, with an owner), then
  * {@code done} (long-lived). Each transition is atomic.
  *
- * <p>If the store is unavailable, methods do not throw. They return within the store's time budget.
- * Thread-safe.
+ * <p>If the store is unavailable, no future fails. Each completes within the store's time budget,
+ * possibly in the store's own thread, which must not be blocked. Thread-safe.
  */
 public interface IdempotencyStore extends AutoCloseable {
 
@@ -15,7 +17,7 @@ public interface IdempotencyStore extends AutoCloseable {
    * @param key the event in its topic
    * @return the outcome
    */
-  ClaimOutcome claim(ClaimKey key);
+  CompletableFuture<ClaimOutcome> claim(ClaimKey key);
 
   /**
    * Records that Kafka has confirmed the event, regardless of who owns the claim.
@@ -24,7 +26,7 @@ public interface IdempotencyStore extends AutoCloseable {
    * @param contentHash of the body that was confirmed
    * @return {@link Transition#APPLIED} or {@link Transition#UNAVAILABLE}
    */
-  Transition complete(ClaimKey key, String contentHash);
+  CompletableFuture<Transition> complete(ClaimKey key, String contentHash);
 
   /**
    * Releases a claim if it is still pending and has the same owner.
@@ -33,7 +35,7 @@ public interface IdempotencyStore extends AutoCloseable {
    * @param claim the result of {@link #claim}
    * @return the result
    */
-  Transition release(ClaimKey key, ClaimOutcome.Acquired claim);
+  CompletableFuture<Transition> release(ClaimKey key, ClaimOutcome.Acquired claim);
 
   /** Closes the store's connections and threads. */
   @Override

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Claims in the memory of this process. They work for a single gateway only and are lost when it
@@ -41,32 +42,33 @@ public final class InMemoryIdempotencyStore implements IdempotencyStore {
   }
 
   @Override
-  public synchronized ClaimOutcome claim(ClaimKey key) {
+  public synchronized CompletableFuture<ClaimOutcome> claim(ClaimKey key) {
     State state = states.get(key);
     if (state != null && clock.instant().isBefore(state.end())) {
-      return state.outcome();
+      return CompletableFuture.completedFuture(state.outcome());
     }
     ClaimOutcome.Acquired mine = new ClaimOutcome.Acquired(UUID.randomUUID().toString());
     put(key, new ClaimOutcome.InFlight(), mine.owner(), lifetimes.pending());
-    return mine;
+    return CompletableFuture.completedFuture(mine);
   }
 
   @Override
-  public synchronized Transition complete(ClaimKey key, String contentHash) {
+  public synchronized CompletableFuture<Transition> complete(ClaimKey key, String contentHash) {
     put(key, new ClaimOutcome.AlreadyPublished(contentHash), "", lifetimes.done());
-    return Transition.APPLIED;
+    return CompletableFuture.completedFuture(Transition.APPLIED);
   }
 
   @Override
-  public synchronized Transition release(ClaimKey key, ClaimOutcome.Acquired claim) {
+  public synchronized CompletableFuture<Transition> release(
+      ClaimKey key, ClaimOutcome.Acquired claim) {
     State state = states.get(key);
     if (state == null
         || !state.owner().equals(claim.owner())
         || !clock.instant().isBefore(state.end())) {
-      return Transition.NOT_OURS;
+      return CompletableFuture.completedFuture(Transition.NOT_OURS);
     }
     states.remove(key);
-    return Transition.APPLIED;
+    return CompletableFuture.completedFuture(Transition.APPLIED);
   }
 
   @Override

@@ -9,17 +9,10 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Future;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import redis.clients.jedis.ConnectionPoolConfig;
@@ -28,11 +21,11 @@ import redis.clients.jedis.DefaultRedisCredentials;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.RedisClient;
-import redis.clients.jedis.exceptions.JedisConnectionException;
+import redis.clients.jedis.params.SetParams;
 
 /**
- * Claims in Redis, shared by any number of gateways. Each transition is one script, so it is
- * atomic. A request waits for Redis no longer than the budget. After 5 failures in a row the
+ * Claims in Redis, shared by any number of gateways. Each transition is one command or script, so
+ * it is atomic. A request waits for Redis no longer than the budget. After 5 failures in a row the
  * circuit breaker opens for 1 s.
  */
 public final class RedisIdempotencyStore implements IdempotencyStore {
@@ -40,23 +33,19 @@ public final class RedisIdempotencyStore implements IdempotencyStore {
   private static final Logger LOG = LoggerFactory.getLogger(RedisIdempotencyStore.class);
 
   private static final String CLAIM = script("claim.lua");
-  private static final String COMPLETE = script("complete.lua");
+
   private static final String RELEASE = script("release.lua");
 
   private static final String PENDING = "pending:";
   private static final String DONE = "done:";
 
-  /** The number of connections, and of threads that use them. */
-  private static final int CONNECTIONS = 8;
-
-  private static final int QUEUE = 256;
   private static final int FAILURES_TO_OPEN = 5;
   private static final Duration OPEN = Duration.ofSeconds(1);
 
-  private final RedisClient client;
+  private final RedisBatches batches;
   private final Duration budget;
   private final ClaimLifetimes lifetimes;
-  private final ExecutorService callers;
+
   private final CircuitBreaker breaker =
       new CircuitBreaker(FAILURES_TO_OPEN, OPEN, System::nanoTime);
 
@@ -71,27 +60,15 @@ public final class RedisIdempotencyStore implements IdempotencyStore {
     this.lifetimes = lifetimes;
     URI url = redis.url();
     ConnectionPoolConfig pool = new ConnectionPoolConfig();
-    pool.setMaxTotal(CONNECTIONS);
-    pool.setMaxIdle(CONNECTIONS);
+    pool.setMaxTotal(1);
     pool.setMaxWait(budget);
-    this.client =
-        RedisClient.builder()
-            .hostAndPort(new HostAndPort(url.getHost(), url.getPort()))
-            .clientConfig(clientConfig(redis))
-            .poolConfig(pool)
-            .build();
-    this.callers =
-        new ThreadPoolExecutor(
-            CONNECTIONS,
-            CONNECTIONS,
-            0,
-            TimeUnit.SECONDS,
-            new LinkedBlockingQueue<>(QUEUE),
-            task -> {
-              Thread thread = new Thread(task, "redis-claims");
-              thread.setDaemon(true);
-              return thread;
-            });
+    this.batches =
+        new RedisBatches(
+            RedisClient.builder()
+                .hostAndPort(new HostAndPort(url.getHost(), url.getPort()))
+                .clientConfig(clientConfig(redis))
+                .poolConfig(pool)
+                .build());
   }
 
   /** Returns the client settings. The URL selects encryption and the database. */
@@ -116,35 +93,41 @@ public final class RedisIdempotencyStore implements IdempotencyStore {
    * @return whether Redis answered; if not, deliveries are accepted without claims
    */
   public boolean warmUp(Duration timeout) {
-    return call("ping", timeout, client::ping).isPresent();
+    return call(pipeline -> pipeline.eval("return 1"), timeout, reply -> true, false).join();
   }
 
   @Override
-  public ClaimOutcome claim(ClaimKey key) {
+  public CompletableFuture<ClaimOutcome> claim(ClaimKey key) {
     String owner = UUID.randomUUID().toString();
-    return run(CLAIM, key, owner, lifetimes.pending())
-        .map(answer -> outcome(key, owner, answer.state()))
-        .orElseGet(() -> new ClaimOutcome.Unavailable("no answer from Redis"));
+    return call(
+        eval(CLAIM, key, owner),
+        budget,
+        state -> outcome(key, owner, state),
+        new ClaimOutcome.Unavailable("no answer from Redis"));
   }
 
   @Override
-  public Transition complete(ClaimKey key, String contentHash) {
-    return run(COMPLETE, key, contentHash, lifetimes.done())
-        .map(answer -> Transition.APPLIED)
-        .orElse(Transition.UNAVAILABLE);
+  public CompletableFuture<Transition> complete(ClaimKey key, String contentHash) {
+    SetParams lifetime = SetParams.setParams().px(lifetimes.done().toMillis());
+    return call(
+        pipeline -> pipeline.set(key.toString(), DONE + contentHash, lifetime),
+        budget,
+        reply -> Transition.APPLIED,
+        Transition.UNAVAILABLE);
   }
 
   @Override
-  public Transition release(ClaimKey key, ClaimOutcome.Acquired claim) {
-    return run(RELEASE, key, claim.owner(), lifetimes.pending())
-        .map(answer -> answer.isOne() ? Transition.APPLIED : Transition.NOT_OURS)
-        .orElse(Transition.UNAVAILABLE);
+  public CompletableFuture<Transition> release(ClaimKey key, ClaimOutcome.Acquired claim) {
+    return call(
+        eval(RELEASE, key, claim.owner()),
+        budget,
+        deleted -> Long.valueOf(1).equals(deleted) ? Transition.APPLIED : Transition.NOT_OURS,
+        Transition.UNAVAILABLE);
   }
 
   @Override
   public void close() {
-    callers.shutdownNow();
-    client.close();
+    batches.close();
   }
 
   private static ClaimOutcome outcome(ClaimKey key, String owner, Object state) {
@@ -162,41 +145,35 @@ public final class RedisIdempotencyStore implements IdempotencyStore {
     return new ClaimOutcome.Unavailable("the stored value is not a claim");
   }
 
-  private Optional<ScriptResult> run(String script, ClaimKey key, String argument, Duration life) {
-    List<String> arguments = List.of(argument, Long.toString(life.toMillis()));
-    return call("script", budget, () -> client.eval(script, List.of(key.toString()), arguments));
+  private RedisBatches.RedisCommand eval(String script, ClaimKey key, String owner) {
+    List<String> arguments = List.of(owner, Long.toString(lifetimes.pending().toMillis()));
+    return pipeline -> pipeline.eval(script, List.of(key.toString()), arguments);
   }
 
-  private Optional<ScriptResult> call(String what, Duration timeout, Callable<Object> command) {
+  private <T> CompletableFuture<T> call(
+      RedisBatches.RedisCommand command,
+      Duration timeout,
+      Function<Object, T> meaning,
+      T unavailable) {
     if (!breaker.allows()) {
-      return Optional.empty();
+      return CompletableFuture.completedFuture(unavailable);
     }
-    Future<Object> pending = null;
-    try {
-      pending = callers.submit(command);
-      Object state = pending.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
-      if (breaker.succeeded()) {
-        LOG.info("Redis answers again");
-      }
-      return Optional.of(new ScriptResult(state));
-    } catch (TimeoutException e) {
-      failed(what + " took more than " + timeout.toMillis() + " ms");
-    } catch (RejectedExecutionException e) {
-      failed(QUEUE + " calls already wait");
-    } catch (ExecutionException e) {
-      if (e.getCause() instanceof JedisConnectionException) {
-        // The idle connections lead to the same dead server. Without them the next call reconnects.
-        client.getPool().clear();
-      }
-      failed(String.valueOf(e.getCause()));
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      failed("interrupted");
-    }
-    if (pending != null) {
-      pending.cancel(false);
-    }
-    return Optional.empty();
+    return batches
+        .send(command, timeout)
+        .handle(
+            (reply, error) -> {
+              if (error != null) {
+                failed(
+                    error instanceof TimeoutException
+                        ? "a call took more than " + timeout.toMillis() + " ms"
+                        : error.toString());
+                return unavailable;
+              }
+              if (breaker.succeeded()) {
+                LOG.info("Redis answers again");
+              }
+              return meaning.apply(reply);
+            });
   }
 
   private void failed(String reason) {
@@ -218,17 +195,6 @@ public final class RedisIdempotencyStore implements IdempotencyStore {
       return new String(in.readAllBytes(), UTF_8);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
-    }
-  }
-
-  /**
-   * The answer from Redis.
-   *
-   * @param state null if the script returned nothing
-   */
-  private record ScriptResult(Object state) {
-    boolean isOne() {
-      return Long.valueOf(1).equals(state);
     }
   }
 }

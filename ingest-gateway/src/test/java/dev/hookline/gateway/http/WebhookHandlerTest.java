@@ -105,11 +105,12 @@ class WebhookHandlerTest {
   void nothingIsAnsweredBeforeKafkaHasConfirmedAndThenTheClaimIsDone() {
     Handling handling = handle(LONG);
     assertThat(handling.answer()).isNotDone();
-    assertThat(store.claim(KEY)).isInstanceOf(ClaimOutcome.InFlight.class);
+    assertThat(store.claim(KEY).join()).isInstanceOf(ClaimOutcome.InFlight.class);
     publisher.held.get(0).complete(CONFIRMED);
     assertThat(answer(handling).status()).isEqualTo(202);
     assertThat(handling.bodyReleased()).isCompleted();
-    assertThat(store.claim(KEY)).isEqualTo(new ClaimOutcome.AlreadyPublished(ContentHash.of(BODY)));
+    assertThat(store.claim(KEY).join())
+        .isEqualTo(new ClaimOutcome.AlreadyPublished(ContentHash.of(BODY)));
   }
 
   @Test
@@ -124,7 +125,7 @@ class WebhookHandlerTest {
       assertThat(answer.retryAfter()).isPresent();
       assertThat(answer.fields()).containsEntry("identity", IDENTITY.toString());
     }
-    assertThat(store.claim(KEY)).isInstanceOf(ClaimOutcome.Acquired.class);
+    assertThat(store.claim(KEY).join()).isInstanceOf(ClaimOutcome.Acquired.class);
   }
 
   @Test
@@ -134,16 +135,16 @@ class WebhookHandlerTest {
     assertThat(handling.bodyReleased()).as("the publisher still has it").isNotDone();
     publisher.held.get(0).complete(CONFIRMED);
     await("the body to be released").atMost(LONG).until(() -> handling.bodyReleased().isDone());
-    assertThat(store.claim(KEY)).isInstanceOf(ClaimOutcome.AlreadyPublished.class);
+    assertThat(store.claim(KEY).join()).isInstanceOf(ClaimOutcome.AlreadyPublished.class);
   }
 
   @Test
   void publishesOnceMoreWhenTheGatewayDiedBetweenClaimAndSend() {
-    store.claim(KEY); // by a gateway that is no more
+    store.claim(KEY).join(); // by a gateway that is no more
     Handling handling = handle(LONG);
     publisher.held.get(0).complete(CONFIRMED);
     assertThat(answer(handling).status()).isEqualTo(202);
-    assertThat(store.claim(KEY)).isInstanceOf(ClaimOutcome.AlreadyPublished.class);
+    assertThat(store.claim(KEY).join()).isInstanceOf(ClaimOutcome.AlreadyPublished.class);
   }
 
   @Test
@@ -154,7 +155,7 @@ class WebhookHandlerTest {
     publisher.held.get(0).complete(new PublishOutcome.Failed("no"));
     assertThat(answer(first).status()).isEqualTo(503);
     assertThat(answer(second).status()).isEqualTo(202);
-    assertThat(store.claim(KEY)).isInstanceOf(ClaimOutcome.AlreadyPublished.class);
+    assertThat(store.claim(KEY).join()).isInstanceOf(ClaimOutcome.AlreadyPublished.class);
   }
 
   @Test
@@ -175,7 +176,7 @@ class WebhookHandlerTest {
         handler(Optional.empty()).handle(delivery(BODY, "application/json"), Deadline.in(LONG));
     publisher.held.get(0).complete(CONFIRMED);
     assertThat(answer(handling).status()).isEqualTo(202);
-    assertThat(store.claim(KEY)).isInstanceOf(ClaimOutcome.Acquired.class);
+    assertThat(store.claim(KEY).join()).isInstanceOf(ClaimOutcome.Acquired.class);
   }
 
   @Test

@@ -71,19 +71,19 @@ class ClaimTransitionsProperties {
               : Optional.of(attempts.get(step.attempt() % attempts.size()));
       switch (step.kind()) {
         case CLAIM -> {
-          ClaimOutcome outcome = store.claim(KEY);
+          ClaimOutcome outcome = store.claim(KEY).join();
           assertThat(outcome.label()).isEqualTo(model.claim(clock.instant(), outcome));
           attempts.add(outcome);
         }
         case CONFIRM -> {
           if (chosen.isPresent()) {
-            store.complete(KEY, "hash");
+            store.complete(KEY, "hash").join();
             model.complete(clock.instant());
           }
         }
         case FAIL -> {
           if (chosen.orElse(null) instanceof ClaimOutcome.Acquired mine) {
-            Transition transition = store.release(KEY, mine);
+            Transition transition = store.release(KEY, mine).join();
             assertThat(transition == Transition.APPLIED)
                 .isEqualTo(model.release(clock.instant(), mine));
           }

@@ -57,7 +57,7 @@ abstract class IdempotencyStoreContract {
   }
 
   private Acquired acquire() {
-    ClaimOutcome outcome = store.claim(key);
+    ClaimOutcome outcome = store.claim(key).join();
     assertThat(outcome).isInstanceOf(Acquired.class);
     return (Acquired) outcome;
   }
@@ -65,81 +65,82 @@ abstract class IdempotencyStoreContract {
   @Test
   void theFirstAcquiresAndTheSecondIsToldItIsInFlight() {
     acquire();
-    assertThat(store.claim(key)).isInstanceOf(InFlight.class);
+    assertThat(store.claim(key).join()).isInstanceOf(InFlight.class);
   }
 
   @Test
   void aCompletedClaimSaysWhichBodyWasPublished() {
     acquire();
-    assertThat(store.complete(key, HASH)).isEqualTo(Transition.APPLIED);
-    assertThat(store.claim(key)).isEqualTo(new AlreadyPublished(HASH));
+    assertThat(store.complete(key, HASH).join()).isEqualTo(Transition.APPLIED);
+    assertThat(store.claim(key).join()).isEqualTo(new AlreadyPublished(HASH));
   }
 
   @Test
   void aReleasedClaimCanBeAcquiredAgain() {
-    assertThat(store.release(key, acquire())).isEqualTo(Transition.APPLIED);
+    assertThat(store.release(key, acquire()).join()).isEqualTo(Transition.APPLIED);
     acquire();
   }
 
   @Test
   void whoeverIsConfirmedCompletesEvenWithoutTheClaim() {
     acquire();
-    ClaimOutcome second = store.claim(key);
+    ClaimOutcome second = store.claim(key).join();
     assertThat(second).isInstanceOf(InFlight.class);
-    store.complete(key, OTHER_HASH);
-    assertThat(store.claim(key)).isEqualTo(new AlreadyPublished(OTHER_HASH));
+    store.complete(key, OTHER_HASH).join();
+    assertThat(store.claim(key).join()).isEqualTo(new AlreadyPublished(OTHER_HASH));
   }
 
   @Test
   void aFailureAfterAnothersConfirmationLeavesDoneAlone() {
     Acquired mine = acquire();
-    store.complete(key, HASH);
-    assertThat(store.release(key, mine)).isEqualTo(Transition.NOT_OURS);
-    assertThat(store.claim(key)).isEqualTo(new AlreadyPublished(HASH));
+    store.complete(key, HASH).join();
+    assertThat(store.release(key, mine).join()).isEqualTo(Transition.NOT_OURS);
+    assertThat(store.claim(key).join()).isEqualTo(new AlreadyPublished(HASH));
   }
 
   @Test
   void aLateReleaseLeavesTheNextOwnersClaimAlone() {
     Acquired first = acquire();
-    store.release(key, first);
+    store.release(key, first).join();
     acquire();
-    assertThat(store.release(key, first)).isEqualTo(Transition.NOT_OURS);
-    assertThat(store.claim(key)).isInstanceOf(InFlight.class);
+    assertThat(store.release(key, first).join()).isEqualTo(Transition.NOT_OURS);
+    assertThat(store.claim(key).join()).isInstanceOf(InFlight.class);
   }
 
   @Test
   void aPendingClaimEndsByItself() {
     IdempotencyStore shortPending = opened(new ClaimLifetimes(SHORT, LONG));
-    assertThat(shortPending.claim(key)).isInstanceOf(Acquired.class);
+    assertThat(shortPending.claim(key).join()).isInstanceOf(Acquired.class);
     await("the pending claim to end")
         .atMost(LONG)
-        .until(() -> shortPending.claim(key) instanceof Acquired);
+        .until(() -> shortPending.claim(key).join() instanceof Acquired);
   }
 
   @Test
   void aDoneClaimEndsByItself() {
     IdempotencyStore shortDone = opened(new ClaimLifetimes(LONG, SHORT));
-    shortDone.complete(key, HASH);
+    shortDone.complete(key, HASH).join();
     await("the done claim to end")
         .atMost(LONG)
-        .until(() -> shortDone.claim(key) instanceof Acquired);
+        .until(() -> shortDone.claim(key).join() instanceof Acquired);
   }
 
   @Test
   void completingOutlivesThePendingLife() {
     IdempotencyStore shortPending = opened(new ClaimLifetimes(SHORT, LONG));
-    shortPending.claim(key);
-    shortPending.complete(key, HASH);
+    shortPending.claim(key).join();
+    shortPending.complete(key, HASH).join();
     await("twice the pending life")
         .atMost(LONG)
         .pollDelay(SHORT.multipliedBy(2))
-        .until(() -> shortPending.claim(key).equals(new AlreadyPublished(HASH)));
+        .until(() -> shortPending.claim(key).join().equals(new AlreadyPublished(HASH)));
   }
 
   @Test
   void anotherTopicOfTheSameNameForgetsWhatWasDone() {
-    store.complete(key, HASH);
-    assertThat(store.claim(new ClaimKey("topic-b", key.identity()))).isInstanceOf(Acquired.class);
+    store.complete(key, HASH).join();
+    assertThat(store.claim(new ClaimKey("topic-b", key.identity())).join())
+        .isInstanceOf(Acquired.class);
   }
 
   @Test
@@ -158,7 +159,7 @@ abstract class IdempotencyStoreContract {
                   } catch (InterruptedException e) {
                     throw new AssertionError(e);
                   }
-                  return store.claim(key);
+                  return store.claim(key).join();
                 },
                 threads));
       }

@@ -18,11 +18,11 @@ class InMemoryIdempotencyStoreTest extends IdempotencyStoreContract {
   void forgetsTheOldestWhenItIsFull() {
     try (var store = new InMemoryIdempotencyStore(Clock.systemUTC(), ClaimLifetimes.DEFAULT, 2)) {
       for (String id : new String[] {"1", "2", "3"}) {
-        store.complete(key(id), ContentHash.of(new byte[0]));
+        store.complete(key(id), ContentHash.of(new byte[0])).join();
       }
-      assertThat(store.claim(key("3"))).isInstanceOf(ClaimOutcome.AlreadyPublished.class);
-      assertThat(store.claim(key("2"))).isInstanceOf(ClaimOutcome.AlreadyPublished.class);
-      assertThat(store.claim(key("1"))).isInstanceOf(ClaimOutcome.Acquired.class);
+      assertThat(store.claim(key("3")).join()).isInstanceOf(ClaimOutcome.AlreadyPublished.class);
+      assertThat(store.claim(key("2")).join()).isInstanceOf(ClaimOutcome.AlreadyPublished.class);
+      assertThat(store.claim(key("1")).join()).isInstanceOf(ClaimOutcome.Acquired.class);
     }
   }
 

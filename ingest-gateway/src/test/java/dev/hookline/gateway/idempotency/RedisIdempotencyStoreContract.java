@@ -1,5 +1,6 @@
 package dev.hookline.gateway.idempotency;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -11,9 +12,13 @@ import dev.hookline.gateway.idempotency.ClaimOutcome.Acquired;
 import dev.hookline.gateway.idempotency.ClaimOutcome.Unavailable;
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import redis.clients.jedis.RedisClient;
 
 /** What the store does on a Redis, whether that is a process or a container. */
 abstract class RedisIdempotencyStoreContract extends IdempotencyStoreContract {
@@ -52,8 +57,8 @@ abstract class RedisIdempotencyStoreContract extends IdempotencyStoreContract {
     ClaimLifetimes lifetimes = new ClaimLifetimes(LIMIT, LIMIT);
     try (IdempotencyStore one = open(lifetimes);
         IdempotencyStore two = open(lifetimes)) {
-      assertThat(one.claim(key)).isInstanceOf(Acquired.class);
-      assertThat(two.claim(key)).isInstanceOf(ClaimOutcome.InFlight.class);
+      assertThat(one.claim(key).join()).isInstanceOf(Acquired.class);
+      assertThat(two.claim(key).join()).isInstanceOf(ClaimOutcome.InFlight.class);
     }
   }
 
@@ -65,18 +70,47 @@ abstract class RedisIdempotencyStoreContract extends IdempotencyStoreContract {
       try {
         long start = System.nanoTime();
         for (int i = 0; i < 1_200; i++) {
-          assertThat(store.claim(key())).isInstanceOf(Unavailable.class);
+          assertThat(store.claim(key()).join()).isInstanceOf(Unavailable.class);
         }
         // Five waits of 100 ms, then the breaker is open; without it this would take 120 s.
         assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofMinutes(1));
-        assertThat(store.complete(key(), ContentHash.of(new byte[0])))
+        assertThat(store.complete(key(), ContentHash.of(new byte[0])).join())
             .isEqualTo(Transition.UNAVAILABLE);
       } finally {
         redis().resume();
       }
       await("claims to work again")
           .atMost(LIMIT)
-          .until(() -> store.claim(key()) instanceof Acquired);
+          .until(() -> store.claim(key()).join() instanceof Acquired);
     }
+  }
+
+  @Test
+  void eachCommandOfABatchGetsItsOwnReplyAlsoIfRedisRefusesOne() {
+    List<ClaimKey> keys = Stream.generate(() -> key()).limit(700).toList();
+    try (IdempotencyStore store = open(ClaimLifetimes.DEFAULT);
+        RedisClient other = RedisClient.create(redis().endpoint())) {
+      keys.stream()
+          .map(key -> store.complete(key, hashOf(key)))
+          .toList()
+          .forEach(CompletableFuture::join);
+      ClaimKey refused = keys.get(300);
+      other.del(refused.toString());
+      other.lpush(refused.toString(), "not a string");
+
+      List<CompletableFuture<ClaimOutcome>> claims = keys.stream().map(store::claim).toList();
+
+      for (int i = 0; i < keys.size(); i++) {
+        assertThat(claims.get(i).join())
+            .isEqualTo(
+                i == 300
+                    ? new Unavailable("no answer from Redis")
+                    : new ClaimOutcome.AlreadyPublished(hashOf(keys.get(i))));
+      }
+    }
+  }
+
+  private static String hashOf(ClaimKey key) {
+    return ContentHash.of(key.toString().getBytes(UTF_8));
   }
 }

@@ -30,13 +30,13 @@ class RedisIdempotencyStoreTest extends RedisIdempotencyStoreContract {
       warmUp(store);
       STACK.redis().kill();
       try {
-        assertThat(store.claim(key())).isInstanceOf(Unavailable.class);
+        assertThat(store.claim(key()).join()).isInstanceOf(Unavailable.class);
       } finally {
         STACK.redis().restart();
       }
       await("claims to work again")
           .atMost(Duration.ofMinutes(3))
-          .until(() -> store.claim(key()) instanceof Acquired);
+          .until(() -> store.claim(key()).join() instanceof Acquired);
     }
   }
 
@@ -47,7 +47,7 @@ class RedisIdempotencyStoreTest extends RedisIdempotencyStoreContract {
             Settings.of(GatewayConfig.Redis.class, Map.of("url", "redis://127.0.0.1:1")),
             ClaimLifetimes.DEFAULT)) {
       assertThat(store.warmUp(Duration.ofSeconds(3))).isFalse();
-      assertThat(store.claim(key())).isInstanceOf(Unavailable.class);
+      assertThat(store.claim(key()).join()).isInstanceOf(Unavailable.class);
     }
   }
 }
