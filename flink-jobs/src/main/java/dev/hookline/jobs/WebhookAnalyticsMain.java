@@ -53,6 +53,8 @@ public final class WebhookAnalyticsMain {
     Configuration settings = new Configuration();
     settings.set(PipelineOptions.GENERIC_TYPES, false);
     settings.set(PipelineOptions.OBJECT_REUSE, true);
+    // Nearly every identity is new. Without the filter each would be searched in all files.
+    settings.setString("state.backend.rocksdb.use-bloom-filter", "true");
     return settings;
   }
 

@@ -33,6 +33,11 @@ public record WebhookSinks(
   private static final int PARALLEL_INSERTS = 2;
 
   /**
+   * ClickHouse plans all views for each block, in about 200 ms of CPU. A block is held compressed.
+   */
+  private static final int EVENT_BLOCK_BYTES = 64_000_000;
+
+  /**
    * Returns the sinks of the running job. Events are written exactly once, also into materialized
    * views. The other tables tolerate duplicates, because a later version replaces a row.
    *
@@ -46,6 +51,7 @@ public record WebhookSinks(
                 server, EventRows.TABLE, EventRows.SCHEMA, EventRows::write)
             .partitionedBy(EventRows.PARTITION_BY, EventRows::partition)
             .deliveryMode(DeliveryMode.EXACTLY_ONCE)
+            .maxBlockBytes(EVENT_BLOCK_BYTES)
             .parallelInserts(PARALLEL_INSERTS)
             .maxUncommittedBytes(server.uncommitted().bytes())
             .build(),

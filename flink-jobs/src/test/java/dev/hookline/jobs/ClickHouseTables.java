@@ -28,7 +28,7 @@ public final class ClickHouseTables {
 
   /** The migrated tables of a server, emptied. */
   public static ClickHouseTables emptied(EmbeddedClickHouse server) {
-    new Migrator(
+    Migrator.withoutObjects(
             MigrationSettings.of(
                 URI.create(server.httpUrl()),
                 EmbeddedClickHouse.WRITER,

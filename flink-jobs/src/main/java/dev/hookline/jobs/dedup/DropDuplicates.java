@@ -3,6 +3,7 @@ package dev.hookline.jobs.dedup;
 import dev.hookline.jobs.reject.Reject;
 import dev.hookline.provider.NormalizedEvent;
 import java.time.Instant;
+import java.util.HexFormat;
 import org.apache.flink.api.common.functions.OpenContext;
 import org.apache.flink.api.common.state.StateTtlConfig;
 import org.apache.flink.api.common.state.StateTtlConfig.StateVisibility;
@@ -88,7 +89,7 @@ public final class DropDuplicates
     if (seen == null) {
       first.update(
           new FirstDelivery(
-              receipt.receivedAt().toEpochMilli(), receipt.contentHash(), receipt.hookId()));
+              receipt.receivedAt().toEpochMilli(), hashPrefix(receipt), receipt.hookId()));
       out.collect(event);
     } else if (isConflict(seen, receipt)) {
       conflictTotal.inc();
@@ -99,8 +100,8 @@ public final class DropDuplicates
               "an earlier delivery of this hook, received at "
                   + Instant.ofEpochMilli(seen.receivedAt())
                   + ", has the same identity and the content hash "
-                  + seen.contentHash()
-                  + "; this one has the content hash "
+                  + HexFormat.of().toHexDigits(seen.hashPrefix())
+                  + "…; this one has the content hash "
                   + receipt.contentHash()));
     } else {
       droppedTotal.inc();
@@ -108,7 +109,10 @@ public final class DropDuplicates
   }
 
   private static boolean isConflict(FirstDelivery seen, NormalizedEvent.Receipt receipt) {
-    return seen.hookId().equals(receipt.hookId())
-        && !seen.contentHash().equals(receipt.contentHash());
+    return seen.hookId().equals(receipt.hookId()) && seen.hashPrefix() != hashPrefix(receipt);
+  }
+
+  private static long hashPrefix(NormalizedEvent.Receipt receipt) {
+    return HexFormat.fromHexDigitsToLong(receipt.contentHash(), 0, 16);
   }
 }

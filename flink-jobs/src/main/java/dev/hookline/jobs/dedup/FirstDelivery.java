@@ -4,7 +4,8 @@ package dev.hookline.jobs.dedup;
  * The state of an identity: its first delivery.
  *
  * @param receivedAt milliseconds since 1970 UTC
- * @param contentHash of the body's bytes
+ * @param hashPrefix the first 8 bytes of the content hash. They only tell a conflict from a
+ *     duplicate, and neither becomes a row
  * @param hookId empty if the provider gives none
  */
-public record FirstDelivery(long receivedAt, String contentHash, String hookId) {}
+public record FirstDelivery(long receivedAt, long hashPrefix, String hookId) {}

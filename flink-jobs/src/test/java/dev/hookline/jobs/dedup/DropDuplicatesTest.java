@@ -72,7 +72,8 @@ class DropDuplicatesTest {
     assertThat(reject.wire().value()).isEqualTo(other.log().wire().value());
     assertThat(reject.wire().key()).isEqualTo(other.log().wire().key());
     assertThat(RecordCodec.decode(reject.wire()).<Boolean>match(d -> true, r -> false)).isTrue();
-    assertThat(reject.detail()).contains(first.normalized().receipt().contentHash());
+    assertThat(reject.detail())
+        .contains(first.normalized().receipt().contentHash().substring(0, 16));
   }
 
   @Test

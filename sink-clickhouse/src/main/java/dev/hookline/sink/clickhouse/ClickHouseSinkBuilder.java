@@ -156,7 +156,8 @@ public final class ClickHouseSinkBuilder<T> {
 
   /**
    * The most bytes of a block before compression, and so of a row; default 8,000,000. All open
-   * blocks of a subtask together hold twice as much.
+   * blocks of a subtask together hold twice as much. A block also ends at 8,000,000 compressed
+   * bytes.
    */
   public ClickHouseSinkBuilder<T> maxBlockBytes(int maxBlockBytes) {
     this.maxBlockBytes = maxBlockBytes;

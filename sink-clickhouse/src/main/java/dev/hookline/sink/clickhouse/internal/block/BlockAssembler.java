@@ -84,7 +84,8 @@ public final class BlockAssembler {
     block.add(row, length);
     openCompressedBytes += block.compressedBytes();
     openBytes += bytes;
-    if (block.rows() >= limits.maxRows()) {
+    if (block.rows() >= limits.maxRows()
+        || block.compressedBytes() >= BlockLimits.COMPRESSED_BYTES) {
       sealed.add(seal(partition));
     }
     while (openBytes > limits.maxOpenBytes()) {

@@ -4,14 +4,26 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.UUID;
+import net.jpountz.lz4.LZ4Factory;
 import net.jpountz.lz4.LZ4FrameOutputStream;
 import net.jpountz.lz4.LZ4FrameOutputStream.BLOCKSIZE;
 import net.jpountz.lz4.LZ4FrameOutputStream.FLG;
+import org.slf4j.LoggerFactory;
 
 /** A block that accepts rows and compresses them at once. */
 final class OpenBlock {
   /** Bytes of the column {@code ingest_block}, which is added to each row. */
   static final int ROW_OVERHEAD = 16;
+
+  static {
+    // In a job's class loader lz4-java uses its native code only after it was asked for.
+    try {
+      LZ4Factory.nativeInstance();
+    } catch (AssertionError | LinkageError e) {
+      LoggerFactory.getLogger(OpenBlock.class)
+          .info("No native LZ4; using the slower Java code: {}", e.toString());
+    }
+  }
 
   private final BlockToken token;
   private final byte[] tokenBytes;

@@ -16,6 +16,12 @@ public record BlockLimits(int maxRows, int maxBytes, int maxOpenPartitions, long
   /** 50,000 rows and 8 MB. */
   public static final BlockLimits DEFAULT = of(50_000, 8_000_000);
 
+  /**
+   * A block also ends when it has this size in memory, so rows that do not compress stay in small
+   * blocks.
+   */
+  public static final int COMPRESSED_BYTES = 8_000_000;
+
   private static final int OPEN_PARTITIONS = 16;
 
   /** ClickHouse splits an insert of more rows into several blocks. */

@@ -43,10 +43,11 @@ public record SinkSettings(
     Objects.requireNonNull(retries, "retries");
     Objects.requireNonNull(flushInterval, "flushInterval");
     Objects.requireNonNull(refusedBlocksFolder, "refusedBlocksFolder");
-    if (deliveryMode == DeliveryMode.EXACTLY_ONCE && maxUncommittedBytes < blocks.maxBytes()) {
+    int oneBlock = Math.min(blocks.maxBytes(), BlockLimits.COMPRESSED_BYTES);
+    if (deliveryMode == DeliveryMode.EXACTLY_ONCE && maxUncommittedBytes < oneBlock) {
       throw new IllegalArgumentException(
-          "maxUncommittedBytes is %d and must be at least maxBlockBytes, which is %d"
-              .formatted(maxUncommittedBytes, blocks.maxBytes()));
+          "maxUncommittedBytes is %d and must hold one compressed block of %d bytes"
+              .formatted(maxUncommittedBytes, oneBlock));
     }
     if (parallelInserts < 1 || parallelInserts > MAX_PARALLEL_INSERTS) {
       throw new IllegalArgumentException(

@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
 import net.jpountz.lz4.LZ4FrameInputStream;
@@ -24,6 +25,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
+import org.junit.jupiter.api.Test;
 
 /**
  * Rows here are eight bytes or longer: the number of the row, the number of its partition, padding;
@@ -134,5 +136,24 @@ class BlockAssemblerTest {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  @Test
+  void onlyRowsThatCompressMakeALargeBlock() {
+    BlockAssembler large =
+        new BlockAssembler(
+            new byte[1],
+            BlockLimits.of(100, 64_000_000),
+            () -> new BlockToken(UUID.fromString("018f0000-0000-7000-8000-000000000001")),
+            Clock.systemUTC());
+    byte[] noise = new byte[1 << 20];
+    new Random(1).nextBytes(noise);
+    List<SealedBlock> blocks = new ArrayList<>();
+    for (int i = 0; i < 16; i++) {
+      blocks.addAll(large.add("noise", noise, noise.length));
+      blocks.addAll(large.add("zeros", new byte[noise.length], noise.length));
+    }
+    blocks.addAll(large.sealAll());
+    assertThat(blocks).extracting(SealedBlock::rows).containsExactly(8, 8, 16);
   }
 }
