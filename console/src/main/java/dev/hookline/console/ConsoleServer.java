@@ -4,8 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.hookline.console.panel.AnalystClient;
 import dev.hookline.console.panel.ParameterException;
 import dev.hookline.console.panel.QueryException;
@@ -14,10 +12,8 @@ import io.javalin.Javalin;
 import io.javalin.compression.CompressionStrategy;
 import io.javalin.config.JavalinConfig;
 import io.javalin.http.Context;
-import io.javalin.http.Handler;
 import io.javalin.http.HttpResponseException;
 import io.javalin.http.staticfiles.Location;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Function;
@@ -29,20 +25,15 @@ public final class ConsoleServer implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final int THREADS = 32;
   private static final int MOST_CONNECTIONS = 500;
-  private static final int CACHE_BYTES = 8 << 20;
-  private static final Duration CACHE_TIME = Duration.ofSeconds(5);
 
   /** ECharts needs inline styles. */
   private static final String POLICY =
       "default-src 'self'; style-src 'self' 'unsafe-inline'; object-src 'none'; base-uri 'none';"
           + " form-action 'self'; frame-ancestors 'none'";
 
-  private final Cache<String, byte[]> answers =
-      Caffeine.newBuilder()
-          .expireAfterWrite(CACHE_TIME)
-          .maximumWeight(CACHE_BYTES)
-          .weigher((String address, byte[] json) -> address.length() + json.length)
-          .build();
+  private final AnswerCache answers = new AnswerCache(System::nanoTime);
+  private final PanelApi panels;
+  private final Prefetcher prefetcher;
   private final AnalystClient clickhouse;
 
   /** A client of its own, so that slow panels do not look like a ClickHouse that is down. */
@@ -54,6 +45,8 @@ public final class ConsoleServer implements AutoCloseable {
   public ConsoleServer(ConsoleConfig config) {
     clickhouse = config.clickhouse().client();
     monitorClient = config.clickhouse().client();
+    panels = new PanelApi(clickhouse, config.people());
+    prefetcher = new Prefetcher(panels, answers);
     server =
         Javalin.create(
             javalin -> {
@@ -74,7 +67,7 @@ public final class ConsoleServer implements AutoCloseable {
 
   private void addRoutes(JavalinConfig javalin, ConsoleConfig config) {
     AccessCheck access = new AccessCheck(config.password());
-    PanelApi panels = new PanelApi(clickhouse, config.people());
+
     PipelineMonitor pipeline = new PipelineMonitor(config.admin(), config.flink(), monitorClient);
     JsonNode pages = JSON.valueToTree(PanelApi.pages());
     var routes = javalin.routes;
@@ -86,6 +79,9 @@ public final class ConsoleServer implements AutoCloseable {
           if (!request.path().equals("/readyz")) {
             access.check(request);
           }
+          if (request.path().equals("/")) {
+            prefetcher.start(parameters(request));
+          }
         });
     routes.get("/readyz", request -> request.result("ok\n"));
     routes.get(
@@ -94,11 +90,11 @@ public final class ConsoleServer implements AutoCloseable {
             request.contentType("text/plain; version=0.0.4").result(pipeline.status().metrics()));
     routes.get(
         "/api/pipeline", request -> send(request, JSON.writeValueAsBytes(pipeline.status())));
-    routes.get("/api/pages", cached(parameters -> pages));
-    routes.get("/api/choices", cached(panels::choices));
-    routes.get("/api/panel", cached(panels::panel));
-    routes.get("/api/facts", cached(panels::facts));
-    routes.get("/api/events", cached(panels::events));
+    addCached(javalin, "pages", parameters -> pages);
+    addCached(javalin, "choices", panels::choices);
+    addCached(javalin, "panel", panels::panel);
+    addCached(javalin, "facts", panels::facts);
+    addCached(javalin, "events", panels::events);
     routes.get(
         "/api/payload",
         request -> send(request, panels.payload(parameters(request)).getBytes(UTF_8)));
@@ -108,16 +104,10 @@ public final class ConsoleServer implements AutoCloseable {
         HttpResponseException.class, (e, request) -> refuse(request, e.getStatus(), e));
   }
 
-  private Handler cached(Function<Map<String, String>, Object> endpoint) {
-    return request -> {
-      String address = request.path() + "?" + request.queryString();
-      byte[] json = answers.getIfPresent(address);
-      if (json == null) {
-        json = JSON.writeValueAsBytes(endpoint.apply(parameters(request)));
-        answers.put(address, json);
-      }
-      send(request, json);
-    };
+  private void addCached(
+      JavalinConfig javalin, String name, Function<Map<String, String>, Object> endpoint) {
+    javalin.routes.get(
+        "/api/" + name, request -> send(request, answers.get(name, parameters(request), endpoint)));
   }
 
   private static Map<String, String> parameters(Context request) {
@@ -142,12 +132,14 @@ public final class ConsoleServer implements AutoCloseable {
    * @return the port
    */
   public int start() {
+    prefetcher.start(Map.of()); // loads the classes that the first page needs
     return server.start().port();
   }
 
   @Override
   public void close() {
     server.stop();
+    prefetcher.close();
     clickhouse.close();
     monitorClient.close();
   }

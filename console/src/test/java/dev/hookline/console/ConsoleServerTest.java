@@ -49,13 +49,7 @@ class ConsoleServerTest {
                     server.analystPassword())
                 .withDatabase(DATABASE))
         .migrate();
-    try (Client writer =
-        new Client.Builder()
-            .addEndpoint(server.httpUrl())
-            .setUsername(EmbeddedClickHouse.WRITER)
-            .setPassword(server.writerPassword())
-            .setDefaultDatabase(DATABASE)
-            .build()) {
+    try (Client writer = writer()) {
       writer.queryAll(
           """
           INSERT INTO normalized_events (org, source, event_type, event_id, entity_id, actor_login, payload)
@@ -182,6 +176,36 @@ class ConsoleServerTest {
               () -> client.query("SELECT repeat('x', 1000) FROM numbers(5000)", Map.of()))
           .hasMessageContaining("over 4 MiB");
     }
+  }
+
+  @Test
+  void aFailedAuditCountsUntilAGoodOneHasCoveredItsRecords() throws IOException {
+    assertThat(metricsAfterAudit("30, NULL, true")).contains("audit_ok 1");
+    assertThat(metricsAfterAudit("40, 20, false")).contains("audit_ok 0");
+    assertThat(metricsAfterAudit("50, 21, true")).contains("audit_ok 0");
+    assertThat(metricsAfterAudit("60, 20, true")).contains("audit_ok 1");
+  }
+
+  private String metricsAfterAudit(String values) throws IOException {
+    try (Client writer = writer()) {
+      writer.queryAll(
+          "INSERT INTO audits (audited_at, since, ok, settled, accepted) SELECT "
+              + values
+              + ", true, 1");
+    }
+    stop(); // for an empty cache
+    start(Map.of());
+    return get("/metrics", LOCAL);
+  }
+
+  private static Client writer() {
+    EmbeddedClickHouse server = STACK.clickHouse();
+    return new Client.Builder()
+        .addEndpoint(server.httpUrl())
+        .setUsername(EmbeddedClickHouse.WRITER)
+        .setPassword(server.writerPassword())
+        .setDefaultDatabase(DATABASE)
+        .build();
   }
 
   private static AnalystClient client() {

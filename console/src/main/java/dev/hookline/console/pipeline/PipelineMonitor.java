@@ -24,11 +24,22 @@ public final class PipelineMonitor {
       FROM normalized_events
       """;
 
-  /** An audit that did not settle, or had nothing to compare, has decided nothing. */
+  /**
+   * An audit that did not settle, or had nothing to compare, has decided nothing. A failed audit
+   * counts until a good one has covered its records.
+   */
   private static final String AUDIT =
       """
+      WITH
+          (SELECT groupArray((audited_at, ifNull(since, toDateTime64(0, 3, 'UTC')))) FROM v_audits WHERE ok) AS good,
+          ifNull(since, toDateTime64(0, 3, 'UTC')) AS start
       SELECT ok, accepted, unreadable_payloads, greatest(0, dateDiff('second', audited_at, now64(3))) AS age
-      FROM v_audits WHERE settled AND accepted + rows + invented > 0 ORDER BY audited_at DESC LIMIT 1
+      FROM (
+          (SELECT * FROM v_audits WHERE ok ORDER BY audited_at DESC LIMIT 1)
+          UNION ALL
+          (SELECT * FROM v_audits WHERE NOT ok AND settled AND accepted + rows + invented > 0 ORDER BY audited_at DESC LIMIT 100))
+      WHERE NOT arrayExists(later -> later.1 > audited_at AND later.2 <= start, good)
+      ORDER BY ok, audited_at DESC LIMIT 1
       """;
 
   private final GatewayProbe gateway;
