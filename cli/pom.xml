@@ -12,8 +12,8 @@
   <description>The hookline command.</description>
 
   <properties>
-    <!-- three stacks at a time, each with a home of its own -->
-    <it.forks>3</it.forks>
+    <!-- two stacks at a time, each with a home of its own -->
+    <it.forks>2</it.forks>
     <test.forks>3</test.forks>
   </properties>
 

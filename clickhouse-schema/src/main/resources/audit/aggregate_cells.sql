@@ -42,7 +42,7 @@ FROM
         toDateTime64(toStartOfHour(event_time, 'UTC'), 3, 'UTC') AS hour,
         metric,
         (toInt64(0), toInt64(0), 1) AS amounts
-    FROM (${payloads})
+    FROM (${credited_payloads})
     ARRAY JOIN mapKeys(contributions) AS metric
     WHERE person_id <> '' AND (NOT readable OR ${beyond_range} OR source NOT IN (${recounted_sources}))
 )

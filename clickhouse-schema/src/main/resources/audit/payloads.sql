@@ -1,4 +1,4 @@
--- All events with their JSON, and whether ClickHouse can read it.
+-- Events with their JSON, and whether ClickHouse can read it.
 SELECT *, isValidJSON(body) AS readable
 FROM
 (
@@ -8,5 +8,6 @@ FROM
         -- An unpaired surrogate is legal JSON, but ClickHouse refuses the whole body for it. Only labels can contain one,
         -- and no metric depends on a label, so it can be replaced.
         if(isValidJSON(json), json, replaceRegexpAll(json, '\\\\u[dD][89a-fA-F][0-9a-fA-F]{2}', '\\\\ufffd')) AS body
-    FROM ${events_of_hours}
+    FROM ${database}.normalized_events FINAL
+    PREWHERE ${recounted_events} -- with WHERE, FINAL would read the payloads of all other events too
 )

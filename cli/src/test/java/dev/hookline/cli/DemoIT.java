@@ -12,12 +12,16 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.ClassOrderer;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestClassOrder;
 
 /**
  * The whole chain over processes. Set-up: an empty home. Timeline: everything is started;
@@ -26,6 +30,7 @@ import org.junit.jupiter.api.Test;
  * settled. Proves that what was acknowledged is counted exactly once, in rows, in people's hours
  * and in the view that counts inserts, and lies there once, though a worker died in a checkpoint.
  */
+@TestClassOrder(ClassOrderer.OrderAnnotation.class)
 class DemoIT {
 
   static final int EVENTS = 600;
@@ -35,14 +40,16 @@ class DemoIT {
 
   private static ChildProcess process;
 
-  /** The demo stays up for the tests of its web page. */
+  /** The demo stays up for the tests of its web page and of the commands. */
   @BeforeAll
   static void runTheDemo() throws IOException {
     Homes.empty(HOME);
     Files.createDirectories(HOME);
+    // A process that a shell starts in the background ignores Ctrl-C, and so do its children.
+    List<String> command = new ArrayList<>(List.of("env", "--default-signal=INT"));
+    command.addAll(CommandRun.commandLine("demo", "--events=" + EVENTS, "--seed=1", "--json"));
     process =
-        ChildProcess.builder(
-                "demo", CommandRun.commandLine("demo", "--events=" + EVENTS, "--seed=1", "--json"))
+        ChildProcess.builder("demo", command)
             .environment(Map.of("HOOKLINE_HOME", HOME.toString()))
             .log(HOME.resolve("demo.log"))
             .start();
@@ -64,9 +71,18 @@ class DemoIT {
   }
 
   @Nested
+  @Order(1)
   class WebPage extends WebPageChecks {
     WebPage() {
       super(HOME);
+    }
+  }
+
+  @Nested
+  @Order(2)
+  class Commands extends StackChecks {
+    Commands() {
+      super(HOME, process);
     }
   }
 

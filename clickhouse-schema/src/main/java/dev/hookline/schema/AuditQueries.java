@@ -27,6 +27,7 @@ public final class AuditQueries {
 
   private final ObjectQueries objects;
   private final String inRange;
+  private final String recountedEvents;
   private final SqlTemplate template;
 
   /**
@@ -63,21 +64,17 @@ public final class AuditQueries {
             .sql("in_range", inRange)
             .sql("beyond_range", audited.beyondSql())
             .sql("recounted_sources", quoted(RECOUNTED));
-    String changed = base.fill(SqlFiles.read("audit/changed_hours.sql"));
+    String changed = "(" + base.fill(SqlFiles.read("audit/changed_hours.sql")) + ")";
+    this.recountedEvents =
+        partial
+            ? inRange
+                + " OR (org, source, person_id, toStartOfHour(event_time, 'UTC')) IN "
+                + changed
+            : "true";
     this.template =
         base.sql(
-                "hour_is_compared",
-                partial
-                    ? "(org, source, person_id, toDateTime(hour)) IN (" + changed + ")"
-                    : "true")
-            .sql(
-                "events_of_hours",
-                partial
-                    ? "("
-                        + base.sql("changed_hours", changed)
-                            .fill(SqlFiles.read("audit/changed_hour_events.sql"))
-                        + ")"
-                    : events);
+            "hour_is_compared",
+            partial ? "(org, source, person_id, toDateTime(hour)) IN " + changed : "true");
   }
 
   /** The queries that compare the tables of objects with these events. */
@@ -177,7 +174,10 @@ public final class AuditQueries {
    * person_id, hour, metric, recounted, stored, unverified.
    */
   public String aggregateCells() {
-    SqlTemplate parts = template.sql("payloads", fill("payloads"));
+    SqlTemplate parts =
+        template
+            .sql("payloads", payloads(recountedEvents))
+            .sql("credited_payloads", payloads("person_id <> '' AND (" + recountedEvents + ")"));
     String providers =
         RECOUNTED.stream()
             .map(source -> parts.fill(SqlFiles.read("audit/recount/" + source + ".sql")))
@@ -220,6 +220,10 @@ public final class AuditQueries {
   /** The number of events whose payload ClickHouse cannot read. Tables of objects lack them. */
   public String unreadablePayloads() {
     return fill("unreadable_payloads");
+  }
+
+  private String payloads(String condition) {
+    return template.sql("recounted_events", condition).fill(SqlFiles.read("audit/payloads.sql"));
   }
 
   private String fill(String file) {

@@ -31,6 +31,7 @@ import java.util.regex.Pattern;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import redis.clients.jedis.RedisClient;
 
 /** {@code hookline bench gateway}. */
 @Command(
@@ -38,6 +39,7 @@ import picocli.CommandLine.Option;
     description = "Measure (a) a bare HTTP server, (b) a bare Kafka producer and (c) the gateway.")
 public final class GatewayBench extends StackBench {
   private static final Secret SECRET = new Secret("bench-secret");
+  private static final Duration BURST = Duration.ofMillis(300);
   private static final double UNLIMITED = Double.POSITIVE_INFINITY;
 
   @Option(names = "--seconds", paramLabel = "N", description = "Of each measurement.")
@@ -85,7 +87,7 @@ public final class GatewayBench extends StackBench {
     progress(size + "(a) bare HTTP server");
     Result a;
     try (HttpLoad http = new HttpLoad(barePort, deliveries, SECRET)) {
-      OpenLoop.run(http, UNLIMITED, warm);
+      warmUp(http, warm);
       a = OpenLoop.run(http, UNLIMITED, time);
     }
     report.add(size + "(a) bare HTTP server, requests/s", a.perSecond());
@@ -96,14 +98,14 @@ public final class GatewayBench extends StackBench {
           var unused =
               producer.send(deliveries.record(number), (where, error) -> answered.accept(error));
         };
-    OpenLoop.run(kafka, UNLIMITED, warm);
+    warmUp(kafka, warm.dividedBy(2));
     Result b = OpenLoop.run(kafka, UNLIMITED, time);
     report.add(size + "(b) bare producer, records/s", b.perSecond());
 
     progress(size + "(c) gateway");
     try (HttpLoad http =
         new HttpLoad(URI.create(gateway.endpoint()).getPort(), deliveries, SECRET)) {
-      OpenLoop.run(http, UNLIMITED, warm.multipliedBy(2)); // it has the code of both to compile
+      warmUp(http, warm.multipliedBy(2)); // it has the code of both to compile
       List<Service> busy = List.of(gateway, stack.kafka(), stack.redis());
       double withoutClaim = withoutClaim();
       CpuTimes before = CpuTimes.of(busy);
@@ -120,6 +122,19 @@ public final class GatewayBench extends StackBench {
       double producerMillis = OpenLoop.run(kafka, c.perSecond() / 2, time).p99Millis();
       report.add(size + "(b) p99 at half the rate of (c), ms", producerMillis);
       report.atMost(size + "(c) p99 at half its rate, ms", gatewayMillis, 3 * producerMillis + 2);
+    }
+  }
+
+  /** Sends in bursts: under constant overload the JVM's compiler gets hardly any CPU. */
+  private void warmUp(OpenLoop.Endpoint endpoint, Duration time)
+      throws IOException, InterruptedException {
+    long end = System.nanoTime() + time.toNanos();
+    while (end - System.nanoTime() > 0) {
+      OpenLoop.run(endpoint, UNLIMITED, BURST);
+      Thread.sleep(2 * BURST.toMillis());
+    }
+    try (RedisClient redis = RedisClient.create(stack.redis().url())) {
+      redis.flushAll(); // a full Redis refuses claims
     }
   }
 

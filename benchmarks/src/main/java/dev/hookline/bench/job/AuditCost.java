@@ -6,7 +6,6 @@ import dev.hookline.cli.audit.Audit;
 import dev.hookline.cli.audit.AuditReport;
 import dev.hookline.cli.deployment.Target;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
 
 /** Measures an audit. It also proves that the measured job was exact. */
@@ -36,7 +35,6 @@ final class AuditCost {
     if (step.equals(Audit.COMPARING)) {
       heapBytes = liveHeap();
     }
-    if (!step.endsWith("read")) System.err.println(Instant.now() + step); // TMP
   }
 
   private static long liveHeap() {

@@ -7,7 +7,6 @@ import dev.hookline.contract.ContentType;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.contract.Headers;
 import dev.hookline.contract.settings.Settings;
-import dev.hookline.devstack.flink.FlinkJob;
 import dev.hookline.jobs.JobConfig;
 import dev.hookline.jobs.WebhookAnalyticsMain;
 import dev.hookline.jobs.WebhookPipeline;
@@ -20,11 +19,8 @@ import dev.hookline.provider.Actor;
 import dev.hookline.provider.EventTimeSource;
 import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.provider.WebhookNormalizer;
-import java.net.URI;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.List;
-import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.UnaryOperator;
@@ -42,20 +38,6 @@ public final class PartialJobs {
   static final String DEDUPLICATION = "deduplication";
 
   private PartialJobs() {}
-
-  /** One of these jobs, with the classes of the real job's jar. */
-  static FlinkJob job(Path dist, String name, Path settings) {
-    Path own =
-        Path.of(
-            URI.create(
-                PartialJobs.class.getProtectionDomain().getCodeSource().getLocation().toString()));
-    return new FlinkJob(
-        List.of(dist.resolve("job/flink-jobs.jar"), own),
-        PartialJobs.class.getName(),
-        List.of(name, settings.toString()),
-        Map.of(),
-        1);
-  }
 
   /** Runs the job that the first argument names, with the settings file of the second. */
   public static void main(String[] args) throws Exception {

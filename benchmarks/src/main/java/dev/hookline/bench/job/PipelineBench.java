@@ -37,6 +37,7 @@ import picocli.CommandLine.Option;
     description =
         "Drain a backlog with (a) the sink alone, (b) the whole job and (c) the job without ClickHouse. Then fail over, and audit.")
 public final class PipelineBench extends StackBench {
+  private static final Path SETTINGS = ROOT.resolve("conf/job.yaml");
   private static final int BODY_BYTES = 8_500;
   private static final Duration AFTER_FAILOVER = Duration.ofSeconds(30);
 
@@ -44,7 +45,7 @@ public final class PipelineBench extends StackBench {
       names = "--events",
       paramLabel = "N",
       description = "Of the backlog. Its first half warms up the JVM.")
-  private int events = 500_000;
+  private int events = 300_000;
 
   @Option(names = "--slots", paramLabel = "N", description = "The job's parallelism, 1 to 4.")
   private int slots = 1;
@@ -74,21 +75,20 @@ public final class PipelineBench extends StackBench {
   }
 
   private void compare(LongSupplier committed) throws IOException, InterruptedException {
-    Path settings = ROOT.resolve("conf/job.yaml");
-    try (FlinkCluster flink =
-        start(PartialJobs.job(DIST, PartialJobs.WITHOUT_CLICKHOUSE, settings))) {
+
+    try (FlinkCluster flink = start(partialJob(PartialJobs.WITHOUT_CLICKHOUSE))) {
       drain("(c) job without ClickHouse", flink, committed);
     }
     reset();
     double a;
-    try (FlinkCluster flink = start(PartialJobs.job(DIST, PartialJobs.UNPARSED, settings))) {
+    try (FlinkCluster flink = start(partialJob(PartialJobs.UNPARSED))) {
       a = drain("(a) sink alone", flink, committed);
     }
     reset();
     try (FlinkCluster flink =
         start(
             FlinkJob.of(DIST.resolve("job/flink-jobs.jar"))
-                .withArgs("--config", settings.toString()))) {
+                .withArgs("--config", SETTINGS.toString()))) {
       double b = drain("(b) whole job", flink, committed);
       report.atLeast("(b) / (a)", b / a, 0.5);
       if (a >= 15_000) {
@@ -111,6 +111,7 @@ public final class PipelineBench extends StackBench {
     Mark end = Mark.await(flink, committed, mark -> mark.events() == events);
     report.add(variant + ", events/s", end.perSecondSince(half));
     CpuTimes.of(busy).reportSince(before, (double) (end.events() - half.events()), variant, report);
+    progress(Math.round(end.perSecondSince(half)) + " events/s");
     return end.perSecondSince(half);
   }
 
@@ -195,5 +196,19 @@ public final class PipelineBench extends StackBench {
                 server.writerPassword())),
         Optional.empty(),
         Optional.empty());
+  }
+
+  /** One of the {@link PartialJobs}, with the classes of the real job's jar. */
+  static FlinkJob partialJob(String name) {
+    Path own =
+        Path.of(
+            URI.create(
+                PartialJobs.class.getProtectionDomain().getCodeSource().getLocation().toString()));
+    return new FlinkJob(
+        List.of(DIST.resolve("job/flink-jobs.jar"), own),
+        PartialJobs.class.getName(),
+        List.of(name, SETTINGS.toString()),
+        Map.of(),
+        1);
   }
 }

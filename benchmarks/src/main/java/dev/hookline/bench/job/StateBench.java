@@ -28,7 +28,7 @@ public final class StateBench extends StackBench {
   @Override
   protected void measure(DataFolder folder, Report report) throws InterruptedException {
     requireAtLeast("--keys", keys, 2_000_000);
-    FlinkJob job = PartialJobs.job(DIST, PartialJobs.DEDUPLICATION, ROOT.resolve("conf/job.yaml"));
+    FlinkJob job = PipelineBench.partialJob(PartialJobs.DEDUPLICATION);
     try (FlinkCluster flink =
         FlinkCluster.builder(DIST.resolve("lib/flink"), folder, job).start()) {
       double small = measureAt(keys / 10, flink, report);

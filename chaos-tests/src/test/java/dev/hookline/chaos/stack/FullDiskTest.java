@@ -43,6 +43,7 @@ class FullDiskTest {
   @TempDir private Path temp;
   private Path folder;
   private SmallDisk disk;
+  private MigrationSettings settings;
   private EmbeddedClickHouse server;
   private ClickHouseHttp writer;
 
@@ -56,13 +57,13 @@ class FullDiskTest {
       assumeTrue(false, "nothing can be mounted here");
     }
     server = EmbeddedClickHouse.start(folder, 0);
-    new Migrator(
-            MigrationSettings.of(
-                URI.create(server.httpUrl()),
-                EmbeddedClickHouse.WRITER,
-                server.writerPassword(),
-                server.analystPassword()))
-        .migrate();
+    settings =
+        MigrationSettings.of(
+            URI.create(server.httpUrl()),
+            EmbeddedClickHouse.WRITER,
+            server.writerPassword(),
+            server.analystPassword());
+    Migrator.withoutObjects(settings).migrate();
     writer =
         new ClickHouseHttp(
             URI.create(server.httpUrl()),
@@ -113,6 +114,7 @@ class FullDiskTest {
 
   @Test
   void aRefreshOnAFullDiskDoesNotKeepTheServerFromStarting() {
+    new Migrator(settings).migrate();
     List<String> refresh =
         List.of("SYSTEM REFRESH VIEW v_event_counts", "SYSTEM WAIT VIEW v_event_counts");
     disk.fill();

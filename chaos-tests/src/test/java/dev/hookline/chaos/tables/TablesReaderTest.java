@@ -49,6 +49,7 @@ class TablesReaderTest {
   /** Shared until a test changes a definition, because a migration takes seconds. Else null. */
   private static String database;
 
+  private static MigrationSettings settings;
   private static ClickHouseHttp writer;
   private static ClickHouseHttp analyst;
   private boolean definitionChanged;
@@ -63,14 +64,11 @@ class TablesReaderTest {
     EmbeddedClickHouse server = STACK.clickHouse();
     database = "chaos" + UUID.randomUUID().toString().replace("-", "");
     URI uri = URI.create(server.httpUrl());
-    new Migrator(
-            MigrationSettings.of(
-                    uri,
-                    EmbeddedClickHouse.WRITER,
-                    server.writerPassword(),
-                    server.analystPassword())
-                .withDatabase(database))
-        .migrate();
+    settings =
+        MigrationSettings.of(
+                uri, EmbeddedClickHouse.WRITER, server.writerPassword(), server.analystPassword())
+            .withDatabase(database);
+    Migrator.withoutObjects(settings).migrate();
     writer = new ClickHouseHttp(uri, EmbeddedClickHouse.WRITER, server.writerPassword(), database);
     analyst =
         new ClickHouseHttp(uri, EmbeddedClickHouse.ANALYST, server.analystPassword(), database);
@@ -271,6 +269,8 @@ class TablesReaderTest {
 
   @Test
   void anObjectThatIsMissingChangedOrInventedIsAViolation() {
+    new Migrator(settings).migrate();
+    definitionChanged = true;
     run(
         "INSERT INTO normalized_events (org, source, event_type, event_id, repo_id, repo_name) SELECT 'acme', 'github', 'push', toString(number), number, 'shop' FROM numbers(1, 3)");
     Findings right = withObjects();

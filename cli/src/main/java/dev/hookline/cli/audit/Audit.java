@@ -22,12 +22,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
  * One audit. It fixes the cut, reads the log up to it and waits until the job has processed it.
- * Then it reads the rows, compares them with the log and recounts the aggregates.
+ * Then it recounts the aggregates, reads the rows and compares them with the log.
  */
 public final class Audit {
 
@@ -36,6 +40,9 @@ public final class Audit {
 
   /** The consequence of windows.fireInterval (5 s) and clickhouse.flushInterval (1 s). */
   private static final Duration FIRING_AND_FLUSH = Duration.ofSeconds(6);
+
+  /** The first step after the wait for the job. */
+  public static final String RECOUNTING = "recounting the aggregates";
 
   /** The step at which the audit holds all records in memory. */
   public static final String COMPARING = "comparing rows";
@@ -58,7 +65,7 @@ public final class Audit {
    * @param afterReplay whether the job was started without its state, from an older savepoint, or
    *     so long after its savepoint that its blocks have left the server's deduplication window.
    *     Then physical duplicates and view counts that are too high are reported, but are not errors
-   * @param progress receives the current step
+   * @param progress receives the current step, from two threads
    */
   public Audit(
       Target target,
@@ -103,26 +110,53 @@ public final class Audit {
 
   private AuditReport run(WebhookLog log) throws InterruptedException {
     OffsetRanges cut = since.map(log::since).orElseGet(log::now);
+    // Reading the log uses this process. Meanwhile the job settles and ClickHouse recounts.
+    ExecutorService reader = Executors.newSingleThreadExecutor();
+    try {
+      return run(log, cut, reader.submit(() -> read(cut)));
+    } catch (ExecutionException e) {
+      throw e.getCause() instanceof CliFailure known
+          ? known
+          : CliFailure.undecided(
+              "cannot hold or read " + cut.size() + " records; try --since: " + e.getCause(), e);
+    } finally {
+      reader.shutdownNow();
+    }
+  }
+
+  private AuditComparison read(OffsetRanges cut) {
     AuditComparison comparison = new AuditComparison(cut);
-    progress.accept("reading " + cut.size() + " offsets of " + Topics.WEBHOOK_EVENTS);
-    log.read(
-        cut, record -> take(record, comparison), read -> progress.accept(read + " records read"));
+    try (WebhookLog log = new WebhookLog(target.kafka())) {
+      log.read(
+          cut,
+          record -> take(record, comparison),
+          read -> progress.accept(read + " of " + cut.size() + " records read"));
+    }
+    return comparison;
+  }
+
+  private AuditReport run(WebhookLog log, OffsetRanges cut, Future<AuditComparison> records)
+      throws InterruptedException, ExecutionException {
     AuditQueries queries =
         new AuditQueries(
             target.clickhouse().database(), Topics.WEBHOOK_EVENTS, cut, since.isPresent());
     Settling settling =
         new Settling(new Parts(log, cut, queries), waiting, FIRING_AND_FLUSH, progress);
     boolean settled = settling.await(cut, bound);
+    Recounts recounts = new Recounts(tables, () -> hasGrown(log, cut), FIRING_AND_FLUSH, progress);
+    progress.accept(RECOUNTING);
+    Recounts.Hours hours = recounts.hours(queries.aggregateSummary());
+    Recounts.View view = recounts.view(queries.viewSummary());
+    Recounts.Objects objects = recounts.objects(queries.objects());
+    long unreadable = number(queries.unreadablePayloads());
+
+    AuditComparison comparison = records.get();
     progress.accept(COMPARING);
     compare(log, queries, comparison);
     AuditComparison.Findings findings = comparison.findings();
     List<AuditReport.Example> copies =
         findings.physicalDuplicates() == 0 ? List.of() : copies(queries);
-    Recounts recounts = new Recounts(tables, () -> hasGrown(log, cut), FIRING_AND_FLUSH, progress);
-    progress.accept("recounting the aggregates");
-    Recounts.Hours hours = recounts.hours(queries.aggregateSummary());
-    Recounts.View view = recounts.view(queries.viewSummary());
-    Recounts.Objects objects = recounts.objects(queries.objects());
+
     List<AuditReport.Example> examples = new ArrayList<>();
     if (!settled) {
       examples.add(new AuditReport.Example("settled", settling.reason()));
@@ -149,8 +183,7 @@ public final class Audit {
         findings,
         new AuditReport.Aggregates(hours.cells(), hours.unverified(), hours.differing().count()),
         new AuditReport.Views(view.cells(), view.differing().count(), view.fewer().count()),
-        new AuditReport.Objects(
-            objects.rows(), objects.differing(), number(queries.unreadablePayloads())),
+        new AuditReport.Objects(objects.rows(), objects.differing(), unreadable),
         afterReplay,
         examples);
   }

@@ -77,9 +77,7 @@ public final class FreshnessCommand implements Callable<Integer> {
   }
 
   private Supervisor start(Terminal terminal) {
-    try (Progress progress = terminal.progress("starting")) {
-      return Supervisor.start(context, context.root().resolve("conf/demo.yaml"), progress::at);
-    }
+    return Supervisor.start(context, context.root().resolve("conf/demo.yaml"), terminal);
   }
 
   private int measure(Terminal terminal, Target deployment) throws InterruptedException {

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.CliFailure;
-import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.deployment.HealthChecks.Server;
 import dev.hookline.cli.deployment.Target;
@@ -16,8 +15,6 @@ import dev.hookline.cli.stack.Supervisor;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -70,7 +67,7 @@ public final class UpCommand implements Callable<Integer> {
     if (detach) {
       return report(terminal, DetachedSupervisor.start(context, gatewayConfig, terminal));
     }
-    try (Supervisor supervisor = startHere(terminal, gatewayConfig)) {
+    try (Supervisor supervisor = Supervisor.start(context, gatewayConfig, terminal)) {
       int code = report(terminal, home.state().orElseThrow());
       terminal.note("Ctrl-C stops everything; the data stays in " + context.home());
       supervisor.awaitClosed();
@@ -85,17 +82,6 @@ public final class UpCommand implements Callable<Integer> {
           "a stack is up with the configuration "
               + running.gatewayConfig()
               + ": run './hookline down' first");
-    }
-  }
-
-  private Supervisor startHere(Terminal terminal, Path gatewayConfig) {
-    AtomicReference<Consumer<String>> steps = new AtomicReference<>();
-    try (Progress progress = terminal.progress("up")) {
-      steps.set(progress::at);
-      Supervisor supervisor =
-          Supervisor.start(context, gatewayConfig, step -> steps.get().accept(step));
-      steps.set(terminal::note); // what follows is the stop after a Ctrl-C
-      return supervisor;
     }
   }
 

@@ -34,6 +34,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
 
 /** Sends deliveries, kills a worker in a checkpoint, and checks that each is counted once. */
 public final class Demo {
@@ -101,7 +104,7 @@ public final class Demo {
    */
   public int run() throws IOException, InterruptedException {
     if (remote.isPresent()) {
-      DemoReport report = sendAndCheck(remote.get(), null);
+      DemoReport report = sendAndCheck(remote.get(), null, step -> {});
       DemoText.proof(terminal, report);
       conclude(report);
       return report.exitCode();
@@ -114,12 +117,22 @@ public final class Demo {
                 throw CliFailure.undecided("the job does not run: " + failure);
               });
       Target target = stack.target();
+      // The audit first waits and then uses one core, so the figures are prepared beside it.
+      CompletableFuture<Void> auditing = new CompletableFuture<>();
+      CompletableFuture<Void> settled = new CompletableFuture<>();
+      CompletableFuture<DeliveryFigures> reading =
+          auditing
+              .thenRunAsync(() -> applyCatalog(target))
+              .thenCombineAsync(settled, (a, b) -> DeliveryFigures.read(target, ORG));
       DemoReport report;
       try (StackWatch watch = new StackWatch(stack, terminal)) {
-        report = sendAndCheck(target, watch);
+        report =
+            sendAndCheck(
+                target,
+                watch,
+                step -> (step.equals(Audit.RECOUNTING) ? settled : auditing).complete(null));
       }
-      applyCatalog(target);
-      DeliveryFigures figures = DeliveryFigures.read(target, ORG);
+      DeliveryFigures figures = result(reading);
       figures.into(report.json().putObject("delivery"));
       DemoText.proof(terminal, report);
       figures.show(terminal);
@@ -136,14 +149,20 @@ public final class Demo {
     }
   }
 
-  private Supervisor start() {
-    try (Progress progress = terminal.progress("starting")) {
-      // the people of the demo are simulated
-      return Supervisor.start(
-          context.withDefault("HOOKLINE_PEOPLE", "visible"),
-          context.root().resolve("conf/demo.yaml"),
-          progress::at);
+  private static <T> T result(CompletableFuture<T> future) {
+    try {
+      return future.join();
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof RuntimeException cause ? cause : e;
     }
+  }
+
+  private Supervisor start() {
+    // the people of the demo are simulated
+    return Supervisor.start(
+        context.withDefault("HOOKLINE_PEOPLE", "visible"),
+        context.root().resolve("conf/demo.yaml"),
+        terminal);
   }
 
   /** A webhook about a membership has no time, so only a catalog can give the past its teams. */
@@ -166,12 +185,13 @@ public final class Demo {
    *
    * @param watch kills and measures the local stack; null on a target
    */
-  private DemoReport sendAndCheck(Target target, StackWatch watch)
+  private DemoReport sendAndCheck(Target target, StackWatch watch, Consumer<String> auditSteps)
       throws IOException, InterruptedException {
     terminal.note("seed " + seed);
     Instant start = Instant.now();
     History history = send(target, watch);
-    AuditReport audit = audit(target, remote.isPresent() ? start.minus(CLOCK_DIFFERENCE) : start);
+    AuditReport audit =
+        audit(target, remote.isPresent() ? start.minus(CLOCK_DIFFERENCE) : start, auditSteps);
     HistoryCheck check = HistoryCheck.read(history, target.analyst(), start);
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("sent", history.sent().size());
@@ -232,7 +252,8 @@ public final class Demo {
   }
 
   /** Audits only this run, so that an old log does not slow down the demo. */
-  private AuditReport audit(Target target, Instant since) throws InterruptedException {
+  private AuditReport audit(Target target, Instant since, Consumer<String> steps)
+      throws InterruptedException {
     try (Progress progress = terminal.progress("auditing")) {
       progress.at("until what was sent is settled, then Kafka against ClickHouse");
       AuditReport report =
@@ -241,7 +262,7 @@ public final class Demo {
                   Optional.of(since.truncatedTo(ChronoUnit.SECONDS)),
                   AUDIT_LIMIT,
                   false,
-                  step -> {})
+                  steps)
               .run();
       AuditLog.add(target, report).ifPresent(terminal::note);
       return report;

@@ -20,8 +20,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Kills the working TaskManager of a local stack in a checkpoint, and measures memory and lag once
- * a second.
+ * Kills the working TaskManager of a local stack in a checkpoint, and measures memory and lag every
+ * three seconds.
  */
 final class StackWatch implements AutoCloseable {
 
@@ -41,7 +41,7 @@ final class StackWatch implements AutoCloseable {
     this.stack = stack;
     this.terminal = terminal;
     this.log = new WebhookLog(stack.target().kafka());
-    var unused = ticker.scheduleWithFixedDelay(this::sample, 0, 1, TimeUnit.SECONDS);
+    var unused = ticker.scheduleWithFixedDelay(this::sample, 0, 3, TimeUnit.SECONDS);
   }
 
   private void sample() {
@@ -53,7 +53,7 @@ final class StackWatch implements AutoCloseable {
     try {
       maxLagSeconds = Math.max(maxLagSeconds, log.lag().age().toMillis() / 1000.0);
     } catch (CliFailure e) {
-      // The lag is unknown while the job restarts. The next second may know it.
+      // The lag is unknown while the job restarts. The next sample may know it.
     }
   }
 

@@ -3,6 +3,8 @@ package dev.hookline.cli.stack;
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.CliFailure;
 import dev.hookline.cli.FailureLine;
+import dev.hookline.cli.Progress;
+import dev.hookline.cli.Terminal;
 import dev.hookline.cli.deployment.Target;
 import dev.hookline.cli.stack.StackState.Phase;
 import dev.hookline.cli.stack.StackState.StackProcess;
@@ -22,6 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
@@ -72,12 +75,21 @@ public final class Supervisor implements AutoCloseable {
    * by {@link #close}, and when this process is asked to end.
    *
    * @param gatewayConfig the gateway's configuration file
-   * @param step gets what is being done, a few words each
+   * @param terminal gets the steps of the start and of the stop
    * @return the running stack; its job may have failed to run, see {@link #jobFailure}
    * @throws CliFailure when another stack is up in the same home, or a part does not start; then
    *     what was started is stopped
    */
-  public static Supervisor start(CliContext context, Path gatewayConfig, Consumer<String> step) {
+  public static Supervisor start(CliContext context, Path gatewayConfig, Terminal terminal) {
+    try (Progress progress = terminal.progress("starting")) {
+      AtomicReference<Consumer<String>> steps = new AtomicReference<>(progress::at);
+      Supervisor supervisor = start(context, gatewayConfig, step -> steps.get().accept(step));
+      steps.set(terminal::note);
+      return supervisor;
+    }
+  }
+
+  private static Supervisor start(CliContext context, Path gatewayConfig, Consumer<String> step) {
     StackSettings settings = StackSettings.of(context, gatewayConfig);
     Home home = new Home(context.home());
     FolderLock lock = lock(home);

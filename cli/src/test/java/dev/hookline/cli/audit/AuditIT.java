@@ -49,8 +49,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * The audit on a real log and real tables; SQL and a small server stand in for the job. Partition 0
- * holds the openings a, b and c, a duplicate of a and a body of 20 MiB; partition 1 a reject and a
- * record that is none. Each planted fault must turn the audit red and name its field.
+ * holds the openings a, b and c, a duplicate of a and a body of 5 MiB, more than one fetch;
+ * partition 1 a reject and a record that is none. Each planted fault must turn the audit red and
+ * name its field.
  */
 class AuditIT {
   @RegisterExtension
@@ -66,12 +67,12 @@ class AuditIT {
   private static final String OTHER_BLOCK = "018f0000-0000-7000-8000-000000000002";
   private static final String OTHER_CONTENT =
       "lower(hex(SHA256('x'))) AS content_hash, generateUUIDv7() AS ingest_block";
-  private static final Instant AFTER_B = Instant.now().minus(Duration.ofHours(1));
-  private static final int BIG = 20 * 1024 * 1024;
+  private static final int BIG = 5 * 1024 * 1024;
 
   private static FakeFlink flink;
   private static Client clickHouse;
   private static Admin admin;
+  private static Instant afterB;
 
   @BeforeAll
   static void fillTheLog() throws Exception {
@@ -93,6 +94,7 @@ class AuditIT {
         new NewTopic(Topics.WEBHOOK_EVENTS, 2, (short) 1)
             .configs(Map.of("max.message.bytes", Integer.toString(Topics.MAX_RECORD_BYTES)));
     await(admin.createTopics(List.of(topic)).all());
+    afterB = Instant.now().minus(Duration.ofHours(1));
     produce();
     flink = new FakeFlink();
   }
@@ -120,7 +122,7 @@ class AuditIT {
                 new ProducerRecord<>(
                     old.topic(),
                     0,
-                    AFTER_B.toEpochMilli() - 1,
+                    afterB.toEpochMilli() - 1,
                     old.key(),
                     old.value(),
                     old.headers())));
@@ -290,7 +292,7 @@ class AuditIT {
       assertThat(report.wrongFields()).containsExactly("object_difference");
       assertThat(report.examples().get(0).detail()).contains("4 (run 'hookline refill things')");
       run("INSERT INTO things VALUES ('big', 2), ('older', 1)");
-      assertThat(audit(Optional.of(AFTER_B), LIMIT, false).objects().differing())
+      assertThat(audit(Optional.of(afterB), LIMIT, false).objects().differing())
           .as("c lacks its row; older events may explain the others")
           .isOne();
     } finally {
@@ -327,7 +329,7 @@ class AuditIT {
   void sinceComparesLaterRecordsAndTheWholeHoursThatTheyChanged() throws Exception {
     run(
         "INSERT INTO employee_metrics_hourly (org, source, person_id, hour, pr_opened, version) VALUES ('acme', 'github', '7', '2020-01-01 10:00:00', 9, 9)");
-    AuditReport good = audit(Optional.of(AFTER_B), LIMIT, false);
+    AuditReport good = audit(Optional.of(afterB), LIMIT, false);
     assertThat(good.examples())
         .as("the copy of a has an older row; 2020 is not compared")
         .isEmpty();
@@ -335,10 +337,10 @@ class AuditIT {
     assertThat(good.aggregates().cells()).isOne();
 
     run("DELETE FROM normalized_events WHERE event_id = 'a'");
-    assertThat(audit(Optional.of(AFTER_B), LIMIT, false).wrongFields())
+    assertThat(audit(Optional.of(afterB), LIMIT, false).wrongFields())
         .containsExactly("lost", "view_difference");
     run("DELETE FROM normalized_events WHERE event_id = 'b'");
-    assertThat(audit(Optional.of(AFTER_B), LIMIT, false).wrongFields())
+    assertThat(audit(Optional.of(afterB), LIMIT, false).wrongFields())
         .contains("aggregate_difference");
   }
 

@@ -37,6 +37,7 @@ class TopicSetupClusterTest {
               .configs(Map.of("min.insync.replicas", "3", "retention.ms", "-1"));
       admin.createTopics(List.of(stricter)).all().get(60, TimeUnit.SECONDS);
       cluster.broker(3).close();
+      assertThat(cluster.isAlive()).isTrue();
       awaitBrokers(admin, 2);
 
       assertThat(TopicSetup.apply(cluster.bootstrapServers()))
@@ -48,6 +49,9 @@ class TopicSetupClusterTest {
       assertThat(setting(admin, Topics.WEBHOOK_EVENTS, "min.insync.replicas")).isEqualTo("2");
       assertThat(description(admin, Topics.WEBHOOK_EVENTS).partitions())
           .allSatisfy(partition -> assertThat(partition.replicas()).hasSize(3));
+
+      cluster.broker(3).restart();
+      awaitBrokers(admin, 3);
     }
   }
 

@@ -9,8 +9,12 @@ public final class Jvm {
   /** The program that runs this process. */
   public static final Path JAVA = Path.of(System.getProperty("java.home"), "bin", "java");
 
-  /** Without the optimizing compiler a start takes half the CPU time, and a heavy load far more. */
-  private static final String QUICK_START = "-XX:TieredStopAtLevel=1";
+  /**
+   * Without the optimizing compiler a start takes half the CPU time, and a heavy load more.
+   * Verifying the build's own jars would add a sixth.
+   */
+  private static final String QUICK_START =
+      "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote";
 
   private Jvm() {}
 

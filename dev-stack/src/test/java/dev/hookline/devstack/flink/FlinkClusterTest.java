@@ -81,6 +81,7 @@ class FlinkClusterTest {
           .until(() -> Files.exists(written));
       awaitNumberAbove(atKill);
       assertThat(reply(flink.rest()::restoredFrom)).contains("/chk-");
+      goesOnFromTheSavepointThatItWasStoppedWith(flink);
     }
     assertThat(folder.log("flink-jobmanager")).isNotEmptyFile();
     assertThat(folder.log("flink-tm-2")).isNotEmptyFile();
@@ -106,19 +107,15 @@ class FlinkClusterTest {
   /**
    * Also over a kill of the JobManager that began with the savepoint: it must not go back to it.
    */
-  @Test
-  void goesOnFromTheSavepointThatItWasStoppedWith() throws Exception {
-    long atStop;
-    try (FlinkCluster flink = cluster()) {
-      awaitCheckpointAfter(flink, 0);
-      SavepointOutcome outcome = flink.stopWithSavepoint(LIMIT);
-      assertThat(outcome.end()).as(outcome.text()).isEqualTo(SavepointOutcome.End.STOPPED);
-      assertThat(flink.isAlive()).isFalse();
-      atStop = lastNumber();
-    }
+  private void goesOnFromTheSavepointThatItWasStoppedWith(FlinkCluster running) throws Exception {
+    awaitCheckpointAfter(running, 0);
+    SavepointOutcome outcome = running.stopWithSavepoint(LIMIT);
+    assertThat(outcome.end()).as(outcome.text()).isEqualTo(SavepointOutcome.End.STOPPED);
+    assertThat(running.isAlive()).isFalse();
+    long atStop = lastNumber();
     try (FlinkCluster flink = cluster()) {
       awaitNumberAbove(atStop);
-      assertThat(reply(flink.rest()::restoredFrom)).contains("/savepoints/000001/savepoint-");
+      assertThat(reply(flink.rest()::restoredFrom)).contains("/savepoints/000002/savepoint-");
       awaitCheckpointAfter(flink, 0);
       long atKill = lastNumber();
 

@@ -14,6 +14,7 @@ import dev.hookline.devstack.organisation.PullRequest.MergeMethod;
 import dev.hookline.devstack.organisation.Repository;
 import dev.hookline.devstack.organisation.User;
 import dev.hookline.devstack.organisation.Webhook;
+import dev.hookline.devstack.process.ChildProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,13 +24,14 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The commands against a whole stack of processes, from the packaged distribution. */
-class StackIT {
+/**
+ * The commands against a whole stack of processes, from the packaged distribution. {@link DemoIT}
+ * runs this test last.
+ */
+abstract class StackChecks {
 
   private static final Duration LIMIT = Duration.ofMinutes(5);
 
@@ -51,12 +53,12 @@ class StackIT {
        "sender":{"login":"octocat","id":583231,"type":"User"}}
       """;
 
-  private final Path home =
-      Path.of(System.getProperty("hookline.root"), "cli", "target", "stack-it");
+  private final Path home;
+  private final ChildProcess demo;
 
-  @BeforeEach
-  void beginWithAnEmptyHome() throws IOException {
-    Homes.empty(home);
+  StackChecks(Path home, ChildProcess demo) {
+    this.home = home;
+    this.demo = demo;
   }
 
   @AfterEach
@@ -65,16 +67,23 @@ class StackIT {
   }
 
   /**
-   * Set-up: an empty home. Timeline: up; up again; a pull request is sent and sent again; the
-   * history of a deployed change is sent; a TaskManager and the gateway are killed; all public
-   * examples are sent; audit; down; up in a terminal; Ctrl-C. Proves that up and down are
-   * idempotent, that what was sent is counted once and visible within seconds, that the change has
-   * its lead time, that a dead part is restarted, that data and addresses outlive down, and that
-   * nothing is left after either end.
+   * Set-up: a demo whose TaskManager was killed. Timeline: Ctrl-C; up; up again; a pull request is
+   * sent and sent again; the history of a deployed change is sent; the gateway is killed; all
+   * public examples are sent; audit; down. Proves that up and down are idempotent, that what was
+   * sent is counted once and visible within seconds, that the change has its lead time, that a dead
+   * part is restarted, that data and addresses outlive down, and that nothing is left after either
+   * end.
    */
   @Test
   void aStackStartsCountsOnceRestartsItsPartsKeepsItsDataAndLeavesNothing() throws Exception {
+    await("the killed TaskManager to be up again").atMost(LIMIT).untilAsserted(this::allUp);
+    JsonNode endpoints = good("up", "--json").path("endpoints");
+    long before = Long.parseLong(query("SELECT count() FROM v_events"));
+    ctrlCStopsEverythingInOrder();
+
     JsonNode up = good("up", "--detach", "--json");
+    assertThat(up.path("endpoints")).isEqualTo(endpoints);
+    awaitQuery("SELECT count() FROM v_events", Long.toString(before));
     JsonNode again = good("up", "--detach", "--json");
     assertThat(again).isEqualTo(up);
     await("all parts to be up").atMost(LIMIT).untilAsserted(this::allUp);
@@ -82,15 +91,15 @@ class StackIT {
     Path body = Files.writeString(home.resolve("pull_request.json"), PULL_REQUEST);
     // A duplicate where a slow Kafka has confirmed the first attempt after its 503.
     assertThat(acknowledged(body).path("outcome").asText()).isIn("accepted", "duplicate");
-    awaitQuery("SELECT count() FROM v_events WHERE event_type = 'pull_request'", "1");
-    awaitQuery("SELECT sum(pr_opened) FROM v_employee_metrics_hourly", "1");
+    awaitQuery("SELECT count() FROM v_events WHERE repo_name = 'octo/repo'", "1");
+    awaitQuery(
+        "SELECT sum(pr_opened) FROM v_employee_metrics_hourly WHERE person_id = '583231'", "1");
     knowsACopy(body);
     List<Webhook> history = deployedChange();
     for (Webhook webhook : history) {
       deliver(webhook);
     }
 
-    kill("flink-tm-1");
     kill("gateway");
     await("the parts to be up again").atMost(LIMIT).untilAsserted(this::allUp);
     // Each is sent once: a slow machine may answer a few with 503, and they may be stored or not.
@@ -99,7 +108,7 @@ class StackIT {
     assertThat(accepted).as(examples.toString()).isGreaterThan(300);
     JsonNode audit = good("audit", "--wait", Long.toString(LIMIT.toSeconds()), "--json");
     long rows = audit.path("rows").asLong();
-    assertThat(rows - history.size()).isBetween(accepted + 1, MOST_ROWS);
+    assertThat(rows - before - history.size()).isBetween(accepted + 1, MOST_ROWS);
     assertThat(audit.path("accepted").asLong()).isEqualTo(rows);
     assertThat(audit.path("rejected").asLong()).isZero();
     await("the status to show the deliveries")
@@ -111,53 +120,37 @@ class StackIT {
     // Checked this late so that the views were refreshed in the meantime.
     awaitQuery(
         "SELECT coding_seconds, pickup_seconds, review_seconds, deploy_seconds, lead_seconds,"
-            + " link_method FROM v_pull_requests WHERE repo_name = 'acme/shop'",
+            + " link_method FROM v_pull_requests WHERE repo_name = 'acme/till'",
         "7200\t10800\t1800\t2100\t21900\tcommit");
 
     List<ProcessHandle> processes = processes();
     assertThat(good("down", "--json").path("stopped")).hasSize(processes.size());
     assertThat(processes).noneMatch(ProcessHandle::isAlive);
     assertThat(good("down", "--json").path("stopped")).isEmpty();
-    ctrlCStopsEverythingInOrder(up.path("endpoints"), rows);
   }
 
   /**
    * The terminal sends the signal to the whole process group. If the broker ended at once, the
    * gateway could not finish its requests.
    */
-  private void ctrlCStopsEverythingInOrder(JsonNode endpoints, long rows) throws Exception {
-    Process terminal = inATerminal("up");
-    await("the stack to be ready")
-        .atMost(LIMIT)
-        .until(() -> new Home(home).state().filter(s -> s.phase() == Phase.READY).isPresent());
-    assertThat(good("up", "--json").path("endpoints")).isEqualTo(endpoints);
-    awaitQuery("SELECT count() FROM v_events", Long.toString(rows));
+  private void ctrlCStopsEverythingInOrder() throws Exception {
     List<ProcessHandle> processes = processes();
-    new ProcessBuilder("/bin/sh", "-c", "kill -INT -" + terminal.pid()).start().waitFor();
-    assertThat(terminal.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+    new ProcessBuilder("/bin/sh", "-c", "kill -INT -" + demo.pid()).start().waitFor();
+    assertThat(demo.awaitExit(LIMIT)).isTrue();
     assertThat(processes).noneMatch(ProcessHandle::isAlive);
     assertThat(state().phase()).isEqualTo(Phase.DOWN);
-    assertThat(Files.readString(home.resolve("terminal.log")))
+    assertThat(Files.readString(demo.log()))
         .containsSubsequence("Stopping gateway", "Stopping flink", "Stopping kafka");
-  }
-
-  private Process inATerminal(String command) throws IOException {
-    // A process that a shell starts in the background ignores the signal, and so do its children.
-    ProcessBuilder builder = new ProcessBuilder("env", "--default-signal=INT", "setsid");
-    builder.command().addAll(CommandRun.commandLine(command));
-    builder.environment().put("HOOKLINE_HOME", home.toString());
-    builder.redirectErrorStream(true).redirectOutput(home.resolve("terminal.log").toFile());
-    return builder.start();
   }
 
   /** A change that was written, reviewed, merged and deployed yesterday. */
   private static List<Webhook> deployedChange() {
     String day = LocalDate.now(ZoneOffset.UTC).minusDays(1).toString();
     List<Webhook> webhooks = new ArrayList<>();
-    Organisation acme = new Organisation("acme", 1, webhooks::add);
+    Organisation acme = new Organisation("acme", 99, webhooks::add);
     User ada = acme.user("ada");
     User bob = acme.user("bob");
-    Repository shop = acme.repository("shop");
+    Repository shop = acme.repository("till");
     Commit commit = shop.commit(ada, at(day, "08:00"), "README");
     PullRequest change = shop.draftPullRequest(ada, at(day, "09:00"), "fix", commit);
     change.readyForReview(ada, at(day, "10:00"));
