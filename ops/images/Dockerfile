@@ -34,7 +34,7 @@ COPY conf/compose.yaml /etc/hookline/target.yaml
 ENV HOOKLINE_TARGET=/etc/hookline/target.yaml HOOKLINE_CACHE=/opt/hookline/cache HOOKLINE_HOME=/tmp/hookline
 USER 10001:10001
 WORKDIR /tmp
-ENTRYPOINT ["java", "-Xmx256m", "-XX:+UseSerialGC", "-cp", "/opt/hookline/lib/*", "dev.hookline.cli.HooklineMain"]
+ENTRYPOINT ["java", "-Xms64m", "-Xmx3g", "-XX:+UseSerialGC", "-cp", "/opt/hookline/lib/*", "dev.hookline.cli.HooklineMain"]
 
 FROM flink:2.2.1-java17 AS job
 COPY --from=dist /hookline/target/dist/job/flink-jobs.jar /opt/flink/usrlib/

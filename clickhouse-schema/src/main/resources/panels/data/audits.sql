@@ -3,7 +3,7 @@
 -- about: Whether the tables have each accepted event of all organisations once: the results of hookline audit, the newest first.
 SELECT
     audited_at,
-    multiIf(NOT settled, 'not settled', ok, 'good', 'wrong') AS result,
+    multiIf(NOT settled, 'not settled', ok, 'good', accepted + rows + invented = 0, 'nothing to compare', 'wrong') AS result,
     ifNull(formatDateTime(since, 'since %F %R UTC'), 'all') AS records,
     accepted,
     rows,

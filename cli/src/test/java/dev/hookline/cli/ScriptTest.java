@@ -203,14 +203,14 @@ class ScriptTest {
     ProcessBuilder builder = script("test", "-pl", "cli");
     builder.environment().put("FAKE_EXIT", "3");
     assertThat(run(builder).exitCode()).isEqualTo(3);
-    assertThat(Files.readString(calls)).isEqualTo("mvn -B -T 2 verify -pl cli\n");
+    assertThat(Files.readString(calls)).isEqualTo("mvn -B -T 3 verify -pl cli\n");
   }
 
   @Test
   void theTestsOnContainersRunWhenAskedFor() throws Exception {
     run(script("test", "--containers", "-pl", "a b"));
     assertThat(Files.readString(calls))
-        .isEqualTo("mvn -B -T 2 verify -Dhookline.containers=true -pl a b\n");
+        .isEqualTo("mvn -B -T 3 verify -Dhookline.containers=true -pl a b\n");
   }
 
   @Test

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.cli.deployment.Target;
+import dev.hookline.cli.stack.ClickHouseHttp;
 import dev.hookline.cli.stack.Home;
 import dev.hookline.cli.stack.StackState;
 import dev.hookline.cli.stack.StackState.Phase;
@@ -15,6 +17,7 @@ import dev.hookline.devstack.organisation.Repository;
 import dev.hookline.devstack.organisation.User;
 import dev.hookline.devstack.organisation.Webhook;
 import dev.hookline.devstack.process.ChildProcess;
+import dev.hookline.schema.RefreshableViews;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -117,7 +120,9 @@ abstract class StackChecks {
             () ->
                 assertThat(run("status").out())
                     .contains("behind by 0 records", "last delivery of acme: 20"));
-    // Checked this late so that the views were refreshed in the meantime.
+    ClickHouseHttp writer =
+        Target.load(new Home(home).targetFile(), System.getenv()).writer().orElseThrow();
+    RefreshableViews.refresh("hookline").forEach(statement -> writer.text(statement, "TSV"));
     awaitQuery(
         "SELECT coding_seconds, pickup_seconds, review_seconds, deploy_seconds, lead_seconds,"
             + " link_method FROM v_pull_requests WHERE repo_name = 'acme/till'",

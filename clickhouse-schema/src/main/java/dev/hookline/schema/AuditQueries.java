@@ -101,6 +101,11 @@ public final class AuditQueries {
             + ")");
   }
 
+  /** As {@link #doubledElsewhere}, including copies that FINAL hides. */
+  public String storedElsewhere() {
+    return doubledElsewhere().replace(".v_events", ".normalized_events");
+  }
+
   /**
    * Events with the given identities, at any offset.
    *

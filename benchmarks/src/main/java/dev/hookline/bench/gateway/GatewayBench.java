@@ -115,13 +115,16 @@ public final class GatewayBench extends StackBench {
           c.perSecond(),
           0.6 / (1 / a.perSecond() + 1 / b.perSecond()));
       CpuTimes.of(busy).reportSince(before, c.requests(), size + "(c)", report);
-      report.add(
-          size + "(c) share of requests without a claim",
-          (withoutClaim() - withoutClaim) / c.requests());
-      double gatewayMillis = OpenLoop.run(http, c.perSecond() / 2, time).p99Millis();
+
+      Result half = OpenLoop.run(http, c.perSecond() / 2, time);
+      report.atMost(
+          size + "(c) requests without a claim, %",
+          100 * (withoutClaim() - withoutClaim) / (c.requests() + half.requests()),
+          1);
       double producerMillis = OpenLoop.run(kafka, c.perSecond() / 2, time).p99Millis();
       report.add(size + "(b) p99 at half the rate of (c), ms", producerMillis);
-      report.atMost(size + "(c) p99 at half its rate, ms", gatewayMillis, 3 * producerMillis + 2);
+      report.atMost(
+          size + "(c) p99 at half its rate, ms", half.p99Millis(), 3 * producerMillis + 2);
     }
   }
 

@@ -121,9 +121,11 @@ public final class PipelineBench extends StackBench {
     append(events / 2);
     long all = events + events / 2L;
     progress("(b) after a failover");
+    long restarted = System.nanoTime();
     flink.restart();
     Reply.await(Duration.ofMinutes(3), flink.rest()::runningJob);
     Mark start = new Mark(events, System.nanoTime());
+    report.add("(b) from the restart until the job runs, s", (start.nanos() - restarted) / 1e9);
     Mark later =
         Mark.await(
             flink,

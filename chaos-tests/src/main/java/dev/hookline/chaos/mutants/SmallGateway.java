@@ -124,10 +124,12 @@ final class SmallGateway implements AutoCloseable {
 
     @Override
     public CompletableFuture<PublishOutcome> publish(WebhookRecord record, Duration timeout) {
-      if (mutant.equals(Optional.of(Mutant.DONE_BEFORE_THE_SEND))) {
-        store.complete(new ClaimKey(topicId, record.identity()), record.contentHash()).join();
-      }
-      CompletableFuture<PublishOutcome> outcome = kafka.publish(record, timeout);
+      CompletableFuture<?> before =
+          mutant.equals(Optional.of(Mutant.DONE_BEFORE_THE_SEND))
+              ? store.complete(new ClaimKey(topicId, record.identity()), record.contentHash())
+              : CompletableFuture.completedFuture(null);
+      CompletableFuture<PublishOutcome> outcome =
+          before.thenCompose(done -> kafka.publish(record, timeout));
       sends.add(outcome);
       return mutant.equals(Optional.of(Mutant.ANSWER_WITHOUT_KAFKA))
           ? CompletableFuture.completedFuture(new PublishOutcome.Confirmed(0, 0))

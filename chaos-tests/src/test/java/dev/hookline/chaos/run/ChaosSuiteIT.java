@@ -21,8 +21,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
- * Every kind of fault once, on one stack, under deliveries that go on all the time. The long run,
- * by {@code ./hookline chaos}, has what needs a stack of its own or more time as well: three
+ * Nearly every kind of fault once, on one stack, under deliveries that go on all the time. The long
+ * run, by {@code ./hookline chaos}, has what needs a stack of its own or more time as well: three
  * brokers, a disk that is full, another parallelism.
  */
 class ChaosSuiteIT {
@@ -33,6 +33,20 @@ class ChaosSuiteIT {
   private static final int MOST_RUNS = 3;
 
   private static final Set<FaultKind> LONG_RUN_ONLY = EnumSet.of(FaultKind.RESCALE);
+
+  /**
+   * Orderly restarts that would repeat another test. The rolling restart restarts each part,
+   * FlinkClusterTest and WebhookPipelineTest continue from a savepoint.
+   */
+  private static final Set<FaultKind> COVERED =
+      EnumSet.of(
+          FaultKind.RESTART_GATEWAY,
+          FaultKind.RESTART_KAFKA,
+          FaultKind.RESTART_REDIS,
+          FaultKind.RESTART_TASKMANAGER,
+          FaultKind.RESTART_JOBMANAGER,
+          FaultKind.RESTART_CLICKHOUSE,
+          FaultKind.SAVEPOINT);
 
   private static final Path ROOT = Path.of(System.getProperty("hookline.root"));
 
@@ -49,7 +63,7 @@ class ChaosSuiteIT {
   @Test
   void everyKindOfFaultBitesAndLosesDoublesAndInventsNothing()
       throws InterruptedException, IOException {
-    List<FaultKind> kinds = kinds();
+    List<FaultKind> kinds = kinds().stream().filter(kind -> !COVERED.contains(kind)).toList();
     ChaosSettings settings =
         new ChaosSettings(
             SEED,
@@ -78,7 +92,7 @@ class ChaosSuiteIT {
 
   private static ChaosReport run(ChaosSettings settings) throws InterruptedException {
     return new ChaosRun(
-            settings, seed -> Schedule.ofEach(seed, settings.kinds()), ChaosSuiteIT::print)
+            settings, seed -> Schedule.ofEach(seed, kinds()).without(COVERED), ChaosSuiteIT::print)
         .run(soFar -> {});
   }
 

@@ -38,6 +38,9 @@ public final class Audit {
   /** The most rows from beyond the cut that can be checked. */
   private static final int MAX_BEYOND = 100_000;
 
+  /** The most identities whose row is searched outside the cut. Further ones count as lost. */
+  private static final int MAX_SEARCHED = 100_000;
+
   /** The consequence of windows.fireInterval (5 s) and clickhouse.flushInterval (1 s). */
   private static final Duration FIRING_AND_FLUSH = Duration.ofSeconds(6);
 
@@ -222,6 +225,9 @@ public final class Audit {
     tables.rows(queries.eventRows(), row -> comparison.row(eventRow(row)));
     tables.rows(queries.physicalRows(), row -> comparison.physicalRow(eventRow(row)));
     tables.rows(queries.doubledElsewhere(), row -> comparison.rowElsewhere(eventRow(row)));
+    if (since.isPresent()) {
+      tables.rows(queries.storedElsewhere(), row -> comparison.physicalRowElsewhere(eventRow(row)));
+    }
     findEarlierRows(queries, comparison);
     List<EventRow> beyond = new ArrayList<>();
     // Read the rows before the log's end: a record is in the log before its row exists.
@@ -232,16 +238,13 @@ public final class Audit {
         .forEach(comparison::rowFromNowhere);
   }
 
-  /**
-   * The row of a redelivery may be older than the cut. The search ends when a whole batch is lost.
-   */
+  /** The row of a redelivery may be older than the cut. */
   private void findEarlierRows(AuditQueries queries, AuditComparison comparison) {
-    List<String> asked = List.of();
-    List<String> missing = comparison.missing(AuditQueries.MAX_IDENTITIES);
-    while (!missing.isEmpty() && !Set.copyOf(asked).containsAll(missing)) {
-      tables.rows(queries.rowsOf(missing), row -> comparison.rowElsewhere(eventRow(row)));
-      asked = missing;
-      missing = comparison.missing(AuditQueries.MAX_IDENTITIES);
+    List<String> missing = comparison.missing(MAX_SEARCHED);
+    for (int from = 0; from < missing.size(); from += AuditQueries.MAX_IDENTITIES) {
+      List<String> batch =
+          missing.subList(from, Math.min(missing.size(), from + AuditQueries.MAX_IDENTITIES));
+      tables.rows(queries.rowsOf(batch), row -> comparison.rowElsewhere(eventRow(row)));
     }
   }
 

@@ -259,6 +259,15 @@ public final class AuditComparison {
     }
   }
 
+  /** Adds a stored row from outside the cut whose identity also has a stored row inside it. */
+  void physicalRowElsewhere(EventRow row) {
+    Tally tally = identities.get(IdentityHash.of(row.identity()));
+    if (tally != null) {
+      tally.physicalRows++;
+      example("physical_duplicates", row.identity() + " is also stored for " + row.place());
+    }
+  }
+
   private static String fault(EventRow row, Place place) {
     if (place == null) {
       return "there is no record there";

@@ -336,6 +336,10 @@ class AuditIT {
     assertThat(good.cut().size()).isEqualTo(5);
     assertThat(good.aggregates().cells()).isOne();
 
+    writeAgain("'a'", "3 AS kafka_offset, 0 AS version, generateUUIDv7() AS ingest_block");
+    assertThat(audit(Optional.of(afterB), LIMIT, false).wrongFields())
+        .contains("physical_duplicates");
+
     run("DELETE FROM normalized_events WHERE event_id = 'a'");
     assertThat(audit(Optional.of(afterB), LIMIT, false).wrongFields())
         .containsExactly("lost", "view_difference");

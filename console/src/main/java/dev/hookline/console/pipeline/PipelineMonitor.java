@@ -33,7 +33,8 @@ public final class PipelineMonitor {
       WITH
           (SELECT groupArray((audited_at, ifNull(since, toDateTime64(0, 3, 'UTC')))) FROM v_audits WHERE ok) AS good,
           ifNull(since, toDateTime64(0, 3, 'UTC')) AS start
-      SELECT ok, accepted, unreadable_payloads, greatest(0, dateDiff('second', audited_at, now64(3))) AS age
+      SELECT ok, accepted, unreadable_payloads, dateDiff('second', since, audited_at) AS span,
+          greatest(0, dateDiff('second', audited_at, now64(3))) AS age
       FROM (
           (SELECT * FROM v_audits WHERE ok ORDER BY audited_at DESC LIMIT 1)
           UNION ALL
@@ -88,6 +89,9 @@ public final class PipelineMonitor {
         figures.put("newest_event_age_seconds", stored.path("age").asDouble());
       }
       for (JsonNode audit : clickhouse.query(AUDIT, Map.of()).path("data")) {
+        if (audit.hasNonNull("span")) {
+          figures.put("audit_span_seconds", audit.path("span").asDouble());
+        }
         figures.put("audit_ok", audit.path("ok").asDouble());
         figures.put("audit_accepted", audit.path("accepted").asDouble());
         figures.put("audit_unreadable", audit.path("unreadable_payloads").asDouble());

@@ -106,6 +106,9 @@ public record PipelineStatus(long at, Map<String, PartState> parts, Map<String, 
     String reason =
         "The audit %s ago found none of %s accepted events lost or counted twice, and the job is up to date."
             .formatted(text("audit_age_seconds"), text("audit_accepted"));
+    if (figures.containsKey("audit_span_seconds")) {
+      reason += " It covered only the events of the " + text("audit_span_seconds") + " before it.";
+    }
     return unread == 0
         ? new Completeness("good", "Data is complete", reason)
         : new Completeness(

@@ -62,7 +62,9 @@ public record JavaPart(String name, Path lib, DataFolder folder, Path home) {
   public List<String> jvmOptions(List<String> jvmArgs) {
     Path log4j = Template.write("log4j2.properties", Map.of(), home.resolve("log4j2.properties"));
     List<String> options = new ArrayList<>(jvmArgs);
-    options.addAll(Jvm.options(lib));
+    options.addAll(Jvm.options());
+    options.addAll(ClassArchive.options(lib));
+    options.addAll(List.of("-cp", lib.toAbsolutePath() + "/*"));
     options.add("-Djava.net.preferIPv4Stack=true");
     options.add("-Dlog4j2.configurationFile=" + log4j.toUri());
     options.add("-Dhookline.log=" + folder.log(name));

@@ -27,22 +27,15 @@ public final class Jvm {
     return options;
   }
 
-  /** The options of a process whose class path is a folder of jars. */
-  public static List<String> options(Path lib) {
-    List<String> options = options();
-    options.addAll(ClassArchive.options(lib));
-    options.addAll(List.of("-cp", lib.toAbsolutePath() + "/*"));
-    return options;
-  }
-
   /**
-   * The command line of such a process.
+   * The command line of a process whose class path is a folder of jars.
    *
    * @param heap such as {@code 512m}
    */
   public static List<String> command(String heap, Path lib, String... mainAndArguments) {
     List<String> command = new ArrayList<>(List.of(JAVA.toString(), "-Xmx" + heap));
-    command.addAll(options(lib));
+    command.addAll(options());
+    command.addAll(List.of("-cp", lib.toAbsolutePath() + "/*"));
     command.addAll(List.of(mainAndArguments));
     return command;
   }

@@ -176,8 +176,8 @@ class ServerConnectionTest {
   /** No read timeout ends such a request: the client writes until the socket's buffers are full. */
   @Test
   void abortsARequestThatTheServerDoesNotRead() throws Exception {
-    SealedBlock large = block(400_000);
-    assertThat(large.frame().length).isGreaterThan(12_000_000);
+    SealedBlock large =
+        new SealedBlock(BlockToken.source().get(), 0, 1, 1, new byte[32], new byte[14_000_000]);
     connection = connection(Duration.ofMillis(400));
     server.readNothing();
     long begun = System.nanoTime();

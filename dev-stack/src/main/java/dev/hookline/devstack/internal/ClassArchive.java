@@ -1,6 +1,8 @@
-package dev.hookline.devstack.process;
+package dev.hookline.devstack.internal;
 
 import dev.hookline.devstack.DevStackException;
+import dev.hookline.devstack.process.ChildProcess;
+import dev.hookline.devstack.process.Jvm;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

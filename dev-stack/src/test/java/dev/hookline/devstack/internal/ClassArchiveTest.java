@@ -1,4 +1,4 @@
-package dev.hookline.devstack.process;
+package dev.hookline.devstack.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
