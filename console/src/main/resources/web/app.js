@@ -9,6 +9,8 @@ import { pipelineCard, watchPipeline } from "./pipeline.js";
 
 const REFRESH_MS = 15_000;
 const RETRY_MS = 2_000;
+/** How many cards fill the first screen. The next one must be wide, or the last row would change. */
+const FIRST_SCREEN = { delivery: 4 };
 const PIPELINE_PANELS = ["audits", "rejected-events"];
 const main = document.querySelector("main");
 const [content, scope, problem] = ["page", "scope", "problem"].map((id) => document.getElementById(id));
@@ -32,6 +34,7 @@ const showPage = repeated(async (isOutdated) => {
   if (failure && shown !== asked) showMessage(page);
   setText(problem, !failure ? "" : failure.isFinal ? `Check the filters: ${failure.message}`
     : `${failure.message} The page is not up to date, and keeps trying.`);
+  content.classList.remove("outdated");
   main.ariaBusy = false;
   return failure && !failure.isFinal ? RETRY_MS : REFRESH_MS;
 });
@@ -75,18 +78,24 @@ async function showCards(page, choices, isOutdated) {
     return showMessage(page, choices.org ? `No data: no event of the organisation “${choices.org}” has arrived.`
       : "No data yet. Point a webhook at the gateway, or run “hookline demo”.");
   }
-  // All cards appear at once, so that nothing moves.
-  const panels = pages.get(page);
-  const answers = await Promise.all(
-    panels.map(({ name }) => get("panel", { name, ...filters() }).catch((error) => ({ error }))));
+  // The first screen comes first. The other cards are read when it is drawn, and added below it.
+  const read = (panels) => Promise.all(panels.map(async (panel) =>
+    ({ panel, ...await get("panel", { name: panel.name, ...filters() }).catch((error) => ({ error })) })));
+  const split = FIRST_SCREEN[page] ?? Infinity;
+  const first = await read(pages.get(page).slice(0, split));
   if (isOutdated()) return;
-  const answered = answers.find((answer) => answer.table);
-  if (!answered) throw answers[0].error;
+  const answered = first.find((answer) => answer.table);
+  if (!answered) throw first[0].error;
   if (shown !== asked) showMessage(page);
   shown = asked;
   setText(scope, answered.filter);
-  panels.forEach((panel, i) => showCard(panel, answers[i]));
-  const failed = answers.find((answer) => answer.error);
+  first.forEach((answer) => showCard(answer.panel, answer));
+  content.classList.remove("outdated");
+  await new Promise((resolve) => setTimeout(resolve, 20));
+  const others = await read(pages.get(page).slice(split));
+  if (isOutdated()) return;
+  others.forEach((answer) => showCard(answer.panel, answer));
+  const failed = [...first, ...others].find((answer) => answer.error);
   if (failed) throw failed.error;
 }
 
@@ -114,6 +123,7 @@ function showAddress() {
   if (asked !== link()) {
     asked = link();
     main.ariaBusy = true;
+    content.classList.add("outdated");
     // The numbers come first, unless they are slow.
     Promise.race([showPage(), new Promise((resolve) => setTimeout(resolve, 1_000))]).then(watchPipeline);
   }

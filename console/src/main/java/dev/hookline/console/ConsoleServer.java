@@ -32,8 +32,7 @@ public final class ConsoleServer implements AutoCloseable {
           + " form-action 'self'; frame-ancestors 'none'";
 
   private final AnswerCache answers = new AnswerCache(System::nanoTime);
-  private final PanelApi panels;
-  private final Prefetcher prefetcher;
+
   private final AnalystClient clickhouse;
 
   /** A client of its own, so that slow panels do not look like a ClickHouse that is down. */
@@ -45,8 +44,7 @@ public final class ConsoleServer implements AutoCloseable {
   public ConsoleServer(ConsoleConfig config) {
     clickhouse = config.clickhouse().client();
     monitorClient = config.clickhouse().client();
-    panels = new PanelApi(clickhouse, config.people());
-    prefetcher = new Prefetcher(panels, answers);
+
     server =
         Javalin.create(
             javalin -> {
@@ -68,6 +66,7 @@ public final class ConsoleServer implements AutoCloseable {
   private void addRoutes(JavalinConfig javalin, ConsoleConfig config) {
     AccessCheck access = new AccessCheck(config.password());
 
+    PanelApi panels = new PanelApi(clickhouse, config.people());
     PipelineMonitor pipeline = new PipelineMonitor(config.admin(), config.flink(), monitorClient);
     JsonNode pages = JSON.valueToTree(PanelApi.pages());
     var routes = javalin.routes;
@@ -78,9 +77,6 @@ public final class ConsoleServer implements AutoCloseable {
           request.header("Referrer-Policy", "no-referrer");
           if (!request.path().equals("/readyz")) {
             access.check(request);
-          }
-          if (request.path().equals("/")) {
-            prefetcher.start(parameters(request));
           }
         });
     routes.get("/readyz", request -> request.result("ok\n"));
@@ -132,14 +128,12 @@ public final class ConsoleServer implements AutoCloseable {
    * @return the port
    */
   public int start() {
-    prefetcher.start(Map.of()); // loads the classes that the first page needs
     return server.start().port();
   }
 
   @Override
   public void close() {
     server.stop();
-    prefetcher.close();
     clickhouse.close();
     monitorClient.close();
   }

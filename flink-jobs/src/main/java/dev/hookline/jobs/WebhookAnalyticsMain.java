@@ -55,6 +55,11 @@ public final class WebhookAnalyticsMain {
     settings.set(PipelineOptions.OBJECT_REUSE, true);
     // Nearly every identity is new. Without the filter each would be searched in all files.
     settings.setString("state.backend.rocksdb.use-bloom-filter", "true");
+    // A whole filter of a large file does not stay in the cache, and is read again for each event.
+    settings.setString("state.backend.rocksdb.memory.partitioned-index-filters", "true");
+    // Each checkpoint adds a file, and every fourth file rewrites the first level. So that is
+    // small.
+    settings.setString("state.backend.rocksdb.compaction.level.max-size-level-base", "32mb");
     return settings;
   }
 

@@ -45,7 +45,7 @@ public final class PipelineBench extends StackBench {
       names = "--events",
       paramLabel = "N",
       description = "Of the backlog. Its first half warms up the JVM.")
-  private int events = 300_000;
+  private int events = 200_000;
 
   @Option(names = "--slots", paramLabel = "N", description = "The job's parallelism, 1 to 4.")
   private int slots = 1;
