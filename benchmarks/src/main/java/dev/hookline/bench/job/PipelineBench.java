@@ -1,5 +1,6 @@
 package dev.hookline.bench.job;
 
+import dev.hookline.bench.BenchFailure;
 import dev.hookline.bench.CpuTimes;
 import dev.hookline.bench.Deliveries;
 import dev.hookline.bench.Report;
@@ -45,7 +46,7 @@ public final class PipelineBench extends StackBench {
       names = "--events",
       paramLabel = "N",
       description = "Of the backlog. Its first half warms up the JVM.")
-  private int events = 200_000;
+  private int events = 300_000;
 
   @Option(names = "--slots", paramLabel = "N", description = "The job's parallelism, 1 to 4.")
   private int slots = 1;
@@ -108,7 +109,11 @@ public final class PipelineBench extends StackBench {
     busy.addAll(flink.taskManagers());
     Mark half = Mark.await(flink, committed, mark -> mark.events() >= events / 2);
     CpuTimes before = CpuTimes.of(busy);
-    Mark end = Mark.await(flink, committed, mark -> mark.events() == events);
+    // The source commits its last offsets some 10 s late, so the last tenth is not measured.
+    Mark end = Mark.await(flink, committed, mark -> mark.events() >= events * 0.9);
+    if (end.events() == events) {
+      throw new BenchFailure("the backlog was too short for this machine; use more --events");
+    }
     report.add(variant + ", events/s", end.perSecondSince(half));
     CpuTimes.of(busy).reportSince(before, (double) (end.events() - half.events()), variant, report);
     progress(Math.round(end.perSecondSince(half)) + " events/s");
@@ -117,6 +122,7 @@ public final class PipelineBench extends StackBench {
 
   /** The worst failover: all of Flink is killed, so no JVM has compiled code. */
   private void failOver(FlinkCluster flink, LongSupplier committed) throws InterruptedException {
+    Mark.await(flink, committed, mark -> mark.events() == events);
     flink.kill();
     append(events / 2);
     long all = events + events / 2L;
@@ -131,7 +137,8 @@ public final class PipelineBench extends StackBench {
             flink,
             committed,
             mark ->
-                mark.events() == all || mark.nanos() - start.nanos() >= AFTER_FAILOVER.toNanos());
+                mark.events() >= all - events / 15
+                    || mark.nanos() - start.nanos() >= AFTER_FAILOVER.toNanos());
     report.add("(b) first 30 s after a failover, events/s", later.perSecondSince(start));
     Mark.await(flink, committed, mark -> mark.events() == all);
   }
