@@ -5,7 +5,7 @@ namespace: hookline
 
 resources: [gateway.yaml, job.yaml, console.yaml]
 
-# The targets of ops/images/Dockerfile. Set newName to where you pushed them, and give all the same tag.
+# The targets of ops/images/Dockerfile. Set newName to the pushed image, and use one tag for all.
 images:
   - {name: hookline/gateway, newName: hookline/gateway, newTag: 0.1.0-SNAPSHOT}
   - {name: hookline/job, newName: hookline/job, newTag: 0.1.0-SNAPSHOT}
