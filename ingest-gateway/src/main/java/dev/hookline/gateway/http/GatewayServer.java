@@ -13,6 +13,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Connector;
 import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
@@ -31,7 +32,6 @@ public final class GatewayServer implements AutoCloseable {
       new ScheduledThreadPoolExecutor(1, task -> daemon(task, "body-timer"));
   private final ThreadPoolExecutor writers;
   private final Javalin server;
-  private volatile boolean draining;
 
   /**
    * Creates a server that does not listen yet.
@@ -71,14 +71,14 @@ public final class GatewayServer implements AutoCloseable {
             new WebhookEndpoint.Bounds(bytes, requests, limits.deadline()),
             clock,
             timer,
-            metrics,
-            () -> draining);
+            metrics);
     server = Javalin.create(javalin -> configure(javalin, config.listen(), endpoint));
   }
 
   private static void configure(
       JavalinConfig javalin, InetSocketAddress listen, WebhookEndpoint endpoint) {
     Servers.configure(javalin, listen, new QueuedThreadPool(THREADS, 4));
+    javalin.jetty.clientAbortStatus = Problem.INTERNAL.status();
     javalin.routes.post(WebhookEndpoint.PATH, endpoint::handle);
     javalin.routes.error(
         404, context -> problem(context, Problem.NOT_FOUND, "send to /webhooks/{source}/{org}"));
@@ -105,17 +105,16 @@ public final class GatewayServer implements AutoCloseable {
   }
 
   /**
-   * Closes the server to new connections and waits for in-flight requests.
+   * Closes the server to new connections and requests, and waits for in-flight requests.
    *
    * @param timeout the longest time to wait
    * @return whether all requests were answered
    */
   public boolean drain(Duration timeout) {
-    draining = true;
     for (Connector connector : server.jettyServer().server().getConnectors()) {
       ((ServerConnector) connector).close();
     }
-    return requests.awaitNone(timeout);
+    return requests.drain(timeout);
   }
 
   /**
@@ -129,6 +128,11 @@ public final class GatewayServer implements AutoCloseable {
 
   @Override
   public void close() {
+    // Jetty would answer the remaining requests with statuses of its own. Senders retry a cut
+    // connection, but no 4xx.
+    for (Connector connector : server.jettyServer().server().getConnectors()) {
+      connector.getConnectedEndPoints().forEach(EndPoint::close);
+    }
     server.stop();
     timer.shutdownNow();
     writers.shutdown();

@@ -7,6 +7,7 @@ public final class InFlightRequests {
 
   private final int limit;
   private int count;
+  private boolean draining;
 
   /**
    * Creates a counter at 0.
@@ -18,11 +19,15 @@ public final class InFlightRequests {
   }
 
   synchronized boolean enter() {
-    if (count >= limit) {
+    if (draining || count >= limit) {
       return false;
     }
     count++;
     return true;
+  }
+
+  synchronized boolean isDraining() {
+    return draining;
   }
 
   synchronized void exit() {
@@ -40,12 +45,13 @@ public final class InFlightRequests {
   }
 
   /**
-   * Waits until no request is in flight.
+   * Admits no more requests, and waits until none is in flight.
    *
    * @param timeout the longest time to wait
    * @return whether no request is in flight
    */
-  public synchronized boolean awaitNone(Duration timeout) {
+  public synchronized boolean drain(Duration timeout) {
+    draining = true;
     long end = System.nanoTime() + timeout.toNanos();
     try {
       for (long left = timeout.toMillis(); count > 0 && left > 0; ) {

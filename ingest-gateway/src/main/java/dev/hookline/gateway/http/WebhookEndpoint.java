@@ -15,7 +15,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
-import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,7 +36,6 @@ final class WebhookEndpoint {
   private final Clock clock;
   private final ScheduledExecutorService timer;
   private final GatewayMetrics metrics;
-  private final BooleanSupplier draining;
 
   WebhookEndpoint(
       DeliveryCheck check,
@@ -45,8 +43,7 @@ final class WebhookEndpoint {
       Bounds bounds,
       Clock clock,
       ScheduledExecutorService timer,
-      GatewayMetrics metrics,
-      BooleanSupplier draining) {
+      GatewayMetrics metrics) {
     this.check = check;
     this.handler = handler;
     this.bytes = bounds.bytes();
@@ -55,7 +52,6 @@ final class WebhookEndpoint {
     this.clock = clock;
     this.timer = timer;
     this.metrics = metrics;
-    this.draining = draining;
   }
 
   /** The limits of one gateway. */
@@ -78,15 +74,17 @@ final class WebhookEndpoint {
 
   private CompletableFuture<Answer> answer(
       Context context, boolean entered, Deadline limit, Instant receivedAt) {
-    if (!entered) {
-      return CompletableFuture.completedFuture(
-          Answer.problem(Problem.BUSY, "too many requests are in flight; send again later"));
-    }
+
     InFlightBytes.Reservation memory = bytes.open();
     String source = context.pathParam("source");
     String org = context.pathParam("org");
     RequestHeaders headers = name -> Optional.ofNullable(context.header(name));
     try {
+      if (!entered) {
+        String cause =
+            requests.isDraining() ? "the gateway is stopping" : "too many requests are in flight";
+        return refuse(context, memory, Answer.problem(Problem.BUSY, cause + "; send again later"));
+      }
       Optional<Answer> refusal =
           check
               .beforeReading(source, org, headers, receivedAt)
@@ -149,7 +147,7 @@ final class WebhookEndpoint {
     answer
         .retryAfter()
         .ifPresent(time -> context.header("Retry-After", Long.toString(time.toSeconds())));
-    if (draining.getAsBoolean()) {
+    if (requests.isDraining()) {
       context.header("Connection", "close");
     }
     // Senders must not create new values of a metric's label.

@@ -51,8 +51,8 @@ class BoundsTest {
     InFlightRequests requests = new InFlightRequests(1);
     assertThat(requests.enter()).isTrue();
     assertThat(requests.enter()).isFalse();
-    assertThat(requests.awaitNone(Duration.ofMillis(20))).isFalse();
+    assertThat(requests.drain(Duration.ofMillis(20))).isFalse();
     requests.exit();
-    assertThat(requests.awaitNone(Duration.ofMillis(20))).isTrue();
+    assertThat(requests.drain(Duration.ofMillis(20))).isTrue();
   }
 }
