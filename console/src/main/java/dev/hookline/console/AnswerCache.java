@@ -7,22 +7,15 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
-/**
- * The API's answers of the last five seconds. Equal requests at the same time share one query.
- * Failures are not kept.
- */
+/** The API's answers of the last five seconds. Failures are not kept. */
 final class AnswerCache {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final int BYTES = 8 << 20;
   private static final Duration TIME = Duration.ofSeconds(5);
 
-  private final Map<Key, CompletableFuture<byte[]>> running = new ConcurrentHashMap<>();
   private final Cache<Key, byte[]> answers;
 
   private record Key(String name, Map<String, String> parameters) {}
@@ -41,19 +34,6 @@ final class AnswerCache {
   byte[] get(
       String name, Map<String, String> parameters, Function<Map<String, String>, Object> endpoint) {
     Key key = new Key(name, Map.copyOf(parameters));
-    CompletableFuture<byte[]> own = new CompletableFuture<>();
-    CompletableFuture<byte[]> other = running.putIfAbsent(key, own);
-    try {
-      return (other == null ? own.completeAsync(() -> read(key, endpoint), Runnable::run) : other)
-          .join();
-    } catch (CompletionException e) {
-      throw e.getCause() instanceof RuntimeException cause ? cause : e;
-    } finally {
-      running.remove(key, own);
-    }
-  }
-
-  private byte[] read(Key key, Function<Map<String, String>, Object> endpoint) {
     byte[] json = answers.getIfPresent(key);
     if (json == null) {
       try {
