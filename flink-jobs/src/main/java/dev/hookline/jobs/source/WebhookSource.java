@@ -4,6 +4,7 @@ import dev.hookline.contract.Topics;
 import dev.hookline.contract.settings.KafkaAccess;
 import dev.hookline.jobs.JobConfig;
 import java.io.IOException;
+import java.util.Map;
 import java.util.Properties;
 import org.apache.flink.api.common.typeinfo.TypeInformation;
 import org.apache.flink.api.connector.source.Boundedness;
@@ -27,6 +28,9 @@ import org.apache.flink.connector.kafka.source.split.KafkaPartitionSplit;
 import org.apache.flink.core.io.SimpleVersionedSerializer;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.consumer.OffsetCommitCallback;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /**
@@ -122,7 +126,15 @@ public final class WebhookSource
     return new KafkaSourceReader<>(
         queue,
         new KafkaSourceFetcherManager(
-            queue, () -> new OneFetchAtATime(consumer, context, metrics), finished -> {}),
+            queue, () -> new OneFetchAtATime(consumer, context, metrics), finished -> {}) {
+          /** Without the wake-up a commit waits for the running poll: 10 s on an idle topic. */
+          @Override
+          public void commitOffsets(
+              Map<TopicPartition, OffsetAndMetadata> offsets, OffsetCommitCallback callback) {
+            super.commitOffsets(offsets, callback);
+            fetchers.values().forEach(fetcher -> fetcher.getSplitReader().wakeUp());
+          }
+        },
         new KafkaRecordEmitter<>(new LogRecordDeserializer()),
         options,
         context,
