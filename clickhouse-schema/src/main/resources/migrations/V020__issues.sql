@@ -73,7 +73,8 @@ WITH
                 summary String, description String, created String, updated String, duedate String,
                 resolutiondate String, issuetype Tuple(name String),
                 priority Tuple(name String), status Tuple(name String, statusCategory Tuple(key String)),
-                assignee Tuple(accountId String, key String, name String), labels Array(String))))') AS body,
+                assignee Tuple(accountId String, key String, name String), labels Array(String))),
+        changelog Tuple(id String))') AS body,
     (body).issue.fields AS fields,
     (fields).status.statusCategory.key = 'done' AS done,
     time((fields).updated) AS updated_at
@@ -101,7 +102,8 @@ SELECT
     concat(extract((body).issue.self, '^(https?://.+?)/rest/'), '/browse/', issue_key) AS url,
     toUInt64(toUnixTimestamp64Milli(assumeNotNull(updated_at))) * 4194304
         + multiIf(deleted, 3, done, 2, event_type = 'jira:issue_created', 0, 1) * 524288
-        + cityHash64(payload) % 524288 AS version
+        -- Of two changes at the same time, the later one has the higher id.
+        + toUInt64OrZero((body).changelog.id) % 4096 * 128 + cityHash64(payload) % 128 AS version
 FROM ${database}.normalized_events
 WHERE source = 'jira' AND startsWith(event_type, 'jira:issue_')
     AND id > 0 AND time((fields).created) IS NOT NULL AND updated_at IS NOT NULL;
