@@ -51,6 +51,15 @@ x-command: &command
     HOOKLINE_WRITER_PASSWORD: "${HOOKLINE_WRITER_PASSWORD:-}"
     HOOKLINE_MIGRATION_USER: "${HOOKLINE_MIGRATION_USER:-}"
     HOOKLINE_MIGRATION_PASSWORD: "${HOOKLINE_MIGRATION_PASSWORD:-}"
+    HOOKLINE_ORG: "${HOOKLINE_ORG:-}"
+    HOOKLINE_GITHUB_URL: "${HOOKLINE_GITHUB_URL:-}"
+    HOOKLINE_GITHUB_OWNER: "${HOOKLINE_GITHUB_OWNER:-}"
+    HOOKLINE_GITHUB_TOKEN: "${HOOKLINE_GITHUB_TOKEN:-}"
+    HOOKLINE_GITHUB_APP_ID: "${HOOKLINE_GITHUB_APP_ID:-}"
+    HOOKLINE_GITHUB_APP_KEY: "${HOOKLINE_GITHUB_APP_KEY:-}"
+    HOOKLINE_JIRA_URL: "${HOOKLINE_JIRA_URL:-}"
+    HOOKLINE_JIRA_USER: "${HOOKLINE_JIRA_USER:-}"
+    HOOKLINE_JIRA_TOKEN: "${HOOKLINE_JIRA_TOKEN:-}"
     HOOKLINE_GATEWAY_CONFIG: /etc/hookline/gateway.yaml
     HOOKLINE_GITHUB_SECRET: "${HOOKLINE_GITHUB_SECRET:-}"
     HOOKLINE_JIRA_SECRET: "${HOOKLINE_JIRA_SECRET:-}"
@@ -129,6 +138,14 @@ services:
     <<: *command
     profiles: [commands]
     restart: "no"
+
+  # Has GitHub send missed deliveries again: docker compose --profile reconciler up -d
+  reconciler:
+    <<: *command
+    image: hookline/reconciler:0.1.0-SNAPSHOT
+    profiles: [reconciler]
+    command: [reconcile, github, --every, "10"]
+    depends_on: {migrations: {condition: service_completed_successfully}}
 
   kafka:
     image: apache/kafka:4.4.0

@@ -31,10 +31,12 @@ FROM eclipse-temurin:17.0.16_8-jre-jammy AS cli
 COPY --from=dist /hookline/target/dist/lib/cli /opt/hookline/lib
 COPY --from=examples /examples /opt/hookline/cache/npm/octokit-webhooks-examples-7.6.1-0dee94dd707a
 COPY conf/compose.yaml /etc/hookline/target.yaml
+COPY conf/apis.yaml /opt/hookline/conf/
 ENV HOOKLINE_TARGET=/etc/hookline/target.yaml HOOKLINE_CACHE=/opt/hookline/cache HOOKLINE_HOME=/tmp/hookline
 USER 10001:10001
 WORKDIR /tmp
-ENTRYPOINT ["java", "-Xms64m", "-Xmx3g", "-XX:+UseSerialGC", "-cp", "/opt/hookline/lib/*", "dev.hookline.cli.HooklineMain"]
+ENTRYPOINT ["java", "-Xms64m", "-Xmx3g", "-XX:+UseSerialGC", "-Dhookline.root=/opt/hookline", \
+  "-cp", "/opt/hookline/lib/*", "dev.hookline.cli.HooklineMain"]
 
 FROM flink:2.2.1-java17 AS job
 COPY --from=dist /hookline/target/dist/job/flink-jobs.jar /opt/flink/usrlib/

@@ -69,12 +69,17 @@ public record CliContext(
 
   /** This context with a value for a variable that is not set. */
   public CliContext withDefault(String variable, String value) {
-    Map<String, String> variables = new HashMap<>(environment);
-    variables.putIfAbsent(variable, value);
-    return new CliContext(variables, root, dist, home, out, err);
+    return with(variable, environment.getOrDefault(variable, value));
   }
 
   private static PrintStream stream(FileDescriptor descriptor) {
     return new PrintStream(new FileOutputStream(descriptor), true, StandardCharsets.UTF_8);
+  }
+
+  /** This context with another value of a variable. */
+  public CliContext with(String variable, String value) {
+    Map<String, String> variables = new HashMap<>(environment);
+    variables.put(variable, value);
+    return new CliContext(variables, root, dist, home, out, err);
   }
 }

@@ -7,10 +7,12 @@ import dev.hookline.cli.command.DemoCommand;
 import dev.hookline.cli.command.DownCommand;
 import dev.hookline.cli.command.ExplainCommand;
 import dev.hookline.cli.command.FreshnessCommand;
+import dev.hookline.cli.command.ImportCommand;
 import dev.hookline.cli.command.LogsCommand;
 import dev.hookline.cli.command.MigrateCommand;
 import dev.hookline.cli.command.PanelCommand;
 import dev.hookline.cli.command.QueryCommand;
+import dev.hookline.cli.command.ReconcileCommand;
 import dev.hookline.cli.command.RefillCommand;
 import dev.hookline.cli.command.ReportCommand;
 import dev.hookline.cli.command.SendCommand;
@@ -42,6 +44,8 @@ import picocli.CommandLine.ScopeType;
       DownCommand.class,
       StatusCommand.class,
       SendCommand.class,
+      ImportCommand.class,
+      ReconcileCommand.class,
       PanelCommand.class,
       ExplainCommand.class,
       ReportCommand.class,

@@ -80,6 +80,14 @@ class DemoIT {
 
   @Nested
   @Order(2)
+  class Completeness extends CompletenessChecks {
+    Completeness() {
+      super(HOME);
+    }
+  }
+
+  @Nested
+  @Order(3)
   class Commands extends StackChecks {
     Commands() {
       super(HOME, process);

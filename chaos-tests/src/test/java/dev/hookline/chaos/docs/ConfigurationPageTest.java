@@ -1,5 +1,6 @@
 package dev.hookline.chaos.docs;
 
+import dev.hookline.cli.api.ApiConfig;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.cli.deployment.Target;
@@ -39,7 +40,8 @@ class ConfigurationPageTest {
         Arguments.of("Gateway", GatewayConfig.class),
         Arguments.of("Job", JobConfig.class),
         Arguments.of("Console", ConsoleConfig.class),
-        Arguments.of("Commands", Target.class));
+        Arguments.of("Providers' APIs", ApiConfig.class),
+Arguments.of("Commands", Target.class));
   }
 
   @ParameterizedTest

@@ -1,5 +1,6 @@
 package dev.hookline.cli.audit;
 
+import dev.hookline.cli.CliFailure;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -37,4 +38,14 @@ public interface Waiting {
    * @throws InterruptedException when the thread is interrupted
    */
   void pause(Duration length) throws InterruptedException;
+
+  /** As {@link #pause}, but an interrupt ends the command. */
+  default void pauseOrFail(Duration length) {
+    try {
+      pause(length);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw CliFailure.undecided("interrupted", e);
+    }
+  }
 }

@@ -10,6 +10,7 @@ import dev.hookline.cli.Terminal;
 import dev.hookline.cli.deployment.Target;
 import dev.hookline.cli.deployment.TargetStatus;
 import dev.hookline.cli.deployment.WebhookLog;
+import dev.hookline.cli.reconcile.HookCompleteness;
 import dev.hookline.cli.stack.Home;
 import dev.hookline.cli.stack.StackState;
 import dev.hookline.cli.stack.StackState.StackProcess;
@@ -100,6 +101,7 @@ public final class StatusCommand implements Callable<Integer> {
     status
         .lastDelivery()
         .forEach((org, time) -> terminal.say("last delivery of " + org + ": " + time));
+    status.hooks().forEach(hook -> terminal.say(hook.text()));
     target.console().ifPresent(page -> terminal.say("web page: " + page));
     status.problems().forEach(terminal::note);
   }
@@ -139,6 +141,9 @@ public final class StatusCommand implements Callable<Integer> {
         status.checkpointAge().map(StatusCommand::seconds).orElse(null));
     ObjectNode deliveries = result.putObject("last_delivery");
     status.lastDelivery().forEach(deliveries::put);
+    status.hooks().stream()
+        .map(HookCompleteness::json)
+        .forEach(result.putArray("completeness")::add);
     ArrayNode problems = result.putArray("problems");
     status.problems().forEach(problems::add);
     return result;

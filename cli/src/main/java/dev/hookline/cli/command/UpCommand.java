@@ -9,10 +9,12 @@ import dev.hookline.cli.deployment.HealthChecks.Server;
 import dev.hookline.cli.deployment.Target;
 import dev.hookline.cli.stack.DetachedSupervisor;
 import dev.hookline.cli.stack.Home;
+import dev.hookline.cli.stack.StackSettings;
 import dev.hookline.cli.stack.StackState;
 import dev.hookline.cli.stack.StackState.Phase;
 import dev.hookline.cli.stack.Supervisor;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -30,7 +32,7 @@ import picocli.CommandLine.Option;
     mixinStandardHelpOptions = true)
 public final class UpCommand implements Callable<Integer> {
 
-  private final CliContext context;
+  private CliContext context;
 
   @Option(
       names = "--detach",
@@ -43,6 +45,13 @@ public final class UpCommand implements Callable<Integer> {
       description = "The gateway's configuration; conf/demo.yaml unless given.")
   private Path config;
 
+  @Option(
+      names = "--with",
+      split = ",",
+      paramLabel = "PART",
+      description = "Also start: reconciler.")
+  private List<String> with;
+
   @Option(names = "--json", description = "Print one JSON object: supervisor, endpoints{}.")
   private boolean json;
 
@@ -52,6 +61,9 @@ public final class UpCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
+    if (with != null) {
+      context = context.with(StackSettings.WITH, String.join(",", with));
+    }
     Terminal terminal = context.terminal(json);
     Home home = new Home(context.home());
     Path gatewayConfig = config == null ? context.root().resolve("conf/demo.yaml") : config;
@@ -76,6 +88,13 @@ public final class UpCommand implements Callable<Integer> {
   }
 
   private void refuseOtherConfig(StackState running) {
+    for (String part : StackSettings.optionalParts(context)) {
+      if (running.phase() == Phase.READY
+          && running.processes().stream().noneMatch(process -> process.name().equals(part))) {
+        throw CliFailure.undecided(
+            "a stack is up without the " + part + ": run './hookline down' first");
+      }
+    }
     if (config != null
         && !config.toAbsolutePath().normalize().toString().equals(running.gatewayConfig())) {
       throw CliFailure.undecided(

@@ -5,6 +5,7 @@ import dev.hookline.cli.CliFailure;
 import dev.hookline.cli.deployment.HealthChecks.Health;
 import dev.hookline.cli.deployment.HealthChecks.Server;
 import dev.hookline.cli.deployment.HealthChecks.State;
+import dev.hookline.cli.reconcile.HookCompleteness;
 import dev.hookline.devstack.flink.FlinkRest;
 import dev.hookline.devstack.flink.Reply;
 import java.time.Duration;
@@ -25,6 +26,7 @@ public final class TargetStatus {
   private final Map<Server, Health> servers = new EnumMap<>(Server.class);
   private final Map<String, String> lastDelivery = new TreeMap<>();
   private final List<String> problems = new ArrayList<>();
+  private List<HookCompleteness> hooks = List.of();
   private String jobState = "unknown";
   private boolean jobRuns;
   private Optional<WebhookLog.Lag> lag = Optional.empty();
@@ -88,6 +90,7 @@ public final class TargetStatus {
               "SELECT org, formatDateTime(max(received_at), '%Y-%m-%dT%H:%i:%SZ') FROM v_events"
                   + " GROUP BY org",
               (JsonNode row) -> lastDelivery.put(row.get(0).asText(), row.get(1).asText()));
+      hooks = HookCompleteness.read(target.analyst());
     } catch (CliFailure e) {
       problems.add("no last delivery: " + e.getMessage());
     }
@@ -106,6 +109,11 @@ public final class TargetStatus {
   /** Flink's name of the job's state, or {@code unknown}. */
   public String jobState() {
     return jobState;
+  }
+
+  /** How far each hook is complete. */
+  public List<HookCompleteness> hooks() {
+    return hooks;
   }
 
   /** How far the job is behind. */

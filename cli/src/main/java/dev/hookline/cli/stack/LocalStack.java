@@ -10,6 +10,7 @@ import dev.hookline.devstack.flink.FlinkCluster;
 import dev.hookline.devstack.flink.FlinkJob;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -33,6 +34,7 @@ final class LocalStack implements AutoCloseable {
   private volatile DevStack parts;
   private volatile ServerProcess gateway;
   private volatile ServerProcess console;
+  private volatile ServerProcess reconciler;
 
   /**
    * Starts nothing yet, so that what {@link #start} has started can be closed at any moment.
@@ -90,6 +92,19 @@ final class LocalStack implements AutoCloseable {
                 settings.console(),
                 settings.console(),
                 new Home(context.home()).logs().resolve("console.log")));
+    if (settings.has(StackSettings.RECONCILER)) {
+      Home home = new Home(context.home());
+      reconciler =
+          ServerProcess.startReconciler(
+              new ServerProcess.Launch(
+                  "reconciler",
+                  settings.lib("cli"),
+                  settings.apiConfig(),
+                  Map.of("HOOKLINE_TARGET", home.targetFile().toString()),
+                  "",
+                  "",
+                  home.logs().resolve("reconciler.log")));
+    }
   }
 
   /** ClickHouse, once it was started. */
@@ -118,7 +133,7 @@ final class LocalStack implements AutoCloseable {
         }
       }
     }
-    Stream.of(gateway, console).filter(Objects::nonNull).forEach(processes::add);
+    Stream.of(gateway, console, reconciler).filter(Objects::nonNull).forEach(processes::add);
     return processes;
   }
 
@@ -126,9 +141,8 @@ final class LocalStack implements AutoCloseable {
   @Override
   public void close() {
     try {
-      if (console != null) {
-        console.kill(); // it has no state
-      }
+      // They have no state.
+      Stream.of(reconciler, console).filter(Objects::nonNull).forEach(ServerProcess::kill);
       if (gateway != null) {
         step.accept("Stopping gateway ...");
         gateway.close();

@@ -1,5 +1,6 @@
 package dev.hookline.cli.stack;
 
+import dev.hookline.cli.HooklineMain;
 import dev.hookline.devstack.Service;
 import dev.hookline.devstack.process.ChildProcess;
 import dev.hookline.devstack.process.ChildProcess.Signal;
@@ -11,26 +12,25 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 
-/**
- * The gateway or the console as a process of its own, from the same main and file that a container
- * uses.
- */
+/** A program of ours as a process of its own, from the same main and file that a container uses. */
 public final class ServerProcess implements Service {
 
   private static final Duration START_LIMIT = Duration.ofSeconds(90);
   private static final Duration PROBE_LIMIT = Duration.ofSeconds(2);
 
   private final Launch launch;
-  private final String main;
-  private final String heap;
+  private final List<String> command;
   private final HttpClient http = HttpClient.newBuilder().connectTimeout(PROBE_LIMIT).build();
   private volatile ChildProcess child;
 
-  private ServerProcess(Launch launch, String main, String heap) {
-    this.main = main;
-    this.heap = heap;
+  private ServerProcess(Launch launch, String main, String heap, String... arguments) {
+    this.command = new ArrayList<>(Jvm.command(heap, launch.lib(), main));
+command.addAll(List.of(arguments));
+    command.addAll(List.of("--config", launch.config().toString()));
     this.launch = launch;
   }
 
@@ -42,7 +42,7 @@ public final class ServerProcess implements Service {
    * @param config its configuration file
    * @param environment the variables that the file refers to
    * @param endpoint where it serves, such as {@code http://127.0.0.1:8080}
-   * @param admin where it answers {@code /readyz}
+   * @param admin where it answers {@code /readyz}; empty if it serves nothing
    * @param log what it prints
    */
   public record Launch(
@@ -80,17 +80,24 @@ public final class ServerProcess implements Service {
     return console;
   }
 
+  /** Starts {@code reconcile github}, to run every ten minutes. */
+  static ServerProcess startReconciler(Launch launch) {
+    ServerProcess reconciler =
+        new ServerProcess(
+            launch, HooklineMain.class.getName(), "1g", "reconcile", "github", "--every=10");
+    reconciler.begin();
+    return reconciler;
+  }
+
   private void begin() {
     ChildProcess started =
-        ChildProcess.builder(
-                name(),
-                Jvm.command(heap, launch.lib(), main, "--config", launch.config().toString()))
-            .environment(launch.environment())
-            .log(log())
-            .start();
+        ChildProcess.builder(name(), command).environment(launch.environment()).log(log()).start();
     child = started;
     try {
-      started.awaitReady("a 200 of " + launch.admin() + "/readyz", this::isReady, START_LIMIT);
+      started.awaitReady(
+          "a 200 of " + launch.admin() + "/readyz",
+          () -> launch.admin().isEmpty() || isReady(),
+          START_LIMIT);
     } catch (RuntimeException e) {
       started.kill();
       throw e;

@@ -2,6 +2,7 @@ package dev.hookline.cli.stack;
 
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.CliFailure;
+import dev.hookline.cli.api.ApiConfig;
 import dev.hookline.console.ConsoleConfig;
 import dev.hookline.contract.settings.SettingException;
 import dev.hookline.contract.settings.Settings;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * What is decided before the first process of a local stack starts: its files, its ports, and the
@@ -28,6 +30,12 @@ public final class StackSettings {
   public static final List<String> PORTS =
       List.of("gateway", "admin", "kafka", "redis", "flink", "clickhouse", "console");
 
+  /** The variable with the optional parts to start, separated by commas. */
+  public static final String WITH = "HOOKLINE_WITH";
+
+  static final String RECONCILER = "reconciler";
+
+  private static final List<String> OPTIONAL_PARTS = List.of(RECONCILER);
   private static final int MAX_PORT = 65_535;
 
   private final CliContext context;
@@ -67,7 +75,39 @@ public final class StackSettings {
                     : ""));
       }
     }
+    if (settings.has(RECONCILER)) {
+      ApiConfig apis = Settings.load(settings.apiConfig(), ApiConfig.class, context.environment());
+      if (apis.org().isEmpty() || apis.github().token().or(apis.github()::appKey).isEmpty()) {
+        throw CliFailure.undecided(
+            "the reconciler needs HOOKLINE_ORG, and HOOKLINE_GITHUB_TOKEN or an App; see docs/reconcile.md");
+      }
+    }
     return settings;
+  }
+
+  /**
+   * The optional parts that are asked for.
+   *
+   * @throws CliFailure if one is unknown
+   */
+  public static List<String> optionalParts(CliContext context) {
+    List<String> parts =
+        Stream.of(context.environment().getOrDefault(WITH, "").split(","))
+            .filter(part -> !part.isEmpty())
+            .toList();
+    if (!OPTIONAL_PARTS.containsAll(parts)) {
+      throw CliFailure.undecided(
+          "--with takes " + String.join(" and ", OPTIONAL_PARTS) + "; got " + parts);
+    }
+    return parts;
+  }
+
+  boolean has(String optionalPart) {
+    return optionalParts(context).contains(optionalPart);
+  }
+
+  Path apiConfig() {
+    return context.root().resolve("conf/apis.yaml");
   }
 
   /**

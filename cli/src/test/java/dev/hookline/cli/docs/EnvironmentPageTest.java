@@ -32,7 +32,7 @@ class EnvironmentPageTest {
   @Test
   void everyVariableThatIsReadIsDocumentedAndNoOther() throws IOException {
     Set<String> documented = new TreeSet<>();
-    for (String line : Files.readAllLines(ROOT.resolve("docs/configuration.md"))) {
+    for (String line : Files.readAllLines(ROOT.resolve("docs/environment.md"))) {
       if (line.startsWith("| `HOOKLINE_")) {
         Matcher name = VARIABLE.matcher(line.substring(0, line.indexOf(" | ")));
         while (name.find()) {

@@ -19,6 +19,7 @@ public final class SqlFiles {
           "V004__rejected_events.sql",
           "V005__employee_metrics_hourly.sql",
           "V006__events_by_hour.sql",
+          "V008__completeness.sql",
           "V009__audits.sql",
           "V010__accounts.sql",
           "V011__repositories.sql",
@@ -77,6 +78,7 @@ public final class SqlFiles {
           "data/events.sql",
           "data/event-types.sql",
           "data/rejected-events.sql",
+          "data/completeness.sql",
           "data/audits.sql");
 
   /** Explanations of metrics. */

@@ -19,6 +19,7 @@ public final class PipelineMonitor {
       """
       SELECT count() AS rows, greatest(0, dateDiff('second', max(received_at), now64(3))) AS age,
         sum(payload.null) AS too_large, (SELECT count() FROM v_rejected_events) AS rejected,
+          (SELECT sum(missing) FROM v_completeness) AS missing,
         (SELECT max(ifNull(dateDiff('second', last_success_time, now()), uptime()))
           FROM system.view_refreshes WHERE database = currentDatabase()) AS refresh_age
       FROM normalized_events
@@ -83,6 +84,7 @@ public final class PipelineMonitor {
       JsonNode stored = clickhouse.query(STORED, Map.of()).at("/data/0");
       figures.put("rows", stored.path("rows").asDouble());
       figures.put("rejected", stored.path("rejected").asDouble());
+      figures.put("missing", stored.path("missing").asDouble());
       figures.put("too_large", stored.path("too_large").asDouble());
       figures.put("refresh_age_seconds", stored.path("refresh_age").asDouble());
       if (stored.path("rows").asLong() > 0) {

@@ -85,6 +85,11 @@ public record PipelineStatus(long at, Map<String, PartState> parts, Map<String, 
     if (age("running_seconds") < Math.min(STARTING_SECONDS, age("audit_age_seconds"))) {
       return Optional.of("The job has just started, and may still be catching up.");
     }
+    if (figures.getOrDefault("missing", 0.0) > 0) {
+      return Optional.of(
+          text("missing")
+              + " deliveries of GitHub have not arrived. 'hookline reconcile github' asks for them.");
+    }
     if (age("refresh_age_seconds") > STALE_VIEW_SECONDS) {
       return Optional.of(
           "ClickHouse no longer refreshes the numbers. Its table system.view_refreshes shows why.");

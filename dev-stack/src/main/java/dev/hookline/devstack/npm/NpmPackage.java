@@ -26,8 +26,9 @@ import java.util.stream.Stream;
  * @param name such as {@code @octokit/webhooks-examples}
  * @param version the exact version
  * @param integrity {@code sha512-<base64>}, as in a lock file
+ * @param path the only file or folder to unpack; empty for all
  */
-public record NpmPackage(String name, String version, String integrity) {
+public record NpmPackage(String name, String version, String integrity, String path) {
 
   /** The ClickHouse engine as a library for Linux on x64: 178 MB packed, 566 MB unpacked. */
   public static final NpmPackage CHDB_LINUX_X64 =
@@ -51,6 +52,11 @@ public record NpmPackage(String name, String version, String integrity) {
     if (!integrity.startsWith(SHA512) || checksum(integrity).length != 64) {
       throw new IllegalArgumentException("integrity: expected sha512-<base64>, got " + integrity);
     }
+  }
+
+  /** A whole package. */
+  public NpmPackage(String name, String version, String integrity) {
+    this(name, version, integrity, "");
   }
 
   /** The package's folder in the user's cache, downloaded if it is missing. */
@@ -88,7 +94,7 @@ public record NpmPackage(String name, String version, String integrity) {
                 id() + ": the downloaded package does not have the checksum " + integrity);
           }
           progress.accept("Unpacking " + id() + " ...");
-          run(work, UNPACK_LIMIT, List.of("tar", "-xzf", tarball.toString()));
+          run(work, UNPACK_LIMIT, List.of("tar", "-xzf", tarball.toString(), "package/" + path));
           return work.resolve("package");
         });
   }

@@ -77,6 +77,18 @@ public final class JiraIssue {
     update(who, at, "issue_assigned", List.of(change));
   }
 
+  /** Writes a comment. */
+  public void comment(User who, Instant at) {
+    Json comment =
+        Json.of("id", Long.toString(organisation.nextId()), "author", who.jiraJson())
+            .put("created", time(at), "body", "Seen it too.");
+    Json body =
+        Json.of("timestamp", at.toEpochMilli(), "webhookEvent", "comment_created")
+            .put("comment", comment)
+            .put("issue", Json.of("id", Long.toString(id), "key", key, "fields", fields));
+    organisation.send("jira", "comment_created", at, body);
+  }
+
   private Json moveTo(JiraStatus to) {
     JiraStatus from = status;
     status = to;

@@ -63,7 +63,8 @@ record ValueType<T>(String form, String example, Function<String, T> parse) {
     if (given.isEmpty()) {
       throw new SettingException(path, "is missing; set it to " + wanted);
     }
-    if (given.lines().count() > 1) {
+    // Only a key as PEM has several lines.
+    if (given.lines().count() > 1 && !given.startsWith("-----BEGIN ")) {
       throw new SettingException(path, "has a line end inside; write it on one line");
     }
     try {

@@ -1,0 +1,50 @@
+package dev.hookline.cli.command;
+
+import dev.hookline.cli.CliContext;
+import dev.hookline.cli.CliFailure;
+import dev.hookline.cli.api.ApiConfig;
+import dev.hookline.contract.EventIdentity;
+import dev.hookline.contract.settings.SettingException;
+import dev.hookline.contract.settings.Settings;
+import java.nio.file.Path;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/** What the commands that read a provider's API have in common. */
+final class ApiOptions {
+  @Option(names = "--org", description = "The organisation, as in the address of its webhooks.")
+  private Optional<String> org = Optional.empty();
+
+  @Option(
+      names = "--config",
+      paramLabel = "FILE",
+      description = "Addresses and tokens. Default: conf/apis.yaml, which reads the environment.")
+  private Optional<Path> file = Optional.empty();
+
+  ApiConfig load(CliContext context) {
+    try {
+      return Settings.load(
+          file.orElse(context.root().resolve("conf/apis.yaml")),
+          ApiConfig.class,
+          context.environment());
+    } catch (SettingException e) {
+      throw CliFailure.undecided(e.getMessage(), e);
+    }
+  }
+
+  String org(ApiConfig config) {
+    String name =
+        org.or(config::org)
+            .orElseThrow(
+                () ->
+                    CliFailure.undecided(
+                        "the organisation is missing; use --org or set HOOKLINE_ORG"));
+    if (!EventIdentity.isOrg(name)) {
+      throw CliFailure.undecided(
+          "--org must be 1 to 64 of a-z, 0-9, _ and -; got '"
+              + name
+              + "'. For another name at GitHub set HOOKLINE_GITHUB_OWNER");
+    }
+    return name;
+  }
+}

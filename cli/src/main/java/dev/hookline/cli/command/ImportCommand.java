@@ -1,0 +1,123 @@
+package dev.hookline.cli.command;
+
+import static dev.hookline.cli.importer.Payloads.object;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.hookline.cli.CliContext;
+import dev.hookline.cli.CliFailure;
+import dev.hookline.cli.Terminal;
+import dev.hookline.cli.api.ApiConfig;
+import dev.hookline.cli.api.GitHubApi;
+import dev.hookline.cli.api.JiraApi;
+import dev.hookline.cli.audit.CatchUp;
+import dev.hookline.cli.audit.Waiting;
+import dev.hookline.cli.delivery.WebhookClient;
+import dev.hookline.cli.deployment.Target;
+import dev.hookline.cli.importer.GatewaySender;
+import dev.hookline.cli.importer.ImportPlan;
+import dev.hookline.cli.importer.Importer;
+import dev.hookline.cli.importer.github.GitHubImport;
+import dev.hookline.cli.importer.jira.JiraImport;
+import dev.hookline.contract.ContentHash;
+import dev.hookline.contract.settings.Secret;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code hookline import}. */
+@Command(
+    name = "import",
+    description = "Read the past from GitHub or Jira, and send the events that are missing.",
+    footer = {
+      "",
+      "It can be killed and repeated: nothing is counted twice. See docs/import.md.",
+      "Exit code 1 if a part was skipped."
+    },
+    mixinStandardHelpOptions = true)
+public final class ImportCommand implements Callable<Integer> {
+  private final CliContext context;
+
+  @Mixin private TargetOption target;
+  @Mixin private ApiOptions options;
+
+  @Parameters(paramLabel = "SOURCE", description = "github or jira.")
+  private String source;
+
+  @Option(
+      names = {"--repos", "--projects"},
+      split = ",",
+      paramLabel = "NAME",
+      description = "Only these repositories or Jira projects.")
+  private List<String> names = new ArrayList<>();
+
+  @Option(
+      names = "--since",
+      paramLabel = "DATE",
+      defaultValue = "2000-01-01",
+      description = "Only what has changed since this day, such as 2024-01-01.")
+  private LocalDate since;
+
+  @Option(names = "--json", description = "Print one JSON object.")
+  private boolean json;
+
+  ImportCommand(CliContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    Terminal terminal = context.terminal(json);
+    ApiConfig config = options.load(context);
+    String org = options.org(config);
+    Target deployment = target.load(context);
+    ImportPlan plan = plan(config, org, terminal);
+    Secret secret = new Secret(deployment.webhookSecret(org, source, context.environment()));
+    CatchUp.await(deployment, terminal);
+    // Secrets print as a mask, so a new token continues the same import.
+    String identity =
+        List.of(deployment.clickhouse(), config, org, source, names, since).toString();
+    Path journal =
+        context.home().resolve("imports").resolve(ContentHash.of(identity.getBytes(UTF_8)));
+    GatewaySender gateway =
+        new GatewaySender(
+            new WebhookClient(deployment.gateway()), secret, Waiting.REAL, terminal::note);
+    Importer.Result result =
+        new Importer(org, deployment.analyst(), gateway, journal, terminal).run(plan);
+    terminal.say(
+        "sent %s events, %s were there already; those since %s are left to webhooks"
+            .formatted(result.sent(), result.present(), result.until()));
+    result.skipped().forEach(step -> terminal.say("skipped " + step));
+    terminal.result(
+        object(
+            "sent",
+            result.sent(),
+            "present",
+            result.present(),
+            "until",
+            result.until(),
+            "skipped",
+            result.skipped()));
+    return result.skipped().isEmpty() ? CliFailure.GOOD : CliFailure.WRONG;
+  }
+
+  private ImportPlan plan(ApiConfig config, String org, Terminal terminal) {
+    return switch (source) {
+      case "github" ->
+          GitHubImport.plan(
+              new GitHubApi(config.github(), org, Waiting.REAL, terminal::note),
+              names,
+              since.atStartOfDay(ZoneOffset.UTC).toInstant());
+      case "jira" ->
+          JiraImport.plan(new JiraApi(config.jira(), Waiting.REAL, terminal::note), names, since);
+      default -> throw CliFailure.undecided("SOURCE must be github or jira; got '" + source + "'");
+    };
+  }
+}

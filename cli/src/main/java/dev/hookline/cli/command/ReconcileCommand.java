@@ -1,0 +1,110 @@
+package dev.hookline.cli.command;
+
+import dev.hookline.cli.CliContext;
+import dev.hookline.cli.CliFailure;
+import dev.hookline.cli.Progress;
+import dev.hookline.cli.Terminal;
+import dev.hookline.cli.api.ApiConfig;
+import dev.hookline.cli.api.ApiException;
+import dev.hookline.cli.api.GitHubApi;
+import dev.hookline.cli.audit.Waiting;
+import dev.hookline.cli.reconcile.HookCompleteness;
+import dev.hookline.cli.reconcile.Reconciler;
+import dev.hookline.cli.stack.ClickHouseHttp;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code hookline reconcile}. */
+@Command(
+    name = "reconcile",
+    description = "Find the deliveries that never arrived, and have GitHub send them again.",
+    footer = {
+      "",
+      "See docs/reconcile.md. Exit code 1 if a hook has a problem that a redelivery cannot fix."
+    },
+    mixinStandardHelpOptions = true)
+public final class ReconcileCommand implements Callable<Integer> {
+  private static final int MAX_MINUTES = 24 * 60;
+
+  private final CliContext context;
+
+  @Mixin private TargetOption target;
+  @Mixin private ApiOptions options;
+
+  @Parameters(paramLabel = "SOURCE", description = "github.")
+  private String source;
+
+  @Option(
+      names = "--repos",
+      split = ",",
+      paramLabel = "NAME",
+      description =
+          "Repositories with hooks of their own. Default: all, if there is no other hook.")
+  private List<String> repositories = new ArrayList<>();
+
+  @Option(
+      names = "--every",
+      paramLabel = "MINUTES",
+      description = "Keep running, with this pause. Default: once.")
+  private Integer minutes;
+
+  ReconcileCommand(CliContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() throws InterruptedException {
+    if (!source.equals("github")) {
+      throw CliFailure.undecided("SOURCE must be github; got '" + source + "'");
+    }
+    if (minutes != null && (minutes < 1 || minutes > MAX_MINUTES)) {
+      throw CliFailure.undecided(
+          "--every must be 1 to " + MAX_MINUTES + " minutes; got " + minutes);
+    }
+    Terminal terminal = context.terminal(false);
+    ApiConfig config = options.load(context);
+    String org = options.org(config);
+    GitHubApi api = new GitHubApi(config.github(), org, Waiting.REAL, terminal::note);
+    ClickHouseHttp writer =
+        target
+            .load(context)
+            .writer()
+            .orElseThrow(
+                () ->
+                    CliFailure.undecided(
+                        "the target's file has no clickhouse.writerPassword; add it"));
+    if (minutes == null) {
+      return once(api, org, writer, terminal);
+    }
+    while (true) {
+      try {
+        once(api, org, writer, terminal);
+      } catch (ApiException | CliFailure e) {
+        terminal.note(e.getMessage() + "; next run in " + minutes + " min");
+      }
+      Waiting.REAL.pause(Duration.ofMinutes(minutes));
+    }
+  }
+
+  private int once(GitHubApi api, String org, ClickHouseHttp writer, Terminal terminal) {
+    Reconciler.Result result;
+    try (Progress progress = terminal.progress("reconcile")) {
+      progress.at("comparing, then one redelivery a second");
+      result = new Reconciler(api, org, writer, Waiting.REAL).run(repositories);
+    }
+    terminal.say(
+        "compared %s deliveries, asked for %s redeliveries"
+            .formatted(result.compared(), result.redelivered()));
+    HookCompleteness.read(writer).stream()
+        .filter(hook -> hook.org().equals(org))
+        .forEach(hook -> terminal.say(hook.text()));
+    result.problems().forEach(terminal::note);
+    return result.problems().isEmpty() ? CliFailure.GOOD : CliFailure.WRONG;
+  }
+}

@@ -1,0 +1,35 @@
+package dev.hookline.cli.importer;
+
+import dev.hookline.cli.CliFailure;
+import dev.hookline.cli.audit.Waiting;
+import dev.hookline.cli.delivery.DeliveryAnswer;
+import dev.hookline.cli.delivery.OutgoingDelivery;
+import dev.hookline.cli.delivery.WebhookClient;
+import dev.hookline.contract.settings.Secret;
+import java.time.Duration;
+import java.util.function.Consumer;
+
+/** Sends one delivery at a time, until the gateway has acknowledged it. */
+public record GatewaySender(
+    WebhookClient client, Secret secret, Waiting waiting, Consumer<String> notes)
+    implements Consumer<OutgoingDelivery> {
+  /** With pauses of 1, 2, 4 … seconds: eight minutes. */
+  private static final int MAX_ATTEMPTS = 10;
+
+  @Override
+  public void accept(OutgoingDelivery delivery) {
+    for (int attempt = 1; ; attempt++) {
+      DeliveryAnswer answer = client.send(delivery.request(secret.reveal())).join();
+      if (answer.isAcknowledged()) {
+        return;
+      }
+      String problem = "the gateway did not accept " + delivery.identity() + ": " + answer.body();
+      if (answer.isRefused() || attempt == MAX_ATTEMPTS) {
+        throw CliFailure.undecided(problem + "; fix that, then run the same command to continue");
+      }
+      long seconds = 1L << (attempt - 1);
+      notes.accept(problem + "; next attempt in " + seconds + " s");
+      waiting.pauseOrFail(Duration.ofSeconds(seconds));
+    }
+  }
+}

@@ -1,0 +1,156 @@
+package dev.hookline.cli.importer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.hookline.cli.importer.github.GitHubImport;
+import dev.hookline.cli.importer.jira.JiraImport;
+import dev.hookline.cli.standin.ApiDescriptions;
+import dev.hookline.devstack.organisation.Issue;
+import dev.hookline.devstack.organisation.JiraIssue;
+import dev.hookline.devstack.organisation.PullRequest;
+import java.io.IOException;
+import java.time.LocalDate;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ImporterTest extends SmallOrganisation {
+
+  private PullRequest pullRequest(int days) {
+    return shop.pullRequest(ada, daysAgo(days), "b" + days, shop.commit(ada, daysAgo(days), "a"));
+  }
+
+  private List<String> kinds() {
+    return sent.stream().map(id -> id.replaceFirst(":+\\d.*", "")).toList();
+  }
+
+  @Test
+  void anImportThatDiesAfterEachEventSendsEachOnceAndRepeatsNoFinishedStep() throws IOException {
+    PullRequest change = pullRequest(9);
+    change.dismiss(ada, daysAgo(7), change.review(acme.user("ghost"), daysAgo(8), "approved"));
+    shop.release(ada, daysAgo(6), "v1");
+    for (int death = 0; death < 5; death++) {
+      assertThatThrownBy(
+              () ->
+                  tables.runImport(
+                      org,
+                      plan(),
+                      folder,
+                      delivery -> {
+                        sent.add(delivery.deliveryId());
+                        throw new IllegalStateException("killed");
+                      }))
+          .hasMessage("killed");
+    }
+    api.exchanges.clear();
+
+    assertThat(run(plan()).sent()).isZero();
+    assertThat(sent).doesNotHaveDuplicates();
+    assertThat(api.exchanges).noneMatch(exchange -> exchange.route().endsWith("graphql"));
+    assertThat(ApiDescriptions.restFaults(api.exchanges)).isEmpty();
+    assertThat(run(plan()).present()).as("the next import reads everything").isEqualTo(5);
+  }
+
+  @Test
+  void aRenamedRepositoryIsFollowedAndADeletedOneIsSkipped() throws IOException {
+    acme.repository("old").issue(ada, daysAgo(9), "Bug");
+    shop.issue(ada, daysAgo(9), "Bug").label(ada, daysAgo(8), "größer als 1");
+    ImportPlan plan = plan();
+    shop.rename(ada, daysAgo(1), "store");
+    api.github.delete("old");
+
+    assertThat(run(plan).skipped())
+        .isNotEmpty()
+        .allMatch(line -> line.contains("acme/old answered 404"));
+    assertThat(tables.lines("SELECT repo_name FROM v_events WHERE org = '" + org + "'"))
+        .containsExactly("acme/store", "acme/store");
+  }
+
+  @Test
+  void aProviderThatStaysDownEndsTheImport() {
+    pullRequest(9);
+    ImportPlan plan = plan();
+    api.close();
+
+    assertThatThrownBy(() -> run(plan))
+        .hasMessageContainingAll("cannot be reached", "run the same command later");
+  }
+
+  @Test
+  void aPullRequestThatChangesBetweenTwoPagesIsNotLost() throws IOException {
+    PullRequest oldest = pullRequest(9);
+    pullRequest(8);
+    pullRequest(7);
+    api.pageSize = 1;
+    api.fault =
+        request -> {
+          if (request.body().contains("\"cursor\":\"")) {
+            oldest.edit(ada, api.now(), "Moves to the top");
+          }
+          return false;
+        };
+
+    assertThat(run(plan()).skipped()).isEmpty();
+    assertThat(sent).hasSize(6).contains("pull_request:opened:" + oldest.id());
+  }
+
+  @Test
+  void sinceTakesTheWholeHistoryOfWhatHasChangedLater() throws IOException {
+    pullRequest(31);
+    pullRequest(30).close(ada, daysAgo(5));
+    shop.issue(ada, daysAgo(30), "Bug");
+
+    run(GitHubImport.plan(api.client(note -> {}), List.of("shop"), daysAgo(10)));
+
+    assertThat(kinds()).containsExactly("push", "pull_request:opened", "pull_request:closed");
+  }
+
+  @Test
+  void eventsThatGitHubCanStillRedeliverAreLeftOut() throws IOException {
+    shop.issue(ada, daysAgo(5), "Bug");
+    receive(webhooks.get(0), daysAgo(5));
+    long old = shop.issue(ada, daysAgo(4), "Bug").id();
+    shop.issue(ada, daysAgo(2), "Bug");
+
+    run(plan());
+
+    assertThat(sent).containsExactly("issues:opened:" + old);
+  }
+
+  @Test
+  void aWebhookThatIsDatedSecondsLaterStandsForOneTransition() throws IOException {
+    Issue issue = shop.issue(ada, daysAgo(9), "Bug");
+    issue.close(ada, daysAgo(8));
+    issue.reopen(ada, daysAgo(8).plusSeconds(1));
+    issue.close(ada, daysAgo(8).plusSeconds(2));
+    receive(webhooks.get(3), daysAgo(8));
+
+    run(plan());
+    run(plan());
+
+    assertThat(kinds()).containsExactly("issues:opened", "issues:reopened", "issues:closed");
+  }
+
+  @Test
+  void moreRunsThanOneFilterListsAreReadInSlices() throws IOException {
+    for (int i = 0; i < 1_001; i++) {
+      shop.workflowRun(ada, daysAgo(9).minusSeconds(i), "ci", "push", "main");
+    }
+
+    assertThat(run(plan()).sent()).isEqualTo(1_001);
+  }
+
+  @Test
+  void allCommentsOfAJiraIssueAreSentUnlessTheyCameAsWebhooks() throws IOException {
+    JiraIssue issue = acme.jiraProject("SHOP").issue(ada, daysAgo(9), "Bug", "High");
+    for (int i = 0; i < 12; i++) {
+      issue.comment(ada, daysAgo(8));
+    }
+    receive(webhooks.get(5), daysAgo(8));
+    api.pageSize = 5;
+
+    run(JiraImport.plan(api.jira.client(), List.of(), LocalDate.EPOCH));
+
+    assertThat(kinds()).filteredOn("comment_created"::equals).hasSize(11);
+  }
+}

@@ -1,0 +1,8 @@
+-- title: Deliveries at the provider
+-- chart: table
+-- about: Whether every webhook that GitHub sent has arrived: the results of hookline reconcile, for each hook.
+SELECT source, hook, complete_from, complete_until, missing, redelivered, expired
+FROM v_completeness
+WHERE org = {org:String}
+ORDER BY complete_until, source, hook
+LIMIT 200

@@ -1,0 +1,15 @@
+# How `hookline import` and `hookline reconcile` reach the providers. Each variable can also name a file: append _FILE.
+org: "${HOOKLINE_ORG:-}"
+github:
+  # for an Enterprise Server: https://HOST/api/v3
+  url: "${HOOKLINE_GITHUB_URL:-}"
+  owner: "${HOOKLINE_GITHUB_OWNER:-}"
+  # a token, or an App
+  token: "${HOOKLINE_GITHUB_TOKEN:-}"
+  appId: "${HOOKLINE_GITHUB_APP_ID:-}"
+  appKey: "${HOOKLINE_GITHUB_APP_KEY:-}"
+jira:
+  url: "${HOOKLINE_JIRA_URL:-}"
+  # only for Cloud: the mail address of the token's owner
+  user: "${HOOKLINE_JIRA_USER:-}"
+  token: "${HOOKLINE_JIRA_TOKEN:-}"
