@@ -87,7 +87,7 @@ class GatewayConfigTest {
           organisations: {}                                | organisations: has 0 entries; must have at least 1
           organisations: {Acme: {secrets: {github: [s]}}}  | organisations.Acme: must be renamed: 1 to 64
           organisations: {acme: {}}                        | organisations.acme.secrets: has 0 entries
-          organisations: {acme: {secrets: {gitlab: [s]}}}  | organisations.acme.secrets.gitlab: is unknown; known: g
+          organisations: {acme: {secrets: {gopher: [s]}}}  | organisations.acme.secrets.gopher: is unknown; known: g
           organisations: {acme: {secrets: {github: []}}}   | organisations.acme.secrets.github: must hold 1 to 10
           organisations: {acme: {secrets: {github: ['']}}} | organisations.acme.secrets.github[0]: is missing
           """)

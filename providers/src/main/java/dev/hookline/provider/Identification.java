@@ -1,9 +1,31 @@
 package dev.hookline.provider;
 
+import dev.hookline.contract.ContentHash;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** Which event a delivery is, as far as its provider says. */
 public sealed interface Identification {
+
+  /**
+   * Identifies a delivery by a header that retries keep. Without it, type and body are the
+   * identity.
+   *
+   * @param typeField where the body has its type, for the message
+   * @param type the value of that field
+   */
+  static Identification byHeaderOrContent(
+      Delivery delivery, String header, String typeField, Optional<String> type) {
+    if (!Labels.isLabel(type.orElse(null))) {
+      return new Unidentified(Labels.complaint("the body's field " + typeField, type.isEmpty()));
+    }
+    Optional<String> id = delivery.headers().first(header);
+    if (id.isPresent() && !Labels.isLabel(id.get())) {
+      return new Unidentified(Labels.complaint("header " + header, false));
+    }
+    String eventId = id.orElseGet(() -> ContentHash.ofEvent(type.get(), delivery.body()));
+    return new Identified(eventId, "", id.orElse(""), type.get());
+  }
 
   /**
    * Takes either case.

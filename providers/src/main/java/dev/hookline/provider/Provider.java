@@ -64,7 +64,7 @@ public interface Provider {
   Identification identify(Delivery delivery, ContentType contentType);
 
   /**
-   * The top-level field of the body that holds the event's type.
+   * The field of the body that holds the event's type, with dots between nested names.
    *
    * @return empty where a header holds it
    */

@@ -1,7 +1,9 @@
 package dev.hookline.provider;
 
 import dev.hookline.provider.github.GitHubProvider;
+import dev.hookline.provider.gitlab.GitLabProvider;
 import dev.hookline.provider.jira.JiraProvider;
+import dev.hookline.provider.pagerduty.PagerDutyProvider;
 import dev.hookline.provider.standardwebhooks.StandardWebhooksProvider;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -14,7 +16,9 @@ public final class Providers {
   private static final Map<String, Provider> ALL =
       byName(
           new GitHubProvider(), //
+          new GitLabProvider(),
           new JiraProvider(),
+          new PagerDutyProvider(),
           new StandardWebhooksProvider());
 
   private Providers() {}

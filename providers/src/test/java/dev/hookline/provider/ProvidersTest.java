@@ -43,7 +43,12 @@ class ProvidersTest {
   private static byte[] body(Provider provider) {
     return provider
         .eventTypeField()
-        .map(field -> "{\"" + field + "\":\"some_type\"}")
+        .map(
+            field ->
+                "{\""
+                    + field.replace(".", "\":{\"")
+                    + "\":\"some_type\""
+                    + "}".repeat(field.split("\\.", -1).length))
         .orElse("{}")
         .getBytes(UTF_8);
   }

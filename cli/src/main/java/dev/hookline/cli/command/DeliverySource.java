@@ -57,7 +57,7 @@ final class DeliverySource {
    * One file.
    *
    * @param file the body
-   * @param event the event type; null to take it from a Jira body
+   * @param event the event type; null to take it from the body
    * @param deliveryId null for a new one
    * @return the delivery
    * @throws IOException when the file cannot be read
@@ -127,7 +127,8 @@ final class DeliverySource {
               + name
               + " needs one");
     }
-    String type = event == null ? payload.path(field.get()).asText("") : event;
+    String type =
+        event == null ? payload.at("/" + field.get().replace('.', '/')).asText("") : event;
     if (type.isEmpty()) {
       type = "unknown";
     }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.hookline.provider.json.Timestamps;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.OffsetDateTime;
@@ -75,15 +76,16 @@ public final class PayloadTimes {
   /**
    * Reads a time as the providers write it.
    *
-   * @param text an ISO 8601 date and time with an offset, with or without a colon; may be null
+   * @param text an ISO 8601 date and time with an offset, or GitLab's form with blanks; may be null
    * @return the time, or empty when the text is none
    */
   public static Optional<OffsetDateTime> parse(String text) {
-    if (text == null || !ISO.matcher(text).matches()) {
+    String iso = text == null ? "" : Timestamps.toIso(text);
+    if (!ISO.matcher(iso).matches()) {
       return Optional.empty();
     }
     try {
-      return Optional.of(OffsetDateTime.parse(text, formatOf(text)));
+      return Optional.of(OffsetDateTime.parse(iso, formatOf(iso)));
     } catch (DateTimeException e) {
       return Optional.empty();
     }
@@ -110,6 +112,10 @@ public final class PayloadTimes {
 
   /** Writes a time in the very form that the text had: the same digits after the second. */
   private static String write(String like, OffsetDateTime time) {
+    if (like.contains(" ")) {
+      String zone = like.endsWith("UTC") ? "'UTC'" : "xx";
+      return time.format(DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss " + zone, Locale.ROOT));
+    }
     int dot = like.indexOf('.');
     String written = time.withNano(0).format(formatOf(like));
     if (dot < 0) {

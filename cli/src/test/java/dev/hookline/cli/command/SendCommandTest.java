@@ -9,9 +9,11 @@ import dev.hookline.cli.RecordingGateway;
 import dev.hookline.cli.deployment.Targets;
 import dev.hookline.contract.settings.Secret;
 import dev.hookline.provider.HubSignature;
+import dev.hookline.provider.pagerduty.PagerDutyProvider;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -95,6 +97,16 @@ class SendCommandTest {
             .asText();
     assertThat(Duration.between(Instant.parse(sent), Instant.now()))
         .isLessThan(Duration.ofMinutes(5));
+  }
+
+  @Test
+  void aPagerDutyBodyNeedsNoEventOption() throws Exception {
+    Files.writeString(body, "{\"event\":{\"event_type\":\"incident.triggered\"}}");
+    Clock clock = Clock.systemUTC();
+    DeliverySource source =
+        new DeliverySource(
+            new PagerDutyProvider(), "acme", false, clock, new SentMoments(folder, clock));
+    assertThat(source.file(body, null, null).eventType()).isEqualTo("incident.triggered");
   }
 
   @Test
@@ -274,7 +286,7 @@ class SendCommandTest {
 
   @Test
   void badOptionsAreNamedAndNothingIsSent() {
-    assertThat(send("--source", "gitlab", "--body", body.toString()).err()).contains("gitlab");
+    assertThat(send("--source", "gopher", "--body", body.toString()).err()).contains("gopher");
     assertThat(send("--source", "github", "--body", body.toString()).err()).contains("--event");
     assertThat(send("--source", "github", "--event", "x", "--body", "no-such-file").err())
         .contains("no-such-file");

@@ -58,7 +58,7 @@ class BadInputTest extends RunningGateway {
     assertProblem(
         sender.github("push", BODY).to("/webhooks/github/nobody").send(), 404, "organisation");
     assertProblem(
-        sender.github("push", BODY).to("/webhooks/gitlab/acme").send(), 404, "organisation");
+        sender.github("push", BODY).to("/webhooks/gopher/acme").send(), 404, "organisation");
     assertProblem(
         sender.github("push", BODY).to("/webhooks/jira/hub-only").send(), 404, "organisation");
     assertProblem(sender.github("push", BODY).to("/elsewhere").send(), 404, "/webhooks/");

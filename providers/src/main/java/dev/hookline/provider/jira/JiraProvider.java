@@ -1,13 +1,11 @@
 package dev.hookline.provider.jira;
 
-import dev.hookline.contract.ContentHash;
 import dev.hookline.contract.ContentType;
 import dev.hookline.contract.settings.Secret;
 import dev.hookline.provider.Delivery;
 import dev.hookline.provider.Facts;
 import dev.hookline.provider.HubSignature;
 import dev.hookline.provider.Identification;
-import dev.hookline.provider.Labels;
 import dev.hookline.provider.Outgoing;
 import dev.hookline.provider.Provider;
 import dev.hookline.provider.RequestHeaders;
@@ -56,16 +54,7 @@ public final class JiraProvider implements Provider {
   @Override
   public Identification identify(Delivery delivery, ContentType contentType) {
     Optional<String> event = FieldReader.readFirst(contentType, delivery.body(), EVENT_FIELD);
-    if (!Labels.isLabel(event.orElse(null))) {
-      return new Identification.Unidentified(
-          Labels.complaint("the body's field " + EVENT_FIELD, event.isEmpty()));
-    }
-    Optional<String> identifier = delivery.headers().first(IDENTIFIER);
-    if (identifier.isPresent() && !Labels.isLabel(identifier.get())) {
-      return new Identification.Unidentified(Labels.complaint("header " + IDENTIFIER, false));
-    }
-    String eventId = identifier.orElseGet(() -> ContentHash.ofEvent(event.get(), delivery.body()));
-    return new Identification.Identified(eventId, "", identifier.orElse(""), event.get());
+    return Identification.byHeaderOrContent(delivery, IDENTIFIER, EVENT_FIELD, event);
   }
 
   @Override

@@ -9,6 +9,8 @@ import java.time.format.ResolverStyle;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Times as the providers write them: ISO 8601 with an offset, with or without a colon in it ({@code
@@ -31,6 +33,9 @@ public final class Timestamps {
           // else the 30th of February is read as the 28th
           .withResolverStyle(ResolverStyle.STRICT);
 
+  private static final Pattern WITH_BLANKS =
+      Pattern.compile("([0-9-]{10}) ([0-9:]{8}) (UTC|[+-][0-9]{4})");
+
   private Timestamps() {}
 
   /**
@@ -43,8 +48,30 @@ public final class Timestamps {
    */
   public static Optional<Instant> read(Fields fields, String path, ChronoUnit unit) {
     OptionalLong integer = fields.number(path);
-    Optional<Instant> time =
-        integer.isPresent() ? ofInteger(integer.getAsLong(), unit) : ofText(fields.string(path));
+    return integer.isPresent()
+        ? inRange(ofInteger(integer.getAsLong(), unit))
+        : parse(fields.string(path));
+  }
+
+  /** Parses ISO 8601 with an offset. The result is as that of {@link #read}. */
+  public static Optional<Instant> parse(String text) {
+    return inRange(ofText(text));
+  }
+
+  /**
+   * Rewrites GitLab's {@code 2026-03-02 09:00:00 UTC} and {@code 2026-03-02 11:00:00 +0200} as ISO
+   * 8601.
+   *
+   * @return any other text as it is
+   */
+  public static String toIso(String text) {
+    Matcher time = WITH_BLANKS.matcher(text);
+    return time.matches()
+        ? time.group(1) + "T" + time.group(2) + time.group(3).replace("UTC", "Z")
+        : text;
+  }
+
+  private static Optional<Instant> inRange(Optional<Instant> time) {
     return time.map(instant -> instant.truncatedTo(ChronoUnit.MILLIS))
         .filter(instant -> !instant.isBefore(EARLIEST) && instant.isBefore(END));
   }

@@ -1,0 +1,133 @@
+package dev.hookline.provider.gitlab;
+
+import dev.hookline.provider.Actor;
+import dev.hookline.provider.ActorKind;
+import dev.hookline.provider.Facts;
+import dev.hookline.provider.NormalizedEvent.Credit;
+import dev.hookline.provider.NormalizedEvent.Subject;
+import dev.hookline.provider.json.Fields;
+import dev.hookline.provider.json.PathTree;
+import dev.hookline.provider.json.Timestamps;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.regex.Pattern;
+
+/**
+ * Reads GitLab's payloads. Entities and changes of state get the names that the views know from
+ * GitHub.
+ */
+final class GitLabPayloads {
+
+  private static final String ID = "object_attributes.id";
+  private static final String ACTION = "object_attributes.action";
+  private static final String STATUS = "object_attributes.status";
+  private static final String CREATED = "object_attributes.created_at";
+  private static final String UPDATED = "object_attributes.updated_at";
+  private static final String ACTIONED = "object_attributes.actioned_at";
+  private static final String FINISHED = "object_attributes.finished_at";
+  private static final String WAS_DRAFT = "changes.draft.previous";
+  private static final String IS_DRAFT = "changes.draft.current";
+
+  static final PathTree WANTED =
+      PathTree.of(
+          List.of(
+              ID,
+              ACTION,
+              STATUS,
+              CREATED,
+              UPDATED,
+              ACTIONED,
+              FINISHED,
+              WAS_DRAFT,
+              IS_DRAFT,
+              "project.id",
+              "project.path_with_namespace",
+              "user.id",
+              "user.username",
+              "user_id",
+              "user_username",
+              "merge_request.id",
+              "issue.id",
+              "deployment_id",
+              "status",
+              "status_changed_at"));
+
+  /** Payloads do not mark bots. These are the names of access tokens and service accounts. */
+  private static final Pattern BOT =
+      Pattern.compile("(project|group)_\\d+_bot.*|service_account_.*");
+
+  private GitLabPayloads() {}
+
+  static Facts read(String eventType, Fields fields) {
+    String action =
+        switch (eventType) {
+          case "pipeline" -> fields.string(STATUS);
+          case "deployment" -> fields.string("status");
+          default -> action(fields);
+        };
+    return new Facts(
+        new Subject(
+            action,
+            fields.number("project.id").orElse(0),
+            fields.string("project.path_with_namespace"),
+            actor(fields),
+            entity(eventType, fields)),
+        timePaths(eventType, action).stream()
+            .flatMap(path -> Timestamps.parse(Timestamps.toIso(fields.string(path))).stream())
+            .findFirst(),
+        Credit.NOTHING);
+  }
+
+  private static String action(Fields fields) {
+    String action = fields.string(ACTION);
+    if (action.equals("update") && fields.isTrue(WAS_DRAFT) != fields.isTrue(IS_DRAFT)) {
+      return fields.isTrue(IS_DRAFT) ? "converted_to_draft" : "ready_for_review";
+    }
+    return switch (action) {
+      case "open" -> "opened";
+      case "close" -> "closed";
+      case "reopen" -> "reopened";
+      default -> action;
+    };
+  }
+
+  private static List<String> timePaths(String eventType, String action) {
+    return switch (eventType) {
+      case "pipeline" -> List.of(FINISHED, CREATED);
+      case "deployment" -> List.of("status_changed_at");
+      default ->
+          switch (action) {
+            // Their updated_at is that of the change before.
+            case "approval", "approved", "unapproval", "unapproved" -> List.of(ACTIONED);
+            default -> List.of(UPDATED);
+          };
+    };
+  }
+
+  private static Actor actor(Fields fields) {
+    String user = fields.number("user.id").isPresent() ? "user." : "user_";
+    String id = fields.id(user + "id");
+    String login = fields.string(user + "username");
+    return id.isEmpty()
+        ? Actor.NONE
+        : new Actor(id, login, BOT.matcher(login).matches() ? ActorKind.BOT : ActorKind.HUMAN);
+  }
+
+  private static String entity(String eventType, Fields fields) {
+    return switch (eventType) {
+      case "merge_request" -> entity("pull_request:", fields.number(ID), "");
+      case "issue", "work_item" -> entity("issue:", fields.number(ID), "");
+      case "pipeline" -> entity("workflow_run:", fields.number(ID), "/1");
+      case "deployment" -> entity("deployment:", fields.number("deployment_id"), "");
+      case "note" ->
+          fields.number("issue.id").isPresent()
+              ? entity("issue:", fields.number("issue.id"), "")
+              : entity("pull_request:", fields.number("merge_request.id"), "");
+      default -> "";
+    };
+  }
+
+  private static String entity(String prefix, OptionalLong id, String suffix) {
+    return id.isPresent() ? prefix + id.getAsLong() + suffix : "";
+  }
+}

@@ -1,0 +1,106 @@
+package dev.hookline.provider.gitlab;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.hookline.contract.ContentType;
+import dev.hookline.contract.settings.Secret;
+import dev.hookline.provider.Delivery;
+import dev.hookline.provider.Facts;
+import dev.hookline.provider.Identification;
+import dev.hookline.provider.Outgoing;
+import dev.hookline.provider.Provider;
+import dev.hookline.provider.RequestHeaders;
+import dev.hookline.provider.json.FieldReader;
+import dev.hookline.provider.json.Fields;
+import dev.hookline.provider.json.PathTree;
+import dev.hookline.provider.standardwebhooks.StandardWebhooksProvider;
+import java.security.MessageDigest;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * GitLab, from its pages "Webhooks" and "Webhook events". With a signing token it signs as Standard
+ * Webhooks do. Older versions have only the secret token, which they send as it is.
+ */
+public final class GitLabProvider implements Provider {
+
+  /** The provider's name. */
+  public static final String NAME = "gitlab";
+
+  private static final String TOKEN = "X-Gitlab-Token";
+  private static final String KEY = "Idempotency-Key";
+  private static final String SIGNED_KEY = "webhook-id";
+  private static final String TYPE_FIELD = "object_kind";
+
+  private final Provider standard = new StandardWebhooksProvider();
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public Optional<String> secretFault(Secret secret) {
+    return secret.reveal().startsWith("whsec_") ? standard.secretFault(secret) : Optional.empty();
+  }
+
+  @Override
+  public Optional<String> signatureFault(RequestHeaders headers, Instant receivedAt) {
+    return headers.first(TOKEN).isPresent()
+        ? Optional.empty()
+        : standard
+            .signatureFault(headers, receivedAt)
+            .map(fault -> "header " + TOKEN + " is missing, and " + fault);
+  }
+
+  @Override
+  public boolean isSigned(Delivery delivery, List<Secret> secrets) {
+    Optional<byte[]> token = delivery.headers().first(TOKEN).map(text -> text.getBytes(UTF_8));
+    boolean hasToken = false;
+    for (Secret secret : secrets) {
+      hasToken |= token.isPresent() && MessageDigest.isEqual(token.get(), secret.bytes());
+    }
+    // Any token passes signatureFault, so the signature's age may not have been checked yet.
+    return hasToken
+        || (standard.signatureFault(delivery.headers(), delivery.receivedAt()).isEmpty()
+            && standard.isSigned(delivery, secrets.stream().filter(this::canSign).toList()));
+  }
+
+  @Override
+  public Identification identify(Delivery delivery, ContentType contentType) {
+    // Events about a group's members, projects and subgroups have only an event_name.
+    Optional<String> type =
+        FieldReader.readFirst(contentType, delivery.body(), TYPE_FIELD)
+            .or(() -> FieldReader.readFirst(contentType, delivery.body(), "event_name"));
+    String header = delivery.headers().first(SIGNED_KEY).isPresent() ? SIGNED_KEY : KEY;
+    return Identification.byHeaderOrContent(delivery, header, TYPE_FIELD, type);
+  }
+
+  @Override
+  public Optional<String> eventTypeField() {
+    return Optional.of(TYPE_FIELD);
+  }
+
+  @Override
+  public PathTree wanted(String eventType) {
+    return GitLabPayloads.WANTED;
+  }
+
+  @Override
+  public Facts read(String eventType, Fields fields) {
+    return GitLabPayloads.read(eventType, fields);
+  }
+
+  @Override
+  public Map<String, String> sign(Outgoing webhook, Secret secret) {
+    return canSign(secret)
+        ? standard.sign(webhook, secret)
+        : Map.of(KEY, webhook.deliveryId(), TOKEN, secret.reveal());
+  }
+
+  private boolean canSign(Secret secret) {
+    return standard.secretFault(secret).isEmpty();
+  }
+}

@@ -1,0 +1,2 @@
+/** GitLab: project and group webhooks. */
+package dev.hookline.provider.gitlab;

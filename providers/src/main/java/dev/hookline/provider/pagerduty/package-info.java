@@ -1,0 +1,2 @@
+/** PagerDuty: webhook subscriptions (v3). */
+package dev.hookline.provider.pagerduty;
