@@ -16,6 +16,6 @@ FROM v_deployments AS d
 WHERE org = {org:String}
     AND at >= {from:DateTime64(3, 'UTC')} AND at < {to:DateTime64(3, 'UTC')}
     AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
-    AND ({team:String} = '' OR deployment_id IN (
-        SELECT assumeNotNull(deployment_id) FROM v_pull_requests
+    AND ({team:String} = '' OR (source, deployment_id) IN (
+        SELECT source, assumeNotNull(deployment_id) FROM v_pull_requests
         WHERE org = {org:String} AND counted AND has(teams, {team:String})))

@@ -10,13 +10,14 @@ SELECT
     counted,
     ifNull(why_not, '') AS why_not,
     url AS link,
-    concat('issue:', toString(incident_id)) AS entity_id
+    entity_id
 FROM v_incidents
 WHERE org = {org:String}
     AND at >= {from:DateTime64(3, 'UTC')} AND at < {to:DateTime64(3, 'UTC')}
     AND ({repo_id:UInt64} = 0
         OR (source, incident_id) IN (SELECT source, id FROM v_issues WHERE org = {org:String} AND repo_id = {repo_id:UInt64})
-        OR deployment_id IN (SELECT deployment_id FROM v_deployments WHERE org = {org:String} AND repo_id = {repo_id:UInt64}))
-    AND ({team:String} = '' OR deployment_id IN (
-        SELECT assumeNotNull(deployment_id) FROM v_pull_requests
+        OR (deployment_source, ifNull(deployment_id, 0)) IN (
+            SELECT source, deployment_id FROM v_deployments WHERE org = {org:String} AND repo_id = {repo_id:UInt64}))
+    AND ({team:String} = '' OR (deployment_source, ifNull(deployment_id, 0)) IN (
+        SELECT source, assumeNotNull(deployment_id) FROM v_pull_requests
         WHERE org = {org:String} AND counted AND has(teams, {team:String})))

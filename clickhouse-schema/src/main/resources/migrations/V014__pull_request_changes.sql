@@ -22,5 +22,5 @@ SELECT
     action,
     toUInt64(0) AS version
 FROM ${database}.normalized_events
-WHERE event_type = 'pull_request' AND source = 'github'
+WHERE (source, event_type) IN (('github', 'pull_request'), ('gitlab', 'merge_request'))
     AND action IN ('opened', 'ready_for_review', 'converted_to_draft', 'closed', 'reopened') AND pull_request_id > 0;

@@ -8,7 +8,7 @@ CREATE TABLE IF NOT EXISTS ${database}.commits
     sha               String COMMENT 'id of the commit',
     branch            String COMMENT 'branch that it was pushed to first',
     pushed_at         DateTime64(3, 'UTC') COMMENT 'when it was pushed there',
-    place             UInt64 COMMENT 'place on the branch: time of the push in seconds * 65536 + position within the push',
+    place             UInt64 COMMENT 'place on the branch: grows with the time of the push, then with the position within it',
     authored_at       DateTime64(3, 'UTC') COMMENT 'when it was written',
     folders           Array(String) COMMENT 'folders with changed files',
     version           UInt64 COMMENT 'the row with the highest version, which is the first push, wins'

@@ -1,4 +1,4 @@
--- Issues of GitHub and Jira.
+-- Issues of GitHub, GitLab and Jira.
 CREATE TABLE IF NOT EXISTS ${database}.issues
 (
     org               LowCardinality(String) COMMENT 'organisation, from the URL of the webhook',

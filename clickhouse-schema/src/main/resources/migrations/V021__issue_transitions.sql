@@ -17,7 +17,7 @@ ENGINE = ReplacingMergeTree(version)
 ORDER BY (org, source, issue_id, at, field, from_id, to_id)
 SETTINGS non_replicated_deduplication_window = 0, min_free_disk_bytes_to_perform_insert = 268435456;
 
-CREATE MATERIALIZED VIEW IF NOT EXISTS ${database}.fill_issue_transitions_github TO ${database}.issue_transitions AS
+CREATE MATERIALIZED VIEW IF NOT EXISTS ${database}.fill_issue_transitions TO ${database}.issue_transitions AS
 SELECT
     org,
     source,
@@ -32,7 +32,8 @@ SELECT
     if(action = 'closed', 'done', 'new') AS to_category,
     toUInt64(0) AS version
 FROM ${database}.normalized_events
-WHERE event_type = 'issues' AND source = 'github' AND action IN ('closed', 'reopened') AND issue_id > 0;
+WHERE (source, event_type) IN (('github', 'issues'), ('gitlab', 'issue'), ('gitlab', 'work_item'))
+    AND action IN ('closed', 'reopened') AND issue_id > 0;
 
 CREATE MATERIALIZED VIEW IF NOT EXISTS ${database}.fill_issue_transitions_jira TO ${database}.issue_transitions AS
 WITH

@@ -42,7 +42,7 @@ WITH
             argMax(status.environment, step) AS environment,
             max(status.is_marked_production) AS is_marked_production,
             any(status.sha) AS sha,
-            any(deployment_created_at) AS created_at,
+            min(deployment_created_at) AS created_at,
             -- "inactive" only says that a newer deployment took over.
             argMaxIf(status.state, step, status.state <> 'inactive') AS state,
             minIf(toNullable(at), status.state = 'success') AS succeeded_at,

@@ -31,7 +31,7 @@ SELECT
     nullIf(from_name, '') AS from_name, nullIf(to_name, '') AS to_name,
     multiIf(
         field <> 'status', NULL,
-        source = 'github', if(from_id = 'open', 'new', 'done'),
+        source <> 'jira', if(from_id = 'open', 'new', 'done'),
         nullIf(category, '')) AS from_category,
     if(field = 'status', nullIf(to_category, ''), NULL) AS to_category,
     dateDiff('second', lagInFrame(at, 1, created_at) OVER earlier, at) AS from_seconds
@@ -39,7 +39,7 @@ FROM changes
 INNER JOIN
 (
     SELECT cityHash64(org, source, id) AS issue, id, created_at,
-        concat(if(source = 'github', repository.name, ''), issue_key) AS issue_key
+        concat(if(source <> 'jira', repository.name, ''), issue_key) AS issue_key
     FROM (SELECT * FROM ${database}.issues FINAL WHERE NOT deleted) AS issue
     LEFT JOIN
     (
@@ -55,7 +55,7 @@ LEFT JOIN
 WINDOW earlier AS (PARTITION BY issue, field ORDER BY at, from_id, to_id ROWS BETWEEN 1 PRECEDING AND CURRENT ROW)
 SETTINGS query_plan_join_swap_table = 'false';
 
--- Issues of GitHub and Jira.
+-- Issues of GitHub, GitLab and Jira.
 CREATE MATERIALIZED VIEW IF NOT EXISTS ${database}.v_issues
 REFRESH EVERY 30 SECOND DEPENDS ON ${database}.v_issue_transitions
 (
@@ -82,7 +82,7 @@ REFRESH EVERY 30 SECOND DEPENDS ON ${database}.v_issue_transitions
 )
 ENGINE = MergeTree ORDER BY (org, created_at, id) EMPTY AS
 SELECT
-    org, source, concat(if(source = 'github', project, ''), issue.issue_key) AS issue_key, id, repo_id, project, title,
+    org, source, concat(if(source <> 'jira', project, ''), issue.issue_key) AS issue_key, id, repo_id, project, title,
     nullIf(issue.type, '') AS type, nullIf(issue.priority, '') AS priority, status, category, labels, created_at, due_at,
     -- Where Jira gives no resolution date, the last change of the status to a finished one counts.
     coalesce(issue.resolved_at, if(category = 'done', done_at, NULL)) AS resolved_at,

@@ -1,68 +1,117 @@
--- Incidents: issues with a label or type that the catalog names. An incident belongs to the last production deployment
--- of its service that succeeded before it opened, unless its text names one.
+-- Incidents that an on-call tool reports for a service. They are not issues: they would distort the issues' lead time.
+CREATE TABLE IF NOT EXISTS ${database}.service_incidents
+(
+    org         LowCardinality(String) COMMENT 'organisation, from the URL of the webhook',
+    source      LowCardinality(String) COMMENT 'provider, such as pagerduty',
+    id          UInt64 COMMENT 'the provider''s number of the incident',
+    service     String COMMENT 'service, as the provider names it',
+    title       String COMMENT 'title',
+    created_at  DateTime64(3, 'UTC') COMMENT 'when it was triggered',
+    resolved_at Nullable(DateTime64(3, 'UTC')) COMMENT 'when it was resolved last; NULL while it is open',
+    url         String COMMENT 'its page',
+    version     UInt64 COMMENT 'the row with the highest version wins'
+)
+ENGINE = ReplacingMergeTree(version)
+ORDER BY (org, source, id)
+SETTINGS non_replicated_deduplication_window = 0, min_free_disk_bytes_to_perform_insert = 268435456;
+
+-- Incidents: those above, and issues with a label or type that the catalog names. An incident belongs to the last
+-- production deployment of its service that succeeded before it, unless its text names one.
 CREATE MATERIALIZED VIEW IF NOT EXISTS ${database}.v_incidents
 REFRESH EVERY 30 SECOND DEPENDS ON ${database}.v_issues, ${database}.deployments
 (
     org           LowCardinality(String) COMMENT 'organisation',
     source        LowCardinality(String) COMMENT 'provider, such as github or jira',
-    incident_id   UInt64 COMMENT 'the provider''s id of the issue',
+    incident_id   UInt64 COMMENT 'the provider''s id of the issue, or its number of the incident',
     issue_key     String COMMENT 'such as acme/shop#12 or SHOP-12',
     title         String COMMENT 'title',
-    services      Array(String) COMMENT 'services that it may be about: those of its repository or Jira project',
+    services      Array(String) COMMENT 'services that it may be about: those of its repository, Jira project or PagerDuty service',
     opened_at     DateTime64(3, 'UTC') COMMENT 'when it was opened',
     resolved_at   Nullable(DateTime64(3, 'UTC')) COMMENT 'when it was resolved; NULL while it is open',
     deployment_id Nullable(UInt64) COMMENT 'production deployment that caused it; NULL if there is none',
+    deployment_source LowCardinality(String) COMMENT 'provider of that deployment, as two may use the same id; empty if there is none',
     link_method   LowCardinality(Nullable(String)) COMMENT 'how that was found: named (in its text) or time; NULL if there is none',
     counted       Bool COMMENT 'whether it counts as the failure of a deployment',
     why_not       LowCardinality(Nullable(String)) COMMENT 'the reason if it does not',
-    url           String COMMENT 'its page'
+    url           String COMMENT 'its page',
+    entity_id     String COMMENT 'entity_id of its events, such as issue:1234 or incident:12'
 )
 ENGINE = MergeTree ORDER BY (org, opened_at, incident_id) EMPTY AS
 WITH
-    incidents AS
+    catalog AS
     (
-        SELECT
-            issue.*,
-            arrayDistinct(arrayConcat(
-                if(source = 'github', [project], []),
-                arrayFilter(
-                    (name, known) -> project IN (known.repository, known.project),
-                    catalog.deployed_as, catalog.services))) AS services
-        FROM (SELECT * FROM ${database}.v_issues) AS issue
-        INNER JOIN
-        (
-            -- Services that are deployed together count as their repository.
-            WITH arrayMap(known -> (known.repository, lower(known.environment)), services) AS targets
-            SELECT *, arrayMap(
-                (known, target) -> if(countEqual(targets, target) > 1, known.repository, known.name),
-                services, targets) AS deployed_as
-            FROM ${database}.v_catalog
-        ) AS catalog USING (org)
-        WHERE hasAny(catalog.incident_labels, arrayMap(label -> lower(label), issue.labels))
-            OR has(catalog.incident_types, lower(ifNull(issue.type, '')))
+        -- Services that are deployed together count as their repository.
+        WITH arrayMap(known -> (known.repository, lower(known.environment)), services) AS targets
+        SELECT org, incident_labels, incident_types, services AS known_services, arrayMap(
+            (known, target) -> if(countEqual(targets, target) > 1, known.repository, known.name),
+            services, targets) AS deployed_as
+        FROM ${database}.v_catalog
     ),
     deliveries AS
     (
-        SELECT org, service, deployment_id, assumeNotNull(succeeded_at) AS succeeded_at
+        SELECT org, service, repo_name, deployment_id, source::String AS provider, assumeNotNull(succeeded_at) AS succeeded_at
         FROM ${database}.deployments WHERE is_delivery
     ),
-    (org, named_deployment) IN (SELECT org, deployment_id FROM deliveries) AS is_named
+    incidents AS
+    (
+        SELECT
+            org, source, id, issue_key, title, created_at, resolved_at, named_deployment, url, 'issue:' AS entity,
+            arrayDistinct(arrayConcat(
+                if(source <> 'jira', [project], []),
+                arrayFilter(
+                    (name, known) -> project IN (known.repository, known.project),
+                    deployed_as, known_services))) AS services
+        FROM (SELECT * FROM ${database}.v_issues) AS issue
+        INNER JOIN catalog USING (org)
+        WHERE hasAny(incident_labels, arrayMap(label -> lower(label), issue.labels))
+            OR has(incident_types, lower(ifNull(issue.type, '')))
+        UNION ALL
+        -- The name is that of a service in the catalog, or else of a repository with or without its owner.
+        SELECT
+            org, source, id, concat(service, '#', toString(id)), title, created_at, resolved_at, NULL, url, 'incident:',
+            arraySort(arrayDistinct(if(
+                notEmpty(arrayFilter((name, known) -> lower(known.name) = lower_name, deployed_as, known_services) AS listed),
+                listed,
+                of_repository)))
+        FROM (SELECT *, lower(service) AS lower_name FROM ${database}.service_incidents FINAL) AS incident
+        LEFT JOIN catalog USING (org)
+        LEFT JOIN
+        (
+            SELECT org, lower(arrayJoin([repo_name, extract(repo_name, '[^/]*$')])) AS lower_name,
+                groupArray(service) AS of_repository
+            FROM (SELECT DISTINCT org, repo_name, service FROM deliveries) GROUP BY org, lower_name
+        ) AS repository USING (org, lower_name)
+    ),
+    notEmpty(named) AS is_named
 SELECT
     org, source, id AS incident_id, issue_key, title, services, created_at AS opened_at, resolved_at,
-    if(is_named, named_deployment, last_deployment) AS deployment_id,
-    multiIf(is_named, 'named', last_deployment IS NOT NULL, 'time', NULL) AS link_method,
+    if(is_named, named_deployment, nullIf(last_deployment.1, 0)) AS deployment_id,
+    -- If two providers have the named id, the deployment of the incident's service wins.
+    if(is_named, arraySort(one -> (NOT has(services, one.2), one.1), named)[1].1, last_deployment.2) AS deployment_source,
+    multiIf(is_named, 'named', last_deployment.1 > 0, 'time', NULL) AS link_method,
     link_method IS NOT NULL AS counted,
-    multiIf(counted, NULL, empty(services), 'project has no service', 'no production deployment before it') AS why_not,
-    url
+    multiIf(
+        counted, NULL,
+        notEmpty(services), 'no production deployment before it',
+        entity = 'issue:', 'project has no service',
+        'no deployed service of this name') AS why_not,
+    url, concat(entity, toString(id)) AS entity_id
 FROM incidents
 LEFT JOIN
 (
-    SELECT org, source, id, argMax(toNullable(delivery.newest), (delivery.succeeded_at, delivery.newest)) AS last_deployment
+    SELECT org, deployment_id AS named_deployment, groupArray((provider, service)) AS named
+    FROM deliveries WHERE deployment_id IN (SELECT named_deployment FROM ${database}.v_issues)
+    GROUP BY org, deployment_id
+) AS by_name USING (org, named_deployment)
+LEFT JOIN
+(
+    SELECT org, source, id, argMax(delivery.newest, (delivery.succeeded_at, delivery.newest)) AS last_deployment
     FROM (SELECT org, source, id, created_at, arrayJoin(services) AS service FROM incidents) AS incident
     ASOF INNER JOIN
     (
         -- Of several that succeeded at once, ASOF JOIN would take any.
-        SELECT org, service, succeeded_at, max(deployment_id) AS newest FROM deliveries GROUP BY org, service, succeeded_at
+        SELECT org, service, succeeded_at, max((deployment_id, provider)) AS newest
+        FROM deliveries GROUP BY org, service, succeeded_at
     ) AS delivery
         ON incident.org = delivery.org AND incident.service = delivery.service
         AND incident.created_at >= delivery.succeeded_at

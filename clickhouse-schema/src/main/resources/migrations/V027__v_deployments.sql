@@ -61,11 +61,11 @@ FROM (SELECT * FROM ${database}.deployments) AS deployment
 LEFT JOIN
 (
     SELECT
-        org, assumeNotNull(deployment_id) AS deployment_id, count() AS incidents,
+        org, deployment_source AS source, assumeNotNull(deployment_id) AS deployment_id, count() AS incidents,
         if(countIf(resolved_at IS NULL) = 0, max(resolved_at), NULL) AS resolved_at
     FROM ${database}.v_incidents AS incident WHERE link_method IS NOT NULL
-    GROUP BY org, deployment_id
-) AS caused USING (org, deployment_id)
+    GROUP BY org, deployment_source, deployment_id
+) AS caused USING (org, source, deployment_id)
 LEFT JOIN
 (
     SELECT org, service, groupArray((opened_at, resolved_at)) AS service_incidents

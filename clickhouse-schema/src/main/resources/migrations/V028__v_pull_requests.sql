@@ -98,6 +98,10 @@ WITH
             SELECT cityHash64(org, source, repo_id, branch) AS branch, cityHash64(org, source, repo_id) AS repository,
                 pushed_at, authored_at, folders
             FROM ${database}.commits FINAL WHERE NOT on_default_branch
+                -- GitLab also lists the commits that a merge or rebase brings from the default branch.
+                AND (source <> 'gitlab' OR cityHash64(org, repo_id, sha) NOT IN (
+                    SELECT cityHash64(org, repo_id, sha) AS pushed FROM ${database}.commits WHERE source = 'gitlab'
+                    GROUP BY pushed HAVING min((pushed_at, on_default_branch)).2))
         ) AS commit
         ASOF INNER JOIN
         (

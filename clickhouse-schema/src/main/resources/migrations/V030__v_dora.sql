@@ -26,9 +26,9 @@ SELECT org, 'deployment' AS fact, deployment_id AS id, assumeNotNull(succeeded_a
 FROM ${database}.v_deployments
 LEFT JOIN
 (
-    SELECT org, assumeNotNull(deployment_id) AS deployment_id, groupUniqArrayArray(pull_request.teams) AS teams
-    FROM ${database}.v_pull_requests AS pull_request WHERE counted GROUP BY org, deployment_id
-) AS delivered USING (org, deployment_id)
+    SELECT org, source, assumeNotNull(deployment_id) AS deployment_id, groupUniqArrayArray(pull_request.teams) AS teams
+    FROM ${database}.v_pull_requests AS pull_request WHERE counted GROUP BY org, source, deployment_id
+) AS delivered USING (org, source, deployment_id)
 WHERE counted
 UNION ALL
 SELECT org, 'change', id, assumeNotNull(deployed_at), repo_id, teams, lead_seconds, false, NULL, false

@@ -1,7 +1,7 @@
 -- title: Issues
 -- chart: line
 -- unit: issues
--- about: Issues of GitHub and Jira that were created and resolved. A team has those assigned to its members.
+-- about: Issues of GitHub, GitLab and Jira that were created and resolved. A team has those assigned to its members.
 -- explains: issues
 SELECT p.period_start AS period_start, created, resolved
 FROM v_periods(period = {period:String}, tz = {tz:String},

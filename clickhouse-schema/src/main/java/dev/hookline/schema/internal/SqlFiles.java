@@ -44,7 +44,9 @@ public final class SqlFiles {
           "V030__v_dora.sql",
           "V031__v_periods.sql",
           "V032__v_event_counts.sql",
-          "V033__v_reviews.sql");
+          "V033__v_reviews.sql",
+          "V040__gitlab.sql",
+          "V041__pagerduty.sql");
 
   /** Panels, page by page in the order in which they are shown. */
   public static final List<String> PANELS =

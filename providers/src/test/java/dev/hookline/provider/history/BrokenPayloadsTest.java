@@ -87,7 +87,7 @@ class BrokenPayloadsTest {
     for (History history : Histories.all().values()) {
       for (Webhook webhook : history.webhooks()) {
         JsonNode body = JSON.readTree(webhook.body());
-        String kind = webhook.eventType() + body.path("action").asText();
+        String kind = webhook.source() + webhook.eventType() + body.path("action").asText();
         if (seen.merge(kind, 1, Integer::sum) <= 3) {
           addBroken(webhook.source(), webhook.eventType(), body, 2 * FAULTS.size());
         }

@@ -16,6 +16,8 @@ final class Histories {
     IssueHistories.addTo(histories);
     PeriodHistories.addTo(histories);
     PayloadHistories.addTo(histories);
+    GitLabHistories.addTo(histories);
+    PagerDutyHistories.addTo(histories);
     return histories.byName;
   }
 

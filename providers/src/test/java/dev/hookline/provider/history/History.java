@@ -112,6 +112,12 @@ final class History {
     return deployment;
   }
 
+  /** Adds a webhook whose body is written by hand, with ' in place of ". */
+  void receive(String source, String eventType, String at, String json) {
+    byte[] body = json.replace('\'', '"').getBytes(UTF_8);
+    webhooks.add(new Webhook(source, eventType, "delivery-" + webhooks.size(), at(at), body));
+  }
+
   /** Removes all webhooks of a type, as if the organisation did not send them. */
   void withoutEvents(String eventType) {
     webhooks.removeIf(webhook -> webhook.eventType().equals(eventType));
@@ -193,7 +199,8 @@ final class History {
   List<String> rows(EventDatabase database, String sql) {
     String mine =
         sql.replaceAll(
-            "FROM (v_\\w+)(?!\\w*\\()", "FROM (SELECT * FROM $1 WHERE org = '" + org + "') AS $1");
+            "FROM (v_\\w+)\\b(?!\\(| AS )",
+            "FROM (SELECT * FROM $1 WHERE org = '" + org + "') AS $1");
     return database.run(mine).stream()
         .map(row -> row.replaceAll("2026-03-0?(\\d+ \\d\\d:\\d\\d):00\\.000", "$1"))
         .toList();

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.devstack.Part;
 import dev.hookline.devstack.junit.DevStackExtension;
+import dev.hookline.schema.ObjectQueries;
+import dev.hookline.schema.ObjectTable;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -15,6 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -87,6 +90,20 @@ class MetricsOfHistoriesTest {
                 + " AND NOT match(name, '^fill_|^[.]inner|event|employee')")
         .stream()
         .map(table -> DynamicTest.dynamicTest(table, () -> compare(table)));
+  }
+
+  @Test
+  void auditAndRefillCoverGitLabAndPagerDuty() {
+    ObjectQueries queries = new ObjectQueries("histories");
+    assertThat(database.read(queries.tables() + " FORMAT TSVRaw", Map.of()))
+        .map(row -> new ObjectTable(row.get(0), row.get(1), row.get(2), row.get(3), row.get(4)))
+        .filteredOn(table -> table.rows().matches(".*'(gitlab|pagerduty)'.*"))
+        .hasSize(9)
+        .allSatisfy(
+            table -> {
+              assertThat(database.run(queries.comparison(table)).get(0)).endsWith(" 0 []");
+              database.run(queries.refill(table, 202603));
+            });
   }
 
   private static void check(History history) {
