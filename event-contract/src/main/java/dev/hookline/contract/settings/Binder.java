@@ -27,6 +27,9 @@ record Binder(References references) {
 
   private record Required(@Setting String component) {}
 
+  /** A text whose references are already replaced. */
+  private record Resolved(String text) {}
+
   /** The path of a setting below another; either may be empty. */
   static String child(String path, String name) {
     return path.isEmpty() || name.isEmpty() ? path + name : path + "." + name;
@@ -38,9 +41,11 @@ record Binder(References references) {
    * @throws SettingException naming the setting that is unknown, missing or wrong
    */
   Object record(String path, Class<?> type, Object node) {
-    Map<?, ?> section = section(path, node);
     RecordComponent[] components = type.getRecordComponents();
     List<String> known = Arrays.stream(components).map(RecordComponent::getName).toList();
+    Setting first = components[0].getAnnotation(Setting.class);
+    boolean shorthand = first != null && first.shorthand();
+    Map<?, ?> section = shorthand ? expanded(path, node, known) : section(path, node);
     section.keySet().forEach(name -> checkKnown(path, name.toString(), known));
     Object[] values = new Object[components.length];
     Class<?>[] types = new Class<?>[components.length];
@@ -66,10 +71,29 @@ record Binder(References references) {
     }
   }
 
+  /** The section of a record that may be written as its first value. */
+  private static Map<?, ?> expanded(String path, Object node, List<String> known) {
+    if (node.equals(NOT_SET)) {
+      throw new SettingException(path, "is missing; set it, or remove the entry");
+    }
+    if (node instanceof String text) {
+      return Map.of(known.get(0), new Resolved(text));
+    }
+    if (node instanceof Map<?, ?> section && known.containsAll(section.keySet())) {
+      return section;
+    }
+    // The unknown key is not shown: it may be part of a secret without quotes.
+    throw new SettingException(
+        path, "must be one value in quotes, or a section with only " + String.join(", ", known));
+  }
+
   /** Binds a value as it stands in the file, null for none. */
   private Object bind(String path, Type type, Setting setting, Object node) {
     if (node == null) {
       return bound(path, type, setting, NOT_SET);
+    }
+    if (node instanceof Resolved resolved) {
+      return bound(path, type, setting, resolved.text());
     }
     Object value = node instanceof String text ? references.resolve(path, text).strip() : node;
     return bound(path, type, setting, value);

@@ -26,4 +26,7 @@ public @interface Setting {
 
   /** A value that would do, for the message about one that is missing or wrong. */
   String example() default "";
+
+  /** Whether this value may be written in place of its section. Only for the first component. */
+  boolean shorthand() default false;
 }

@@ -2,7 +2,10 @@ package dev.hookline.contract.settings;
 
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.time.DateTimeException;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -33,6 +36,7 @@ record ValueType<T>(String form, String example, Function<String, T> parse) {
           InetSocketAddress.class,
               new ValueType<>("an address and port", "127.0.0.1:8080", ValueType::address),
           Duration.class, new ValueType<>("a duration", "500ms, 8s or 7d", Durations::parse),
+          Instant.class, new ValueType<>("a time", "2027-01-31T18:00:00Z", ValueType::time),
           Size.class, new ValueType<>("a size", "96MiB", Size::parse));
 
   /** The constants of an enum, written in lower case. */
@@ -107,6 +111,14 @@ record ValueType<T>(String form, String example, Function<String, T> parse) {
       return "a value that is not shown";
     }
     return "'" + (text.length() > MAX_SHOWN ? text.substring(0, MAX_SHOWN) + "…" : text) + "'";
+  }
+
+  private static Instant time(String text) {
+    try {
+      return OffsetDateTime.parse(text).toInstant();
+    } catch (DateTimeException e) {
+      throw new IllegalArgumentException("no time with an offset", e);
+    }
   }
 
   private static URI url(String text) {
