@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,9 +51,20 @@ public final class Gateway implements AutoCloseable {
    * @throws StartException if a port cannot be bound or Kafka's client rejects its settings
    */
   public static Gateway start(GatewayConfig config, Clock clock) throws StartException {
-    Gateway gateway = new Gateway(config);
+    return start(() -> config, clock);
+  }
+
+  /**
+   * Starts a gateway that follows changes of its settings.
+   *
+   * @param file loads the settings, now and then every second; a failure of the first load is
+   *     thrown
+   * @throws StartException if a port cannot be bound or Kafka's client rejects its settings
+   */
+  public static Gateway start(Supplier<GatewayConfig> file, Clock clock) throws StartException {
+    Gateway gateway = new Gateway(file.get());
     try {
-      gateway.assemble(clock);
+      gateway.assemble(file, clock);
       return gateway;
     } catch (StartException | RuntimeException e) {
       gateway.close();
@@ -60,7 +72,7 @@ public final class Gateway implements AutoCloseable {
     }
   }
 
-  private void assemble(Clock clock) throws StartException {
+  private void assemble(Supplier<GatewayConfig> file, Clock clock) throws StartException {
     PublicSecrets.warn(config);
     GatewayMetrics metrics = new GatewayMetrics();
     TopicWatch topic = part("kafka.bootstrapServers", () -> new TopicWatch(config.kafka()));
@@ -69,11 +81,16 @@ public final class Gateway implements AutoCloseable {
     parts.push(() -> publisher.close(FLUSH));
     IdempotencyStore store = store(clock);
     parts.push(store);
-    AdminServer admin = new AdminServer(config.admin(), () -> trouble(topic), metrics);
-    parts.push(admin);
     server =
         new GatewayServer(config, new Claims(store, topic::topicId), publisher, clock, metrics);
+    SettingsReloader settings =
+        new SettingsReloader(config, file, server.organisations(), clock, metrics);
+    parts.push(settings);
+    AdminServer admin =
+        new AdminServer(config.admin(), () -> trouble(topic), settings::describe, metrics);
+    parts.push(admin);
     parts.push(server);
+    settings.start();
     adminPort = StartException.bind("admin", config.admin(), admin::start);
     topic.awaitFirst(FIRST_ANSWER);
     if (topic.trouble().isEmpty()) {
@@ -90,8 +107,7 @@ public final class Gateway implements AutoCloseable {
         adminPort);
   }
 
-  private <T extends AutoCloseable> T part(String field, java.util.function.Supplier<T> maker)
-      throws StartException {
+  private <T extends AutoCloseable> T part(String field, Supplier<T> maker) throws StartException {
     try {
       T part = maker.get();
       parts.push(part);

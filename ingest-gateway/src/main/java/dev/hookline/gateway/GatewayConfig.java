@@ -11,6 +11,8 @@ import dev.hookline.provider.Providers;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -118,7 +120,8 @@ public record GatewayConfig(
    * @param rateLimit empty: no limit
    */
   public record Organisation(
-      @Setting(least = "1") Map<String, List<Secret>> secrets, Optional<RateLimit> rateLimit) {
+      @Setting(least = "1") Map<String, List<WebhookSecret>> secrets,
+      Optional<RateLimit> rateLimit) {
 
     private static final int MAX_SECRETS = 10;
 
@@ -131,8 +134,9 @@ public record GatewayConfig(
       secrets.forEach(Organisation::check);
     }
 
-    private static void check(String source, List<Secret> secrets) {
-      String setting = "secrets." + source;
+    private static void check(String source, List<WebhookSecret> secrets) {
+      // In {github:secret}, without a blank, the secret is part of the key.
+      String setting = "secrets." + source.replaceFirst("(?s)[^\\w-].*", "…");
       Provider provider =
           Providers.find(source)
               .orElseThrow(
@@ -140,13 +144,16 @@ public record GatewayConfig(
       if (secrets.isEmpty() || secrets.size() > MAX_SECRETS) {
         throw new SettingException(setting, "must hold 1 to " + MAX_SECRETS + " secrets");
       }
-      for (Secret secret : secrets) {
-        provider
-            .secretFault(secret)
-            .ifPresent(
-                fault -> {
-                  throw new SettingException(setting + "[" + secrets.indexOf(secret) + "]", fault);
-                });
+      Set<String> names = new HashSet<>();
+      for (int i = 0; i < secrets.size(); i++) {
+        WebhookSecret secret = secrets.get(i);
+        Optional<String> fault = provider.secretFault(secret.value());
+        if (fault.isPresent()) {
+          throw new SettingException(setting + "[" + i + "]", fault.get());
+        }
+        if (secret.name().isPresent() && !names.add(secret.name().get())) {
+          throw new SettingException(setting + "[" + i + "].name", "is used twice; change one");
+        }
       }
     }
 
@@ -154,10 +161,14 @@ public record GatewayConfig(
      * Returns the secrets with which a source may sign its deliveries.
      *
      * @param source the provider's name
+     * @param time secrets that have ended by then are left out
      * @return empty if the organisation does not accept the source
      */
-    public List<Secret> secrets(String source) {
-      return secrets.getOrDefault(source, List.of());
+    public List<Secret> secrets(String source, Instant time) {
+      return secrets.getOrDefault(source, List.of()).stream()
+          .filter(secret -> secret.isValidAt(time))
+          .map(WebhookSecret::value)
+          .toList();
     }
   }
 

@@ -22,9 +22,10 @@ public final class GatewayMain {
    */
   public static void main(String[] args) {
     try {
-      GatewayConfig config =
-          Settings.load(file(List.of(args)), GatewayConfig.class, System.getenv());
-      Gateway gateway = Gateway.start(config, Clock.systemUTC());
+      Path file = file(List.of(args));
+      Gateway gateway =
+          Gateway.start(
+              () -> Settings.load(file, GatewayConfig.class, System.getenv()), Clock.systemUTC());
       Runtime.getRuntime().addShutdownHook(new Thread(gateway::close, "drain"));
     } catch (SettingException e) {
       exit(e, BAD_CONFIGURATION);

@@ -23,7 +23,7 @@ final class PublicSecrets {
                     .secrets()
                     .forEach(
                         (source, secrets) -> {
-                          if (secrets.stream().anyMatch(s -> PUBLIC.contains(s.reveal()))) {
+                          if (secrets.stream().anyMatch(s -> PUBLIC.contains(s.value().reveal()))) {
                             LOG.warn(
                                 "organisations.{}.secrets.{} has the demo's public secret:"
                                     + " anyone who can reach this port can sign deliveries",

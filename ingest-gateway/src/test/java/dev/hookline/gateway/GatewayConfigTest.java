@@ -14,7 +14,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -67,9 +67,9 @@ class GatewayConfigTest {
                     new GatewayConfig.Organisation(
                         Map.of(
                             "github",
-                            List.of(new Secret("one"), new Secret("two")),
+                            WebhookSecret.listOf(new Secret("one"), new Secret("two")),
                             "jira",
-                            List.of(new Secret("3"))),
+                            WebhookSecret.listOf(new Secret("3"))),
                         Optional.of(new GatewayConfig.RateLimit(0.5, 10))))));
     assertThat(config.toString()).contains("acme", "rediss://r:6380").doesNotContain("a@b", "one");
   }
@@ -99,6 +99,23 @@ class GatewayConfigTest {
         .hasMessageNotContaining("s3cr3t");
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          github: [{value: s3cr3t, until: soon}]             | github[0].until: must be a time such as
+          github: [{value: s3cr3t, name: s3cr3t}]            | github[0].name: is the secret itself
+          github: [{value: a, name: n}, {value: b, name: n}] | github[1].name: is used twice
+          github: [{s3cr3t}]                                 | github[0]: must be one value in quotes
+          github:s3cr3t                                      | github…: is unknown
+          """)
+  void aWrongSecretIsRefusedWithoutShowingIt(String secrets, String message) {
+    assertThatThrownBy(() -> load(KAFKA + ORGS.replace("github: [s3cr3t]", secrets)))
+        .hasMessageContaining(message)
+        .hasMessageNotContaining("s3cr3t");
+  }
+
   @Test
   void theDemosFileIsReadAsItIs() {
     GatewayConfig config =
@@ -109,7 +126,8 @@ class GatewayConfigTest {
     assertThat(config.listen()).isEqualTo(InetSocketAddress.createUnresolved("127.0.0.1", 8080));
     assertThat(config.redis()).isPresent();
     GatewayConfig.Organisation acme = config.organisations().get("acme");
-    assertThat(acme.secrets("github")).containsExactly(new Secret("demo-github-secret"));
-    assertThat(acme.secrets("jira")).containsExactly(new Secret("demo-jira-secret"));
+    assertThat(acme.secrets("github", Instant.EPOCH))
+        .containsExactly(new Secret("demo-github-secret"));
+    assertThat(acme.secrets("jira", Instant.EPOCH)).containsExactly(new Secret("demo-jira-secret"));
   }
 }

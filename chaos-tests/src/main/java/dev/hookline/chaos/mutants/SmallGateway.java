@@ -5,6 +5,7 @@ import dev.hookline.contract.settings.Secret;
 import dev.hookline.contract.settings.Settings;
 import dev.hookline.devstack.process.BoundedWait;
 import dev.hookline.gateway.GatewayConfig;
+import dev.hookline.gateway.WebhookSecret;
 import dev.hookline.gateway.http.GatewayMetrics;
 import dev.hookline.gateway.http.GatewayServer;
 import dev.hookline.gateway.idempotency.ClaimKey;
@@ -21,7 +22,6 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
@@ -72,7 +72,8 @@ final class SmallGateway implements AutoCloseable {
             Map.of(
                 org,
                 new GatewayConfig.Organisation(
-                    Map.of(GitHubProvider.NAME, List.of(new Secret(SECRET))), Optional.empty())));
+                    Map.of(GitHubProvider.NAME, WebhookSecret.listOf(new Secret(SECRET))),
+                    Optional.empty())));
     String topicId = topicId(config.kafka());
     kafka = new KafkaEventPublisher(config.kafka(), TIMEOUTS);
     store = new RedisIdempotencyStore(config.redis().orElseThrow(), ClaimLifetimes.DEFAULT);

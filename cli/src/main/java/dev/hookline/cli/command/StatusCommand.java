@@ -84,6 +84,7 @@ public final class StatusCommand implements Callable<Integer> {
         process ->
             terminal.say(
                 "%-16s %-10s pid %d".formatted(process.name(), process.state(), process.pid())));
+    status.settings().ifPresent(settings -> settings.lines().forEach(terminal::say));
     terminal.say(
         "job %s, %s, %s"
             .formatted(
@@ -133,6 +134,7 @@ public final class StatusCommand implements Callable<Integer> {
                 .put("name", process.name())
                 .put("state", process.state())
                 .put("pid", process.pid()));
+    status.settings().ifPresent(settings -> result.set("gateway_settings", settings.json()));
     result.put("job_state", status.jobState());
     result.put("lag_records", status.lag().map(WebhookLog.Lag::records).orElse(null));
     result.put("lag_seconds", status.lag().map(lag -> seconds(lag.age())).orElse(null));

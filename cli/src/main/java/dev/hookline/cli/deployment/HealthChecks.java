@@ -26,7 +26,7 @@ public final class HealthChecks {
   private static final Duration LIMIT = Duration.ofSeconds(5);
   private static final Duration PAUSE = Duration.ofSeconds(1);
   private static final int MAX_SHOWN = 300;
-  private static final HttpClient HTTP = HttpClient.newBuilder().connectTimeout(LIMIT).build();
+  static final HttpClient HTTP = HttpClient.newBuilder().connectTimeout(LIMIT).build();
 
   private HealthChecks() {}
 

@@ -13,6 +13,7 @@ import dev.hookline.schema.MigrationSettings;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -166,7 +167,7 @@ public record Target(
     try {
       return Settings.load(
               Path.of(file), "organisations." + org, GatewayConfig.Organisation.class, environment)
-          .flatMap(organisation -> organisation.secrets(source).stream().findFirst())
+          .flatMap(organisation -> organisation.secrets(source, Instant.now()).stream().findFirst())
           .map(Secret::reveal)
           .orElse("unconfigured");
     } catch (SettingException e) {

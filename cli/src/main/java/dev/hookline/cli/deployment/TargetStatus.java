@@ -29,6 +29,7 @@ public final class TargetStatus {
   private List<HookCompleteness> hooks = List.of();
   private String jobState = "unknown";
   private boolean jobRuns;
+  private Optional<GatewaySettings> settings = Optional.empty();
   private Optional<WebhookLog.Lag> lag = Optional.empty();
   private Optional<Duration> checkpointAge = Optional.empty();
 
@@ -44,6 +45,9 @@ public final class TargetStatus {
         status.problems.add(server.label() + " is not ready: " + health.problem());
       }
     }
+    if (status.isUp(Server.ADMIN)) {
+      status.readSettings(target);
+    }
     if (status.isUp(Server.FLINK)) {
       status.readJob(new FlinkRest(target.flink()));
     }
@@ -58,6 +62,15 @@ public final class TargetStatus {
 
   private boolean isUp(Server server) {
     return servers.get(server).state() == State.UP;
+  }
+
+  private void readSettings(Target target) {
+    try {
+      settings = Optional.of(GatewaySettings.read(target.admin()));
+      problems.addAll(settings.get().problems());
+    } catch (CliFailure e) {
+      problems.add("no state of the secrets: " + e.getMessage());
+    }
   }
 
   private void readJob(FlinkRest flink) {
@@ -104,6 +117,11 @@ public final class TargetStatus {
   /** Every server, in the order of {@link Server}. */
   public Map<Server, Health> servers() {
     return servers;
+  }
+
+  /** The state of the gateway's settings and secrets. */
+  public Optional<GatewaySettings> settings() {
+    return settings;
   }
 
   /** Flink's name of the job's state, or {@code unknown}. */

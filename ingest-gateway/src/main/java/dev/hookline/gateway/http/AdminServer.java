@@ -1,5 +1,8 @@
 package dev.hookline.gateway.http;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
 import io.javalin.Javalin;
 import io.javalin.http.Context;
 import java.net.InetSocketAddress;
@@ -10,7 +13,7 @@ import org.eclipse.jetty.util.thread.QueuedThreadPool;
 /**
  * Serves health and metrics on a separate port. {@code /livez} answers while the process runs,
  * {@code /readyz} shows whether the gateway is ready for deliveries, {@code /metrics} is for
- * Prometheus.
+ * Prometheus, {@code /settings} for {@code hookline status}.
  */
 public final class AdminServer implements AutoCloseable {
 
@@ -23,16 +26,26 @@ public final class AdminServer implements AutoCloseable {
    *
    * @param listen the address
    * @param trouble why the gateway is not ready; empty if it is ready
+   * @param settings describes the state of the settings file and the use of the secrets
    * @param metrics what {@code /metrics} returns
    */
   public AdminServer(
-      InetSocketAddress listen, Supplier<Optional<String>> trouble, GatewayMetrics metrics) {
+      InetSocketAddress listen,
+      Supplier<Optional<String>> trouble,
+      Supplier<JsonNode> settings,
+      GatewayMetrics metrics) {
     server =
         Javalin.create(
             javalin -> {
               Servers.configure(javalin, listen, new QueuedThreadPool(THREADS, 2));
               javalin.routes.get("/livez", context -> context.result("ok\n"));
               javalin.routes.get("/readyz", context -> ready(context, trouble.get()));
+              javalin.routes.get(
+                  "/settings",
+                  context ->
+                      context
+                          .contentType("application/json; charset=utf-8")
+                          .result(settings.get().toString().getBytes(UTF_8)));
               javalin.routes.get(
                   "/metrics",
                   context ->

@@ -3,16 +3,12 @@ package dev.hookline.gateway.http;
 import dev.hookline.contract.ContentType;
 import dev.hookline.contract.JsonBody;
 import dev.hookline.contract.MalformedBodyException;
-import dev.hookline.gateway.GatewayConfig.Organisation;
 import dev.hookline.provider.Delivery;
 import dev.hookline.provider.Provider;
 import dev.hookline.provider.Providers;
 import dev.hookline.provider.RequestHeaders;
-import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -24,16 +20,10 @@ final class DeliveryCheck {
   /** While a form is decoded, it needs this many times its size in additional memory. */
   private static final long FORM_COPIES = 2;
 
-  private final Map<String, Organisation> organisations;
-  private final Map<String, TokenBucket> buckets = new HashMap<>();
+  private final Organisations organisations;
 
-  DeliveryCheck(Map<String, Organisation> organisations) {
+  DeliveryCheck(Organisations organisations) {
     this.organisations = organisations;
-    organisations.forEach(
-        (name, organisation) ->
-            organisation
-                .rateLimit()
-                .ifPresent(limit -> buckets.put(name, new TokenBucket(limit, System::nanoTime))));
   }
 
   Provider provider(Delivery delivery) {
@@ -44,8 +34,7 @@ final class DeliveryCheck {
   Optional<Answer> beforeReading(
       String source, String org, RequestHeaders headers, Instant receivedAt) {
     Optional<Provider> provider = Providers.find(source);
-    Organisation organisation = organisations.get(org);
-    if (provider.isEmpty() || organisation == null || organisation.secrets(source).isEmpty()) {
+    if (provider.isEmpty() || !organisations.accepts(org, source)) {
       return Optional.of(
           Answer.problem(
               Problem.NOT_FOUND,
@@ -61,8 +50,7 @@ final class DeliveryCheck {
 
   /** Verifies the signature of the raw body, then applies the organisation's rate limit. */
   Optional<Answer> verify(Delivery delivery) {
-    Organisation organisation = organisations.get(delivery.org());
-    if (!provider(delivery).isSigned(delivery, organisation.secrets(delivery.source()))) {
+    if (!organisations.verify(provider(delivery), delivery)) {
       return Optional.of(
           Answer.problem(
               Problem.SIGNATURE,
@@ -70,9 +58,9 @@ final class DeliveryCheck {
                   + delivery.org()
                   + "'"));
     }
-    TokenBucket bucket = buckets.get(delivery.org());
-    Optional<Duration> wait = bucket == null ? Optional.empty() : bucket.take();
-    return wait.map(time -> Answer.tooFast(delivery.org(), time));
+    return organisations
+        .takeToken(delivery.org())
+        .map(time -> Answer.tooFast(delivery.org(), time));
   }
 
   /**

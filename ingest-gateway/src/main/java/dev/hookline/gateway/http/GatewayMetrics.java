@@ -4,6 +4,7 @@ import dev.hookline.gateway.idempotency.ClaimOutcome;
 import dev.hookline.gateway.publish.PublishOutcome;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
@@ -12,9 +13,12 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 
 /**
  * The gateway's metrics. Their names start with {@code hookline_gateway_}, except those of the JVM.
@@ -26,6 +30,10 @@ public final class GatewayMetrics {
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   private final Map<String, AtomicLong> lastAccepted = new ConcurrentHashMap<>();
+  private final MultiGauge secretMatches =
+      MultiGauge.builder(PREFIX + "secret.last.match.timestamp.seconds")
+          .description("when a secret matched last; 0 if not since the gateway started")
+          .register(registry);
   private volatile double lastClaimAnswered = Double.NaN;
 
   /** Creates a registry that includes the memory and CPU load of the process. */
@@ -46,6 +54,26 @@ public final class GatewayMetrics {
         .register(registry);
     Gauge.builder(PREFIX + "in.flight.requests", requests, InFlightRequests::count)
         .description("requests being handled")
+        .register(registry);
+  }
+
+  /** Replaces the series of the secrets. */
+  void watchSecrets(List<Organisations.SecretUse> secrets) {
+    List<MultiGauge.Row<?>> rows = new ArrayList<>();
+    for (Organisations.SecretUse use : secrets) {
+      Tags tags = Tags.of("org", use.org(), "source", use.source(), "secret", use.label());
+      rows.add(MultiGauge.Row.of(tags, use.lastMatch(), millis -> millis.get() / 1e3));
+    }
+    secretMatches.register(rows, true);
+  }
+
+  /** Reports the state of the settings file. */
+  public void watchSettings(BooleanSupplier refused, BooleanSupplier needsRestart) {
+    Gauge.builder(PREFIX + "settings.refused", () -> refused.getAsBoolean() ? 1 : 0)
+        .description("1 while the settings file is invalid and older settings are in force")
+        .register(registry);
+    Gauge.builder(PREFIX + "settings.restart.needed", () -> needsRestart.getAsBoolean() ? 1 : 0)
+        .description("1 while the settings file has changes that need a restart")
         .register(registry);
   }
 

@@ -31,6 +31,7 @@ public final class GatewayServer implements AutoCloseable {
   private final ScheduledThreadPoolExecutor timer =
       new ScheduledThreadPoolExecutor(1, task -> daemon(task, "body-timer"));
   private final ThreadPoolExecutor writers;
+  private final Organisations organisations;
   private final Javalin server;
 
   /**
@@ -63,7 +64,8 @@ public final class GatewayServer implements AutoCloseable {
             new ThreadPoolExecutor.CallerRunsPolicy());
     InFlightBytes bytes = new InFlightBytes(limits.inFlight().bytes());
     metrics.watch(bytes, requests);
-    DeliveryCheck check = new DeliveryCheck(config.organisations());
+    organisations = new Organisations(config.organisations(), metrics);
+    DeliveryCheck check = new DeliveryCheck(organisations);
     WebhookEndpoint endpoint =
         new WebhookEndpoint(
             check,
@@ -124,6 +126,11 @@ public final class GatewayServer implements AutoCloseable {
    */
   public int inFlight() {
     return requests.count();
+  }
+
+  /** Returns the organisations whose webhooks are accepted. */
+  public Organisations organisations() {
+    return organisations;
   }
 
   @Override

@@ -49,7 +49,8 @@ class WebhookHandlerTest {
 
   private WebhookHandler handler(Optional<String> topicId) {
     return new WebhookHandler(
-        new DeliveryCheck(Configs.inMemory("unused:1").organisations()),
+        new DeliveryCheck(
+            new Organisations(Configs.inMemory("unused:1").organisations(), new GatewayMetrics())),
         bytes,
         new Claims(store, () -> topicId),
         publisher,

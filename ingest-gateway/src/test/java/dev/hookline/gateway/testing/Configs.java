@@ -8,10 +8,10 @@ import dev.hookline.gateway.GatewayConfig.Kafka;
 import dev.hookline.gateway.GatewayConfig.Limits;
 import dev.hookline.gateway.GatewayConfig.Organisation;
 import dev.hookline.gateway.GatewayConfig.Redis;
+import dev.hookline.gateway.WebhookSecret;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -66,13 +66,17 @@ public final class Configs {
         Map.of(
             "acme",
             new Organisation(
-                Map.of("github", List.of(SECRET, NEXT_SECRET), "jira", List.of(SECRET)),
+                Map.of(
+                    "github",
+                    WebhookSecret.listOf(SECRET, NEXT_SECRET),
+                    "jira",
+                    WebhookSecret.listOf(SECRET)),
                 Optional.empty()),
             "hub-only",
-            new Organisation(Map.of("github", List.of(SECRET)), Optional.empty()),
+            new Organisation(Map.of("github", WebhookSecret.listOf(SECRET)), Optional.empty()),
             "slow",
             new Organisation(
-                Map.of("github", List.of(SECRET)),
+                Map.of("github", WebhookSecret.listOf(SECRET)),
                 Optional.of(new GatewayConfig.RateLimit(0.01, 2)))));
   }
 }

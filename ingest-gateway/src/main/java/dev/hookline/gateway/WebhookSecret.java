@@ -1,0 +1,49 @@
+package dev.hookline.gateway;
+
+import dev.hookline.contract.settings.Secret;
+import dev.hookline.contract.settings.Setting;
+import dev.hookline.contract.settings.SettingException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * A secret with which a source may sign its deliveries.
+ *
+ * @param value the secret
+ * @param name shown in metrics and status; empty: its position in the list is shown
+ * @param until deliveries received at this time or later do not match; empty: no end
+ */
+public record WebhookSecret(
+    @Setting(shorthand = true) Secret value, Optional<String> name, Optional<Instant> until) {
+
+  private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._-]{1,32}");
+
+  /**
+   * Checks the name.
+   *
+   * @throws SettingException naming the setting
+   */
+  public WebhookSecret {
+    if (name.isPresent() && !NAME.matcher(name.get()).matches()) {
+      throw new SettingException("name", "must be 1 to 32 letters, digits, '.', '_' and '-'");
+    }
+    if (name.equals(Optional.of(value.reveal()))) {
+      throw new SettingException("name", "is the secret itself, and names are public; change it");
+    }
+  }
+
+  /** Returns secrets without names and ends. */
+  public static List<WebhookSecret> listOf(Secret... values) {
+    return Stream.of(values)
+        .map(value -> new WebhookSecret(value, Optional.empty(), Optional.empty()))
+        .toList();
+  }
+
+  /** Returns whether the secret has not ended at that time. */
+  public boolean isValidAt(Instant time) {
+    return until.map(time::isBefore).orElse(true);
+  }
+}

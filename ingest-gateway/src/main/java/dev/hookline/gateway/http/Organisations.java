@@ -1,0 +1,128 @@
+package dev.hookline.gateway.http;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.hookline.contract.settings.Secret;
+import dev.hookline.gateway.GatewayConfig.Organisation;
+import dev.hookline.gateway.WebhookSecret;
+import dev.hookline.provider.Delivery;
+import dev.hookline.provider.Provider;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * The organisations in force: their secrets, when each matched last, and their rate limits.
+ * Thread-safe. They can be replaced while requests run.
+ */
+public final class Organisations {
+
+  /**
+   * A configured secret and its use.
+   *
+   * @param label its name or position; nothing that is derived from its value
+   * @param lastMatch in milliseconds since 1970; 0: none since the gateway started
+   */
+  record SecretUse(
+      String org, String source, String label, WebhookSecret secret, AtomicLong lastMatch) {}
+
+  private record Entry(
+      Organisation settings, Map<String, List<SecretUse>> secrets, Optional<TokenBucket> bucket) {}
+
+  private final GatewayMetrics metrics;
+  private volatile Map<String, Entry> entries = Map.of();
+
+  Organisations(Map<String, Organisation> organisations, GatewayMetrics metrics) {
+    this.metrics = metrics;
+    replace(organisations);
+  }
+
+  /** Replaces all at once. Unchanged secrets and rate limits keep their state. */
+  public synchronized void replace(Map<String, Organisation> organisations) {
+    Map<String, Entry> next = new TreeMap<>();
+    organisations.forEach((org, settings) -> next.put(org, entry(org, settings)));
+    entries = next;
+    metrics.watchSecrets(allSecrets());
+  }
+
+  private Entry entry(String org, Organisation settings) {
+    Map<String, List<SecretUse>> secrets = new TreeMap<>();
+    settings.secrets().forEach((source, list) -> secrets.put(source, uses(org, source, list)));
+    Entry old = entries.get(org);
+    return new Entry(
+        settings,
+        secrets,
+        old != null && old.settings().rateLimit().equals(settings.rateLimit())
+            ? old.bucket()
+            : settings.rateLimit().map(limit -> new TokenBucket(limit, System::nanoTime)));
+  }
+
+  private List<SecretUse> uses(String org, String source, List<WebhookSecret> secrets) {
+    Map<Secret, AtomicLong> matches = new HashMap<>();
+    secrets(org, source).forEach(use -> matches.put(use.secret().value(), use.lastMatch()));
+    List<SecretUse> uses = new ArrayList<>();
+    for (WebhookSecret secret : secrets) {
+      String label = secret.name().orElse("#" + (uses.size() + 1));
+      AtomicLong lastMatch = matches.computeIfAbsent(secret.value(), value -> new AtomicLong());
+      uses.add(new SecretUse(org, source, label, secret, lastMatch));
+    }
+    return uses;
+  }
+
+  private List<SecretUse> secrets(String org, String source) {
+    Entry entry = entries.get(org);
+    return entry == null ? List.of() : entry.secrets().getOrDefault(source, List.of());
+  }
+
+  private List<SecretUse> allSecrets() {
+    return entries.values().stream()
+        .flatMap(entry -> entry.secrets().values().stream())
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  /** Returns whether the source is configured, even if all its secrets have ended. */
+  boolean accepts(String org, String source) {
+    return !secrets(org, source).isEmpty();
+  }
+
+  /** Checks the signature with every valid secret, and records each match: a sender may use two. */
+  boolean verify(Provider provider, Delivery delivery) {
+    boolean signed = false;
+    for (SecretUse use : secrets(delivery.org(), delivery.source())) {
+      if (use.secret().isValidAt(delivery.receivedAt())
+          && provider.isSigned(delivery, List.of(use.secret().value()))) {
+        use.lastMatch().accumulateAndGet(delivery.receivedAt().toEpochMilli(), Math::max);
+        signed = true;
+      }
+    }
+    return signed;
+  }
+
+  /** Applies the rate limit. Returns the time to wait if it is exceeded. */
+  Optional<Duration> takeToken(String org) {
+    return Optional.ofNullable(entries.get(org)).flatMap(Entry::bucket).flatMap(TokenBucket::take);
+  }
+
+  /** Describes each secret, without its value. */
+  public ArrayNode describeSecrets(Instant now) {
+    ArrayNode list = JsonNodeFactory.instance.arrayNode();
+    for (SecretUse use : allSecrets()) {
+      long last = use.lastMatch().get();
+      list.addObject()
+          .put("org", use.org())
+          .put("source", use.source())
+          .put("name", use.label())
+          .put("until", use.secret().until().map(Instant::toString).orElse(null))
+          .put("ended", !use.secret().isValidAt(now))
+          .put("last_match", last == 0 ? null : Instant.ofEpochMilli(last).toString());
+    }
+    return list;
+  }
+}

@@ -1,0 +1,156 @@
+package dev.hookline.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hookline.contract.settings.Secret;
+import dev.hookline.contract.settings.Settings;
+import dev.hookline.gateway.http.AdminServer;
+import dev.hookline.gateway.http.GatewayMetrics;
+import dev.hookline.gateway.http.GatewayServer;
+import dev.hookline.gateway.idempotency.ClaimLifetimes;
+import dev.hookline.gateway.idempotency.Claims;
+import dev.hookline.gateway.idempotency.InMemoryIdempotencyStore;
+import dev.hookline.gateway.publish.KafkaEventPublisher;
+import dev.hookline.gateway.publish.PublishTimeouts;
+import dev.hookline.gateway.testing.Admin;
+import dev.hookline.gateway.testing.ProviderClient;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Real files and servers. The test runs the checks in place of the timer. */
+class SettingsReloaderTest {
+
+  private static final Clock CLOCK =
+      Clock.fixed(Instant.parse("2026-03-01T10:00:00Z"), ZoneOffset.UTC);
+
+  /** The bodies are no JSON, so a delivery with a good signature needs no Kafka. */
+  private static final int SIGNED = 400;
+
+  @TempDir private Path folder;
+  private KafkaEventPublisher publisher;
+  private GatewayServer server;
+  private AdminServer adminServer;
+  private SettingsReloader reloader;
+  private ProviderClient sender;
+  private Admin admin;
+
+  @BeforeEach
+  void start() throws IOException {
+    Path file = write("{acme: {secrets: {github: [s3cr3t-a]}}}");
+    Supplier<GatewayConfig> load = () -> Settings.load(file, GatewayConfig.class, Map.of());
+    GatewayConfig config = load.get();
+    GatewayMetrics metrics = new GatewayMetrics();
+    Claims claims =
+        new Claims(new InMemoryIdempotencyStore(CLOCK, ClaimLifetimes.DEFAULT), Optional::empty);
+    publisher =
+        new KafkaEventPublisher(config.kafka(), PublishTimeouts.within(Duration.ofMinutes(1)));
+    server = new GatewayServer(config, claims, publisher, CLOCK, metrics);
+    reloader = new SettingsReloader(config, load, server.organisations(), CLOCK, metrics);
+    adminServer = new AdminServer(config.admin(), Optional::empty, reloader::describe, metrics);
+    sender = new ProviderClient(server.start());
+    admin = new Admin(adminServer.start());
+  }
+
+  @AfterEach
+  void stop() {
+    reloader.close();
+    adminServer.close();
+    server.close();
+    publisher.close(Duration.ZERO);
+  }
+
+  @Test
+  void aRotationShowsWhichSecretMatchedAndEndsTheOldOne() throws IOException {
+    assertThat(send("s3cr3t-a")).isEqualTo(SIGNED);
+    String both =
+        "{acme: {secrets: {github: [s3cr3t-b, {value: s3cr3t-a, name: old, until: '%s'}]}}}";
+    reload(both.formatted("2026-03-01T10:00:01Z"));
+
+    assertThat(lastMatch("old")).as("follows the value").isEqualTo(CLOCK.millis() / 1e3);
+    assertThat(lastMatch("#1")).isZero();
+    assertThat(List.of(send("s3cr3t-a"), send("s3cr3t-b"))).containsOnly(SIGNED);
+    assertThat(lastMatch("#1")).isPositive();
+    assertThat(admin.get("/metrics").body() + admin.get("/settings").body())
+        .doesNotContain("s3cr3t");
+
+    reload(both.formatted("2026-03-01T11:00:00+01:00"));
+    assertThat(send("s3cr3t-a")).isEqualTo(401);
+
+    reload("{other: {secrets: {github: [s3cr3t-b]}}}");
+    assertThat(send("s3cr3t-b")).isEqualTo(404);
+    assertThat(admin.get("/metrics").body()).doesNotContain("acme");
+  }
+
+  @Test
+  void invalidSettingsAreRefusedAndTheOldOnesStayUntilTheSecretFileIsComplete() throws IOException {
+    reload("{acme: {secrets: {github: ['${file:token}']}}}");
+    assertThat(admin.get("/settings").body()).contains("github[0]", "token does not exist");
+    assertThat(admin.metric("hookline_gateway_settings_refused", "")).isOne();
+
+    Files.writeString(folder.resolve("token"), "s3c");
+    reloader.check();
+    assertThat(send("s3cr3t-a")).isEqualTo(SIGNED);
+
+    Files.writeString(folder.resolve("token"), "s3cr3t-${B}");
+    reloader.check();
+    reloader.check();
+    assertThat(List.of(send("s3cr3t-a"), send("s3cr3t-${B}"))).containsExactly(401, SIGNED);
+    assertThat(admin.metric("hookline_gateway_settings_refused", "")).isZero();
+  }
+
+  @Test
+  void aReloadReportsWhatNeedsARestartAndDoesNotRefillARateLimit() throws IOException {
+    String slow = "{acme: {secrets: {github: [s]}, rateLimit: {perSecond: 0.001, burst: 1}}}";
+    reload(slow + "\nlimits: {requests: 7}");
+    assertThat(admin.metric("hookline_gateway_settings_restart_needed", "")).isOne();
+    assertThat(send("s")).isEqualTo(SIGNED);
+
+    reload(slow);
+    assertThat(admin.metric("hookline_gateway_settings_restart_needed", "")).isZero();
+    assertThat(send("s")).isEqualTo(429);
+  }
+
+  private Path write(String organisations) throws IOException {
+    return Files.writeString(
+        folder.resolve("gateway.yaml"),
+        """
+        listen: 127.0.0.1:0
+        admin: 127.0.0.1:0
+        kafka: {bootstrapServers: "127.0.0.1:1"}
+        organisations: %s
+        """
+            .formatted(organisations));
+  }
+
+  private void reload(String organisations) throws IOException {
+    write(organisations);
+    reloader.check();
+    reloader.check();
+  }
+
+  private int send(String secret) {
+    return sender
+        .github("push", "text")
+        .signed("X-Hub-Signature-256", new Secret(secret))
+        .send()
+        .status();
+  }
+
+  private double lastMatch(String name) {
+    return admin.metric(
+        "hookline_gateway_secret_last_match_timestamp_seconds", "secret=\"" + name + "\"");
+  }
+}
