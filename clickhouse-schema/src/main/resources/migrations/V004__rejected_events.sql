@@ -30,5 +30,33 @@ SETTINGS -- as normalized_events
     non_replicated_deduplication_window = 10000,
     min_free_disk_bytes_to_perform_insert = 268435456;
 
+-- What 'hookline rejects' has done. It is a table of its own, because the audit needs every rejected row, and
+-- the job writes that row again when it reads the log again.
+CREATE TABLE IF NOT EXISTS ${database}.reject_decisions
+(
+    topic           LowCardinality(String) COMMENT 'Kafka topic',
+    kafka_partition Int32 COMMENT 'partition of the rejected record',
+    kafka_offset    Int64 COMMENT 'offset of the rejected record',
+    reason          LowCardinality(String) COMMENT 'why it was rejected',
+    event_id        String COMMENT 'distinguishes records at the same offset of a recreated topic',
+    decision        Enum8('dropped' = 1, 'replayed' = 2) COMMENT 'if there are both, replayed counts',
+    decided_at      DateTime64(3, 'UTC') DEFAULT now64(3) COMMENT 'when the command ran'
+)
+ENGINE = ReplacingMergeTree
+ORDER BY (topic, kafka_partition, kafka_offset, reason, event_id, decision)
+SETTINGS
+    non_replicated_deduplication_window = 0,
+    min_free_disk_bytes_to_perform_insert = 268435456;
+
 CREATE VIEW IF NOT EXISTS ${database}.v_rejected_events AS
-SELECT * FROM ${database}.rejected_events FINAL;
+SELECT
+    *,
+    multiIf(
+        (topic, kafka_partition, kafka_offset, reason, event_id) IN (
+            SELECT topic, kafka_partition, kafka_offset, reason, event_id
+            FROM ${database}.reject_decisions WHERE decision = 'replayed'), 'replayed',
+        (topic, kafka_partition, kafka_offset, reason, event_id) IN (
+            SELECT topic, kafka_partition, kafka_offset, reason, event_id
+            FROM ${database}.reject_decisions WHERE decision = 'dropped'), 'dropped',
+        'open') AS state
+FROM ${database}.rejected_events FINAL;

@@ -1,6 +1,6 @@
 -- title: Rejected events
 -- chart: table
--- about: Accepted events that could not be read or counted. Requests that the gateway refused are not stored.
+-- about: Accepted events that could not be read or counted, until they are replayed or dropped. Requests that the gateway refused are not stored.
 SELECT
     source,
     event_type,
@@ -9,7 +9,8 @@ SELECT
     max(received_at) AS newest,
     argMax(detail, received_at) AS problem_in_payload
 FROM v_rejected_events
-WHERE org IN ({org:String}, '') AND received_at >= {from:DateTime64(3, 'UTC')} AND received_at < {to:DateTime64(3, 'UTC')}
+WHERE state = 'open'
+    AND org IN ({org:String}, '') AND received_at >= {from:DateTime64(3, 'UTC')} AND received_at < {to:DateTime64(3, 'UTC')}
 GROUP BY source, event_type, reason
 ORDER BY events DESC, source, event_type, reason
 LIMIT 50

@@ -18,8 +18,9 @@ public final class PipelineMonitor {
   private static final String STORED =
       """
       SELECT count() AS rows, greatest(0, dateDiff('second', max(received_at), now64(3))) AS age,
-        sum(payload.null) AS too_large, (SELECT count() FROM v_rejected_events) AS rejected,
-          (SELECT sum(missing) FROM v_completeness) AS missing,
+        sum(payload.null) AS too_large,
+        (SELECT count() FROM v_rejected_events WHERE state = 'open') AS rejected,
+        (SELECT sum(missing) FROM v_completeness) AS missing,
         (SELECT max(ifNull(dateDiff('second', last_success_time, now()), uptime()))
           FROM system.view_refreshes WHERE database = currentDatabase()) AS refresh_age
       FROM normalized_events
