@@ -14,6 +14,7 @@ import dev.hookline.cli.command.PanelCommand;
 import dev.hookline.cli.command.QueryCommand;
 import dev.hookline.cli.command.ReconcileCommand;
 import dev.hookline.cli.command.RefillCommand;
+import dev.hookline.cli.command.RejectsCommand;
 import dev.hookline.cli.command.ReportCommand;
 import dev.hookline.cli.command.SendCommand;
 import dev.hookline.cli.command.StatusCommand;
@@ -52,6 +53,7 @@ import picocli.CommandLine.ScopeType;
       CatalogCommand.class,
       QueryCommand.class,
       AuditCommand.class,
+      RejectsCommand.class,
       RefillCommand.class,
       MigrateCommand.class,
       LogsCommand.class,

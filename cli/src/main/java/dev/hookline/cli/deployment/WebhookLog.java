@@ -190,6 +190,7 @@ public final class WebhookLog implements AutoCloseable {
                     entry -> entry.getValue().to()));
     try {
       consumer.assign(ends.keySet());
+      consumer.resume(ends.keySet()); // an earlier read has paused them
       ends.keySet().forEach(p -> consumer.seek(p, cut.ranges().get(p.partition()).from()));
       pollUntil(ends, cut, each, progress);
     } catch (OffsetOutOfRangeException e) {

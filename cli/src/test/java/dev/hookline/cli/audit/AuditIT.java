@@ -9,10 +9,16 @@ import dev.hookline.cli.deployment.Targets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 
 /** Each planted fault must turn the audit red and name its field. */
 class AuditIT extends AuditedLog {
+
+  /** Nested, so it runs last: a replay changes the log. */
+  @Nested
+  class Rejects extends RejectsContract {}
+
   @Test
   void rightRowsAreGood() throws Exception {
     AuditReport report = audit(Duration.ofSeconds(60));

@@ -1,0 +1,56 @@
+package dev.hookline.cli.command;
+
+import dev.hookline.cli.CliFailure;
+import dev.hookline.cli.Terminal;
+import dev.hookline.cli.rejects.RejectFilter;
+import dev.hookline.cli.rejects.RejectTable;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The options that select rejects. */
+final class RejectOptions {
+
+  @Parameters(paramLabel = "ID", arity = "0..*", description = "Such as 3/17, from 'rejects list'.")
+  private List<String> ids = new ArrayList<>();
+
+  @Option(names = "--all", description = "All open rejects.")
+  private boolean all;
+
+  @Option(names = "--reason", description = "Those with this reason, such as unreadable_payload.")
+  private String reason;
+
+  @Option(names = "--org", description = "Those of this organisation.")
+  private String org;
+
+  @Option(
+      names = "--limit",
+      defaultValue = "1000",
+      description =
+          "At most so many; default ${DEFAULT-VALUE}, up to " + RejectFilter.MAX_LIMIT + ".")
+  private int limit;
+
+  RejectFilter filter() {
+    return new RejectFilter(ids, Optional.ofNullable(reason), Optional.ofNullable(org), limit);
+  }
+
+  /** The filter for a change, which must not affect all rejects by accident. */
+  RejectFilter explicitFilter() {
+    if (ids.isEmpty() && !all && reason == null && org == null) {
+      throw CliFailure.undecided("select the rejects: give IDs, --reason, --org or --all");
+    }
+    return filter();
+  }
+
+  /** Tells the user if the limit leaves rejects out. */
+  void noteLimit(RejectTable table, Terminal terminal) {
+    long count = table.count(filter());
+    if (count > limit) {
+      terminal.note(
+          "only %d of %d rejects: raise --limit, or narrow by --reason or --org"
+              .formatted(limit, count));
+    }
+  }
+}

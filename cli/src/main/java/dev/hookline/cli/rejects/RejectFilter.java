@@ -1,0 +1,74 @@
+package dev.hookline.cli.rejects;
+
+import dev.hookline.cli.CliFailure;
+import dev.hookline.contract.EventIdentity;
+import dev.hookline.contract.RejectReason;
+import dev.hookline.contract.Topics;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Selects rejects. All conditions must hold.
+ *
+ * @param ids these rejects, in any state; empty: the open ones
+ * @param reason as stored
+ * @param org the organisation's name
+ * @param limit the most rows
+ */
+public record RejectFilter(
+    List<String> ids, Optional<String> reason, Optional<String> org, int limit) {
+
+  /** The most rejects that one command handles. */
+  public static final int MAX_LIMIT = 10_000;
+
+  private static final Pattern ID = Pattern.compile("(0|[1-9]\\d{0,8})/(0|[1-9]\\d{0,17})");
+  private static final List<String> REASONS =
+      Stream.of(RejectReason.values()).map(RejectReason::wireName).toList();
+
+  /**
+   * Checks the values, which also makes them safe in SQL.
+   *
+   * @throws CliFailure naming the option
+   */
+  public RejectFilter {
+    for (String id : ids) {
+      require(ID.matcher(id).matches(), "ID must be partition/offset, such as 3/17", id);
+    }
+    reason.ifPresent(
+        name -> require(REASONS.contains(name), "--reason must be one of " + REASONS, name));
+    org.ifPresent(
+        name ->
+            require(EventIdentity.isOrg(name), "--org must be 1 to 64 of a-z, 0-9, _ and -", name));
+    int least = Math.max(1, ids.size());
+    require(
+        limit >= least && limit <= MAX_LIMIT,
+        "--limit must be " + least + " to " + MAX_LIMIT,
+        limit);
+  }
+
+  /** Selects one reject. */
+  public static RejectFilter of(String id) {
+    return new RejectFilter(List.of(id), Optional.empty(), Optional.empty(), 1);
+  }
+
+  private static void require(boolean holds, String rule, Object value) {
+    if (!holds) {
+      throw CliFailure.undecided(rule + "; got '" + value + "'");
+    }
+  }
+
+  /** The FROM and WHERE of a query, without the limit. */
+  String sql() {
+    String positions =
+        ids.stream().map(id -> "(" + id.replace('/', ',') + ")").collect(Collectors.joining(","));
+    return " FROM v_rejected_events WHERE topic = '%s' AND ".formatted(Topics.WEBHOOK_EVENTS)
+        + (ids.isEmpty()
+            ? "state = 'open'"
+            : "(kafka_partition, kafka_offset) IN (" + positions + ")")
+        + reason.map(name -> " AND reason = '" + name + "'").orElse("")
+        + org.map(name -> " AND org = '" + name + "'").orElse("");
+  }
+}

@@ -1,0 +1,116 @@
+package dev.hookline.cli.rejects;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.cli.CliFailure;
+import dev.hookline.cli.deployment.Target;
+import dev.hookline.cli.stack.ClickHouseHttp;
+import dev.hookline.contract.Topics;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Reads rejects and stores the decisions about them. Every method can throw {@link CliFailure}. */
+public final class RejectTable {
+
+  /** The state of a reject whose event is in the log again, or has a row. */
+  public static final String REPLAYED = "replayed";
+
+  /** The state of a reject that was given up. */
+  public static final String DROPPED = "dropped";
+
+  /** Within a partition this is the order of the log, which decides what copy counts. */
+  private static final String FIRST = " ORDER BY kafka_offset, kafka_partition, reason LIMIT ";
+
+  private final ClickHouseHttp tables;
+
+  private RejectTable(ClickHouseHttp tables) {
+    this.tables = tables;
+  }
+
+  /** Opens it as the analyst. */
+  public static RejectTable forReading(Target target) {
+    return new RejectTable(target.analyst());
+  }
+
+  /** Opens it as the writer, who can also {@link #mark}. */
+  public static RejectTable forWriting(Target target) {
+    return new RejectTable(
+        target
+            .writer()
+            .orElseThrow(
+                () ->
+                    CliFailure.undecided(
+                        "the target's file has no clickhouse.writerPassword: set it to replay or drop")));
+  }
+
+  /** Returns the selected rejects. Fails if one of the filter's ids is not among them. */
+  public List<RejectRow> find(RejectFilter filter) {
+    List<RejectRow> rows = new ArrayList<>();
+    tables.rows(
+        "SELECT " + RejectRow.COLUMNS + filter.sql() + FIRST + filter.limit(),
+        row -> rows.add(RejectRow.of(row)));
+    Set<String> found = rows.stream().map(RejectRow::id).collect(Collectors.toSet());
+    for (String id : filter.ids()) {
+      if (!found.contains(id)) {
+        throw CliFailure.undecided("no reject " + id + " matches: see 'hookline rejects list'");
+      }
+    }
+    return rows;
+  }
+
+  /** Counts the rejects that match, also beyond the limit. */
+  public long count(RejectFilter filter) {
+    return Long.parseLong(tables.text("SELECT count()" + filter.sql(), "TSV").strip());
+  }
+
+  /** Returns identity to content hash, for the selected rejects whose identity has a row. */
+  Map<String, String> countedHashes(RejectFilter filter) {
+    Map<String, String> hashes = new HashMap<>();
+    tables.rows(
+        "SELECT concat(org, ':', source, ':', event_id), content_hash FROM v_events"
+            + " WHERE (org, source, event_id) IN (SELECT org, source, event_id"
+            + filter.sql()
+            + FIRST
+            + filter.limit()
+            + ")",
+        row -> hashes.put(row.get(0).asText(), row.get(1).asText()));
+    return hashes;
+  }
+
+  /** Returns the stored payload; empty if there is none, as for a body over 1 MiB. */
+  public Optional<String> payload(RejectRow reject) {
+    List<String> found = new ArrayList<>();
+    tables.rows(
+        "SELECT payload" + RejectFilter.of(reject.id()).sql() + " AND payload IS NOT NULL LIMIT 1",
+        row -> found.add(row.get(0).asText()));
+    return found.stream().findFirst();
+  }
+
+  /** Stores {@link #REPLAYED} or {@link #DROPPED} in one insert. It is idempotent. */
+  public void mark(List<RejectRow> rejects, String decision) {
+    if (rejects.isEmpty()) {
+      return;
+    }
+    StringBuilder insert =
+        new StringBuilder(
+            "INSERT INTO reject_decisions SETTINGS async_insert = 0 FORMAT JSONEachRow");
+    for (RejectRow reject : rejects) {
+      ObjectNode row =
+          JsonNodeFactory.instance
+              .objectNode()
+              .put("topic", Topics.WEBHOOK_EVENTS)
+              .put("kafka_partition", reject.partition())
+              .put("kafka_offset", reject.offset())
+              .put("reason", reject.reason())
+              .put("event_id", reject.eventId())
+              .put("decision", decision);
+      insert.append('\n').append(row);
+    }
+    tables.text(insert.toString(), "TSV");
+  }
+}

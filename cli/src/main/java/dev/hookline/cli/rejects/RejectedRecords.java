@@ -1,0 +1,64 @@
+package dev.hookline.cli.rejects;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.hookline.cli.deployment.Target;
+import dev.hookline.cli.deployment.WebhookLog;
+import dev.hookline.contract.Headers;
+import dev.hookline.contract.WireRecord;
+import dev.hookline.schema.OffsetRanges;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Finds the original records of rejects in Kafka. */
+public final class RejectedRecords implements AutoCloseable {
+
+  private final WebhookLog log;
+
+  /** Opens a client. */
+  public RejectedRecords(Target.Kafka kafka) {
+    log = new WebhookLog(kafka);
+  }
+
+  /**
+   * Returns the record; empty if it has expired, or if a recreated topic has another one there.
+   *
+   * @throws CliFailure if Kafka does not answer
+   */
+  public Optional<WireRecord> find(RejectRow reject) {
+    if (!log.now().contains(reject.partition(), reject.offset())) {
+      return Optional.empty();
+    }
+    List<WireRecord> found = new ArrayList<>();
+    var one = new OffsetRanges.Range(reject.offset(), reject.offset() + 1);
+    log.read(
+        new OffsetRanges(Map.of(reject.partition(), one)),
+        record -> {
+          Map<String, byte[]> headers = new LinkedHashMap<>();
+          record.headers().forEach(header -> headers.put(header.key(), header.value()));
+          found.add(new WireRecord(record.key(), headers, record.value()));
+        },
+        read -> {});
+    return found.stream().filter(wire -> belongsTo(reject, wire)).findFirst();
+  }
+
+  private static boolean belongsTo(RejectRow reject, WireRecord wire) {
+    String key = text(wire.key());
+    String hash = text(wire.headers().get(Headers.CONTENT_HASH));
+    // The row has the whole key as its event id if the key does not fit the headers.
+    return (key.equals(reject.identity()) || key.equals(reject.eventId()))
+        && (reject.contentHash().isEmpty() || hash.equals(reject.contentHash()));
+  }
+
+  private static String text(byte[] bytes) {
+    return bytes == null ? "" : new String(bytes, UTF_8);
+  }
+
+  @Override
+  public void close() {
+    log.close();
+  }
+}

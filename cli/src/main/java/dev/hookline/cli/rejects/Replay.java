@@ -1,0 +1,116 @@
+package dev.hookline.cli.rejects;
+
+import dev.hookline.cli.CliFailure;
+import dev.hookline.cli.deployment.Target;
+import dev.hookline.contract.RejectReason;
+import dev.hookline.contract.Topics;
+import dev.hookline.contract.WebhookRecord;
+import dev.hookline.contract.WireRecord;
+import dev.hookline.gateway.publish.KafkaEventPublisher;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+
+/**
+ * Appends rejected records to the log again, under their identity. It bypasses the gateway, whose
+ * claim would answer "duplicate". A reject is marked only after Kafka's confirmation, so a killed
+ * replay causes at most copies, which the job drops.
+ */
+public final class Replay implements AutoCloseable {
+
+  private static final int SEND_LIMIT_MILLIS = 30_000;
+  private static final int MARKED_AT_ONCE = 100;
+
+  /**
+   * What happened to one reject.
+   *
+   * @param replayed false if it was refused and keeps its state
+   * @param text for the user
+   */
+  public record Result(String id, boolean replayed, String text) {}
+
+  private final RejectTable table;
+  private final RejectedRecords records;
+  private final KafkaProducer<byte[], byte[]> producer;
+
+  /** Opens the clients. The table must be open for writing. */
+  public Replay(Target.Kafka kafka, RejectTable table) {
+    this.table = table;
+    Map<String, Object> settings = new HashMap<>(kafka.clientSettings());
+    settings.put(ProducerConfig.ACKS_CONFIG, "all");
+    settings.put(ProducerConfig.COMPRESSION_TYPE_CONFIG, "lz4");
+    settings.put(ProducerConfig.MAX_REQUEST_SIZE_CONFIG, Topics.MAX_RECORD_BYTES);
+    settings.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, SEND_LIMIT_MILLIS);
+    settings.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, SEND_LIMIT_MILLIS);
+    producer = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
+    records = new RejectedRecords(kafka);
+  }
+
+  /**
+   * Replays the selected rejects, and reports each at once.
+   *
+   * @throws CliFailure if Kafka or ClickHouse fails; it is safe to run it again
+   */
+  public void run(RejectFilter filter, Consumer<Result> each) throws InterruptedException {
+    List<RejectRow> rejects = table.find(filter);
+    Map<String, String> counted = table.countedHashes(filter);
+    List<RejectRow> done = new ArrayList<>();
+    for (RejectRow reject : rejects) {
+      try {
+        each.accept(new Result(reject.id(), true, replay(reject, counted)));
+        done.add(reject);
+      } catch (ReplayPlan.Refusal refusal) {
+        each.accept(new Result(reject.id(), false, "refused: " + refusal.getMessage()));
+      }
+      if (done.size() == MARKED_AT_ONCE) {
+        table.mark(done, RejectTable.REPLAYED);
+        done.clear();
+      }
+    }
+    table.mark(done, RejectTable.REPLAYED);
+  }
+
+  private String replay(RejectRow reject, Map<String, String> counted)
+      throws ReplayPlan.Refusal, InterruptedException {
+    if (reject.has(RejectReason.WINDOW_EXPIRED)) {
+      throw new ReplayPlan.Refusal("it has a row, and a copy cannot change its hour; drop it");
+    }
+    // The job forgets an identity after some time. Then a copy would become a second row.
+    if (reject.contentHash().equals(counted.get(reject.identity()))) {
+      return "already has a row; nothing sent";
+    }
+    if (reject.has(RejectReason.IDENTITY_CONFLICT) || counted.containsKey(reject.identity())) {
+      throw new ReplayPlan.Refusal("another body counts under this identity; drop it");
+    }
+    Optional<WireRecord> original = records.find(reject);
+    WebhookRecord record =
+        original.isPresent()
+            ? ReplayPlan.ofRecord(original.get(), Instant.now())
+            : ReplayPlan.ofRow(reject, table.payload(reject), Instant.now());
+    try {
+      var sent = producer.send(KafkaEventPublisher.kafkaRecord(record)).get();
+      return "sent %s as %d/%d".formatted(record.identity(), sent.partition(), sent.offset());
+    } catch (ExecutionException | KafkaException e) {
+      throw CliFailure.undecided(
+          "Kafka did not confirm %s (%s): it is safe to run the command again"
+              .formatted(reject.id(), e.getMessage()),
+          e);
+    }
+  }
+
+  @Override
+  public void close() {
+    producer.close(Duration.ZERO);
+    records.close();
+  }
+}

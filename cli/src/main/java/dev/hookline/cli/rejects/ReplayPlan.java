@@ -1,0 +1,124 @@
+package dev.hookline.cli.rejects;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.hookline.contract.ContentHash;
+import dev.hookline.contract.ContentType;
+import dev.hookline.contract.DecodeResult;
+import dev.hookline.contract.EventIdentity;
+import dev.hookline.contract.RecordCodec;
+import dev.hookline.contract.RejectReason;
+import dev.hookline.contract.Topics;
+import dev.hookline.contract.WebhookRecord;
+import dev.hookline.contract.WireRecord;
+import dev.hookline.provider.Lateness;
+import dev.hookline.provider.NormalizeResult;
+import dev.hookline.provider.Normalizer;
+import dev.hookline.provider.WebhookNormalizer;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import java.util.Set;
+
+/** Decides what is sent for a reject. */
+final class ReplayPlan {
+
+  /** The lateness has no effect on whether a record is readable. */
+  private static final Normalizer NORMALIZER =
+      new WebhookNormalizer(new Lateness(Duration.ofDays(1)));
+
+  /** After any other reason, the row's columns may not describe the record. */
+  private static final Set<RejectReason> RESTORABLE =
+      Set.of(
+          RejectReason.UNREADABLE_PAYLOAD,
+          RejectReason.MALFORMED_BODY,
+          RejectReason.INVALID_HEADER);
+
+  private ReplayPlan() {}
+
+  /** A replay cannot help. The message says why, and what to do. */
+  static final class Refusal extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    Refusal(String message) {
+      super(message, null, false, false);
+    }
+  }
+
+  /** Returns the record to send for one that Kafka still has. */
+  static WebhookRecord ofRecord(WireRecord wire, Instant now) throws Refusal {
+    DecodeResult result = RecordCodec.decode(wire);
+    if (result instanceof DecodeResult.Rejected rejected) {
+      throw unreadable(rejected.detail());
+    }
+    WebhookRecord record = ((DecodeResult.Decoded) result).record();
+    return checked(record, record.receivedAt().isBefore(now.minusMillis(Topics.RETENTION_MS)), now);
+  }
+
+  /** Returns the record to send for one that has expired in Kafka. */
+  static WebhookRecord ofRow(RejectRow row, Optional<String> payload, Instant now) throws Refusal {
+    byte[] body = payload.orElse("").getBytes(UTF_8);
+    if (RESTORABLE.stream().noneMatch(row::has)
+        || !ContentHash.of(body).equals(row.contentHash())) {
+      throw new Refusal(
+          "Kafka no longer has the record, and the table has no exact copy"
+              + " (it keeps bodies up to 1 MiB); drop it");
+    }
+    // The row has no content type. A form has its braces encoded, and starts with a field name.
+    boolean json = payload.orElse("").replace('\uFEFF', ' ').stripLeading().startsWith("{");
+    try {
+      return checked(
+          new WebhookRecord(
+              new EventIdentity(row.org(), row.source(), row.eventId()),
+              row.hookId(),
+              row.deliveryId(),
+              row.eventType(),
+              json ? ContentType.JSON : ContentType.FORM,
+              row.receivedAt(),
+              row.contentHash(),
+              body),
+          true,
+          now);
+    } catch (IllegalArgumentException e) {
+      throw unreadable(e.getMessage());
+    }
+  }
+
+  /**
+   * The job keeps an hour's state only as long as Kafka keeps its records. So an old event that
+   * counts for a person is received now, like a redelivery, and the view adds it as a late one.
+   */
+  private static WebhookRecord checked(WebhookRecord record, boolean old, Instant now)
+      throws Refusal {
+    Instant received = record.receivedAt();
+    if (!received.isAfter(Instant.EPOCH) || received.isAfter(now.plus(Duration.ofDays(1)))) {
+      throw new Refusal("its time of receipt, " + received + ", is impossible; drop it");
+    }
+    NormalizeResult result;
+    try {
+      result = NORMALIZER.normalize(record, 0, 0);
+    } catch (RuntimeException e) {
+      throw unreadable("the normalizer failed: " + e);
+    }
+    if (result instanceof NormalizeResult.Unreadable unreadable) {
+      throw unreadable(unreadable.detail());
+    }
+    if (!old || ((NormalizeResult.Normalized) result).event().credit().contributions().isEmpty()) {
+      return record;
+    }
+    return new WebhookRecord(
+        record.identity(),
+        record.hookId(),
+        record.deliveryId(),
+        record.eventType(),
+        record.contentType(),
+        now.truncatedTo(ChronoUnit.MILLIS),
+        record.contentHash(),
+        record.body());
+  }
+
+  private static Refusal unreadable(String detail) {
+    return new Refusal("this version cannot read it (" + detail + "); upgrade, or drop it");
+  }
+}

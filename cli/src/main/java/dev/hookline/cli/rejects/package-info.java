@@ -1,0 +1,2 @@
+/** Reads, replays and drops rejected events. */
+package dev.hookline.cli.rejects;
