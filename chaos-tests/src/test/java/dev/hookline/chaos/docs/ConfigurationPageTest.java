@@ -1,8 +1,8 @@
 package dev.hookline.chaos.docs;
 
-import dev.hookline.cli.api.ApiConfig;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hookline.cli.api.ApiConfig;
 import dev.hookline.cli.deployment.Target;
 import dev.hookline.console.ConsoleConfig;
 import dev.hookline.contract.settings.KafkaAccess;
@@ -41,7 +41,7 @@ class ConfigurationPageTest {
         Arguments.of("Job", JobConfig.class),
         Arguments.of("Console", ConsoleConfig.class),
         Arguments.of("Providers' APIs", ApiConfig.class),
-Arguments.of("Commands", Target.class));
+        Arguments.of("Commands", Target.class));
   }
 
   @ParameterizedTest

@@ -29,7 +29,7 @@ public final class ServerProcess implements Service {
 
   private ServerProcess(Launch launch, String main, String heap, String... arguments) {
     this.command = new ArrayList<>(Jvm.command(heap, launch.lib(), main));
-command.addAll(List.of(arguments));
+    command.addAll(List.of(arguments));
     command.addAll(List.of("--config", launch.config().toString()));
     this.launch = launch;
   }
