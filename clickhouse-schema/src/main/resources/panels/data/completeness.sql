@@ -1,6 +1,6 @@
 -- title: Deliveries at the provider
 -- chart: table
--- about: Whether every webhook that GitHub sent has arrived: the results of hookline reconcile, for each hook.
+-- about: Whether every webhook that GitHub sent has arrived: the results of hookline reconcile, for each hook. A hook without a row was never checked.
 SELECT source, hook, complete_from, complete_until, missing, redelivered, expired
 FROM v_completeness
 WHERE org = {org:String}

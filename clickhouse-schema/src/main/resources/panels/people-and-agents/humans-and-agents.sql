@@ -14,4 +14,4 @@ WHERE org = {org:String}
     AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
     AND ({team:String} = '' OR has(teams, {team:String}))
 GROUP BY author_kind
-ORDER BY closed DESC
+ORDER BY closed DESC, author

@@ -94,7 +94,7 @@ abstract class CompletenessChecks {
         .untilAsserted(
             () ->
                 assertThat(CommandRun.of(home, "status").out())
-                    .contains("hook 7 of acme: complete until", " 0 missing, 2 redelivered"));
+                    .contains("hook 7 of acme: complete from", " 0 missing, 2 redelivered"));
   }
 
   private static List<Webhook> issues(long id, String repository, Instant at) {

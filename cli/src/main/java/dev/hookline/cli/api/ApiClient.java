@@ -99,7 +99,13 @@ final class ApiClient {
       if (response.status() / 100 == 2 && isExpected.test(response.body())) {
         return response;
       }
-      problem = address.getHost() + address.getPath() + " " + response.problem();
+      problem =
+          address.getScheme()
+              + "://"
+              + address.getAuthority()
+              + address.getPath()
+              + " "
+              + response.problem();
       if (response.status() / 100 == 3 && location.isPresent()) {
         address = address(location.get());
       } else if (response.isRateLimited()) {

@@ -147,7 +147,7 @@ public final class GitHubApi {
   }
 
   /**
-   * Runs a GraphQL query. An answer with errors is never used: it may have half of the data.
+   * Runs a GraphQL query. An answer with errors is not used: it may have half of the data.
    *
    * @param request by the number of failed attempts, because GitHub answers a slow query with 502
    * @return the object at the JSON pointer
@@ -158,9 +158,16 @@ public final class GitHubApi {
             "POST",
             enterpriseServer ? "/../graphql" : "/graphql",
             request,
-            body -> body.path("errors").isEmpty() && body.at(pointer).isObject())
+            body ->
+                body.path("errors").valueStream().allMatch(GitHubApi::isAboutFiles)
+                    && body.at(pointer).isObject())
         .body()
         .at(pointer);
+  }
+
+  /** The files of a huge pull request may never be listed. They only tell its service. */
+  private static boolean isAboutFiles(JsonNode error) {
+    return error.path("path").valueStream().anyMatch(field -> field.asText().equals("files"));
   }
 
   private ApiClient clientOf(String path) {

@@ -24,6 +24,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -94,6 +95,9 @@ public final class ImportCommand implements Callable<Integer> {
     terminal.say(
         "sent %s events, %s were there already; those since %s are left to webhooks"
             .formatted(result.sent(), result.present(), result.until()));
+    terminal.say(
+        "if a hook was missing or off since then, import again after "
+            + plan.now().plus(plan.redeliveryWindow()).truncatedTo(ChronoUnit.SECONDS));
     result.skipped().forEach(step -> terminal.say("skipped " + step));
     terminal.result(
         object(

@@ -12,6 +12,8 @@ import dev.hookline.cli.reconcile.HookCompleteness;
 import dev.hookline.cli.reconcile.Reconciler;
 import dev.hookline.cli.stack.ClickHouseHttp;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -83,6 +85,7 @@ public final class ReconcileCommand implements Callable<Integer> {
       return once(api, org, writer, terminal);
     }
     while (true) {
+      terminal.note("run of " + Instant.now().truncatedTo(ChronoUnit.SECONDS));
       try {
         once(api, org, writer, terminal);
       } catch (ApiException | CliFailure e) {
@@ -95,7 +98,7 @@ public final class ReconcileCommand implements Callable<Integer> {
   private int once(GitHubApi api, String org, ClickHouseHttp writer, Terminal terminal) {
     Reconciler.Result result;
     try (Progress progress = terminal.progress("reconcile")) {
-      progress.at("comparing, then one redelivery a second");
+      progress.at("asking GitHub");
       result = new Reconciler(api, org, writer, Waiting.REAL).run(repositories);
     }
     terminal.say(

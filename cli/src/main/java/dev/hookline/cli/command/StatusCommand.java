@@ -102,6 +102,9 @@ public final class StatusCommand implements Callable<Integer> {
     status
         .lastDelivery()
         .forEach((org, time) -> terminal.say("last delivery of " + org + ": " + time));
+    if (status.hooks().isEmpty()) {
+      terminal.say("missed deliveries: unknown, because 'hookline reconcile' has checked no hook");
+    }
     status.hooks().forEach(hook -> terminal.say(hook.text()));
     target.console().ifPresent(page -> terminal.say("web page: " + page));
     status.problems().forEach(terminal::note);

@@ -29,6 +29,15 @@ public final class KnownEvents {
   /** Reads the keys of all events. */
   public static KnownEvents all(ClickHouseHttp clickHouse, String org, EventKeys keys) {
     KnownEvents known = read(clickHouse, org, keys, "true");
+    // A reject may still be replayed. Those of the two reasons have a row already.
+    clickHouse.rows(
+        """
+        SELECT event_type, JSONExtract(ifNull(payload, ''), '%s'), false FROM v_rejected_events
+        WHERE org = '%s' AND source = '%s' AND event_type IN ('%s')
+            AND state = 'open' AND reason NOT IN ('identity_conflict', 'window_expired')
+        """
+            .formatted(keys.fields(), org, keys.source(), String.join("', '", keys.eventTypes())),
+        row -> known.addStored(keys, row));
     clickHouse.rows(
         """
         SELECT toUnixTimestamp(min(received_at)) FROM v_events

@@ -42,8 +42,8 @@ public record HookCompleteness(
 
   /** One line for people. */
   public String text() {
-    return "%s hook %s of %s: complete until %s, %s missing, %s redelivered"
-            .formatted(source, hook, org, until, missing, redelivered)
+    return "%s hook %s of %s: complete from %s until %s, %s missing, %s redelivered"
+            .formatted(source, hook, org, from, until, missing, redelivered)
         + (expired == 0
             ? ""
             : "; " + expired + " before " + from + " have expired, so only an import brings them");

@@ -131,4 +131,12 @@ class GitHubApiTest {
     assertThat(enterprise.get("/orgs/acme").get("path").asText()).isEqualTo("/api/v3/orgs/acme");
     assertThat(enterprise.query(failures -> "", "").get("path").asText()).isEqualTo("/api/graphql");
   }
+
+  @Test
+  void anAnswerThatLacksOnlyFilesIsUsed() {
+    answer(
+        1, request -> request.result("{\"data\": {}, \"errors\": [{\"path\": [3, \"files\"]}]}"));
+
+    assertThat(api.query(failures -> "", "/data")).isEmpty();
+  }
 }

@@ -1,5 +1,6 @@
 package dev.hookline.cli.importer;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -152,5 +153,15 @@ class ImporterTest extends SmallOrganisation {
     run(JiraImport.plan(api.jira.client(), List.of(), LocalDate.EPOCH));
 
     assertThat(kinds()).filteredOn("comment_created"::equals).hasSize(11);
+  }
+
+  @Test
+  void aRejectThatCanStillBeReplayedIsNotImported() throws IOException {
+    shop.issue(ada, daysAgo(9), "Bug");
+    tables.lines(
+        "INSERT INTO rejected_events (org, source, event_type, reason, payload) SELECT '%s', 'github', 'issues', 'invalid_header', '%s'"
+            .formatted(org, new String(webhooks.get(0).body(), UTF_8)));
+
+    assertThat(run(plan())).extracting("sent", "present").containsExactly(0L, 1L);
   }
 }

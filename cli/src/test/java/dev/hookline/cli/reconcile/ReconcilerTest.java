@@ -157,4 +157,16 @@ class ReconcilerTest extends SmallOrganisation {
     assertThat(completeness()).extracting("missing", "redelivered").containsExactly(0L, 3L);
     assertThat(tables.lines("SELECT event_id FROM v_events WHERE org = '" + org + "'")).hasSize(3);
   }
+
+  @Test
+  void anImportedMembersRemovalIsRedelivered() throws IOException {
+    var team = acme.team("core");
+    team.add(ada, daysAgo(9));
+    shop.issue(ada, api.now().minusSeconds(120), "Bug");
+    assertThat(run(plan()).sent()).isEqualTo(2);
+    team.remove(ada, api.now());
+    api.hooks.attempt(webhooks.get(2), 503);
+
+    assertThat(reconcileAfter(11).redelivered()).isOne();
+  }
 }
