@@ -1,5 +1,6 @@
 package dev.hookline.cli.importer;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.cli.importer.github.GitHubImport;
@@ -70,7 +71,10 @@ class ImportedNumbersTest {
             webhook -> {
               api.apply(webhook);
               tables.add(EventTables.delivery("hooked", webhook), webhook.at());
-              if (webhook.at().isAfter(END.minus(SPAN.dividedBy(2))) && random.nextInt(5) > 0) {
+              // The API has no such event, so an import cannot fill that gap.
+              boolean synchronize = new String(webhook.body(), UTF_8).contains("\"synchronize\"");
+              if (webhook.at().isAfter(END.minus(SPAN.dividedBy(2)))
+                  && (random.nextInt(5) > 0 || synchronize)) {
                 tables.add(EventTables.delivery("mixed", webhook), webhook.at());
               }
             });

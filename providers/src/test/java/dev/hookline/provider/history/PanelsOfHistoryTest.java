@@ -75,8 +75,8 @@ class PanelsOfHistoryTest {
   @Test
   void everyPanelHasRows() {
     for (Panel panel : Panels.all().values()) {
-      // nothing was rejected or audited here
-      if (!Set.of("rejected-events", "audits").contains(panel.name())) {
+      // nothing was rejected, audited or reconciled here
+      if (!Set.of("rejected-events", "audits", "completeness").contains(panel.name())) {
         assertThat(database.read(panel.sql(), ALL)).as(panel.name()).isNotEmpty();
       }
     }
