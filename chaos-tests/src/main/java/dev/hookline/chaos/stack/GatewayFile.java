@@ -30,7 +30,7 @@ final class GatewayFile {
     yaml.append("organisations:\n");
     for (String org : ChaosWorkload.ORGS) {
       yaml.append("  ").append(org).append(":\n    secrets:\n");
-      for (String source : List.of("github", "jira")) {
+      for (String source : List.of("github", "jira", "pagerduty")) {
         yaml.append("      ").append(source).append(": [");
         yaml.append(StackPlan.secret(org, source)).append("]\n");
       }

@@ -19,6 +19,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -113,12 +114,29 @@ public final class ChaosWorkload implements Supplier<Shipment> {
   private Meant meant(int kind, String id) {
     if (kind < 5) {
       return random.nextInt(4) == 0 ? jira.unreadable(id) : github.unreadable(id);
+    } else if (kind < 8) {
+      return incident(id);
     } else if (kind < 28) {
       return jira.next(id);
     } else if (kind < 38) {
       return github.ofObject(id);
     }
     return kind < 47 ? github.uncounted(id) : github.counted(id);
+  }
+
+  /** An event about one of a few incidents at PagerDuty. */
+  private Meant incident(String id) {
+    long time = moments.next();
+    String status = random.nextBoolean() ? "triggered" : "resolved";
+    ObjectNode body = mapper.createObjectNode();
+    body.putObject("event")
+        .put("id", id)
+        .put("event_type", "incident." + status)
+        .put("occurred_at", Instant.ofEpochMilli(time).toString())
+        .putObject("data")
+        .put("number", 1 + random.nextInt(10))
+        .put("status", status);
+    return Meant.row("pagerduty", "incident." + status, body, time);
   }
 
   private Shipment refused(int number, String org, String id) {

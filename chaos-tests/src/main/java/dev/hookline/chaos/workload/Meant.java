@@ -7,7 +7,7 @@ import java.util.Map;
 /**
  * A body, and what it means to the one who wrote it.
  *
- * @param source {@code github} or {@code jira}
+ * @param source the provider's name
  * @param eventType the provider's event type
  * @param body the JSON
  * @param timeMillis when the event says that it happened; 0 when it does not

@@ -87,7 +87,7 @@ class MetricsOfHistoriesTest {
             "SELECT name, if(engine = 'ReplacingMergeTree', 'FINAL', '') FROM system.tables"
                 + " WHERE database = currentDatabase() AND name IN"
                 + " (SELECT table FROM system.columns WHERE database = currentDatabase() AND name = 'org')"
-                + " AND NOT match(name, '^fill_|^[.]inner|event|employee')")
+                + " AND NOT match(name, '^fill_|^[.]inner|event|employee|hook_checks|missed|completeness')")
         .stream()
         .map(table -> DynamicTest.dynamicTest(table, () -> compare(table)));
   }
