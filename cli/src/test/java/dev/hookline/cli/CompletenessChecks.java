@@ -3,7 +3,6 @@ package dev.hookline.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.hookline.cli.audit.Waiting;
 import dev.hookline.cli.delivery.WebhookClient;
 import dev.hookline.cli.deployment.Target;
 import dev.hookline.cli.importer.EventTables;

@@ -2,9 +2,9 @@ package dev.hookline.chaos.run;
 
 import dev.hookline.chaos.stack.ChaosStack;
 import dev.hookline.cli.CliFailure;
+import dev.hookline.cli.Waiting;
 import dev.hookline.cli.audit.JobProgress;
 import dev.hookline.cli.audit.Settling;
-import dev.hookline.cli.audit.Waiting;
 import dev.hookline.cli.deployment.WebhookLog;
 import java.io.IOException;
 import java.time.Duration;

@@ -2,7 +2,7 @@ package dev.hookline.cli.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.cli.CliFailure;
-import dev.hookline.cli.audit.Waiting;
+import dev.hookline.cli.Waiting;
 import dev.hookline.contract.settings.Secret;
 import java.time.Duration;
 import java.time.Instant;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.cli.CliFailure;
-import dev.hookline.cli.audit.Waiting;
+import dev.hookline.cli.Waiting;
 import java.net.URLEncoder;
 import java.time.Instant;
 import java.util.Base64;

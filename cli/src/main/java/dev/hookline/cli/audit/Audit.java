@@ -2,6 +2,7 @@ package dev.hookline.cli.audit;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.cli.CliFailure;
+import dev.hookline.cli.Waiting;
 import dev.hookline.cli.deployment.Target;
 import dev.hookline.cli.deployment.WebhookLog;
 import dev.hookline.cli.stack.ClickHouseHttp;

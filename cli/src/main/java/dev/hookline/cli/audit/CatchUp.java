@@ -3,6 +3,7 @@ package dev.hookline.cli.audit;
 import dev.hookline.cli.CliFailure;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
+import dev.hookline.cli.Waiting;
 import dev.hookline.cli.deployment.Target;
 import dev.hookline.cli.deployment.WebhookLog;
 import dev.hookline.devstack.flink.FlinkRest;

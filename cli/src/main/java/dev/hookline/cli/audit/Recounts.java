@@ -1,6 +1,7 @@
 package dev.hookline.cli.audit;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.cli.Waiting;
 import dev.hookline.cli.deployment.ObjectTables;
 import dev.hookline.cli.stack.ClickHouseHttp;
 import dev.hookline.schema.AuditQueries;

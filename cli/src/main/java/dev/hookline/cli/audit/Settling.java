@@ -1,6 +1,7 @@
 package dev.hookline.cli.audit;
 
 import dev.hookline.cli.CliFailure;
+import dev.hookline.cli.Waiting;
 import dev.hookline.schema.OffsetRanges;
 import java.io.IOException;
 import java.time.Duration;

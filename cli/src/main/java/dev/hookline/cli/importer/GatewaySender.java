@@ -1,7 +1,7 @@
 package dev.hookline.cli.importer;
 
 import dev.hookline.cli.CliFailure;
-import dev.hookline.cli.audit.Waiting;
+import dev.hookline.cli.Waiting;
 import dev.hookline.cli.delivery.DeliveryAnswer;
 import dev.hookline.cli.delivery.OutgoingDelivery;
 import dev.hookline.cli.delivery.WebhookClient;
@@ -18,8 +18,9 @@ public record GatewaySender(
 
   @Override
   public void accept(OutgoingDelivery delivery) {
+    var request = delivery.request(secret.reveal());
     for (int attempt = 1; ; attempt++) {
-      DeliveryAnswer answer = client.send(delivery.request(secret.reveal())).join();
+      DeliveryAnswer answer = client.send(request).join();
       if (answer.isAcknowledged()) {
         return;
       }

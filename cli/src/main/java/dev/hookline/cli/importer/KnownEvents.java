@@ -29,12 +29,13 @@ public final class KnownEvents {
   /** Reads the keys of all events. */
   public static KnownEvents all(ClickHouseHttp clickHouse, String org, EventKeys keys) {
     KnownEvents known = read(clickHouse, org, keys, "true");
-    // A reject may still be replayed. Those of the two reasons have a row already.
+    // A reject may still be replayed, also a dropped one. Those of the two reasons have a row
+    // already.
     clickHouse.rows(
         """
         SELECT event_type, JSONExtract(ifNull(payload, ''), '%s'), false FROM v_rejected_events
         WHERE org = '%s' AND source = '%s' AND event_type IN ('%s')
-            AND state = 'open' AND reason NOT IN ('identity_conflict', 'window_expired')
+            AND state <> 'replayed' AND reason NOT IN ('identity_conflict', 'window_expired')
         """
             .formatted(keys.fields(), org, keys.source(), String.join("', '", keys.eventTypes())),
         row -> known.addStored(keys, row));
@@ -118,6 +119,11 @@ public final class KnownEvents {
   /** Whether an earlier import sent any of the events. */
   public boolean hasImported() {
     return !imported.isEmpty();
+  }
+
+  /** How many different keys were added. */
+  int added() {
+    return matched.size();
   }
 
   boolean wasImported(EventKey key) {

@@ -15,7 +15,6 @@ public final class MissingEvents {
   private final Instant until;
   private final Consumer<OutgoingDelivery> gateway;
   private long sent;
-  private long present;
 
   /**
    * Creates a filter that has sent nothing yet.
@@ -53,8 +52,6 @@ public final class MissingEvents {
               "application/json",
               payload.toString().getBytes(UTF_8)));
       sent++;
-    } else {
-      present++;
     }
   }
 
@@ -73,8 +70,8 @@ public final class MissingEvents {
     return sent;
   }
 
-  /** The number of offers that were not needed. */
+  /** The number of events that were there already. */
   public long present() {
-    return present;
+    return known.added() - sent;
   }
 }

@@ -1,10 +1,10 @@
 package dev.hookline.cli.reconcile;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.cli.Waiting;
 import dev.hookline.cli.api.ApiException;
 import dev.hookline.cli.api.ApiFields;
 import dev.hookline.cli.api.GitHubApi;
-import dev.hookline.cli.audit.Waiting;
 import dev.hookline.cli.importer.KnownEvents;
 import dev.hookline.cli.importer.github.GitHubKeys;
 import dev.hookline.cli.stack.ClickHouseHttp;

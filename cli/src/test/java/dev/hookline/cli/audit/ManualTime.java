@@ -1,5 +1,6 @@
 package dev.hookline.cli.audit;
 
+import dev.hookline.cli.Waiting;
 import java.time.Duration;
 
 /** Time that passes only during a pause. */

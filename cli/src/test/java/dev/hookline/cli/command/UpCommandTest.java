@@ -46,4 +46,11 @@ class UpCommandTest {
     assertThat(config.out()).isEmpty();
     assertThat(config.err()).contains("a stack is up with", "gateway.yaml", "down");
   }
+
+  @Test
+  void aPartThatIsUnknownOrNotRunningIsRefused() {
+    assertThat(CommandRun.of(home, "up", "--with=reconciler").err())
+        .contains("without the reconciler");
+    assertThat(CommandRun.of(home, "up", "--with=other").err()).contains("--with takes reconciler");
+  }
 }

@@ -4,13 +4,18 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.hookline.cli.RecordingGateway;
+import dev.hookline.cli.delivery.OutgoingDelivery;
+import dev.hookline.cli.delivery.WebhookClient;
 import dev.hookline.cli.importer.github.GitHubImport;
 import dev.hookline.cli.importer.jira.JiraImport;
 import dev.hookline.cli.standin.ApiDescriptions;
+import dev.hookline.contract.settings.Secret;
 import dev.hookline.devstack.organisation.Issue;
 import dev.hookline.devstack.organisation.JiraIssue;
 import dev.hookline.devstack.organisation.PullRequest;
 import java.io.IOException;
+import java.net.URI;
 import java.time.LocalDate;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -91,7 +96,10 @@ class ImporterTest extends SmallOrganisation {
           return false;
         };
 
-    assertThat(run(plan()).skipped()).isEmpty();
+    Importer.Result result = run(plan());
+
+    assertThat(result.skipped()).isEmpty();
+    assertThat(result.present()).as("one that is read twice was not there before").isZero();
     assertThat(sent).hasSize(6).contains("pull_request:opened:" + oldest.id());
   }
 
@@ -163,5 +171,29 @@ class ImporterTest extends SmallOrganisation {
             .formatted(org, new String(webhooks.get(0).body(), UTF_8)));
 
     assertThat(run(plan())).extracting("sent", "present").containsExactly(0L, 1L);
+    tables.lines(
+        "INSERT INTO reject_decisions (reason, decision) SELECT 'invalid_header', 'dropped'");
+    assertThat(tables.lines("SELECT state FROM v_rejected_events")).containsOnly("dropped");
+    assertThat(run(plan()).sent()).isZero();
+  }
+
+  @Test
+  void anEventIsSentAgainUnchangedAfterA503ButNotAfterARefusal() throws IOException {
+    shop.issue(ada, daysAgo(9), "Bug");
+    OutgoingDelivery delivery = EventTables.delivery(org, webhooks.get(0));
+    try (RecordingGateway gateway = new RecordingGateway()) {
+      GatewaySender sender =
+          new GatewaySender(
+              new WebhookClient(URI.create(gateway.address())), new Secret("s"), api, note -> {});
+      gateway.answerNext(503, 202, 401);
+
+      sender.accept(delivery);
+
+      assertThat(gateway.requests()).hasSize(2);
+      assertThat(gateway.requests().get(1))
+          .usingRecursiveComparison()
+          .isEqualTo(gateway.requests().get(0));
+      assertThatThrownBy(() -> sender.accept(delivery)).hasMessageContaining("did not accept");
+    }
   }
 }

@@ -5,9 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hookline.cli.Waiting;
 import dev.hookline.cli.api.ApiConfig;
 import dev.hookline.cli.api.GitHubApi;
-import dev.hookline.cli.audit.Waiting;
 import dev.hookline.contract.settings.Settings;
 import dev.hookline.devstack.organisation.Webhook;
 import io.javalin.Javalin;

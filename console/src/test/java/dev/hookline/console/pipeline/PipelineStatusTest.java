@@ -57,6 +57,7 @@ class PipelineStatusTest {
     "refresh_age_seconds, 181, Data is behind",
     "running_seconds, 29, Data is behind",
     "too_large, 2, 'Complete, 2 unreadable'",
+    "missing, 1, Data is behind",
     "lag_records, 1001, Data is behind",
     "checkpoint_age_seconds, 60, Data is behind",
     "checkpoint_age_seconds, , Data is behind"

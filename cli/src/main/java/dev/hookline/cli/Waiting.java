@@ -1,6 +1,5 @@
-package dev.hookline.cli.audit;
+package dev.hookline.cli;
 
-import dev.hookline.cli.CliFailure;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
