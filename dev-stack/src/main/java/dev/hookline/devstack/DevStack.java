@@ -4,6 +4,7 @@ import dev.hookline.devstack.clickhouse.EmbeddedClickHouse;
 import dev.hookline.devstack.flink.FlinkCluster;
 import dev.hookline.devstack.flink.FlinkJob;
 import dev.hookline.devstack.kafka.KafkaBroker;
+import dev.hookline.devstack.postgres.PostgresServer;
 import dev.hookline.devstack.redis.RedisServer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -47,7 +48,7 @@ public final class DevStack implements AutoCloseable {
   }
 
   /**
-   * Begins the description of a stack with all parts.
+   * Begins the description of a stack with all parts but PostgreSQL.
    *
    * @param data the folder for data, logs and pid files
    * @param dist the folder of the distribution, which holds {@code lib/kafka} and {@code lib/flink}
@@ -64,6 +65,11 @@ public final class DevStack implements AutoCloseable {
   /** The broker. */
   public KafkaBroker kafka() {
     return get(Part.KAFKA, KafkaBroker.class);
+  }
+
+  /** The PostgreSQL server. */
+  public PostgresServer postgres() {
+    return get(Part.POSTGRES, PostgresServer.class);
   }
 
   /** The Redis server. */
@@ -181,6 +187,7 @@ public final class DevStack implements AutoCloseable {
       case REDIS ->
           RedisServer.start(
               options.folder, options.port(part), part.portSetting(), options.progress);
+      case POSTGRES -> PostgresServer.start(options.folder, options.port(part), options.progress);
       case CLICKHOUSE ->
           EmbeddedClickHouse.start(options.folder, options.port(part), part.portSetting());
       case FLINK -> throw new IllegalArgumentException(part.label() + " is not started here");
@@ -208,7 +215,7 @@ public final class DevStack implements AutoCloseable {
     private final DataFolder folder;
     private final Path dist;
     private final Map<Part, Integer> ports = new EnumMap<>(Part.class);
-    private Set<Part> parts = EnumSet.complementOf(EnumSet.of(Part.FLINK));
+    private Set<Part> parts = EnumSet.complementOf(EnumSet.of(Part.POSTGRES, Part.FLINK));
     private Consumer<String> progress = System.err::println;
     private UnaryOperator<KafkaBroker.Builder> broker = UnaryOperator.identity();
 

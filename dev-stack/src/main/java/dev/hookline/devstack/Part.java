@@ -6,6 +6,7 @@ import java.util.Locale;
 public enum Part {
   KAFKA,
   REDIS,
+  POSTGRES,
   CLICKHOUSE,
   FLINK;
 

@@ -31,7 +31,8 @@ class ContainerServer implements Server {
       case KAFKA -> kafka(image);
       case REDIS -> redis(image);
       case CLICKHOUSE -> clickHouse(image);
-      case FLINK -> throw new IllegalArgumentException(part + " does not run as a container");
+      case POSTGRES, FLINK ->
+          throw new IllegalArgumentException(part + " does not run as a container");
     };
   }
 

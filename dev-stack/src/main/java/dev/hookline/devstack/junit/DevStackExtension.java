@@ -3,6 +3,7 @@ package dev.hookline.devstack.junit;
 import dev.hookline.devstack.Part;
 import dev.hookline.devstack.clickhouse.EmbeddedClickHouse;
 import dev.hookline.devstack.kafka.KafkaBroker;
+import dev.hookline.devstack.postgres.PostgresServer;
 import dev.hookline.devstack.redis.RedisServer;
 import java.util.EnumSet;
 import java.util.Set;
@@ -43,6 +44,11 @@ public final class DevStackExtension implements BeforeAllCallback {
   /** The broker. */
   public KafkaBroker kafka() {
     return get(Part.KAFKA, KafkaBroker.class);
+  }
+
+  /** The PostgreSQL server. */
+  public PostgresServer postgres() {
+    return get(Part.POSTGRES, PostgresServer.class);
   }
 
   /** The Redis server. */

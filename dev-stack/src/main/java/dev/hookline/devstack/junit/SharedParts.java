@@ -8,6 +8,7 @@ import dev.hookline.devstack.Part;
 import dev.hookline.devstack.Service;
 import dev.hookline.devstack.clickhouse.EmbeddedClickHouse;
 import dev.hookline.devstack.kafka.KafkaBroker;
+import dev.hookline.devstack.postgres.PostgresServer;
 import dev.hookline.devstack.redis.RedisServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -47,6 +48,7 @@ final class SharedParts {
     return switch (part) {
       case KAFKA -> KafkaBroker.builder(dist().resolve("lib").resolve("kafka"), folder).start();
       case REDIS -> RedisServer.start(folder);
+      case POSTGRES -> PostgresServer.start(folder, 0, System.err::println);
       case CLICKHOUSE -> EmbeddedClickHouse.start(folder, 0, part.portSetting());
       case FLINK ->
           throw new IllegalArgumentException(part + " is not shared between test classes");

@@ -1,0 +1,147 @@
+package dev.hookline.devstack.postgres;
+
+import dev.hookline.devstack.CacheFolder;
+import dev.hookline.devstack.DataFolder;
+import dev.hookline.devstack.DevStackException;
+import dev.hookline.devstack.Part;
+import dev.hookline.devstack.internal.CommandOutput;
+import dev.hookline.devstack.internal.ProcessService;
+import dev.hookline.devstack.process.BoundedWait;
+import dev.hookline.devstack.process.ChildProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * A PostgreSQL server on loopback. Only the user {@code hookline} can connect: without a password,
+ * and as no superuser.
+ */
+public final class PostgresServer extends ProcessService {
+  private static final Duration START_LIMIT = Duration.ofMinutes(3);
+
+  /** The folder gets its name last, so a start that was killed leaves no half database. */
+  private static final String CREATE =
+      """
+      rm -rf new && "$0/initdb" -D new -U postgres -A reject -E UTF8 --locale=C --no-sync &&
+      printf 'CREATE ROLE hookline LOGIN\\nCREATE DATABASE hookline OWNER hookline\\n' |
+          "$0/postgres" --single -D new -c exit_on_error=on postgres &&
+      echo 'host hookline hookline 127.0.0.1/32 trust' >new/pg_hba.conf && mv new data
+      """;
+
+  private final DataFolder folder;
+  private final int port;
+  private final Path bin;
+  private final List<String> launcher;
+
+  private PostgresServer(DataFolder folder, int port, PostgresProgram program) throws IOException {
+    super(Part.POSTGRES.label());
+    this.folder = folder;
+    this.port = port;
+    bin = program.bin();
+    launcher = program.launcher(Files.createDirectories(folder.root()));
+  }
+
+  /**
+   * Starts a server and waits until it accepts connections.
+   *
+   * @param port 0 for a free one, the same at every start
+   * @param progress gets a line before a long step
+   */
+  public static PostgresServer start(DataFolder folder, int port, Consumer<String> progress) {
+    int chosen = folder.choosePort(Part.POSTGRES.label(), port, Part.POSTGRES.portSetting());
+    try {
+      PostgresServer server =
+          new PostgresServer(folder, chosen, PostgresProgram.find(CacheFolder.path(), progress));
+      server.createDatabase();
+      server.begin();
+      return server;
+    } catch (IOException e) {
+      throw new DevStackException("cannot start postgres: " + e, e);
+    }
+  }
+
+  private void createDatabase() throws IOException {
+    Path home = Files.createDirectories(folder.data(name()));
+    if (!Files.exists(home.resolve("data"))) {
+      PostgresProgram.own(home);
+      CommandOutput output =
+          CommandOutput.of(home, START_LIMIT, command("sh", "-c", CREATE, bin.toString()));
+      if (output.exitCode() != 0) {
+        throw new DevStackException("cannot create the database in " + home + ": " + output.text());
+      }
+    }
+  }
+
+  private List<String> command(String... program) {
+    return Stream.concat(launcher.stream(), Stream.of(program)).toList();
+  }
+
+  /** The URL of the server on a port. */
+  public static String url(int port) {
+    return "postgresql://127.0.0.1:" + port + "/hookline";
+  }
+
+  @Override
+  public String endpoint() {
+    return url(port);
+  }
+
+  @Override
+  public Path log() {
+    return folder.log(name());
+  }
+
+  @Override
+  protected ChildProcess launch() {
+    // The children of a killed server end by themselves. Until then a new server refuses to start.
+    Path data = folder.data(name()).resolve("data");
+    BoundedWait.until(
+        "the processes of the last PostgreSQL to end",
+        START_LIMIT,
+        () -> ProcessHandle.allProcesses().noneMatch(process -> isPostgresIn(process, data)));
+    return ChildProcess.builder(
+            name(),
+            command(
+                bin.resolve("postgres").toString(),
+                "-D",
+                data.toString(),
+                "-p",
+                Integer.toString(port),
+                "--listen_addresses=127.0.0.1",
+                "--unix_socket_directories=",
+                "--dynamic_shared_memory_type=mmap"))
+        .workingDirectory(folder.data(name()))
+        .log(log())
+        .pidFile(folder.pidFile(name()))
+        .start();
+  }
+
+  private static boolean isPostgresIn(ProcessHandle process, Path data) {
+    Path about = Path.of("/proc", Long.toString(process.pid()));
+    try {
+      return Files.isSameFile(about.resolve("cwd"), data)
+          && Files.readString(about.resolve("comm")).startsWith("postgres");
+    } catch (IOException e) {
+      return false; // it has ended, or belongs to another user
+    }
+  }
+
+  @Override
+  protected void awaitReady(ChildProcess started) {
+    started.awaitReady(
+        "'ready' in postmaster.pid",
+        () -> {
+          try {
+            String status = Files.readString(folder.data(name()).resolve("data/postmaster.pid"));
+            return status.startsWith(started.pid() + "\n") && status.strip().endsWith("ready");
+          } catch (IOException e) {
+            return false;
+          }
+        },
+        START_LIMIT);
+  }
+}
