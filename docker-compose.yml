@@ -51,6 +51,8 @@ x-command: &command
     HOOKLINE_WRITER_PASSWORD: "${HOOKLINE_WRITER_PASSWORD:-}"
     HOOKLINE_MIGRATION_USER: "${HOOKLINE_MIGRATION_USER:-}"
     HOOKLINE_MIGRATION_PASSWORD: "${HOOKLINE_MIGRATION_PASSWORD:-}"
+    HOOKLINE_OUTBOX: "${HOOKLINE_OUTBOX:-}"
+    HOOKLINE_OUTBOX_PASSWORD: "${HOOKLINE_OUTBOX_PASSWORD:-}"
     HOOKLINE_ORG: "${HOOKLINE_ORG:-}"
     HOOKLINE_GITHUB_URL: "${HOOKLINE_GITHUB_URL:-}"
     HOOKLINE_GITHUB_OWNER: "${HOOKLINE_GITHUB_OWNER:-}"
@@ -65,6 +67,8 @@ x-command: &command
     HOOKLINE_JIRA_SECRET: "${HOOKLINE_JIRA_SECRET:-}"
   volumes:
     - "${HOOKLINE_GATEWAY_CONFIG:-./conf/demo.yaml}:/etc/hookline/gateway.yaml:ro"
+    - ./conf/dispatcher.yaml:/opt/hookline/conf/dispatcher.yaml:ro
+    - ./conf/rules:/opt/hookline/conf/rules:ro
     - "${HOOKLINE_KAFKA_PROPERTIES:-/dev/null}:/etc/hookline/kafka.properties:ro"
 
 services:
@@ -78,6 +82,9 @@ services:
       HOOKLINE_LISTEN_HOST: 0.0.0.0
       HOOKLINE_KAFKA: "${HOOKLINE_KAFKA:-kafka:9092}"
       HOOKLINE_KAFKA_PROPERTIES: /etc/hookline/kafka.properties
+      HOOKLINE_DURABILITY: "${HOOKLINE_DURABILITY:-}"
+      HOOKLINE_OUTBOX: "${HOOKLINE_OUTBOX:-}"
+      HOOKLINE_OUTBOX_PASSWORD: "${HOOKLINE_OUTBOX_PASSWORD:-}"
       HOOKLINE_REDIS: "${HOOKLINE_REDIS:-redis://redis:6379}"
       HOOKLINE_REDIS_USER: "${HOOKLINE_REDIS_USER:-}"
       HOOKLINE_REDIS_PASSWORD: "${HOOKLINE_REDIS_PASSWORD:-}"
@@ -99,6 +106,7 @@ services:
       # as under ports: any other address than loopback needs the password
       HOOKLINE_CONSOLE_PUBLISHED_ON: "${HOOKLINE_CONSOLE_HOST:-127.0.0.1}"
       HOOKLINE_CONSOLE_PASSWORD: "${HOOKLINE_CONSOLE_PASSWORD:-}"
+      HOOKLINE_DISPATCHER: "${HOOKLINE_DISPATCHER:-}"
       HOOKLINE_PEOPLE: "${HOOKLINE_PEOPLE:-}"
       HOOKLINE_ADMIN: http://gateway:8081
       HOOKLINE_FLINK: http://jobmanager:8081
@@ -146,6 +154,47 @@ services:
     profiles: [reconciler]
     command: [reconcile, github, --every, "10"]
     depends_on: {migrations: {condition: service_completed_successfully}}
+
+  # Alerts, and events while Kafka is down. The lines for the outbox in .env.example turn both services on.
+  dispatcher:
+    <<: *ours
+    image: hookline/dispatcher:0.1.0-SNAPSHOT
+    build: {context: ., dockerfile: ops/images/Dockerfile, target: dispatcher}
+    profiles: [outbox]
+    # requests under way have 15 s
+    stop_grace_period: 30s
+    environment:
+      HOOKLINE_DISPATCHER_HOST: 0.0.0.0
+      HOOKLINE_OUTBOX: "${HOOKLINE_OUTBOX:-postgresql://postgres:5432/hookline}"
+      HOOKLINE_OUTBOX_PASSWORD: "${HOOKLINE_OUTBOX_PASSWORD:-}"
+      HOOKLINE_KAFKA: "${HOOKLINE_KAFKA:-kafka:9092}"
+      HOOKLINE_KAFKA_PROPERTIES: /etc/hookline/kafka.properties
+      HOOKLINE_FLINK: http://jobmanager:8081
+      HOOKLINE_CLICKHOUSE: "${HOOKLINE_CLICKHOUSE:-http://clickhouse:8123}"
+      HOOKLINE_ANALYST_PASSWORD: "${HOOKLINE_ANALYST_PASSWORD:-}"
+      HOOKLINE_ALERT_URL: "${HOOKLINE_ALERT_URL:-}"
+      HOOKLINE_ALERT_SECRET: "${HOOKLINE_ALERT_SECRET:-}"
+      HOOKLINE_ALERT_NETWORK: "${HOOKLINE_ALERT_NETWORK:-}"
+    volumes:
+      - ./conf/dispatcher.yaml:/etc/hookline/dispatcher.yaml:ro
+      - ./conf/rules:/etc/hookline/rules:ro
+      - "${HOOKLINE_KAFKA_PROPERTIES:-/dev/null}:/etc/hookline/kafka.properties:ro"
+    ports:
+      - "127.0.0.1:${HOOKLINE_DISPATCHER_PORT:-8084}:8084"
+
+  postgres:
+    image: postgres:15.14-bookworm
+    profiles: [outbox]
+    user: postgres
+    restart: unless-stopped
+    logging: *logging
+    environment:
+      POSTGRES_USER: hookline
+      POSTGRES_PASSWORD: "${HOOKLINE_OUTBOX_PASSWORD:-demo-outbox-password}"
+    volumes:
+      - postgres-data:/var/lib/postgresql/data
+    ports:
+      - "127.0.0.1:${HOOKLINE_POSTGRES_PORT:-5432}:5432"
 
   kafka:
     image: apache/kafka:4.4.0
@@ -208,4 +257,5 @@ services:
 volumes:
   kafka-data:
   clickhouse-data:
+  postgres-data:
   flink-state:

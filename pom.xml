@@ -24,6 +24,7 @@
     <module>clickhouse-schema</module>
     <module>providers</module>
     <module>sink-clickhouse</module>
+    <module>outbox</module>
     <module>ingest-gateway</module>
     <module>flink-jobs</module>
     <module>console</module>
@@ -54,6 +55,9 @@
     <kafka.clients.version>4.2.0</kafka.clients.version>
     <kafka.broker.version>4.4.0</kafka.broker.version>
     <javalin.version>7.2.3</javalin.version>
+    <postgresql.version>42.7.13</postgresql.version>
+    <hikari.version>5.1.0</hikari.version>
+    <httpclient.version>5.4.4</httpclient.version>
     <jedis.version>8.0.2</jedis.version>
     <clickhouse.client.version>0.10.0</clickhouse.client.version>
     <jackson.version>2.22.0</jackson.version>
@@ -98,6 +102,7 @@
       <dependency><groupId>dev.hookline</groupId><artifactId>clickhouse-schema</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>flink-jobs</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>console</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hookline</groupId><artifactId>outbox</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>dev-stack</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>cli</artifactId><version>${project.version}</version></dependency>
 
@@ -120,6 +125,9 @@
       <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId><version>${kafka.broker.version}</version></dependency>
       <dependency><groupId>io.javalin</groupId><artifactId>javalin</artifactId><version>${javalin.version}</version></dependency>
       <dependency><groupId>redis.clients</groupId><artifactId>jedis</artifactId><version>${jedis.version}</version></dependency>
+      <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>${postgresql.version}</version></dependency>
+      <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId><version>${hikari.version}</version></dependency>
+      <dependency><groupId>org.apache.httpcomponents.client5</groupId><artifactId>httpclient5</artifactId><version>${httpclient.version}</version></dependency>
       <dependency><groupId>com.clickhouse</groupId><artifactId>client-v2</artifactId><version>${clickhouse.client.version}</version></dependency>
       <dependency><groupId>com.clickhouse</groupId><artifactId>clickhouse-jdbc</artifactId><version>${clickhouse.client.version}</version></dependency>
       <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId><version>${micrometer.version}</version></dependency>

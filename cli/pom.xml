@@ -23,6 +23,7 @@
     <dependency><groupId>dev.hookline</groupId><artifactId>ingest-gateway</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>clickhouse-schema</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>console</artifactId></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>outbox</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>dev-stack</artifactId></dependency>
     <dependency><groupId>com.clickhouse</groupId><artifactId>client-v2</artifactId></dependency>
     <dependency><groupId>com.clickhouse</groupId><artifactId>clickhouse-jdbc</artifactId></dependency>

@@ -12,6 +12,8 @@
   <description>Numbered migrations, their runner, the reading views and the audit queries.</description>
 
   <dependencies>
+    <dependency><groupId>dev.hookline</groupId><artifactId>event-contract</artifactId></dependency>
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>com.clickhouse</groupId><artifactId>client-v2</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>dev-stack</artifactId><scope>test</scope></dependency>

@@ -14,6 +14,10 @@ clickhouse:
   writerPassword: "${HOOKLINE_WRITER_PASSWORD:-demo-writer-password}"
   migrationUser: "${HOOKLINE_MIGRATION_USER:-hookline_admin}"
   migrationPassword: "${HOOKLINE_MIGRATION_PASSWORD:-demo-admin-password}"
+# with the profile outbox: postgresql://127.0.0.1:5432/hookline
+outbox:
+  url: "${HOOKLINE_OUTBOX:-}"
+  password: "${HOOKLINE_OUTBOX_PASSWORD:-demo-outbox-password}"
 console: "http://127.0.0.1:${HOOKLINE_CONSOLE_PORT:-8083}"
 # has the secrets that sign what `send` and `demo` send
 gatewayConfig: "${HOOKLINE_GATEWAY_CONFIG:-demo.yaml}"

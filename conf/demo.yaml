@@ -6,6 +6,11 @@ kafka:
   bootstrapServers: "${HOOKLINE_KAFKA:-127.0.0.1:9092}"
   # how the brokers let the gateway in: a file of Kafka's own client properties
   clientProperties: "${HOOKLINE_KAFKA_PROPERTIES:-}"
+# kafka-or-outbox: PostgreSQL takes the events that Kafka does not confirm
+durability: "${HOOKLINE_DURABILITY:-kafka}"
+outbox:
+  url: "${HOOKLINE_OUTBOX:-}"
+  password: "${HOOKLINE_OUTBOX_PASSWORD:-demo-outbox-password}"
 # Without this section claims are kept in memory, and only one gateway may run.
 redis:
   url: "${HOOKLINE_REDIS:-redis://127.0.0.1:6379}"

@@ -14,6 +14,14 @@
   <dependencies>
     <dependency><groupId>dev.hookline</groupId><artifactId>event-contract</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>providers</artifactId></dependency>
+    <!-- only the table, without rules and targets -->
+    <dependency>
+      <groupId>dev.hookline</groupId><artifactId>outbox</artifactId>
+      <exclusions>
+        <exclusion><groupId>dev.hookline</groupId><artifactId>clickhouse-schema</artifactId></exclusion>
+        <exclusion><groupId>org.apache.httpcomponents.client5</groupId><artifactId>httpclient5</artifactId></exclusion>
+      </exclusions>
+    </dependency>
     <dependency><groupId>io.javalin</groupId><artifactId>javalin</artifactId></dependency>
     <dependency><groupId>redis.clients</groupId><artifactId>jedis</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>

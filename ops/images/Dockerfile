@@ -20,6 +20,13 @@ WORKDIR /tmp
 ENTRYPOINT ["java", "-Xmx512m", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError", \
   "-cp", "/opt/hookline/lib/*", "dev.hookline.gateway.GatewayMain", "--config", "/etc/hookline/gateway.yaml"]
 
+FROM eclipse-temurin:17.0.16_8-jre-jammy AS dispatcher
+COPY --from=dist /hookline/target/dist/lib/dispatcher /opt/hookline/lib
+USER 10001:10001
+WORKDIR /tmp
+ENTRYPOINT ["java", "-Xmx512m", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError", \
+  "-cp", "/opt/hookline/lib/*", "dev.hookline.outbox.DispatcherMain", "--config", "/etc/hookline/dispatcher.yaml"]
+
 FROM eclipse-temurin:17.0.16_8-jre-jammy AS console
 COPY --from=dist /hookline/target/dist/lib/console /opt/hookline/lib
 USER 10001:10001

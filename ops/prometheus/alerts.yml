@@ -44,3 +44,11 @@ groups:
         annotations:
           summary: The last audit found differences between Kafka and ClickHouse.
           runbook: Run 'hookline audit' and follow "The audit is red" in docs/operations.md.
+
+      - alert: HooklineMessagesStuck
+        expr: hookline_outbox_failed > 0 or hookline_outbox_oldest_pending_seconds > 900 or hookline_outbox_rule{state="broken"}
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "Messages of {{ or $labels.target $labels.rule }} are not sent."
+          runbook: The page Alerts shows why. Fix the target or the rule, then run 'hookline outbox retry'.

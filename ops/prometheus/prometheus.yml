@@ -18,3 +18,8 @@ scrape_configs:
     # authorization: {credentials_file: /etc/prometheus/hookline-console-password}
     static_configs:
       - targets: ["127.0.0.1:8083"]
+
+  # With the outbox:
+  # - job_name: hookline-dispatcher
+  #   static_configs:
+  #     - targets: ["127.0.0.1:8084"]

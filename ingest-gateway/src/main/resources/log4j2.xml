@@ -11,6 +11,7 @@
     <Logger name="org.apache.kafka.clients.NetworkClient" level="error"/>
     <Logger name="io.javalin" level="warn"/>
     <Logger name="org.eclipse.jetty" level="warn"/>
+    <Logger name="com.zaxxer" level="error"/>
     <Logger name="redis.clients.jedis" level="warn"/>
     <Root level="info">
       <AppenderRef ref="stdout"/>

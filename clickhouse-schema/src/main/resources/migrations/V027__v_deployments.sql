@@ -15,6 +15,7 @@ REFRESH EVERY 30 SECOND DEPENDS ON ${database}.v_incidents, ${database}.deployme
     state         LowCardinality(Nullable(String)) COMMENT 'last state, such as success or failure; never inactive',
     created_at    DateTime64(3, 'UTC') COMMENT 'when it was created',
     succeeded_at  Nullable(DateTime64(3, 'UTC')) COMMENT 'when it succeeded first; NULL if it did not',
+    broke_at      Nullable(DateTime64(3, 'UTC')) COMMENT 'when it last reported the status failure or error; NULL if it did not',
     failed        Bool COMMENT 'whether it succeeded and then needed intervention: an incident, a rollback, or a failure afterwards',
     failure       LowCardinality(Nullable(String)) COMMENT 'why it failed: incident, rolled back, or failure status; NULL if it did not',
     recovered_at  Nullable(DateTime64(3, 'UTC')) COMMENT 'when a failed deployment was fixed: its incidents were resolved, or else it or the next deployment succeeded',
@@ -33,7 +34,7 @@ WITH
     if(last_succeeded_at > broke_at, last_succeeded_at, next_succeeded_at) AS fixed_at
 SELECT
     org, source, repo_id, repo_name, service, deployment_id, method, environment, is_production,
-    nullIf(deployment.sha, '') AS sha, nullIf(deployment.state, '') AS state, created_at, succeeded_at,
+    nullIf(deployment.sha, '') AS sha, nullIf(deployment.state, '') AS state, created_at, succeeded_at, broke_at,
     is_delivery AND (incidents > 0 OR is_rolled_back OR broke) AS failed,
     multiIf(NOT failed, NULL, incidents > 0, 'incident', is_rolled_back, 'rolled back', 'failure status') AS failure,
     multiIf(

@@ -1,5 +1,6 @@
 // Shows the page that the address names, and keeps it up to date.
 import { filters, go, link, parameter } from "./address.js";
+import { showAlerts } from "./alerts.js";
 import { get, repeated } from "./api.js";
 import { showDetails } from "./details.js";
 import { element, pageTitle, replace, setText } from "./dom.js";
@@ -25,8 +26,9 @@ const showPage = repeated(async (isOutdated) => {
   const page = currentPage();
   let failure;
   try {
-    const [choices] = await Promise.all([get("choices", { org: parameter("org") }), showNavigation()]);
-    if (!isOutdated()) await showCards(page, choices, isOutdated);
+    const first = page === "alerts" ? get("alerts") : get("choices", { org: parameter("org") });
+    const [answer] = await Promise.all([first, showNavigation()]);
+    if (!isOutdated()) await (page === "alerts" ? showOutbox(answer) : showCards(page, answer, isOutdated));
   } catch (error) {
     failure = error;
   }
@@ -36,7 +38,7 @@ const showPage = repeated(async (isOutdated) => {
     : `${failure.message} The page is not up to date, and keeps trying.`);
   content.classList.remove("outdated");
   main.ariaBusy = false;
-  return failure && !failure.isFinal ? RETRY_MS : REFRESH_MS;
+  return page === "alerts" || (failure && !failure.isFinal) ? RETRY_MS : REFRESH_MS;
 });
 
 function currentPage() {
@@ -45,6 +47,7 @@ function currentPage() {
 
 async function loadPages() {
   const loaded = new Map(Object.entries(await get("pages")));
+  loaded.set("alerts", []);
   loaded.set("pipeline", PIPELINE_PANELS.map((name) => loaded.get("data").find((panel) => panel.name === name)));
   document.querySelector("nav").replaceChildren(
     ...[...loaded.keys()].map((page) => element("a", { "data-page": page }, pageTitle(page))));
@@ -59,9 +62,17 @@ async function showNavigation() {
     tab.ariaCurrent = tab.dataset.page === page ? "page" : null;
   }
   document.getElementById("completeness").href = link({ page: "pipeline" });
+  document.getElementById("filters").hidden = page === "alerts";
   const title = pages.has(page) ? pageTitle(page) : "No such page";
   setText(document.querySelector("h1"), title);
   document.title = `${title} · Hookline`;
+}
+
+function showOutbox(answer) {
+  if (shown !== asked) showMessage("alerts");
+  shown = asked;
+  setText(scope, "all organisations, times in UTC");
+  showAlerts(content, answer);
 }
 
 async function showCards(page, choices, isOutdated) {

@@ -23,6 +23,7 @@ import picocli.CommandLine.Command;
       GatewayBench.class,
       PipelineBench.class,
       StateBench.class,
+      OutboxBench.class,
       SinkCommand.class,
       AnalyticsCommand.class
     })

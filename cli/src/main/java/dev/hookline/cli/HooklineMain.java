@@ -1,5 +1,6 @@
 package dev.hookline.cli;
 
+import dev.hookline.cli.command.AlertsCommand;
 import dev.hookline.cli.command.AuditCommand;
 import dev.hookline.cli.command.CatalogCommand;
 import dev.hookline.cli.command.CommandFactory;
@@ -10,6 +11,7 @@ import dev.hookline.cli.command.FreshnessCommand;
 import dev.hookline.cli.command.ImportCommand;
 import dev.hookline.cli.command.LogsCommand;
 import dev.hookline.cli.command.MigrateCommand;
+import dev.hookline.cli.command.OutboxCommand;
 import dev.hookline.cli.command.PanelCommand;
 import dev.hookline.cli.command.QueryCommand;
 import dev.hookline.cli.command.ReconcileCommand;
@@ -54,6 +56,8 @@ import picocli.CommandLine.ScopeType;
       QueryCommand.class,
       AuditCommand.class,
       RejectsCommand.class,
+      AlertsCommand.class,
+      OutboxCommand.class,
       RefillCommand.class,
       MigrateCommand.class,
       LogsCommand.class,

@@ -34,7 +34,7 @@ public record CommandRun(int exitCode, String out, String err) {
     return run(home, home.resolve("no-distribution"), environment, arguments);
   }
 
-  private static CommandRun run(
+  static CommandRun run(
       Path home, Path dist, Map<String, String> environment, String... arguments) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ByteArrayOutputStream err = new ByteArrayOutputStream();

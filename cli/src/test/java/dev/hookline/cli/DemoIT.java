@@ -89,7 +89,7 @@ class DemoIT {
   @Nested
   @Order(3)
   class Commands extends StackChecks {
-    Commands() {
+    Commands() throws IOException {
       super(HOME, process);
     }
   }

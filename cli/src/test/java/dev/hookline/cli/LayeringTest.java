@@ -28,6 +28,7 @@ class LayeringTest {
           "dev-stack",
           "clickhouse-schema",
           "sink-clickhouse",
+          "outbox",
           "ingest-gateway",
           "flink-jobs",
           "console",
@@ -109,6 +110,9 @@ class LayeringTest {
         .resideInAnyPackage(
             FLINK,
             CLICKHOUSE,
+            "dev.hookline.outbox",
+            "dev.hookline.outbox.rule..",
+            "dev.hookline.outbox.send..",
             "dev.hookline.jobs..",
             "dev.hookline.sink..",
             "dev.hookline.schema..",
@@ -191,6 +195,17 @@ class LayeringTest {
             "dev.hookline.gateway..",
             "dev.hookline.jobs..",
             "dev.hookline.devstack..")
+        .check(classes);
+  }
+
+  @Test
+  void theOutboxKnowsNeitherFlinkNorTheGateway() {
+    noClasses()
+        .that()
+        .resideInAPackage("dev.hookline.outbox..")
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage(FLINK, "dev.hookline.gateway..", "dev.hookline.devstack..")
         .check(classes);
   }
 

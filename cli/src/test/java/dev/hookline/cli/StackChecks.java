@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.cli.demo.AlertsDemo;
 import dev.hookline.cli.deployment.Target;
 import dev.hookline.cli.stack.ClickHouseHttp;
 import dev.hookline.cli.stack.Home;
@@ -28,6 +29,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -56,10 +58,11 @@ abstract class StackChecks {
        "sender":{"login":"octocat","id":583231,"type":"User"}}
       """;
 
+  @AutoClose private final AlertsDemo alerts = new AlertsDemo();
   private final Path home;
   private final ChildProcess demo;
 
-  StackChecks(Path home, ChildProcess demo) {
+  StackChecks(Path home, ChildProcess demo) throws IOException {
     this.home = home;
     this.demo = demo;
   }
@@ -70,12 +73,12 @@ abstract class StackChecks {
   }
 
   /**
-   * Set-up: a demo whose TaskManager was killed. Timeline: Ctrl-C; up; up again; a pull request is
-   * sent and sent again; the history of a deployed change is sent; the gateway is killed; all
-   * public examples are sent; audit; down. Proves that up and down are idempotent, that what was
-   * sent is counted once and visible within seconds, that the change has its lead time, that a dead
-   * part is restarted, that data and addresses outlive down, and that nothing is left after either
-   * end.
+   * Set-up: a demo whose TaskManager was killed. Timeline: Ctrl-C; up with the outbox; up again;
+   * the demo of alerts; a pull request is sent and sent again; the history of a deployed change is
+   * sent while Kafka is paused; the gateway is killed; all public examples are sent; audit; down.
+   * Proves that up and down are idempotent, that what was sent is counted once and visible within
+   * seconds, that the change has its lead time, that a dead part is restarted, that data and
+   * addresses outlive down, and that nothing is left after either end.
    */
   @Test
   void aStackStartsCountsOnceRestartsItsPartsKeepsItsDataAndLeavesNothing() throws Exception {
@@ -91,6 +94,8 @@ abstract class StackChecks {
     assertThat(again).isEqualTo(up);
     await("all parts to be up").atMost(LIMIT).untilAsserted(this::allUp);
 
+    AlertsChecks outbox = new AlertsChecks(home, alerts);
+    outbox.theDemoGivesOneMessageWhichTheCommandsShow();
     Path body = Files.writeString(home.resolve("pull_request.json"), PULL_REQUEST);
     // A duplicate where a slow Kafka has confirmed the first attempt after its 503.
     assertThat(acknowledged(body).path("outcome").asText()).isIn("accepted", "duplicate");
@@ -99,9 +104,7 @@ abstract class StackChecks {
         "SELECT sum(pr_opened) FROM v_employee_metrics_hourly WHERE person_id = '583231'", "1");
     knowsACopy(body);
     List<Webhook> history = deployedChange();
-    for (Webhook webhook : history) {
-      deliver(webhook);
-    }
+    deliverWhileKafkaIsPaused(history);
 
     kill("gateway");
     await("the parts to be up again").atMost(LIMIT).untilAsserted(this::allUp);
@@ -109,9 +112,13 @@ abstract class StackChecks {
     JsonNode examples = run("send", "--source", "github", "--examples", "--json").json();
     long accepted = examples.at("/by_status/202").asLong();
     assertThat(accepted).as(examples.toString()).isGreaterThan(300);
+    await("an empty outbox").atMost(LIMIT).until(() -> eventsInOutbox() == 0);
     JsonNode audit = good("audit", "--wait", Long.toString(LIMIT.toSeconds()), "--json");
+    long ofAlertsDemo =
+        Long.parseLong(
+            query("SELECT count() FROM v_events WHERE repo_name = 'acme/checkout-demo'"));
     long rows = audit.path("rows").asLong();
-    assertThat(rows - before - history.size()).isBetween(accepted + 1, MOST_ROWS);
+    assertThat(rows - before - ofAlertsDemo - history.size()).isBetween(accepted + 1, MOST_ROWS);
     assertThat(audit.path("accepted").asLong()).isEqualTo(rows);
     assertThat(audit.path("rejected").asLong()).isZero();
     await("the status to show the deliveries")
@@ -128,6 +135,25 @@ abstract class StackChecks {
             + " link_method FROM v_pull_requests WHERE repo_name = 'acme/till'",
         "7200\t10800\t1800\t2100\t21900\tcommit");
 
+    outbox.everyShippedRuleRunsAndThePageShowsTheMessage();
+    downLeavesNothing();
+  }
+
+  private void deliverWhileKafkaIsPaused(List<Webhook> history) throws Exception {
+    long kafka = process("kafka").pid();
+    new ProcessBuilder("/bin/sh", "-c", "kill -STOP " + kafka).start().waitFor();
+    for (Webhook webhook : history) {
+      deliver(webhook);
+    }
+    assertThat(eventsInOutbox()).isEqualTo(history.size());
+    new ProcessBuilder("/bin/sh", "-c", "kill -CONT " + kafka).start().waitFor();
+  }
+
+  private int eventsInOutbox() throws IOException {
+    return good("outbox", "list", "--to=webhook-events", "--json").path("messages").size();
+  }
+
+  private void downLeavesNothing() throws IOException {
     List<ProcessHandle> processes = processes();
     assertThat(good("down", "--json").path("stopped")).hasSize(processes.size());
     assertThat(processes).noneMatch(ProcessHandle::isAlive);
@@ -286,6 +312,10 @@ abstract class StackChecks {
   }
 
   private CommandRun run(String... arguments) {
-    return CommandRun.ofDistribution(home, arguments);
+    return CommandRun.run(
+        home,
+        Path.of(System.getProperty("hookline.dist")),
+        alerts.environment(System.getenv()),
+        arguments);
   }
 }

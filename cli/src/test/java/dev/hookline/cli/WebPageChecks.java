@@ -234,7 +234,7 @@ abstract class WebPageChecks {
     String rules =
         Files.readString(Path.of(System.getProperty("hookline.root"), "ops/prometheus/alerts.yml"));
     List<String> names =
-        Pattern.compile("hookline_\\w+")
+        Pattern.compile("hookline_(gateway|pipeline)\\w+")
             .matcher(rules)
             .results()
             .map(name -> name.group())

@@ -1,4 +1,4 @@
-package dev.hookline.console.panel;
+package dev.hookline.schema;
 
 import com.clickhouse.client.api.Client;
 import com.clickhouse.client.api.ClientFaultCause;
@@ -7,21 +7,23 @@ import com.clickhouse.client.api.query.QueryResponse;
 import com.clickhouse.client.api.query.QuerySettings;
 import com.clickhouse.data.ClickHouseFormat;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.contract.settings.Secret;
-import dev.hookline.schema.MigrationSettings;
 import java.net.URI;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /**
  * Reads ClickHouse as the analyst, with bound parameters and limits of time and size. Thread-safe.
  */
 public final class AnalystClient implements AutoCloseable {
   /** A query with a larger result fails. */
-  static final int MOST_ROWS = 10_000;
+  public static final int MOST_ROWS = 10_000;
 
   private static final int MOST_BYTES = 4 << 20;
   private static final int MOST_QUERIES = 4;
@@ -69,10 +71,11 @@ public final class AnalystClient implements AutoCloseable {
    */
   @SuppressWarnings("try") // QueryResponse.close() declares Exception, and waits for nothing
   public JsonNode query(String sql, Map<String, String> parameters) {
-    Map<String, Object> bound = new HashMap<>();
-    parameters.forEach((name, value) -> bound.put(name, escaped(value)));
+
     try (QueryResponse response =
-        client.query(sql, bound, new QuerySettings().setFormat(ClickHouseFormat.JSON)).join()) {
+        client
+            .query(sql, bound(parameters), new QuerySettings().setFormat(ClickHouseFormat.JSON))
+            .join()) {
       byte[] json = response.getInputStream().readNBytes(MOST_BYTES);
       if (json.length < MOST_BYTES) {
         return JSON.readTree(json);
@@ -81,6 +84,44 @@ public final class AnalystClient implements AutoCloseable {
       throw new QueryException(reason(e), e);
     }
     throw new QueryException("The result is over 4 MiB; choose a shorter time.", null);
+  }
+
+  /**
+   * Runs a query with a result of any length, and hands over one row at a time.
+   *
+   * @throws QueryException if the result is missing or cut
+   */
+  @SuppressWarnings("try")
+  public void forEachRow(String sql, Map<String, String> parameters, Consumer<ObjectNode> reader) {
+    QuerySettings settings =
+        new QuerySettings()
+            .setFormat(ClickHouseFormat.JSONEachRow)
+            .serverSetting("max_result_rows", "0")
+            .serverSetting("output_format_json_validate_utf8", "1")
+            .serverSetting("date_time_output_format", "iso");
+    RuntimeException ofReader = null;
+    try (QueryResponse response = client.query(sql, bound(parameters), settings).join();
+        MappingIterator<ObjectNode> rows =
+            JSON.readerFor(ObjectNode.class).readValues(response.getInputStream())) {
+      while (ofReader == null && rows.hasNextValue()) {
+        try {
+          reader.accept(rows.nextValue());
+        } catch (RuntimeException e) {
+          ofReader = e;
+        }
+      }
+    } catch (Exception e) {
+      throw new QueryException(reason(e), e);
+    }
+    if (ofReader != null) {
+      throw ofReader;
+    }
+  }
+
+  private static Map<String, Object> bound(Map<String, String> parameters) {
+    Map<String, Object> bound = new HashMap<>();
+    parameters.forEach((name, value) -> bound.put(name, escaped(value)));
+    return bound;
   }
 
   private String reason(Exception failure) {

@@ -1,4 +1,4 @@
-package dev.hookline.console.panel;
+package dev.hookline.schema;
 
 /** ClickHouse gave no result: it is down, too slow, or refused the query. */
 public final class QueryException extends RuntimeException {

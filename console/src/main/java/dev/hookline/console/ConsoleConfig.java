@@ -1,14 +1,12 @@
 package dev.hookline.console;
 
-import dev.hookline.console.panel.AnalystClient;
 import dev.hookline.console.panel.People;
 import dev.hookline.contract.settings.Secret;
 import dev.hookline.contract.settings.Setting;
 import dev.hookline.contract.settings.SettingException;
-import dev.hookline.schema.MigrationSettings;
+import dev.hookline.schema.AnalystConfig;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -21,15 +19,17 @@ import java.util.Optional;
  * @param clickhouse the server, which is read as the analyst
  * @param admin where the gateway answers {@code /readyz} and {@code /metrics}
  * @param flink the JobManager's REST API
+ * @param dispatcher where the page Alerts gets its messages; empty if there is no outbox
  */
 public record ConsoleConfig(
     @Setting("127.0.0.1:8083") InetSocketAddress listen,
     Optional<String> publishedOn,
     Optional<Secret> password,
     @Setting("hidden") People people,
-    ClickHouse clickhouse,
+    AnalystConfig clickhouse,
     @Setting(example = "http://127.0.0.1:8081") URI admin,
-    @Setting(example = "http://127.0.0.1:8082") URI flink) {
+    @Setting(example = "http://127.0.0.1:8082") URI flink,
+    @Setting(example = "http://127.0.0.1:8084") Optional<URI> dispatcher) {
 
   /** Refuses a console that other machines can reach without a password. */
   public ConsoleConfig {
@@ -40,25 +40,6 @@ public record ConsoleConfig(
           "is missing, and other machines can reach the console at "
               + host
               + "; set one, or listen on 127.0.0.1");
-    }
-  }
-
-  /**
-   * A ClickHouse server.
-   *
-   * @param url of the HTTP interface
-   * @param database with Hookline's tables
-   * @param analystPassword of {@code hookline_analyst}
-   * @param timeLimit of one query
-   */
-  public record ClickHouse(
-      @Setting(example = "http://127.0.0.1:8123") URI url,
-      @Setting(MigrationSettings.DEFAULT_DATABASE) String database,
-      Secret analystPassword,
-      @Setting(value = "10s", least = "1s", most = "1min") Duration timeLimit) {
-
-    AnalystClient client() {
-      return new AnalystClient(url, database, analystPassword, timeLimit);
     }
   }
 }

@@ -4,10 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.hookline.console.panel.AnalystClient;
 import dev.hookline.console.panel.ParameterException;
-import dev.hookline.console.panel.QueryException;
+import dev.hookline.console.pipeline.DispatcherProbe;
 import dev.hookline.console.pipeline.PipelineMonitor;
+import dev.hookline.schema.AnalystClient;
+import dev.hookline.schema.QueryException;
 import io.javalin.Javalin;
 import io.javalin.compression.CompressionStrategy;
 import io.javalin.config.JavalinConfig;
@@ -67,7 +68,9 @@ public final class ConsoleServer implements AutoCloseable {
     AccessCheck access = new AccessCheck(config.password());
 
     PanelApi panels = new PanelApi(clickhouse, config.people());
-    PipelineMonitor pipeline = new PipelineMonitor(config.admin(), config.flink(), monitorClient);
+    DispatcherProbe dispatcher = new DispatcherProbe(config.dispatcher());
+    PipelineMonitor pipeline =
+        new PipelineMonitor(config.admin(), config.flink(), dispatcher, monitorClient);
     JsonNode pages = JSON.valueToTree(PanelApi.pages());
     var routes = javalin.routes;
     routes.before(
@@ -86,6 +89,8 @@ public final class ConsoleServer implements AutoCloseable {
             request.contentType("text/plain; version=0.0.4").result(pipeline.status().metrics()));
     routes.get(
         "/api/pipeline", request -> send(request, JSON.writeValueAsBytes(pipeline.status())));
+    routes.get(
+        "/api/alerts", request -> send(request, JSON.writeValueAsBytes(dispatcher.alerts())));
     addCached(javalin, "pages", parameters -> pages);
     addCached(javalin, "choices", panels::choices);
     addCached(javalin, "panel", panels::panel);

@@ -1,6 +1,5 @@
 package dev.hookline.console;
 
-import dev.hookline.console.panel.AnalystClient;
 import dev.hookline.console.panel.KnownNames;
 import dev.hookline.console.panel.MetricFacts;
 import dev.hookline.console.panel.PanelFilter;
@@ -8,6 +7,7 @@ import dev.hookline.console.panel.PanelReader;
 import dev.hookline.console.panel.ParameterException;
 import dev.hookline.console.panel.People;
 import dev.hookline.console.panel.Table;
+import dev.hookline.schema.AnalystClient;
 import dev.hookline.schema.Panel;
 import dev.hookline.schema.Panels;
 import io.javalin.http.ForbiddenResponse;

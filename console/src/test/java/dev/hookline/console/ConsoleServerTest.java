@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.clickhouse.client.api.Client;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.hookline.console.panel.AnalystClient;
 import dev.hookline.contract.settings.Settings;
 import dev.hookline.devstack.Part;
 import dev.hookline.devstack.clickhouse.EmbeddedClickHouse;
 import dev.hookline.devstack.junit.DevStackExtension;
+import dev.hookline.schema.AnalystClient;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
 import java.io.IOException;

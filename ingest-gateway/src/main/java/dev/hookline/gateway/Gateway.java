@@ -8,7 +8,10 @@ import dev.hookline.gateway.idempotency.Claims;
 import dev.hookline.gateway.idempotency.IdempotencyStore;
 import dev.hookline.gateway.idempotency.InMemoryIdempotencyStore;
 import dev.hookline.gateway.idempotency.RedisIdempotencyStore;
+import dev.hookline.gateway.publish.EventPublisher;
 import dev.hookline.gateway.publish.KafkaEventPublisher;
+import dev.hookline.gateway.publish.KafkaOrOutbox;
+import dev.hookline.gateway.publish.OutboxPublisher;
 import dev.hookline.gateway.publish.PublishTimeouts;
 import dev.hookline.gateway.publish.TopicWatch;
 import java.time.Clock;
@@ -33,7 +36,8 @@ public final class Gateway implements AutoCloseable {
   private final GatewayConfig config;
   private final Deque<AutoCloseable> parts = new ArrayDeque<>();
   private GatewayServer server;
-  private int port;
+  private OutboxPublisher outbox;
+  private volatile int port;
   private int adminPort;
   private volatile boolean draining;
 
@@ -42,8 +46,8 @@ public final class Gateway implements AutoCloseable {
   }
 
   /**
-   * Starts a gateway. If Kafka is unavailable, the gateway is not ready. If Redis is unavailable,
-   * it accepts deliveries without claims.
+   * Starts a gateway. If neither Kafka nor an outbox is available, the gateway is not ready. If
+   * Redis is unavailable, it accepts deliveries without claims.
    *
    * @param config the settings
    * @param clock gives the time at which a delivery is received
@@ -76,8 +80,16 @@ public final class Gateway implements AutoCloseable {
     PublicSecrets.warn(config);
     GatewayMetrics metrics = new GatewayMetrics();
     TopicWatch topic = part("kafka.bootstrapServers", () -> new TopicWatch(config.kafka()));
-    KafkaEventPublisher publisher =
+    KafkaEventPublisher kafka =
         new KafkaEventPublisher(config.kafka(), PublishTimeouts.within(config.limits().deadline()));
+    if (config.durability() == GatewayConfig.Durability.KAFKA_OR_OUTBOX) {
+      outbox = new OutboxPublisher(config.outbox());
+      metrics.watchOutbox(outbox::isReachable, () -> topic.trouble().isEmpty());
+    }
+    EventPublisher publisher =
+        outbox == null
+            ? kafka
+            : new KafkaOrOutbox(kafka, () -> topic.trouble().isPresent(), outbox);
     parts.push(() -> publisher.close(FLUSH));
     IdempotencyStore store = store(clock);
     parts.push(store);
@@ -95,7 +107,7 @@ public final class Gateway implements AutoCloseable {
     topic.awaitFirst(FIRST_ANSWER);
     if (topic.trouble().isEmpty()) {
       // If this fails, the first deliveries wait for the metadata.
-      publisher.warmUp(FIRST_ANSWER);
+      kafka.warmUp(FIRST_ANSWER);
     }
     port = StartException.bind("listen", config.listen(), server::start);
     LOG.info(
@@ -133,7 +145,10 @@ public final class Gateway implements AutoCloseable {
   }
 
   private Optional<String> trouble(TopicWatch topic) {
-    return draining ? Optional.of("the gateway is stopping") : topic.trouble();
+    if (draining || port == 0) {
+      return Optional.of("the gateway is " + (draining ? "stopping" : "starting"));
+    }
+    return outbox != null && outbox.isReachable() ? Optional.empty() : topic.trouble();
   }
 
   /**

@@ -6,6 +6,7 @@ import dev.hookline.contract.settings.Secret;
 import dev.hookline.contract.settings.Setting;
 import dev.hookline.contract.settings.SettingException;
 import dev.hookline.contract.settings.Size;
+import dev.hookline.outbox.table.OutboxConfig;
 import dev.hookline.provider.Provider;
 import dev.hookline.provider.Providers;
 import java.net.InetSocketAddress;
@@ -23,6 +24,8 @@ import java.util.Set;
  *
  * @param listen address for webhooks; port 0 is any free one
  * @param admin address for health and metrics
+ * @param durability where an event must be before it is answered with 202
+ * @param outbox used with the durability kafka-or-outbox
  * @param kafka the cluster that stores accepted deliveries
  * @param redis the server that keeps claims; empty: they are kept in memory
  * @param limits of one gateway
@@ -31,6 +34,8 @@ import java.util.Set;
 public record GatewayConfig(
     @Setting("127.0.0.1:8080") InetSocketAddress listen,
     @Setting("127.0.0.1:8081") InetSocketAddress admin,
+    @Setting("kafka") Durability durability,
+    OutboxConfig outbox,
     Kafka kafka,
     Optional<Redis> redis,
     Limits limits,
@@ -45,12 +50,26 @@ public record GatewayConfig(
     if (listen.getPort() != 0 && listen.getPort() == admin.getPort()) {
       throw new SettingException("admin", "has the same port as 'listen'; choose another one");
     }
+    if (durability == Durability.KAFKA_OR_OUTBOX && outbox.url().isEmpty()) {
+      throw new SettingException("outbox.url", "is missing; set it, or use 'durability: kafka'");
+    }
     for (String name : organisations.keySet()) {
       if (!EventIdentity.isOrg(name)) {
         throw new SettingException(
             "organisations." + name,
             "must be renamed: 1 to 64 of a-z, 0-9, _ and -, starting with a letter or digit");
       }
+    }
+  }
+
+  /** What may store an event. */
+  public enum Durability {
+    KAFKA,
+    KAFKA_OR_OUTBOX;
+
+    @Override
+    public String toString() {
+      return name().replace('_', '-');
     }
   }
 

@@ -8,6 +8,7 @@ import dev.hookline.contract.settings.Secret;
 import dev.hookline.contract.settings.SettingException;
 import dev.hookline.contract.settings.Settings;
 import dev.hookline.contract.settings.Size;
+import dev.hookline.outbox.table.OutboxConfig;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -54,6 +55,8 @@ class GatewayConfigTest {
             new GatewayConfig(
                 InetSocketAddress.createUnresolved("0.0.0.0", 80),
                 InetSocketAddress.createUnresolved("127.0.0.2", 0),
+                GatewayConfig.Durability.KAFKA,
+                OutboxConfig.NONE,
                 new GatewayConfig.Kafka("a:1,b:2", Size.parse("64MiB"), KafkaAccess.NONE),
                 Optional.of(
                     new GatewayConfig.Redis(

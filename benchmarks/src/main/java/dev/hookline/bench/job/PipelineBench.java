@@ -19,6 +19,7 @@ import dev.hookline.devstack.clickhouse.EmbeddedClickHouse;
 import dev.hookline.devstack.flink.FlinkCluster;
 import dev.hookline.devstack.flink.FlinkJob;
 import dev.hookline.devstack.flink.Reply;
+import dev.hookline.outbox.table.OutboxConfig;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -192,6 +193,7 @@ public final class PipelineBench extends StackBench {
     return new Target(
         flink,
         flink,
+        OutboxConfig.NONE,
         new Target.Kafka(stack.kafka().bootstrapServers(), KafkaAccess.NONE),
         flink,
         Settings.of(

@@ -17,6 +17,7 @@ import dev.hookline.gateway.publish.KafkaEventPublisher;
 import dev.hookline.gateway.publish.PublishOutcome;
 import dev.hookline.gateway.publish.PublishTimeouts;
 import dev.hookline.gateway.publish.TopicWatch;
+import dev.hookline.outbox.table.OutboxConfig;
 import dev.hookline.provider.github.GitHubProvider;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -64,6 +65,8 @@ final class SmallGateway implements AutoCloseable {
         new GatewayConfig(
             ANY_PORT,
             ANY_PORT,
+            GatewayConfig.Durability.KAFKA,
+            OutboxConfig.NONE,
             Settings.of(GatewayConfig.Kafka.class, Map.of("bootstrapServers", bootstrapServers)),
             Optional.of(
                 new GatewayConfig.Redis(

@@ -10,6 +10,7 @@ import dev.hookline.contract.settings.Setting;
 import dev.hookline.contract.settings.Size;
 import dev.hookline.gateway.GatewayConfig;
 import dev.hookline.jobs.JobConfig;
+import dev.hookline.outbox.DispatcherConfig;
 import java.io.IOException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,6 +41,7 @@ class ConfigurationPageTest {
     return List.of(
         Arguments.of("Gateway", GatewayConfig.class),
         Arguments.of("Job", JobConfig.class),
+        Arguments.of("Dispatcher", DispatcherConfig.class),
         Arguments.of("Console", ConsoleConfig.class),
         Arguments.of("Providers' APIs", ApiConfig.class),
         Arguments.of("Commands", Target.class));
@@ -89,6 +92,10 @@ class ConfigurationPageTest {
     Setting setting = component.getAnnotation(Setting.class);
     if (setting != null && !setting.value().isEmpty()) {
       return "`" + setting.value() + "`";
+    }
+    if (Set.of(Map.class, List.class).contains(component.getType())
+        && (setting == null || setting.least().isEmpty())) {
+      return "none";
     }
     return component.getType() == Optional.class || component.getType() == KafkaAccess.class
         ? "none"

@@ -7,6 +7,8 @@ import dev.hookline.cli.Waiting;
 import dev.hookline.cli.deployment.Target;
 import dev.hookline.cli.deployment.WebhookLog;
 import dev.hookline.devstack.flink.FlinkRest;
+import dev.hookline.outbox.table.Outbox;
+import dev.hookline.outbox.table.OutboxDatabase;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -29,6 +31,7 @@ public final class CatchUp implements JobProgress {
    * @throws CliFailure if the job stays behind
    */
   public static void await(Target target, Terminal terminal) throws InterruptedException {
+    requireNoEventInOutbox(target);
     try (WebhookLog log = new WebhookLog(target.kafka());
         Progress progress = terminal.progress("waiting")) {
       progress.at("for the job to write what was accepted so far");
@@ -41,6 +44,17 @@ public final class CatchUp implements JobProgress {
       if (!settling.await(log.now(), LIMIT)) {
         throw CliFailure.undecided(
             "the job is behind: " + settling.reason() + "; run 'hookline status'");
+      }
+    }
+  }
+
+  private static void requireNoEventInOutbox(Target target) {
+    if (target.outbox().url().isPresent()) {
+      try (OutboxDatabase database = new OutboxDatabase(target.outbox())) {
+        if (new Outbox(database).hasEvents()) {
+          throw CliFailure.undecided(
+              "accepted events still wait for Kafka; try again when 'hookline outbox list --to webhook-events' is empty");
+        }
       }
     }
   }

@@ -2,6 +2,7 @@ package dev.hookline.cli.command;
 
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.CliFailure;
+import dev.hookline.cli.demo.AlertsDemo;
 import dev.hookline.cli.demo.Demo;
 import dev.hookline.cli.deployment.Target;
 import java.io.IOException;
@@ -66,5 +67,14 @@ public final class DemoCommand implements Callable<Integer> {
     }
     Optional<Target> remote = target.given(context).map(file -> target.load(context));
     return new Demo(context, remote, context.terminal(json), events, rate, seed, exit).run();
+  }
+
+  @Command(
+      name = "alerts",
+      description =
+          "Fail a deployment, kill the dispatcher while it reports that, and count the messages.",
+      mixinStandardHelpOptions = true)
+  int alerts() throws IOException, InterruptedException {
+    return AlertsDemo.run(context);
   }
 }

@@ -1,10 +1,10 @@
 package dev.hookline.cli.command;
 
 import dev.hookline.cli.CliFailure;
-import dev.hookline.console.panel.AnalystClient;
 import dev.hookline.console.panel.KnownNames;
 import dev.hookline.console.panel.PanelFilter;
 import dev.hookline.console.panel.ParameterException;
+import dev.hookline.schema.AnalystClient;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Set;

@@ -49,7 +49,7 @@ public final class UpCommand implements Callable<Integer> {
       names = "--with",
       split = ",",
       paramLabel = "PART",
-      description = "Also start: reconciler.")
+      description = "Also start: outbox (PostgreSQL and the dispatcher of alerts), reconciler.")
   private List<String> with;
 
   @Option(names = "--json", description = "Print one JSON object: supervisor, endpoints{}.")
@@ -89,8 +89,9 @@ public final class UpCommand implements Callable<Integer> {
 
   private void refuseOtherConfig(StackState running) {
     for (String part : StackSettings.optionalParts(context)) {
+      String name = part.equals(StackSettings.OUTBOX) ? "dispatcher" : part;
       if (running.phase() == Phase.READY
-          && running.processes().stream().noneMatch(process -> process.name().equals(part))) {
+          && running.processes().stream().noneMatch(process -> process.name().equals(name))) {
         throw CliFailure.undecided(
             "a stack is up without the " + part + ": run './hookline down' first");
       }

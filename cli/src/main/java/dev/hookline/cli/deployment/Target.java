@@ -2,13 +2,14 @@ package dev.hookline.cli.deployment;
 
 import dev.hookline.cli.CliFailure;
 import dev.hookline.cli.stack.ClickHouseHttp;
-import dev.hookline.console.panel.AnalystClient;
 import dev.hookline.contract.settings.KafkaAccess;
 import dev.hookline.contract.settings.Secret;
 import dev.hookline.contract.settings.Setting;
 import dev.hookline.contract.settings.SettingException;
 import dev.hookline.contract.settings.Settings;
 import dev.hookline.gateway.GatewayConfig;
+import dev.hookline.outbox.table.OutboxConfig;
+import dev.hookline.schema.AnalystClient;
 import dev.hookline.schema.MigrationSettings;
 import java.net.URI;
 import java.nio.file.Path;
@@ -25,6 +26,7 @@ import org.apache.kafka.clients.CommonClientConfigs;
  *
  * @param gateway where webhooks are sent
  * @param admin where the gateway answers {@code /readyz}
+ * @param outbox the database of the outbox, if there is one
  * @param kafka the cluster
  * @param flink the JobManager's REST API
  * @param clickhouse the server and its users
@@ -35,6 +37,7 @@ import org.apache.kafka.clients.CommonClientConfigs;
 public record Target(
     @Setting(example = "http://127.0.0.1:8080") URI gateway,
     @Setting(example = "http://127.0.0.1:8081") URI admin,
+    OutboxConfig outbox,
     Kafka kafka,
     @Setting(example = "http://127.0.0.1:8082") URI flink,
     ClickHouse clickhouse,
@@ -95,6 +98,7 @@ public record Target(
       return new Target(
           loaded.gateway,
           loaded.admin,
+          loaded.outbox,
           loaded.kafka,
           loaded.flink,
           loaded.clickhouse,

@@ -34,6 +34,7 @@ final class LocalStack implements AutoCloseable {
   private volatile DevStack parts;
   private volatile ServerProcess gateway;
   private volatile ServerProcess console;
+  private volatile ServerProcess dispatcher;
   private volatile ServerProcess reconciler;
 
   /**
@@ -56,11 +57,13 @@ final class LocalStack implements AutoCloseable {
    *     {@link #close}
    */
   void start(Target target) {
+    List<Part> servers = new ArrayList<>(List.of(Part.KAFKA, Part.REDIS, Part.CLICKHOUSE));
+    if (settings.has(StackSettings.OUTBOX)) {
+      servers.add(Part.POSTGRES);
+    }
     DevStack.Builder builder =
-        DevStack.builder(context.home(), context.dist())
-            .parts(List.of(Part.KAFKA, Part.REDIS, Part.CLICKHOUSE))
-            .progress(step);
-    for (Part part : List.of(Part.KAFKA, Part.REDIS, Part.CLICKHOUSE, Part.FLINK)) {
+        DevStack.builder(context.home(), context.dist()).parts(servers).progress(step);
+    for (Part part : Part.values()) {
       builder.port(part, settings.port(part.label()));
     }
     parts = builder.start();
@@ -88,12 +91,28 @@ final class LocalStack implements AutoCloseable {
                 "console",
                 settings.lib("console"),
                 settings.consoleConfig(),
-                settings.consoleEnvironment(),
+                settings.readerEnvironment(),
                 settings.console(),
                 settings.console(),
                 new Home(context.home()).logs().resolve("console.log")));
+    startOptionalParts(new Home(context.home()));
+  }
+
+  private void startOptionalParts(Home home) {
+    if (settings.has(StackSettings.OUTBOX)) {
+      step.accept("Starting dispatcher ...");
+      dispatcher =
+          ServerProcess.startDispatcher(
+              new ServerProcess.Launch(
+                  "dispatcher",
+                  settings.lib("dispatcher"),
+                  settings.dispatcherConfig(),
+                  settings.readerEnvironment(),
+                  settings.dispatcher(),
+                  settings.dispatcher(),
+                  home.logs().resolve("dispatcher.log")));
+    }
     if (settings.has(StackSettings.RECONCILER)) {
-      Home home = new Home(context.home());
       reconciler =
           ServerProcess.startReconciler(
               new ServerProcess.Launch(
@@ -133,7 +152,9 @@ final class LocalStack implements AutoCloseable {
         }
       }
     }
-    Stream.of(gateway, console, reconciler).filter(Objects::nonNull).forEach(processes::add);
+    Stream.of(gateway, console, dispatcher, reconciler)
+        .filter(Objects::nonNull)
+        .forEach(processes::add);
     return processes;
   }
 
@@ -143,10 +164,13 @@ final class LocalStack implements AutoCloseable {
     try {
       // They have no state.
       Stream.of(reconciler, console).filter(Objects::nonNull).forEach(ServerProcess::kill);
-      if (gateway != null) {
-        step.accept("Stopping gateway ...");
-        gateway.close();
-      }
+      Stream.of(gateway, dispatcher)
+          .filter(Objects::nonNull)
+          .forEach(
+              server -> {
+                step.accept("Stopping " + server.name() + " ...");
+                server.close();
+              });
     } catch (RuntimeException e) {
       try {
         closeParts();

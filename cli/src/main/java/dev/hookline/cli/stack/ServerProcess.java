@@ -80,6 +80,14 @@ public final class ServerProcess implements Service {
     return console;
   }
 
+  /** Starts the dispatcher and waits until it reaches PostgreSQL. */
+  static ServerProcess startDispatcher(Launch launch) {
+    ServerProcess dispatcher =
+        new ServerProcess(launch, "dev.hookline.outbox.DispatcherMain", "512m");
+    dispatcher.begin();
+    return dispatcher;
+  }
+
   /** Starts {@code reconcile github}, to run every ten minutes. */
   static ServerProcess startReconciler(Launch launch) {
     ServerProcess reconciler =

@@ -7,7 +7,9 @@ import dev.hookline.console.ConsoleConfig;
 import dev.hookline.contract.settings.SettingException;
 import dev.hookline.contract.settings.Settings;
 import dev.hookline.devstack.DataFolder;
+import dev.hookline.devstack.postgres.PostgresServer;
 import dev.hookline.gateway.GatewayConfig;
+import dev.hookline.outbox.DispatcherConfig;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,14 +30,26 @@ public final class StackSettings {
    * What listens on a port. Each can be fixed by a variable such as {@code HOOKLINE_KAFKA_PORT}.
    */
   public static final List<String> PORTS =
-      List.of("gateway", "admin", "kafka", "redis", "flink", "clickhouse", "console");
+      List.of(
+          "gateway",
+          "admin",
+          "kafka",
+          "redis",
+          "flink",
+          "clickhouse",
+          "console",
+          "postgres",
+          "dispatcher");
 
   /** The variable with the optional parts to start, separated by commas. */
   public static final String WITH = "HOOKLINE_WITH";
 
+  /** PostgreSQL and the dispatcher. */
+  public static final String OUTBOX = "outbox";
+
   static final String RECONCILER = "reconciler";
 
-  private static final List<String> OPTIONAL_PARTS = List.of(RECONCILER);
+  private static final List<String> OPTIONAL_PARTS = List.of(OUTBOX, RECONCILER);
   private static final int MAX_PORT = 65_535;
 
   private final CliContext context;
@@ -102,8 +116,22 @@ public final class StackSettings {
     return parts;
   }
 
+  /** An outbox that exists is always started: it may hold accepted events. */
   boolean has(String optionalPart) {
-    return optionalParts(context).contains(optionalPart);
+    return optionalParts(context).contains(optionalPart)
+        || (optionalPart.equals(OUTBOX) && Files.exists(context.home().resolve("postgres/data")));
+  }
+
+  Path dispatcherConfig() {
+    return context.root().resolve("conf/dispatcher.yaml");
+  }
+
+  String dispatcher() {
+    return "http://" + address("dispatcher");
+  }
+
+  private String outbox() {
+    return has(OUTBOX) ? PostgresServer.url(port("postgres")) : "";
   }
 
   Path apiConfig() {
@@ -135,7 +163,10 @@ public final class StackSettings {
       gateway = url(config.listen());
       admin = url(config.admin());
       console =
-          url(Settings.load(consoleConfig(), ConsoleConfig.class, consoleEnvironment()).listen());
+          url(Settings.load(consoleConfig(), ConsoleConfig.class, readerEnvironment()).listen());
+      if (has(OUTBOX)) {
+        DispatcherConfig.load(dispatcherConfig(), readerEnvironment());
+      }
     } catch (SettingException e) {
       throw CliFailure.undecided(e.getMessage(), e);
     }
@@ -190,11 +221,15 @@ public final class StackSettings {
     return context.root().resolve("conf/console.yaml");
   }
 
-  /** The environment with the addresses that conf/console.yaml refers to. */
-  Map<String, String> consoleEnvironment() {
+  /**
+   * The environment with the addresses that conf/console.yaml and conf/dispatcher.yaml refer to.
+   */
+  Map<String, String> readerEnvironment() {
     Map<String, String> variables = new HashMap<>(context.environment());
     variables.putAll(environment());
     variables.put(portVariable("console"), Integer.toString(port("console")));
+    variables.put(portVariable("dispatcher"), Integer.toString(port("dispatcher")));
+    variables.put("HOOKLINE_DISPATCHER", has(OUTBOX) ? dispatcher() : "");
     variables.put("HOOKLINE_ADMIN", admin);
     variables.put("HOOKLINE_FLINK", "http://" + address("flink"));
     return variables;
@@ -225,6 +260,10 @@ public final class StackSettings {
         Integer.toString(port("admin")),
         "HOOKLINE_KAFKA",
         address("kafka"),
+        "HOOKLINE_OUTBOX",
+        outbox(),
+        "HOOKLINE_DURABILITY",
+        has(OUTBOX) ? "kafka-or-outbox" : "kafka",
         "HOOKLINE_REDIS",
         "redis://" + address("redis"),
         "HOOKLINE_CLICKHOUSE",
@@ -245,6 +284,7 @@ public final class StackSettings {
           url: "http://%s"
           analystPassword: "${HOOKLINE_ANALYST_PASSWORD:-demo-analyst-password}"
           writerPassword: "${HOOKLINE_WRITER_PASSWORD:-demo-writer-password}"
+        outbox: {url: "%s"}
         console: "%s"
         gatewayConfig: "%s"
         """
@@ -254,6 +294,7 @@ public final class StackSettings {
             address("kafka"),
             address("flink"),
             address("clickhouse"),
+            outbox(),
             console,
             gatewayConfig);
   }

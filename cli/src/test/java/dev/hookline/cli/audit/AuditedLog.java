@@ -19,6 +19,7 @@ import dev.hookline.contract.settings.Secret;
 import dev.hookline.devstack.Part;
 import dev.hookline.devstack.clickhouse.EmbeddedClickHouse;
 import dev.hookline.devstack.junit.DevStackExtension;
+import dev.hookline.outbox.table.OutboxConfig;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
 import java.net.URI;
@@ -207,6 +208,7 @@ abstract class AuditedLog {
         new Target(
             address,
             address,
+            OutboxConfig.NONE,
             new Target.Kafka(STACK.kafka().bootstrapServers(), KafkaAccess.NONE),
             address,
             new Target.ClickHouse(

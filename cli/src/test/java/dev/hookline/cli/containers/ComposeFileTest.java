@@ -68,7 +68,7 @@ class ComposeFileTest {
     String host = "${HOOKLINE_CONSOLE_HOST:-127.0.0.1}";
     assertThat(COMPOSE).contains("HOOKLINE_CONSOLE_PUBLISHED_ON: \"" + host);
     assertThat(ports)
-        .hasSize(6)
+        .hasSize(8)
         .allMatch(
             port ->
                 port.startsWith("127.0.0.1:${HOOKLINE_")

@@ -2,6 +2,7 @@ package dev.hookline.console.panel;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.console.panel.Table.Column;
+import dev.hookline.schema.AnalystClient;
 import dev.hookline.schema.Explanation;
 import dev.hookline.schema.Panel;
 import dev.hookline.schema.Panels;

@@ -18,8 +18,10 @@ record GatewayProbe(URI admin) {
 
   void readInto(PipelineStatus status) {
     try {
-      readMetrics(HttpProbe.get(admin, "/metrics"), status);
+      String metrics = HttpProbe.get(admin, "/metrics");
+      readMetrics(metrics, status);
       readKafka(status);
+      readStores(metrics, status);
       status.up("gateway");
     } catch (IOException e) {
       status.down("gateway", "The gateway at " + admin + " does not answer.");
@@ -43,6 +45,18 @@ record GatewayProbe(URI admin) {
       status.down(
           "redis",
           "Redis did not answer at the last delivery. Nothing is lost: the job drops duplicates.");
+    }
+  }
+
+  /** A gateway with an outbox is ready without Kafka. */
+  private static void readStores(String metrics, PipelineStatus status) {
+    if (metrics.contains("_reachable{store=\"kafka\"} 0")) {
+      status.down("kafka", "The gateway does not reach Kafka.");
+    }
+    if (metrics.contains("_reachable{store=\"outbox\"} 1")) {
+      status.up("outbox");
+    } else if (metrics.contains("_reachable{store=\"outbox\"} 0")) {
+      status.down("outbox", "The gateway does not reach the outbox.");
     }
   }
 

@@ -1,8 +1,8 @@
 package dev.hookline.console.pipeline;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.hookline.console.panel.AnalystClient;
-import dev.hookline.console.panel.QueryException;
+import dev.hookline.schema.AnalystClient;
+import dev.hookline.schema.QueryException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Map;
@@ -47,6 +47,7 @@ public final class PipelineMonitor {
 
   private final GatewayProbe gateway;
   private final JobProbe job;
+  private final DispatcherProbe dispatcher;
   private final AnalystClient clickhouse;
   private PipelineStatus last;
   private long lastNanos;
@@ -57,8 +58,10 @@ public final class PipelineMonitor {
    * @param admin the gateway's admin address
    * @param flink the JobManager's REST API
    */
-  public PipelineMonitor(URI admin, URI flink, AnalystClient clickhouse) {
+  public PipelineMonitor(
+      URI admin, URI flink, DispatcherProbe dispatcher, AnalystClient clickhouse) {
     this.gateway = new GatewayProbe(admin);
+    this.dispatcher = dispatcher;
     this.job = new JobProbe(flink);
     this.clickhouse = clickhouse;
   }
@@ -71,6 +74,7 @@ public final class PipelineMonitor {
       readClickHouse(status);
       gateway.readInto(status);
       job.readInto(status);
+      dispatcher.readInto(status);
       addRate(status, "accepted");
       addRate(status, "rows");
       last = status;

@@ -12,7 +12,8 @@ import java.util.stream.Stream;
  * The pipeline at one moment.
  *
  * @param at milliseconds since 1970
- * @param parts gateway, redis, kafka, job and clickhouse; missing if nothing is known about it
+ * @param parts gateway, redis, kafka, outbox, dispatcher, job and clickhouse; missing if nothing is
+ *     known about it
  * @param figures by name, such as {@code lag_records}; missing if its part did not report it
  */
 public record PipelineStatus(long at, Map<String, PartState> parts, Map<String, Double> figures) {
@@ -62,7 +63,7 @@ public record PipelineStatus(long at, Map<String, PartState> parts, Map<String, 
           "Audit failed",
           "The last audit found differences. Run 'hookline audit' to see them.");
     }
-    if (!isUp("gateway") || !isUp("kafka")) {
+    if (!isUp("gateway") || !(isUp("kafka") || isUp("outbox"))) {
       return new Completeness(
           "bad",
           "Not receiving",
@@ -74,6 +75,14 @@ public record PipelineStatus(long at, Map<String, PartState> parts, Map<String, 
   }
 
   private Optional<String> whyBehind() {
+    if (!isUp("kafka") || figures.getOrDefault("outbox_events", 0.0) > 0) {
+      return Optional.of(
+          "Accepted events wait in the outbox, and are counted when Kafka has them.");
+    }
+    if ((parts.containsKey("outbox") || parts.containsKey("dispatcher")) && !isUp("dispatcher")) {
+      return Optional.of(
+          "The dispatcher does not report, so accepted events may wait in the outbox.");
+    }
     if (!isUp("job") || age("checkpoint_age_seconds") >= STALLED_SECONDS) {
       return Optional.of(
           "The job is not writing. Accepted events wait in Kafka, and are counted when it is back.");

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -40,6 +41,7 @@ class PipelineStatusTest {
     "gateway, Not receiving",
     "kafka, Not receiving",
     "job, Data is behind",
+    "dispatcher, Data is behind",
     "clickhouse, ClickHouse is down"
   })
   void completeDataNeedsEveryPartButRedis(String part, String title) {
@@ -57,6 +59,7 @@ class PipelineStatusTest {
     "refresh_age_seconds, 181, Data is behind",
     "running_seconds, 29, Data is behind",
     "too_large, 2, 'Complete, 2 unreadable'",
+    "outbox_events, 1, Data is behind",
     "missing, 1, Data is behind",
     "lag_records, 1001, Data is behind",
     "checkpoint_age_seconds, 60, Data is behind",
@@ -66,5 +69,12 @@ class PipelineStatusTest {
     status.figures().compute(figure, (name, old) -> value);
 
     assertThat(status.completeness().title()).isEqualTo(title);
+  }
+
+  @Test
+  void withAnOutboxTheGatewayStillReceivesWithoutKafka() {
+    status.up("outbox");
+    status.down("kafka", "killed");
+    assertThat(status.completeness().reason()).startsWith("Accepted events wait in the outbox");
   }
 }

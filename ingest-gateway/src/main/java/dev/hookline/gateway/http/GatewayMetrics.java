@@ -67,6 +67,19 @@ public final class GatewayMetrics {
     secretMatches.register(rows, true);
   }
 
+  /**
+   * Reports each of the two stores: with an outbox, readiness shows only that one of them works.
+   */
+  public void watchOutbox(BooleanSupplier outbox, BooleanSupplier kafka) {
+    Map.of("outbox", outbox, "kafka", kafka)
+        .forEach(
+            (store, reachable) ->
+                Gauge.builder(PREFIX + "reachable", () -> reachable.getAsBoolean() ? 1 : 0)
+                    .description("1 if the store answered the last check")
+                    .tag("store", store)
+                    .register(registry));
+  }
+
   /** Reports the state of the settings file. */
   public void watchSettings(BooleanSupplier refused, BooleanSupplier needsRestart) {
     Gauge.builder(PREFIX + "settings.refused", () -> refused.getAsBoolean() ? 1 : 0)

@@ -113,16 +113,17 @@ final class WebhookHandler {
   private CompletableFuture<Answer> settle(
       EventIdentity identity, String contentHash, Claim claim, PublishOutcome outcome) {
     metrics.published(outcome);
-    return outcome.match(
-        confirmed -> claim.complete(contentHash).thenApply(done -> Answer.accepted(identity)),
-        failed -> notConfirmed(identity, claim, "not stored", failed.reason()),
-        unknown -> notConfirmed(identity, claim, "not confirmed", unknown.reason()));
+    if (outcome.isStored()) {
+      return claim.complete(contentHash).thenApply(done -> Answer.accepted(identity));
+    }
+    String state = outcome instanceof PublishOutcome.Failed ? "not stored" : "not confirmed";
+    return notConfirmed(identity, claim, state, outcome.reason());
   }
 
   /** Completes the claim if Kafka confirmed after the deadline. The sender received 503 then. */
   private static void confirmLate(
       String contentHash, Claim claim, PublishOutcome outcome, Answer given) {
-    if (outcome instanceof PublishOutcome.Confirmed && given.status() != Answer.ACCEPTED) {
+    if (outcome.isStored() && given.status() != Answer.ACCEPTED) {
       var unused = claim.complete(contentHash);
     }
   }

@@ -9,6 +9,7 @@ import dev.hookline.gateway.GatewayConfig.Limits;
 import dev.hookline.gateway.GatewayConfig.Organisation;
 import dev.hookline.gateway.GatewayConfig.Redis;
 import dev.hookline.gateway.WebhookSecret;
+import dev.hookline.outbox.table.OutboxConfig;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
@@ -49,6 +50,8 @@ public final class Configs {
     return new GatewayConfig(
         config.listen(),
         config.admin(),
+        GatewayConfig.Durability.KAFKA,
+        OutboxConfig.NONE,
         config.kafka(),
         config.redis(),
         Settings.of(Limits.class, Map.of()),
@@ -60,6 +63,8 @@ public final class Configs {
     return new GatewayConfig(
         anyPort,
         anyPort,
+        GatewayConfig.Durability.KAFKA,
+        OutboxConfig.NONE,
         Settings.of(Kafka.class, Map.of("bootstrapServers", kafka)),
         redis,
         new Limits(Size.parse("128MiB"), 1000, Duration.ofSeconds(50)),

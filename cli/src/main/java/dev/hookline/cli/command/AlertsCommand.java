@@ -1,0 +1,115 @@
+package dev.hookline.cli.command;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.hookline.cli.CliContext;
+import dev.hookline.cli.CliFailure;
+import dev.hookline.cli.Terminal;
+import dev.hookline.outbox.DispatcherConfig;
+import dev.hookline.outbox.rule.Rule;
+import dev.hookline.outbox.rule.RuleQuery;
+import dev.hookline.outbox.rule.RuleRunner;
+import dev.hookline.outbox.table.Message;
+import dev.hookline.schema.AnalystClient;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code hookline alerts}. */
+@Command(
+    name = "alerts",
+    description = "Try a rule without sending anything.",
+    mixinStandardHelpOptions = true)
+public final class AlertsCommand {
+  private final CliContext context;
+
+  AlertsCommand(CliContext context) {
+    this.context = context;
+  }
+
+  @Command(
+      description = "Print the messages that a rule finds in the present data. It needs no outbox.",
+      mixinStandardHelpOptions = true)
+  void test(
+      @Parameters(
+              paramLabel = "RULE",
+              description =
+                  "A file, or its name in the folder of the rules, such as deployment-failed.")
+          String name,
+      @Option(
+              names = "--since",
+              paramLabel = "TIME",
+              defaultValue = "7d",
+              description = "An age or a day; 7d unless given.")
+          String since,
+      @Option(names = "--body", description = "Print the body of each request too.")
+          boolean withBody,
+      @Option(
+              names = "--config",
+              paramLabel = "FILE",
+              description = "The dispatcher's settings; conf/dispatcher.yaml unless given.")
+          Path settings,
+      @Mixin TargetOption target)
+      throws IOException {
+    Instant now = Instant.now();
+    Instant from = AuditCommand.time(since, now);
+    DispatcherConfig config =
+        DispatcherConfig.load(
+            settings == null ? context.root().resolve("conf/dispatcher.yaml") : settings,
+            context.environment());
+    Rule rule = Rule.read(find(name, Path.of(config.rules())));
+    Terminal terminal = context.terminal(false);
+    Set<UUID> ids = new HashSet<>();
+    try (AnalystClient clickhouse = target.load(context).panelClient()) {
+      RuleQuery query = new RuleQuery(rule, config, clickhouse);
+      for (String org :
+          rule.org().map(List::of).orElseGet(() -> RuleRunner.organisations(clickhouse))) {
+        query.read(
+            org,
+            from,
+            now,
+            batch ->
+                batch.stream()
+                    .filter(message -> ids.add(message.id()))
+                    .forEach(message -> print(terminal, message, withBody)));
+      }
+    }
+    terminal.say(
+        "%d %s for %s since %s; nothing was sent"
+            .formatted(ids.size(), ids.size() == 1 ? "message" : "messages", rule.target(), from));
+  }
+
+  private static Path find(String name, Path folder) throws IOException {
+    for (Path file : List.of(folder.resolve(name + ".sql"), Path.of(name), folder.resolve(name))) {
+      if (Files.isRegularFile(file)) {
+        return file;
+      }
+    }
+    throw CliFailure.undecided(
+        "no rule '"
+            + name
+            + "'; "
+            + folder
+            + " has "
+            + Rule.files(folder).stream().map(Path::getFileName).toList());
+  }
+
+  private static void print(Terminal terminal, Message message, boolean withBody) {
+    String at =
+        message.causedAt() == null ? "" : message.causedAt().truncatedTo(ChronoUnit.SECONDS) + "  ";
+    terminal.say(RejectsCommand.printable(at + message.org() + "  " + message.text()));
+    if (withBody) {
+      terminal.say(RejectsCommand.printable("  " + new String(message.body(), UTF_8)));
+    }
+  }
+}

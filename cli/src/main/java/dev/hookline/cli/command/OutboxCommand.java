@@ -1,0 +1,163 @@
+package dev.hookline.cli.command;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.cli.CliContext;
+import dev.hookline.cli.CliFailure;
+import dev.hookline.cli.Terminal;
+import dev.hookline.outbox.table.MessageState;
+import dev.hookline.outbox.table.OutboxAdmin;
+import dev.hookline.outbox.table.OutboxAdmin.Selection;
+import dev.hookline.outbox.table.OutboxDatabase;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Function;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code hookline outbox}. */
+@Command(
+    name = "outbox",
+    description = "List, show, retry or drop outgoing messages.",
+    mixinStandardHelpOptions = true)
+public final class OutboxCommand {
+  private static final int MOST_LISTED = 10_000;
+
+  private final CliContext context;
+
+  /** Which messages a command works on. */
+  static final class Options {
+    @Mixin private TargetOption target;
+
+    @Parameters(arity = "0..1", paramLabel = "ID", description = "One message.")
+    private String id;
+
+    @Option(names = "--to", paramLabel = "NAME", description = "The messages of this target.")
+    private String to;
+
+    @Option(
+        names = "--state",
+        description = "The messages in this state: ${COMPLETION-CANDIDATES}.")
+    private MessageState state;
+
+    @Option(names = "--org", description = "The messages of this organisation.")
+    private String org;
+
+    @Option(names = "--json", description = "Print one JSON object.")
+    private boolean json;
+
+    Selection selection() {
+      if (id != null && !id.matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}")) {
+        throw CliFailure.undecided(
+            "ID must be a whole id, as 'hookline outbox list' prints it; got '" + id + "'");
+      }
+      return new Selection(id == null ? null : UUID.fromString(id), org, to, state);
+    }
+  }
+
+  OutboxCommand(CliContext context) {
+    this.context = context;
+  }
+
+  @Command(description = "List the newest messages.", mixinStandardHelpOptions = true)
+  void list(
+      @Mixin Options options,
+      @Option(
+              names = "--limit",
+              paramLabel = "N",
+              defaultValue = "50",
+              description = "How many; 50 unless given.")
+          int limit) {
+    if (limit < 1 || limit > MOST_LISTED) {
+      throw CliFailure.undecided("--limit must be 1 to " + MOST_LISTED + "; got " + limit);
+    }
+    Terminal terminal = context.terminal(options.json);
+    List<ObjectNode> messages = ask(options, outbox -> outbox.list(options.selection(), limit));
+    List<String> columns = List.of("id", "created_at", "state", "attempts", "target", "text");
+    String line = "%-36s  %-20s  %-7s  %8s  %-14s  %s";
+    terminal.say(messages.isEmpty() ? "no messages" : line.formatted(columns.toArray()));
+    for (ObjectNode message : messages) {
+      terminal.say(
+          RejectsCommand.printable(
+              line.formatted(columns.stream().map(name -> message.path(name).asText()).toArray())));
+    }
+    ObjectNode result = JsonNodeFactory.instance.objectNode();
+    result.putArray("messages").addAll(messages);
+    terminal.result(result);
+  }
+
+  @Command(
+      description = "Show a message with its body and attempts; without an ID the newest.",
+      mixinStandardHelpOptions = true)
+  void show(@Mixin Options options) {
+    Terminal terminal = context.terminal(options.json);
+    ObjectNode message =
+        ask(
+            options,
+            outbox ->
+                outbox.list(options.selection(), 1).stream()
+                    .findFirst()
+                    .map(
+                        found ->
+                            found.put(
+                                "body", outbox.body(UUID.fromString(found.path("id").asText()))))
+                    .orElseThrow(
+                        () -> CliFailure.wrong("no such message; see 'hookline outbox list'")));
+    message.forEachEntry(
+        (name, value) -> {
+          if (value.isValueNode() && !value.isNull()) {
+            terminal.say(RejectsCommand.printable("%-11s %s".formatted(name, value.asText())));
+          }
+        });
+    for (JsonNode entry : message.path("history")) {
+      terminal.say(
+          RejectsCommand.printable(
+              "  %s  %-9s  %s"
+                  .formatted(
+                      entry.path("at").asText(),
+                      entry.path("result").asText(),
+                      entry.path("detail").asText())));
+    }
+    terminal.result(message);
+  }
+
+  @Command(
+      description = "Give failed, held or pending messages new attempts, and enable their target.",
+      mixinStandardHelpOptions = true)
+  void retry(@Mixin Options options) {
+    change(options, "retried", "", outbox -> outbox.retry(options.selection()));
+  }
+
+  @Command(
+      description =
+          "Give up failed, held or pending messages. Their rule does not create them again.",
+      mixinStandardHelpOptions = true)
+  void drop(@Mixin Options options) {
+    change(
+        options, "dropped", ", and no accepted event", outbox -> outbox.drop(options.selection()));
+  }
+
+  private void change(
+      Options options, String done, String exception, Function<OutboxAdmin, Integer> change) {
+    if (options.selection().equals(Selection.ALL)) {
+      throw CliFailure.undecided("name the messages by an ID, or by --state, --to or --org");
+    }
+    int count = ask(options, change);
+    if (count == 0) {
+      throw CliFailure.wrong(
+          "nothing matches: only failed, held and pending messages can be " + done + exception);
+    }
+    Terminal terminal = context.terminal(options.json);
+    terminal.say(count + " " + done);
+    terminal.result(JsonNodeFactory.instance.objectNode().put(done, count));
+  }
+
+  private <T> T ask(Options options, Function<OutboxAdmin, T> question) {
+    try (OutboxDatabase database = new OutboxDatabase(options.target.load(context).outbox())) {
+      return question.apply(new OutboxAdmin(database));
+    }
+  }
+}

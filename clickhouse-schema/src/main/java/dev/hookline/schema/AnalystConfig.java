@@ -1,0 +1,26 @@
+package dev.hookline.schema;
+
+import dev.hookline.contract.settings.Secret;
+import dev.hookline.contract.settings.Setting;
+import java.net.URI;
+import java.time.Duration;
+
+/**
+ * A ClickHouse server, for a process that only reads.
+ *
+ * @param url of the HTTP interface
+ * @param database with Hookline's tables
+ * @param analystPassword of {@code hookline_analyst}
+ * @param timeLimit of one query
+ */
+public record AnalystConfig(
+    @Setting(example = "http://127.0.0.1:8123") URI url,
+    @Setting(MigrationSettings.DEFAULT_DATABASE) String database,
+    Secret analystPassword,
+    @Setting(value = "10s", least = "1s", most = "1min") Duration timeLimit) {
+
+  /** A new client. The caller closes it. */
+  public AnalystClient client() {
+    return new AnalystClient(url, database, analystPassword, timeLimit);
+  }
+}

@@ -1,0 +1,100 @@
+package dev.hookline.gateway.publish;
+
+import dev.hookline.contract.WebhookRecord;
+import dev.hookline.outbox.table.Message;
+import dev.hookline.outbox.table.Outbox;
+import dev.hookline.outbox.table.OutboxConfig;
+import dev.hookline.outbox.table.OutboxDatabase;
+import dev.hookline.outbox.table.OutboxException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Commits events to the outbox. One thread inserts all that wait, so they share a commit. */
+public final class OutboxPublisher implements EventPublisher {
+  private static final Logger LOG = LoggerFactory.getLogger(OutboxPublisher.class);
+  private static final int QUEUE = 10_000;
+  private static final Duration CHECK_EVERY = Duration.ofSeconds(2);
+
+  private final Outbox outbox;
+  private final BlockingQueue<Queued> queue = new ArrayBlockingQueue<>(QUEUE);
+  private final Thread writer = new Thread(this::run, "outbox");
+  private volatile boolean reachable;
+
+  private record Queued(WebhookRecord record, CompletableFuture<PublishOutcome> outcome) {}
+
+  /** Creates a publisher, which connects in the background. */
+  public OutboxPublisher(OutboxConfig config) {
+    outbox = new Outbox(new OutboxDatabase(config));
+    writer.setDaemon(true);
+    writer.start();
+  }
+
+  /** Whether PostgreSQL has answered the last insert or check. */
+  public boolean isReachable() {
+    return reachable;
+  }
+
+  @Override
+  public CompletableFuture<PublishOutcome> publish(WebhookRecord record, Duration timeout) {
+    CompletableFuture<PublishOutcome> outcome = new CompletableFuture<>();
+    if (!queue.offer(new Queued(record, outcome))) {
+      outcome.complete(new PublishOutcome.Failed(QUEUE + " records already wait for the outbox"));
+    }
+    return outcome
+        .orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS)
+        .exceptionally(
+            late -> {
+              queue.removeIf(queued -> queued.outcome().isDone());
+              return new PublishOutcome.Unknown("no answer from the outbox");
+            });
+  }
+
+  private void run() {
+    try {
+      write(List.of());
+      while (true) {
+        List<Queued> batch = new ArrayList<>();
+        long bytes = 0;
+        Queued next = queue.poll(CHECK_EVERY.toMillis(), TimeUnit.MILLISECONDS);
+        while (next != null) {
+          batch.add(next);
+          bytes += next.record().body().length;
+          next = bytes < Outbox.BATCH_BYTES ? queue.poll() : null;
+        }
+        write(batch);
+      }
+    } catch (InterruptedException e) {
+      LOG.debug("the outbox is closed");
+    } finally {
+      reachable = false;
+    }
+  }
+
+  /** An empty batch checks that an insert is possible. */
+  private void write(List<Queued> batch) {
+    try {
+      outbox.insert(batch.stream().map(queued -> Message.of(queued.record())).toList());
+      reachable = true;
+      batch.forEach(queued -> queued.outcome().complete(new PublishOutcome.InOutbox()));
+    } catch (OutboxException e) {
+      LOG.warn("the outbox takes no events: {}", e.getMessage());
+      reachable = false;
+      batch.forEach(
+          queued -> queued.outcome().complete(new PublishOutcome.Unknown(e.getMessage())));
+    }
+  }
+
+  /** Every request has its answer by now, so nothing is left to send. */
+  @Override
+  public void close(Duration timeout) {
+    writer.interrupt();
+    outbox.database().close();
+  }
+}

@@ -1,0 +1,181 @@
+package dev.hookline.outbox.rule;
+
+import dev.hookline.contract.settings.SettingException;
+import dev.hookline.outbox.DispatcherConfig;
+import dev.hookline.outbox.table.Outbox;
+import dev.hookline.outbox.table.OutboxException;
+import dev.hookline.schema.AnalystClient;
+import dev.hookline.schema.QueryException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the rules of a folder, and inserts their messages. It may run any number of times, in any
+ * number of processes.
+ */
+public final class RuleRunner implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(RuleRunner.class);
+
+  /** How far a provider's clock may be ahead. A later cause waits for its time. */
+  private static final Duration CLOCK_SKEW = Duration.ofMinutes(5);
+
+  /**
+   * A rule that needs complete data runs about once a minute. After this time it is reported as
+   * waiting.
+   */
+  private static final Duration USUAL_PAUSE = Duration.ofMinutes(3);
+
+  private final DispatcherConfig config;
+  private final Outbox outbox;
+  private final AnalystClient clickhouse;
+  private final JobLag lag;
+  private final Map<Path, RuleQuery> queries = new HashMap<>();
+  private Instant lastComplete = Instant.MIN;
+  private volatile Map<Path, RuleStatus> statuses = Map.of();
+
+  /**
+   * The last run of a rule.
+   *
+   * @param state running, waiting, off or broken
+   */
+  public record RuleStatus(String rule, String state, String detail) {}
+
+  /** Creates a runner that has run nothing yet. */
+  public RuleRunner(DispatcherConfig config, Outbox outbox) {
+    this.config = config;
+    this.outbox = outbox;
+    clickhouse = config.clickhouse().client();
+    lag = new JobLag(config, outbox, clickhouse);
+  }
+
+  /** The organisations that have events, or a hook that was checked. */
+  public static List<String> organisations(AnalystClient clickhouse) {
+    return clickhouse
+        .query(
+            "SELECT DISTINCT org FROM events_by_hour UNION DISTINCT SELECT org FROM hook_checks",
+            Map.of())
+        .path("data")
+        .findValuesAsText("org");
+  }
+
+  /** Reads the folder again, and runs each rule. A broken rule stops no other. For one thread. */
+  public void runOnce() throws InterruptedException {
+    Map<Path, RuleStatus> now = new TreeMap<>();
+    Round round = new Round();
+    try {
+      for (Path file : Rule.files(Path.of(config.rules()))) {
+        now.put(file, round.run(file));
+      }
+    } catch (IOException e) {
+      now.put(
+          Path.of(config.rules()),
+          new RuleStatus("all rules", "broken", "cannot read the folder " + config.rules()));
+    }
+    now.forEach(
+        (file, status) -> {
+          if (!status.equals(statuses.get(file))) {
+            LOG.info("rule {} is {}: {}", status.rule(), status.state(), status.detail());
+          }
+        });
+    queries.keySet().retainAll(now.keySet());
+    statuses = now;
+  }
+
+  /** The last run of each rule. For any thread. */
+  public List<RuleStatus> statuses() {
+    return List.copyOf(statuses.values());
+  }
+
+  /**
+   * One run of all rules. It asks for organisations and lag once, and only if a rule needs them.
+   */
+  private final class Round {
+    private final Set<String> names = new HashSet<>();
+    private List<String> organisations;
+    private boolean lagChecked;
+    private boolean complete;
+
+    RuleStatus run(Path file) throws InterruptedException {
+      String name = file.getFileName().toString();
+      try {
+        Rule rule = Rule.read(file);
+        name = rule.name();
+        rule.check("rule", names.add(name), "is also the name in another file; change one");
+        if (!queries.containsKey(file) || !queries.get(file).rule().sql().equals(rule.sql())) {
+          queries.put(file, new RuleQuery(rule, config, clickhouse));
+        }
+        if (!config.targets().get(rule.target()).isOn()) {
+          return new RuleStatus(name, "off", "target " + rule.target() + " has no URL");
+        }
+        return rule.needsCompleteData()
+            ? runIfComplete(file)
+            : insert(queries.get(file), Instant.now().plus(CLOCK_SKEW), List.of());
+      } catch (RuleException | SettingException e) {
+        return new RuleStatus(name, "broken", e.getMessage());
+      } catch (QueryException | OutboxException e) {
+        return new RuleStatus(name, "waiting", e.getMessage());
+      }
+    }
+
+    private RuleStatus runIfComplete(Path file) throws InterruptedException {
+      if (!lagChecked) {
+        lagChecked = true;
+        Optional<Instant> until = lag.check();
+        complete = until.isPresent();
+        lastComplete = until.orElse(lastComplete);
+      }
+      if (complete) {
+        return insert(
+            queries.get(file),
+            lastComplete,
+            clickhouse
+                .query("SELECT DISTINCT org FROM v_completeness WHERE missing > 0", Map.of())
+                .path("data")
+                .findValuesAsText("org"));
+      }
+      RuleStatus waiting =
+          new RuleStatus(queries.get(file).rule().name(), "waiting", "for " + lag.waitsFor());
+      return lastComplete.plus(USUAL_PAUSE).isAfter(Instant.now())
+          ? statuses.getOrDefault(file, waiting)
+          : waiting;
+    }
+
+    private RuleStatus insert(RuleQuery query, Instant until, List<String> incomplete) {
+      if (organisations == null && query.rule().org().isEmpty()) {
+        organisations = organisations(clickhouse);
+      }
+      Rule rule = query.rule();
+      RuleStatus status = new RuleStatus(rule.name(), "running", "sends to " + rule.target());
+      for (String org : rule.org().map(List::of).orElse(organisations)) {
+        try {
+          if (incomplete.contains(org)) {
+            status = new RuleStatus(rule.name(), "waiting", "for the missing deliveries of " + org);
+          } else {
+            Instant latest = rule.needsCompleteData() ? until : Instant.now();
+            query.read(org, latest.minus(rule.expire()), until, outbox::insert);
+          }
+        } catch (RuleException e) {
+          status = new RuleStatus(rule.name(), "broken", e.getMessage());
+        }
+      }
+      return status;
+    }
+  }
+
+  @Override
+  public void close() {
+    lag.close();
+    clickhouse.close();
+  }
+}

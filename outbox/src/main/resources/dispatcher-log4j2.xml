@@ -1,0 +1,20 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!-- Log4j's shutdown hook is disabled, because the dispatcher logs until it has stopped. -->
+<Configuration status="WARN" shutdownHook="disable">
+  <Appenders>
+    <Console name="stdout" target="SYSTEM_OUT">
+      <PatternLayout pattern="%d{yyyy-MM-dd'T'HH:mm:ss.SSS'Z'}{UTC} %-5level %c{1} %enc{%m}{CRLF}%n%xEx"/>
+    </Console>
+  </Appenders>
+  <Loggers>
+    <Logger name="org.apache.kafka" level="warn"/>
+    <Logger name="org.apache.kafka.clients.NetworkClient" level="error"/>
+    <Logger name="io.javalin" level="warn"/>
+    <Logger name="org.eclipse.jetty" level="warn"/>
+    <Logger name="com.zaxxer" level="error"/>
+    <Logger name="com.clickhouse" level="error"/>
+    <Root level="info">
+      <AppenderRef ref="stdout"/>
+    </Root>
+  </Loggers>
+</Configuration>
