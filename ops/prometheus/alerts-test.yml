@@ -16,7 +16,7 @@ tests:
       - {series: hookline_pipeline_audit_ok, values: 1x20 0x20}
       - {series: 'hookline_outbox_failed{target="team"}', values: 0x20 1x20}
       - {series: 'hookline_outbox_oldest_pending_seconds{target="webhook-events"}', values: 0+40x40}
-      - {series: 'hookline_outbox_rule{rule="mine",state="broken"}', values: _x30 1x10}
+      - {series: 'hookline_outbox_rule{rule="mine",state="waiting"}', values: _x25 1x15}
     promql_expr_test:
       - expr: ALERTS{alertstate="firing"}
         eval_time: 20m

@@ -46,8 +46,8 @@ groups:
           runbook: Run 'hookline audit' and follow "The audit is red" in docs/operations.md.
 
       - alert: HooklineMessagesStuck
-        expr: hookline_outbox_failed > 0 or hookline_outbox_oldest_pending_seconds > 900 or hookline_outbox_rule{state="broken"}
-        for: 2m
+        expr: hookline_outbox_failed > 0 or hookline_outbox_oldest_pending_seconds > 900 or hookline_outbox_rule{state=~"broken|waiting"}
+        for: 10m
         labels: {severity: warning}
         annotations:
           summary: "Messages of {{ or $labels.target $labels.rule }} are not sent."

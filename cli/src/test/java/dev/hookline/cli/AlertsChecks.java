@@ -46,8 +46,10 @@ record AlertsChecks(Path home, AlertsDemo demo) {
     assertThat(run("outbox", "drop").err()).contains("name the messages");
     try (OutboxDatabase database = new OutboxDatabase(target().outbox())) {
       database.update(
-          "UPDATE outbox SET state = 'failed', target = 'removed' WHERE id = ?::uuid", id);
+          "UPDATE outbox SET state = 'failed', target = 'removed', body = '{\"routing_key\":\"k3y\"}' WHERE id = ?::uuid",
+          id);
     }
+    assertThat(run("outbox", "show", id).out()).contains("routing_key").doesNotContain("k3y");
     assertThat(run("outbox", "retry", "--state=failed").out()).isEqualTo("1 retried\n");
     assertThat(run("outbox", "drop", id).out()).isEqualTo("1 dropped\n");
   }

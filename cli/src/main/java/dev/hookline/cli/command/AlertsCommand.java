@@ -109,7 +109,8 @@ public final class AlertsCommand {
         message.causedAt() == null ? "" : message.causedAt().truncatedTo(ChronoUnit.SECONDS) + "  ";
     terminal.say(RejectsCommand.printable(at + message.org() + "  " + message.text()));
     if (withBody) {
-      terminal.say(RejectsCommand.printable("  " + new String(message.body(), UTF_8)));
+      terminal.say(
+          RejectsCommand.printable("  " + OutboxCommand.masked(new String(message.body(), UTF_8))));
     }
   }
 }

@@ -103,7 +103,8 @@ public final class OutboxCommand {
                     .map(
                         found ->
                             found.put(
-                                "body", outbox.body(UUID.fromString(found.path("id").asText()))))
+                                "body",
+                                masked(outbox.body(UUID.fromString(found.path("id").asText())))))
                     .orElseThrow(
                         () -> CliFailure.wrong("no such message; see 'hookline outbox list'")));
     message.forEachEntry(
@@ -159,5 +160,10 @@ public final class OutboxCommand {
     try (OutboxDatabase database = new OutboxDatabase(options.target.load(context).outbox())) {
       return question.apply(new OutboxAdmin(database));
     }
+  }
+
+  /** PagerDuty wants its secret in the body. */
+  static String masked(String body) {
+    return body.replaceAll("(\"routing_key\":\")[^\"]*", "$1****");
   }
 }

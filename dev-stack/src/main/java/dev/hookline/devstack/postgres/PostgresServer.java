@@ -1,5 +1,7 @@
 package dev.hookline.devstack.postgres;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.hookline.devstack.CacheFolder;
 import dev.hookline.devstack.DataFolder;
 import dev.hookline.devstack.DevStackException;
@@ -9,10 +11,13 @@ import dev.hookline.devstack.internal.ProcessService;
 import dev.hookline.devstack.process.BoundedWait;
 import dev.hookline.devstack.process.ChildProcess;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -99,10 +104,17 @@ public final class PostgresServer extends ProcessService {
   protected ChildProcess launch() {
     // The children of a killed server end by themselves. Until then a new server refuses to start.
     Path data = folder.data(name()).resolve("data");
+    String cluster = UUID.nameUUIDFromBytes(data.toString().getBytes(UTF_8)).toString();
     BoundedWait.until(
         "the processes of the last PostgreSQL to end",
         START_LIMIT,
-        () -> ProcessHandle.allProcesses().noneMatch(process -> isPostgresIn(process, data)));
+        () -> ProcessHandle.allProcesses().noneMatch(process -> belongsTo(process, cluster)));
+    try {
+      // Its process id may be that of a zombie, or of another program by now.
+      Files.deleteIfExists(data.resolve("postmaster.pid"));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
     return ChildProcess.builder(
             name(),
             command(
@@ -111,6 +123,7 @@ public final class PostgresServer extends ProcessService {
                 data.toString(),
                 "-p",
                 Integer.toString(port),
+                "--cluster_name=" + cluster,
                 "--listen_addresses=127.0.0.1",
                 "--unix_socket_directories=",
                 "--dynamic_shared_memory_type=mmap"))
@@ -120,13 +133,14 @@ public final class PostgresServer extends ProcessService {
         .start();
   }
 
-  private static boolean isPostgresIn(ProcessHandle process, Path data) {
-    Path about = Path.of("/proc", Long.toString(process.pid()));
+  /** Every process of a server has the name of its cluster in its title. */
+  private static boolean belongsTo(ProcessHandle process, String cluster) {
     try {
-      return Files.isSameFile(about.resolve("cwd"), data)
-          && Files.readString(about.resolve("comm")).startsWith("postgres");
+      return Files.readString(
+              Path.of("/proc/" + process.pid() + "/cmdline"), StandardCharsets.ISO_8859_1)
+          .contains(cluster);
     } catch (IOException e) {
-      return false; // it has ended, or belongs to another user
+      return false; // it has ended
     }
   }
 

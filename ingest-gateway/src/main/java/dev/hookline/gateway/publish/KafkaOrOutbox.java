@@ -19,11 +19,11 @@ public record KafkaOrOutbox(
 
   @Override
   public CompletableFuture<PublishOutcome> publish(WebhookRecord record, Duration timeout) {
-    if (!outbox.isReachable()) {
+    boolean kafkaFirst = !kafkaIsDown.getAsBoolean();
+    if (kafkaFirst && !outbox.isReachable()) {
       return kafka.publish(record, timeout);
     }
     Duration patience = timeout.dividedBy(4);
-    boolean kafkaFirst = !kafkaIsDown.getAsBoolean();
     // A record that the producer has not taken by then leaves its queue. One that it has taken may
     // still be confirmed.
     CompletableFuture<PublishOutcome> first =

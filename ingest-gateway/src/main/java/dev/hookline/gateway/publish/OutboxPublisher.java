@@ -80,7 +80,7 @@ public final class OutboxPublisher implements EventPublisher {
   /** An empty batch checks that an insert is possible. */
   private void write(List<Queued> batch) {
     try {
-      outbox.insert(batch.stream().map(queued -> Message.of(queued.record())).toList());
+      insert(batch.stream().map(queued -> Message.of(queued.record())).toList());
       reachable = true;
       batch.forEach(queued -> queued.outcome().complete(new PublishOutcome.InOutbox()));
     } catch (OutboxException e) {
@@ -88,6 +88,16 @@ public final class OutboxPublisher implements EventPublisher {
       reachable = false;
       batch.forEach(
           queued -> queued.outcome().complete(new PublishOutcome.Unknown(e.getMessage())));
+    }
+  }
+
+  /** The insert is idempotent, so a broken connection costs only a second attempt. */
+  private void insert(List<Message> messages) {
+    try {
+      outbox.insert(messages);
+    } catch (OutboxException e) {
+      reachable = false;
+      outbox.insert(messages);
     }
   }
 

@@ -45,6 +45,14 @@ class KafkaOrOutboxTest {
             .containsExactly(7);
         awaitReachable("kafka", 0);
         assertThat(admin.isReady()).isTrue();
+        try (OutboxDatabase database = new OutboxDatabase(outbox)) {
+          database.ping();
+          accepted(sender, "{}");
+          database.query(
+              "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = user AND pid <> pg_backend_pid()",
+              row -> true);
+          assertThat(stored(accepted(sender, "{}"))).as("after a broken connection").hasSize(1);
+        }
         String largest = "{}" + " ".repeat(Topics.MAX_BODY_BYTES - 2);
         assertThat(stored(accepted(sender, largest))).containsExactly(Topics.MAX_BODY_BYTES);
       } finally {

@@ -87,12 +87,16 @@ record MessageFactory(Rule rule, TargetConfig target, BodyTemplate template) {
         rule.expire());
   }
 
-  /** The title of a pull request must not be able to mention a whole channel. */
+  /**
+   * The title of a pull request must not be able to mention a whole channel, or to disguise a link.
+   */
   private static String forSlack(String value) {
     return cut(value, LONGEST_VALUE)
         .replace("&", "&amp;")
         .replace("<", "&lt;")
-        .replace(">", "&gt;");
+        .replace(">", "&gt;")
+        .replace("](", "] (")
+        .replaceAll("(?i)@(?=channel|here|all|everyone)", "@ ");
   }
 
   private static String cut(String text, int length) {

@@ -1,5 +1,6 @@
 package dev.hookline.outbox.rule;
 
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.outbox.DispatcherConfig;
@@ -31,7 +32,7 @@ import java.util.stream.IntStream;
  * work: the ids decide what is sent.
  */
 public final class RuleQuery {
-  private static final int ROWS_PER_QUERY = 5_000;
+  private static final int ROWS_PER_QUERY = 2_000;
   private static final int ROWS_PER_BATCH = 1_000;
   private static final Pattern LINE = Pattern.compile("\\(line (\\d+), col \\d+\\)");
   private static final Pattern QUOTED = Pattern.compile("[`'](\\w+)[`']");
@@ -94,8 +95,8 @@ public final class RuleQuery {
   }
 
   /**
-   * Hands over the messages for the causes within a time, the oldest first. It may skip what it has
-   * handed over before.
+   * Hands over the messages for the causes within a time, those of a subject in order. It may skip
+   * what it has handed over before.
    *
    * @param batches if it throws, the same messages come again at the next call
    */
@@ -124,7 +125,23 @@ public final class RuleQuery {
         some.add(changed.next());
         count += minutes.get(some.get(some.size() - 1)).path("rows").asLong();
       }
-      known.putAll(readRows(rows + " AND _minute IN " + some, org, batches));
+      // A busy minute is read in slices. Each has whole subjects, which keeps their order.
+      long slices = (count - 1) / ROWS_PER_QUERY + 1;
+      Map<Long, Long> read = new HashMap<>();
+      for (long slice = 0; slice < slices; slice++) {
+        readRows(
+            rows
+                + " AND _minute IN "
+                + some
+                + " AND sipHash64(subject) % "
+                + slices
+                + " = "
+                + slice,
+            org,
+            batches,
+            read);
+      }
+      known.putAll(read);
     }
   }
 
@@ -146,9 +163,9 @@ public final class RuleQuery {
     return types.containsKey(column) ? column : "toUInt8(0)";
   }
 
-  /** Returns the checksums of what was read, which may be newer than those of the first query. */
-  private Map<Long, Long> readRows(String rows, String org, Consumer<List<Message>> batches) {
-    Map<Long, Long> read = new HashMap<>();
+  /** Sums up the checksums of what was read, which may be newer than those of the first query. */
+  private void readRows(
+      String rows, String org, Consumer<List<Message>> batches, Map<Long, Long> read) {
     List<Message> batch = new ArrayList<>();
     AtomicLong bytes = new AtomicLong();
     run(
@@ -173,13 +190,16 @@ public final class RuleQuery {
     if (!batch.isEmpty()) {
       batches.accept(batch);
     }
-    return read;
   }
 
   private void run(String sql, String org, Consumer<ObjectNode> reader) {
     try {
       clickhouse.forEachRow(sql, Map.of("org", org), reader);
     } catch (QueryException e) {
+      if (e.getCause() instanceof StreamConstraintsException) {
+        throw rule.errorAt(
+            rule.queryLine(), "a value is over 20 MB; select less, as by left(column, 1000)");
+      }
       int start = e.getMessage().indexOf("DB::Exception: ");
       if (start < 0) {
         throw e;

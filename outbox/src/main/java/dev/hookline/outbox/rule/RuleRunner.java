@@ -36,6 +36,17 @@ public final class RuleRunner implements AutoCloseable {
    */
   private static final Duration USUAL_PAUSE = Duration.ofMinutes(3);
 
+  /**
+   * Only a reconciler sees what an outage of the gateway has lost. After 5 days without a run,
+   * there is none.
+   */
+  private static final String INCOMPLETE =
+      """
+      SELECT org, if(sum(missing) > 0, 'for the missing deliveries of ', 'for ''hookline reconcile'' to check ') || org AS reason
+      FROM v_completeness WHERE checked_until > now() - INTERVAL 5 DAY
+      GROUP BY org HAVING sum(missing) > 0 OR max(checked_until) < now() - INTERVAL 1 HOUR
+      """;
+
   private final DispatcherConfig config;
   private final Outbox outbox;
   private final AnalystClient clickhouse;
@@ -120,7 +131,7 @@ public final class RuleRunner implements AutoCloseable {
         }
         return rule.needsCompleteData()
             ? runIfComplete(file)
-            : insert(queries.get(file), Instant.now().plus(CLOCK_SKEW), List.of());
+            : insert(queries.get(file), Instant.now().plus(CLOCK_SKEW), Map.of());
       } catch (RuleException | SettingException e) {
         return new RuleStatus(name, "broken", e.getMessage());
       } catch (QueryException | OutboxException e) {
@@ -136,13 +147,12 @@ public final class RuleRunner implements AutoCloseable {
         lastComplete = until.orElse(lastComplete);
       }
       if (complete) {
-        return insert(
-            queries.get(file),
-            lastComplete,
-            clickhouse
-                .query("SELECT DISTINCT org FROM v_completeness WHERE missing > 0", Map.of())
-                .path("data")
-                .findValuesAsText("org"));
+        Map<String, String> incomplete = new HashMap<>();
+        clickhouse.forEachRow(
+            INCOMPLETE,
+            Map.of(),
+            row -> incomplete.put(row.path("org").asText(), row.path("reason").asText()));
+        return insert(queries.get(file), lastComplete, incomplete);
       }
       RuleStatus waiting =
           new RuleStatus(queries.get(file).rule().name(), "waiting", "for " + lag.waitsFor());
@@ -151,7 +161,7 @@ public final class RuleRunner implements AutoCloseable {
           : waiting;
     }
 
-    private RuleStatus insert(RuleQuery query, Instant until, List<String> incomplete) {
+    private RuleStatus insert(RuleQuery query, Instant until, Map<String, String> incomplete) {
       if (organisations == null && query.rule().org().isEmpty()) {
         organisations = organisations(clickhouse);
       }
@@ -159,8 +169,8 @@ public final class RuleRunner implements AutoCloseable {
       RuleStatus status = new RuleStatus(rule.name(), "running", "sends to " + rule.target());
       for (String org : rule.org().map(List::of).orElse(organisations)) {
         try {
-          if (incomplete.contains(org)) {
-            status = new RuleStatus(rule.name(), "waiting", "for the missing deliveries of " + org);
+          if (incomplete.containsKey(org)) {
+            status = new RuleStatus(rule.name(), "waiting", incomplete.get(org));
           } else {
             Instant latest = rule.needsCompleteData() ? until : Instant.now();
             query.read(org, latest.minus(rule.expire()), until, outbox::insert);

@@ -102,10 +102,9 @@ public final class HttpTarget implements MessageTarget {
 
   @Override
   public CompletableFuture<SendOutcome> send(LeasedMessage message) {
-    if (config.url().orElseThrow().reveal().contains("{subject}")
-        && message.subject().matches("\\.{0,2}")) {
+    if (hasUrlPerSubject() && message.subject().matches("\\.{0,2}")) {
       return CompletableFuture.completedFuture(
-          Result.FAILED.because("this subject cannot be part of a URL"));
+          Result.REFUSED.because("this subject cannot be part of a URL"));
     }
     HttpPost request = request(message);
     CompletableFuture<SendOutcome> outcome = new CompletableFuture<>();
@@ -164,10 +163,19 @@ public final class HttpTarget implements MessageTarget {
     }
   }
 
-  private static SendOutcome outcome(ClassicHttpResponse response) {
+  private boolean hasUrlPerSubject() {
+    return config.url().orElseThrow().reveal().contains("{subject}");
+  }
+
+  private SendOutcome outcome(ClassicHttpResponse response) {
     int status = response.getCode();
     Result result =
-        status / 100 == 2 ? Result.CONFIRMED : status == 410 ? Result.GONE : Result.FAILED;
+        switch (status) {
+          case 400, 409, 413, 422 -> Result.REFUSED;
+          case 403, 404 -> hasUrlPerSubject() ? Result.REFUSED : Result.FAILED;
+          case 410 -> Result.GONE;
+          default -> status / 100 == 2 ? Result.CONFIRMED : Result.FAILED;
+        };
     boolean asksToWait = (status == 429 || status == 503) && response.containsHeader("Retry-After");
     return new SendOutcome(
         result,

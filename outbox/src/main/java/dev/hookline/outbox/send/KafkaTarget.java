@@ -15,6 +15,8 @@ import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
+import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /** Writes messages to a topic with acks=all. The key of a record is the subject. */
@@ -77,18 +79,20 @@ public final class KafkaTarget implements MessageTarget {
             new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
       }
       var unused =
-          producer.send(
-              record,
-              (written, error) ->
-                  outcome.complete(
-                      error == null
-                          ? Result.CONFIRMED.because(written.toString())
-                          : Result.UNKNOWN.because(error.toString())));
+          producer.send(record, (written, error) -> outcome.complete(outcome(written, error)));
     } catch (RuntimeException e) {
       outcome.complete(Result.FAILED.because(e.toString()));
       // A producer does not recover from a fatal error.
       closeProducer();
     }
+  }
+
+  private static SendOutcome outcome(RecordMetadata written, Exception error) {
+    if (error == null) {
+      return Result.CONFIRMED.because(written.toString());
+    }
+    return (error instanceof RecordTooLargeException ? Result.REFUSED : Result.UNKNOWN)
+        .because(error.toString());
   }
 
   private synchronized void closeProducer() {

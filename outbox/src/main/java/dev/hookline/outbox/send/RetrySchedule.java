@@ -38,7 +38,7 @@ record RetrySchedule(
         switch (outcome.result()) {
           case CONFIRMED -> MessageState.SENT;
           case GONE -> MessageState.FAILED;
-          case FAILED -> again;
+          case REFUSED, FAILED -> again;
           case UNKNOWN -> onUnknown == TargetConfig.OnUnknown.HOLD ? MessageState.HELD : again;
         };
     double backOff =

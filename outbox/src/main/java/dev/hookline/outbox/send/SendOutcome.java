@@ -14,7 +14,9 @@ public record SendOutcome(Result result, String detail, Duration retryAfter) {
   public enum Result {
     /** The receiver has it. */
     CONFIRMED,
-    /** The receiver has refused it, or was not reached. */
+    /** The receiver works, but has refused this one message. */
+    REFUSED,
+    /** The receiver does not work, or was not reached. */
     FAILED,
     /** The receiver may have it. */
     UNKNOWN,

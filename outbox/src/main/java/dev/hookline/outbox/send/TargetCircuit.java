@@ -37,8 +37,11 @@ final class TargetCircuit {
 
   void record(SendOutcome outcome) {
     long now = nanos.getAsLong();
-    boolean confirmed = outcome.result() == SendOutcome.Result.CONFIRMED;
-    failures = confirmed && isOpen() ? 0 : ((failures << 1) | (confirmed ? 0 : 1)) % (1 << WINDOW);
+    // Refused messages must not hold back the others.
+    boolean works =
+        outcome.result() == SendOutcome.Result.CONFIRMED
+            || outcome.result() == SendOutcome.Result.REFUSED;
+    failures = works && isOpen() ? 0 : ((failures << 1) | (works ? 0 : 1)) % (1 << WINDOW);
     nextProbe = now + probeEvery.toNanos();
     pausedUntil = now + Math.max(pausedUntil - now, outcome.retryAfter().toNanos());
   }

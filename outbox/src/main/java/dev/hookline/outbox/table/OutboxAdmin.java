@@ -42,9 +42,10 @@ public record OutboxAdmin(OutboxDatabase database) {
 
   private static final String EXPIRE =
       """
-      UPDATE outbox SET state = 'failed', due_at = NULL, history = outbox_noted(history, 'expired', '')
+      UPDATE outbox SET state = 'failed', due_at = NULL, lease = NULL, history = outbox_noted(history, 'expired', '')
       WHERE id = ANY (ARRAY(
-          SELECT id FROM outbox WHERE state = 'pending' AND expires_at <= now() LIMIT 10000 FOR UPDATE SKIP LOCKED))
+          SELECT id FROM outbox WHERE state IN ('pending', 'sending') AND expires_at <= now()
+              AND (state = 'pending' OR due_at < now()) LIMIT 10000 FOR UPDATE SKIP LOCKED))
       """;
 
   /** No rule returns a cause of this age, so its id is no longer needed. */

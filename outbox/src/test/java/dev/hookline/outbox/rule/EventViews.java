@@ -28,6 +28,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /** Hookline's tables, filled with webhooks as the job fills them. */
 final class EventViews {
@@ -91,9 +92,12 @@ final class EventViews {
     run(sql.toString());
   }
 
-  void refresh() throws IOException, InterruptedException {
+  /** Without names, all views. */
+  void refresh(String... names) throws IOException, InterruptedException {
     for (String statement : RefreshableViews.refresh(MigrationSettings.DEFAULT_DATABASE)) {
-      run(statement);
+      if (names.length == 0 || Stream.of(names).anyMatch(statement::endsWith)) {
+        run(statement);
+      }
     }
   }
 

@@ -2,6 +2,7 @@ package dev.hookline.outbox.rule;
 
 import static dev.hookline.outbox.TestOutbox.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.contract.Topics;
@@ -9,6 +10,7 @@ import dev.hookline.contract.settings.Settings;
 import dev.hookline.devstack.Part;
 import dev.hookline.devstack.junit.CannedServer;
 import dev.hookline.devstack.junit.DevStackExtension;
+import dev.hookline.devstack.organisation.Issue;
 import dev.hookline.devstack.organisation.Organisation;
 import dev.hookline.devstack.organisation.PullRequest;
 import dev.hookline.devstack.organisation.Repository;
@@ -64,7 +66,7 @@ class RuleRunnerTest {
       -- text: Look: {title}
       SELECT {org:String} AS subject,
           'c' AS cause,
-          '<!channel> "$1" {org}' AS title
+          '<!channel> "$1" {org} @here' AS title
       """;
 
   private static EventViews views;
@@ -212,9 +214,15 @@ class RuleRunnerTest {
 
   @Test
   void aLongResultIsReadWholeAndOrdinalsSeparateTheEffectsOfOneCause() throws Exception {
-    rule("mine", VALID + ", number AS ordinal, now() - number AS at FROM numbers(10500); ");
+    // Three quarters of the rows are in one minute.
+    rule(
+        "mine",
+        VALID.replace("{org:String}", "concat({org:String}, toString(number % 7))")
+            + ", number AS ordinal, toDateTime("
+            + now.getEpochSecond()
+            + " - greatest(number, 3000)) AS at FROM numbers(4000); ");
     assertThat(run("slack")).isEmpty();
-    assertThat(table.rows("caused_at")).hasSize(10_500);
+    assertThat(table.rows("caused_at")).hasSize(4_000);
   }
 
   /**
@@ -228,9 +236,18 @@ class RuleRunnerTest {
     shop.pullRequest(ada, opened, "two", shop.commit(ada, opened, "b"));
     shop.pullRequest(ada, minutesAgo(47 * 60), "young", shop.commit(ada, opened, "c"));
     views.insert(org, webhooks);
-    views.refresh();
+    // Two more organisations never got the review, and their reconciler knows it or is late.
+    views.insert("missing", webhooks);
+    views.insert("unchecked", webhooks);
+    views.run(
+        "INSERT INTO hook_checks (org, checked_until) VALUES ('missing', now()), ('unchecked', now() - INTERVAL 3 DAY), ('"
+            + org
+            + "', now())");
+    views.run(
+        "INSERT INTO missed_deliveries (org, event_id, step, delivered_at) SELECT 'missing', 'review', 'found', now()");
+    views.refresh("v_pull_requests");
     reviewed.review(acme.user("bob"), opened.plusSeconds(3600), "approved");
-    shipped("review-waiting");
+    Files.copy(ROOT.resolve("conf/rules/review-waiting.sql"), folder.resolve("review.sql"));
     Map<String, Object> access = Map.of("bootstrap.servers", STACK.kafka().bootstrapServers());
     try (RuleRunner runner = runner("slack");
         Admin kafka = Admin.create(access);
@@ -254,23 +271,24 @@ class RuleRunnerTest {
       views.insert(org, webhooks);
       awaitDetail(runner, 1, "for ClickHouse to refresh the views");
       assertThat(table.rows("text")).isEmpty();
-      views.run("INSERT INTO hook_checks (org, source, hook) SELECT '" + org + "', 'github', '7'");
-      for (String step : List.of("found", "arrived")) {
-        views.run(
-            "INSERT INTO missed_deliveries SELECT '%s', 'github', '7', 'lost', '%s', now()"
-                .formatted(org, step));
-        eventually(
-            () -> {
-              views.refresh();
-              assertThat(detail(runner, 1))
-                  .startsWith(step.equals("found") ? "for the missing deliveries" : "sends to");
-            });
-      }
+      awaitRun(runner);
     }
     assertThat(table.rows("text"))
         .singleElement()
         .asString()
         .startsWith("acme/shop#2 has waited 3 days for a review");
+  }
+
+  private void awaitRun(RuleRunner runner) {
+    // The engine notes refreshes in whole seconds.
+    await()
+        .atMost(Duration.ofMinutes(3))
+        .pollInterval(Duration.ofSeconds(1))
+        .untilAsserted(
+            () -> {
+              views.refresh();
+              assertThat(detail(runner, 1)).matches("for .* (missing|unchecked)");
+            });
   }
 
   private void awaitDetail(RuleRunner runner, int checkpointsPerRun, String expected) {
@@ -290,8 +308,8 @@ class RuleRunnerTest {
 
   @ParameterizedTest
   @CsvSource({
-    "slack, /text, Look: &lt;!channel&gt; \"$1\" {org}",
-    "jira-comment, /body, Look: <!channel> \"$1\" {org}",
+    "slack, /text, Look: &lt;!channel&gt; \"$1\" {org} @ here",
+    "jira-comment, /body, Look: <!channel> \"$1\" {org} @here",
     "json, /data/cause, c",
     "pagerduty, /routing_key, k",
     "pagerduty, /event_action, resolve",
@@ -334,5 +352,23 @@ class RuleRunnerTest {
     rule("next", VALID.replace("mine", "next"));
     assertThat(run("slack")).singleElement().asString().startsWith("mine.sql:" + error);
     assertThat(table.rows("rule")).containsExactly("good", "next");
+  }
+
+  @Test
+  void aReopenedIncidentIsReportedAgain() throws Exception {
+    shipped("incident");
+    Issue incident = shop.issue(ada, minutesAgo(30), "Bug", "incident");
+    for (Runnable step :
+        List.<Runnable>of(
+            () -> incident.close(ada, minutesAgo(20)),
+            () -> incident.reopen(ada, minutesAgo(10)),
+            () -> incident.close(ada, now))) {
+      step.run();
+      views.insert(org, webhooks);
+      views.refresh("v_issues", "v_incidents");
+      assertThat(run("slack")).isEmpty();
+    }
+    assertThat(table.rows("split_part(text, ' ', 4)"))
+        .containsExactly("opened:", "resolved:", "reopened:", "resolved:");
   }
 }

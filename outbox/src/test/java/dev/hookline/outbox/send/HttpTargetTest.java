@@ -81,7 +81,9 @@ class HttpTargetTest {
   @CsvSource({
     "204, CONFIRMED, 0",
     "307, FAILED, 0",
-    "409, FAILED, 0",
+    "400, REFUSED, 0",
+    "404, FAILED, 0",
+    "409, REFUSED, 0",
     "410, GONE, 0",
     "429, FAILED, 90",
     "503, FAILED, 90"

@@ -11,6 +11,7 @@ import dev.hookline.outbox.table.MessageState;
 import dev.hookline.outbox.table.TargetQueue;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -86,6 +87,14 @@ class RetryScheduleTest {
     assertThat(List.of(permitsAt(119), permitsAt(120))).containsExactly(0, 1);
     circuit.record(Result.CONFIRMED.because(""));
     assertThat(permitsAt(120)).isEqualTo(8);
+  }
+
+  @Test
+  void refusedMessagesAreRetriedAndLeaveTheCircuitClosed() {
+    SendOutcome refused = Result.REFUSED.because("");
+    Collections.nCopies(10, refused).forEach(circuit::record);
+    assertThat(permitsAt(0)).isEqualTo(8);
+    assertThat(schedule.after(message(0), refused).state()).isEqualTo(MessageState.PENDING);
   }
 
   private int permitsAt(long second) {

@@ -84,13 +84,18 @@ class OutboxTest {
   }
 
   @Test
-  void aDispatcherThatHasLostItsLeaseNotesNothing() {
+  void aDispatcherThatHasLostItsLeaseNotesNothingAndOnlyAnAbandonedMessageExpires() {
     table.insert("team", "a");
     List<LeasedMessage> old = lease();
     table.makeDue("sending");
     assertThat(lease()).singleElement().matches(LeasedMessage::abandoned);
     note(old, MessageState.FAILED);
+    table.database.update("UPDATE outbox SET expires_at = now()");
+    table.admin.clean();
     table.awaitRows("a sending 0");
+    table.makeDue("sending");
+    table.admin.clean();
+    table.awaitRows("a failed 0");
   }
 
   @Test
