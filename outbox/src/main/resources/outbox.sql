@@ -46,7 +46,7 @@ CREATE INDEX outbox_order ON outbox (order_key, due_at, seq)
     WHERE order_key IS NOT NULL AND state IN ('pending', 'sending', 'held');
 CREATE INDEX outbox_open ON outbox (state, expires_at) WHERE state NOT IN ('sent', 'dropped');
 CREATE INDEX outbox_resolves ON outbox (order_key, seq) WHERE resolves;
-CREATE INDEX outbox_newest ON outbox (seq);
+CREATE INDEX outbox_of_rules ON outbox (seq) WHERE rule <> '';
 
 -- Targets that have answered 410.
 CREATE TABLE outbox_disabled_targets (target text PRIMARY KEY);

@@ -23,10 +23,11 @@ function card(kind, title, about, labels, rows) {
 
 function messageRow(message) {
   return [
-    long(message.text, element("p", {}, `${message.org} · ${message.rule || "event"} · ${message.id}`)),
+    long(message.text, element("p", {}, `${message.org} · ${message.rule} · ${message.id}`)),
     cell(state(message.state)), cell(message.target), cell(time(message.created_at)),
     long(message.history.map(({ at, result, detail }) => element("div", {}, `${time(at)} ${result}${detail && `: ${detail}`}`)),
-      message.due_at && element("p", {}, `due at ${time(message.due_at)}`)),
+      message.state === "pending"
+        && element("p", {}, message.due_at ? `due at ${time(message.due_at)}` : "behind an earlier message of its subject")),
   ];
 }
 

@@ -32,7 +32,8 @@ import picocli.CommandLine.ScopeType;
 /** The {@code hookline} command: chooses the sub-command and turns its end into an exit code. */
 @Command(
     name = "hookline",
-    description = "GitHub and Jira webhooks, counted exactly once in ClickHouse.",
+    description =
+        "Webhooks of GitHub, GitLab, Jira and PagerDuty, counted exactly once in ClickHouse.",
     footer = {
       "",
       "'hookline test' runs all tests, 'hookline chaos' the chaos suite, 'hookline bench' the benchmarks.",

@@ -27,7 +27,7 @@ record AlertsChecks(Path home, AlertsDemo demo) {
     return Target.load(new Home(home).targetFile(), System.getenv());
   }
 
-  void theDemoGivesOneMessageWhichTheCommandsShow() {
+  void theDemoGivesOneMessageWhichTheCommandsShow() throws IOException {
     assertThat(demo.play(target(), new Home(home), new Terminal(System.out, System.out, false)))
         .startsWith("Exactly one message");
     String id =
@@ -42,6 +42,12 @@ record AlertsChecks(Path home, AlertsDemo demo) {
         .containsSubsequence("{\"text\":\"" + TEXT, "unknown", "HTTP 200");
     assertThat(run("alerts", "test", "deployment-failed", "--since=1h").out())
         .containsOnlyOnce(TEXT);
+    Path unstable =
+        Files.writeString(
+            home.resolve("now.sql"),
+            "-- rule: now\n-- to: team\n-- expire: 1h\n-- text: x\nSELECT {org:String} AS subject, toString(now()) AS cause");
+    assertThat(run("alerts", "test", unstable.toString()).err())
+        .contains("would send at every run");
     assertThat(run("outbox", "retry", id).err()).contains("nothing matches");
     assertThat(run("outbox", "drop").err()).contains("name the messages");
     try (OutboxDatabase database = new OutboxDatabase(target().outbox())) {
@@ -50,6 +56,7 @@ record AlertsChecks(Path home, AlertsDemo demo) {
           id);
     }
     assertThat(run("outbox", "show", id).out()).contains("routing_key").doesNotContain("k3y");
+    assertThat(run("status").err()).contains("1 failed or held messages for removed");
     assertThat(run("outbox", "retry", "--state=failed").out()).isEqualTo("1 retried\n");
     assertThat(run("outbox", "drop", id).out()).isEqualTo("1 dropped\n");
   }

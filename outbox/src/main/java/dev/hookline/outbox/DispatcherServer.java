@@ -62,7 +62,7 @@ final class DispatcherServer implements AutoCloseable {
                                   "rules",
                                   rules.statuses(),
                                   "messages",
-                                  outbox.list(OutboxAdmin.Selection.ALL, MESSAGES))));
+                                  outbox.listOfRules(MESSAGES))));
                   javalin.routes.exception(
                       OutboxException.class,
                       (e, request) -> request.status(503).result(e.getMessage()));

@@ -16,10 +16,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -60,7 +62,7 @@ public final class AlertsCommand {
               description = "The dispatcher's settings; conf/dispatcher.yaml unless given.")
           Path settings,
       @Mixin TargetOption target)
-      throws IOException {
+      throws IOException, InterruptedException {
     Instant now = Instant.now();
     Instant from = AuditCommand.time(since, now);
     DispatcherConfig config =
@@ -71,17 +73,33 @@ public final class AlertsCommand {
     Terminal terminal = context.terminal(false);
     Set<UUID> ids = new HashSet<>();
     try (AnalystClient clickhouse = target.load(context).panelClient()) {
+      List<String> orgs =
+          rule.org().map(List::of).orElseGet(() -> RuleRunner.organisations(clickhouse));
       RuleQuery query = new RuleQuery(rule, config, clickhouse);
-      for (String org :
-          rule.org().map(List::of).orElseGet(() -> RuleRunner.organisations(clickhouse))) {
+      for (String org : orgs) {
         query.read(
             org,
             from,
-            now,
+            now.plus(RuleRunner.CLOCK_SKEW),
             batch ->
                 batch.stream()
                     .filter(message -> ids.add(message.id()))
                     .forEach(message -> print(terminal, message, withBody)));
+      }
+      // A second later, now() has another value.
+      TimeUnit.SECONDS.sleep(1);
+      Set<UUID> later = new HashSet<>();
+      RuleQuery again = new RuleQuery(rule, config, clickhouse);
+      orgs.forEach(
+          org ->
+              again.read(
+                  org,
+                  from,
+                  now.plus(RuleRunner.CLOCK_SKEW),
+                  batch -> batch.forEach(message -> later.add(message.id()))));
+      if (!ids.isEmpty() && !later.isEmpty() && Collections.disjoint(ids, later)) {
+        throw CliFailure.wrong(
+            "this rule would send at every run: its subject or cause changes; build them without now() and rand()");
       }
     }
     terminal.say(

@@ -113,6 +113,9 @@ public final class OutboxCommand {
             terminal.say(RejectsCommand.printable("%-11s %s".formatted(name, value.asText())));
           }
         });
+    if (message.path("state").asText().equals("pending") && !message.hasNonNull("due_at")) {
+      terminal.say("It waits behind an earlier message with the same subject and target.");
+    }
     for (JsonNode entry : message.path("history")) {
       terminal.say(
           RejectsCommand.printable(

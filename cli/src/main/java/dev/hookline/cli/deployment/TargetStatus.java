@@ -8,6 +8,9 @@ import dev.hookline.cli.deployment.HealthChecks.State;
 import dev.hookline.cli.reconcile.HookCompleteness;
 import dev.hookline.devstack.flink.FlinkRest;
 import dev.hookline.devstack.flink.Reply;
+import dev.hookline.outbox.table.OutboxAdmin;
+import dev.hookline.outbox.table.OutboxDatabase;
+import dev.hookline.outbox.table.OutboxException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -57,6 +60,9 @@ public final class TargetStatus {
     if (status.isUp(Server.CLICKHOUSE)) {
       status.readDeliveries(target);
     }
+    if (target.outbox().url().isPresent()) {
+      status.readOutbox(target);
+    }
     return status;
   }
 
@@ -85,6 +91,18 @@ public final class TargetStatus {
             .latestCheckpoint()
             .value()
             .map(latest -> Duration.between(latest.completedAt(), Instant.now()));
+  }
+
+  private void readOutbox(Target target) {
+    try (OutboxDatabase database = new OutboxDatabase(target.outbox())) {
+      for (OutboxAdmin.Backlog backlog : new OutboxAdmin(database).backlogs()) {
+        problems.add(
+            "the outbox has %d pending and %d failed or held messages for %s; see 'hookline outbox list'"
+                .formatted(backlog.pending(), backlog.failed(), backlog.target()));
+      }
+    } catch (OutboxException e) {
+      problems.add("no outbox: " + e.getMessage());
+    }
   }
 
   private void readLag(Target target) {

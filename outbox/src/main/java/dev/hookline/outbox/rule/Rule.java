@@ -64,7 +64,7 @@ public final class Rule {
         "expire",
         header.get("expire").matches("[1-9]\\d{0,5} ?(min|h|d)")
             && expire().compareTo(LONGEST_EXPIRY) <= 0,
-        "must be a duration from 1min to 7d, such as 6h");
+        "must be a duration from 1min to 7d, such as 30min, 6h or 2d");
     if (!sql.replaceAll("(?m)^\\s*--.*", "").contains("{org:String}")) {
       throw errorAt(
           queryLine, "a rule runs once for each organisation; add WHERE org = {org:String}");

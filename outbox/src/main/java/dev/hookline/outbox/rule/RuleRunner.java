@@ -28,7 +28,7 @@ public final class RuleRunner implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RuleRunner.class);
 
   /** How far a provider's clock may be ahead. A later cause waits for its time. */
-  private static final Duration CLOCK_SKEW = Duration.ofMinutes(5);
+  public static final Duration CLOCK_SKEW = Duration.ofMinutes(5);
 
   /**
    * A rule that needs complete data runs about once a minute. After this time it is reported as

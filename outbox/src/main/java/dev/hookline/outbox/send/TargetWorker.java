@@ -123,6 +123,16 @@ public final class TargetWorker implements AutoCloseable {
       }
       listener.accept(answered.message(), answered.outcome());
     }
+    unnoted.stream()
+        .filter(answered -> answered.outcome().result() != Result.CONFIRMED)
+        .findFirst()
+        .ifPresent(
+            first ->
+                LOG.warn(
+                    "target {} has not confirmed {}: {}",
+                    queue.target(),
+                    first.message().id(),
+                    first.outcome().detail()));
     unnoted.clear();
   }
 

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -20,7 +19,7 @@ public record OutboxAdmin(OutboxDatabase database) {
           SELECT id, org, rule, target, subject, text, state, attempts, history,
               to_char(created_at AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS"Z"') AS created_at,
               CASE state WHEN 'pending' THEN to_char(due_at AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS"Z"') END AS due_at
-          FROM outbox WHERE %s ORDER BY seq DESC LIMIT %d) AS message
+          FROM outbox WHERE %s ORDER BY seq DESC LIMIT %s) AS message
       """;
 
   private static final String RETRY =
@@ -52,8 +51,9 @@ public record OutboxAdmin(OutboxDatabase database) {
   private static final String PURGE =
       """
       DELETE FROM outbox WHERE id = ANY (ARRAY(
-          SELECT id FROM outbox WHERE state IN ('sent', 'dropped', 'failed') AND caused_at IS NOT NULL
-              AND seq < coalesce((SELECT min(seq) FROM outbox WHERE created_at > now() - interval '30 days'), 1e18::bigint)
+          SELECT id FROM outbox WHERE rule <> '' AND state IN ('sent', 'dropped', 'failed') AND caused_at IS NOT NULL
+              AND seq < coalesce(
+                  (SELECT min(seq) FROM outbox WHERE rule <> '' AND created_at > now() - interval '30 days'), 1e18::bigint)
           ORDER BY seq LIMIT 10000))
       """;
 
@@ -98,10 +98,19 @@ public record OutboxAdmin(OutboxDatabase database) {
 
   /** The newest messages, with their history and without their bodies. */
   public List<ObjectNode> list(Selection selection, int limit) {
+    return newest(selection.sql(), limit, selection.values());
+  }
+
+  /** The same without the gateway's events, which would hide all others during an outage. */
+  public List<ObjectNode> listOfRules(int limit) {
+    return newest("rule <> ''", limit);
+  }
+
+  private List<ObjectNode> newest(String condition, int limit, Object... values) {
     return database.query(
-        String.format(Locale.ROOT, LIST, selection.sql(), limit),
+        LIST.formatted(condition, limit),
         row -> (ObjectNode) JSON.readTree(row.getString(1)),
-        selection.values());
+        values);
   }
 
   /** The first 64 KiB of a message's body. */
