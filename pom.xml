@@ -258,22 +258,23 @@
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
               <fork>false</fork>
+              <!-- Loads Error Prone once. As a plugin of javac it is loaded and warmed up twice for each module. -->
+              <compilerId>javac-with-errorprone</compilerId>
               <compilerArgs>
                 <arg>-Xlint:all</arg>
                 <arg>-Werror</arg>
+                <arg>-proc:none</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <!-- ArrayRecordComponent: bodies are byte arrays, shared and not copied, and equals is written out -->
-                <arg>-Xplugin:ErrorProne -Xep:ArrayRecordComponent:OFF -XepExcludedPaths:.*/generated-sources/.*</arg>
+                <arg>-Xep:ArrayRecordComponent:OFF</arg>
+                <arg>-XepExcludedPaths:.*/generated-sources/.*</arg>
               </compilerArgs>
-              <annotationProcessorPaths>
-                <path>
-                  <groupId>com.google.errorprone</groupId>
-                  <artifactId>error_prone_core</artifactId>
-                  <version>${errorprone.version}</version>
-                </path>
-              </annotationProcessorPaths>
             </configuration>
+            <dependencies>
+              <dependency><groupId>org.codehaus.plexus</groupId><artifactId>plexus-compiler-javac-errorprone</artifactId><version>2.15.0</version></dependency>
+              <dependency><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></dependency>
+            </dependencies>
           </plugin>
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
