@@ -17,6 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Reads the definitions of tables and views: two queries for any number of them, and one for each
@@ -179,8 +180,8 @@ final class Catalog {
                 + " formatQuerySingleLine('SELECT ' || if(empty(partition_key), 'tuple()',"
                 + " partition_key)) AS partition, "
                 + DEFAULT_WINDOW
-                + " AS default_window FROM system.tables WHERE (database, name) IN "
-                + list(names))) {
+                + " AS default_window FROM system.tables WHERE "
+                + among("name", names))) {
       rows.put(new TableName(row.getString("database"), row.getString("name")), row);
     }
     return rows;
@@ -196,8 +197,8 @@ final class Catalog {
         server.query(
             "SELECT database, table, name, type, toString(default_kind) AS kind,"
                 + " toUInt64(is_in_partition_key AND NOT is_in_sorting_key) AS only_partitions"
-                + " FROM system.columns WHERE (database, table) IN "
-                + list(names)
+                + " FROM system.columns WHERE "
+                + among("table", names)
                 + " ORDER BY position")) {
       columns
           .computeIfAbsent(
@@ -213,14 +214,20 @@ final class Catalog {
     return columns;
   }
 
-  private static String list(Collection<TableName> names) {
-    return names.stream()
-        .map(name -> "(%s, %s)".formatted(literal(name.database()), literal(name.table())))
-        .collect(Collectors.joining(", ", "(", ")"));
+  /**
+   * A condition that these tables meet, and perhaps their namesakes in the other databases. With an
+   * exact condition on pairs, the server would first build the definitions of all its tables.
+   */
+  private static String among(String tableColumn, Collection<TableName> names) {
+    return "database IN %s AND %s IN %s"
+        .formatted(
+            list(names.stream().map(TableName::database)),
+            tableColumn,
+            list(names.stream().map(TableName::table)));
   }
 
-  private static String literal(String text) {
-    return SqlText.literal(text);
+  private static String list(Stream<String> texts) {
+    return texts.distinct().map(SqlText::literal).collect(Collectors.joining(", ", "(", ")"));
   }
 
   /** From {@code SELECT key}, with one spelling for a tuple. */
