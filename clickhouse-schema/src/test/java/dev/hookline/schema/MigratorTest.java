@@ -26,7 +26,7 @@ class MigratorTest extends MigratorContract {
   @Test
   void theUsersAreSkippedAndNotRecordedOnAServerWithoutUsers() {
     for (int run = 0; run < 2; run++) {
-      assertThat(new Migrator(database().settings()).migrate().skipped())
+      assertThat(Migrator.withoutObjects(database().settings()).migrate().skipped())
           .containsExactly("V002__users.sql");
     }
     assertThat(recorded()).noneMatch(line -> line.contains("users"));

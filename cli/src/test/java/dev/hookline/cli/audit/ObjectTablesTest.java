@@ -43,7 +43,7 @@ class ObjectTablesTest {
   static void create() {
     EmbeddedClickHouse server = STACK.clickHouse();
     URI url = URI.create(server.httpUrl());
-    new Migrator(
+    Migrator.withoutObjects(
             MigrationSettings.of(
                     url,
                     EmbeddedClickHouse.WRITER,
@@ -59,6 +59,10 @@ class ObjectTablesTest {
         "CREATE MATERIALIZED VIEW fill_things TO things AS SELECT entity_id AS id,"
             + " toUInt64(toUnixTimestamp(payload_time)) AS version FROM normalized_events WHERE"
             + " entity_id <> ''");
+    run("CREATE TABLE others AS things");
+    run(
+        "CREATE MATERIALIZED VIEW fill_others TO others AS SELECT actor_id AS id, version FROM"
+            + " normalized_events WHERE actor_id <> ''");
   }
 
   @AfterAll
@@ -115,7 +119,7 @@ class ObjectTablesTest {
     run("TRUNCATE TABLE things");
     CommandRun all = command("writerPassword: " + password(), "refill");
     assertThat(all.exitCode()).as(all.err()).isZero();
-    assertThat(all.out()).contains("filled things");
+    assertThat(all.out()).contains("filled others", "filled things");
     assertThat(objects(false, step -> {}).differing()).isZero();
 
     CommandRun unknown = command("writerPassword: " + password(), "refill", "audits");

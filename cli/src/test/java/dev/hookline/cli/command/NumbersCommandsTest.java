@@ -13,6 +13,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -24,6 +25,8 @@ class NumbersCommandsTest {
   @RegisterExtension static final DevStackExtension STACK = DevStackExtension.with(Part.CLICKHOUSE);
 
   private static final String DATABASE = "numbers_commands";
+
+  private static ClickHouseHttp writer;
 
   @TempDir private static Path home;
 
@@ -39,8 +42,7 @@ class NumbersCommandsTest {
                     server.analystPassword())
                 .withDatabase(DATABASE))
         .migrate();
-    ClickHouseHttp writer =
-        new ClickHouseHttp(url, EmbeddedClickHouse.WRITER, server.writerPassword(), DATABASE);
+    writer = new ClickHouseHttp(url, EmbeddedClickHouse.WRITER, server.writerPassword(), DATABASE);
     writer.text(
         """
         INSERT INTO normalized_events
@@ -61,6 +63,12 @@ class NumbersCommandsTest {
         clickhouse: {url: "%s", database: %s, analystPassword: %s, writerPassword: %s}
         """
             .formatted(url, DATABASE, server.analystPassword(), server.writerPassword()));
+  }
+
+  /** Otherwise its views would be refreshed during later tests. */
+  @AfterAll
+  static void drop() {
+    writer.text("DROP DATABASE " + DATABASE, "TSV");
   }
 
   @Test

@@ -50,7 +50,7 @@ public final class FlinkCluster implements Service {
     this.jobManager = new JobManager(files, url, rest);
     int heap = Builder.TASK_HEAP_MIB + Builder.FRAMEWORK_HEAP_MIB;
     this.taskManagers =
-        IntStream.rangeClosed(1, Builder.TASK_MANAGERS)
+        IntStream.rangeClosed(1, options.taskManagers)
             .mapToObj(n -> new TaskManager(files, "tm-" + n, heap, url, rest, jobManager::isAlive))
             .toList();
   }
@@ -193,7 +193,6 @@ public final class FlinkCluster implements Service {
     private static final int FRAMEWORK_HEAP_MIB = 64;
     private static final int TASK_HEAP_MIB = 256;
     private static final int SLOTS = 2;
-    private static final int TASK_MANAGERS = 2; // the job can do without one
 
     private final Path lib;
     private final DataFolder folder;
@@ -202,6 +201,7 @@ public final class FlinkCluster implements Service {
     private String portSetting = "the REST port";
 
     private Duration heartbeatTimeout = Duration.ofSeconds(5);
+    private int taskManagers = 2; // the job can do without one
 
     private Builder(Path lib, DataFolder folder, FlinkJob job) {
       this.lib = Objects.requireNonNull(lib, "lib");
@@ -226,6 +226,12 @@ public final class FlinkCluster implements Service {
      */
     public Builder heartbeatTimeout(Duration timeout) {
       this.heartbeatTimeout = timeout;
+      return this;
+    }
+
+    /** Starts only one TaskManager, so none can take over. */
+    Builder withoutStandby() {
+      this.taskManagers = 1;
       return this;
     }
 

@@ -72,6 +72,7 @@ public record ServerCertificate(Path keyStore, Path certificate, Path trustStore
   private static void keytool(Path store, List<String>... arguments) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
+    command.add("-J-XX:TieredStopAtLevel=1");
     for (List<String> some : arguments) {
       command.addAll(some);
     }

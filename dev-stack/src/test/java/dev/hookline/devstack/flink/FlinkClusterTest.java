@@ -56,7 +56,7 @@ class FlinkClusterTest {
   @Test
   void goesOnFromItsStateAfterATaskManagersDeathAndAfterAnewStartOfEverything() throws Exception {
     long atKill;
-    try (FlinkCluster flink = cluster()) {
+    try (FlinkCluster flink = cluster().start()) {
       awaitCheckpointAfter(flink, 0);
       String working = reply(() -> workingTaskManager(flink));
       byte[] jar = spoilTheJarThatWasGiven();
@@ -75,7 +75,7 @@ class FlinkClusterTest {
 
     written = temp.resolve("written-anew.txt");
     job = job.withArgs("--config", written.toString());
-    try (FlinkCluster flink = cluster()) {
+    try (FlinkCluster flink = cluster().withoutStandby().start()) {
       Awaitility.await("what the new arguments name")
           .atMost(LIMIT)
           .until(() -> Files.exists(written));
@@ -113,7 +113,7 @@ class FlinkClusterTest {
     assertThat(outcome.end()).as(outcome.text()).isEqualTo(SavepointOutcome.End.STOPPED);
     assertThat(running.isAlive()).isFalse();
     long atStop = lastNumber();
-    try (FlinkCluster flink = cluster()) {
+    try (FlinkCluster flink = cluster().withoutStandby().start()) {
       awaitNumberAbove(atStop);
       assertThat(reply(flink.rest()::restoredFrom)).contains("/savepoints/000002/savepoint-");
       awaitCheckpointAfter(flink, 0);
@@ -128,8 +128,8 @@ class FlinkClusterTest {
     }
   }
 
-  private FlinkCluster cluster() {
-    return FlinkCluster.builder(LIB, folder, job).heartbeatTimeout(PATIENT).start();
+  private FlinkCluster.Builder cluster() {
+    return FlinkCluster.builder(LIB, folder, job).heartbeatTimeout(PATIENT);
   }
 
   private long lastNumber() throws IOException {
