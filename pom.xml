@@ -39,8 +39,9 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <hookline.dist>${maven.multiModuleProjectDirectory}/target/dist</hookline.dist>
     <test.heap>-Xmx512m</test.heap>
-    <!-- The tests start some hundred JVMs. Verifying the same classes again takes a sixth of each start. -->
-    <test.every.jvm>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.every.jvm>
+    <!-- The tests start some hundred JVMs. Verifying the same classes again takes a sixth of each start.
+         Huge pages save about 4 % of CPU; a system without them ignores the option silently. -->
+    <test.every.jvm>-XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off</test.every.jvm>
     <!-- what a module's tests need beyond the heap, such as add-opens -->
     <test.jvm.args></test.jvm.args>
     <!-- JVMs that run a module's test classes side by side: most of them wait for other processes
