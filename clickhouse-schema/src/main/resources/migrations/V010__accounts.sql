@@ -9,12 +9,42 @@
 -- So events that come twice, late or in another order give the same rows. These tables need no deduplication window,
 -- and can be filled again at any time: hookline refill.
 --
--- ClickHouse plans each view again at every insert. Two habits make an insert cheaper:
+-- ClickHouse plans a view again at every insert that brings rows to the table it reads. That takes about 10 ms for a
+-- view that parses payloads. So these views read a route: a Null table named routed_*, which gets only some events.
+-- A route costs 3 ms itself, so several views share one. Each view still needs its whole WHERE: the audit and the
+-- refill run it over all events. That way the audit also finds a route that drops too much.
+--
+-- Two habits make an insert cheaper:
 --   * Write (body).field, which is planned faster than body.field.
 --   * Start WHERE with the condition that drops most rows: each condition copies the payloads that pass it.
 --
 -- Large tables are sorted by an id that grows with time, before the repository. Their parts then hardly overlap, and FINAL
 -- has little to merge.
+
+CREATE TABLE IF NOT EXISTS ${database}.routed_github_planning AS ${database}.normalized_events ENGINE = Null;
+
+CREATE MATERIALIZED VIEW IF NOT EXISTS ${database}.fill_routed_github_planning TO ${database}.routed_github_planning AS
+SELECT * FROM ${database}.normalized_events
+WHERE source = 'github' AND event_type IN ('membership', 'team', 'organization', 'issues');
+
+CREATE TABLE IF NOT EXISTS ${database}.routed_github_code AS ${database}.normalized_events ENGINE = Null;
+
+CREATE MATERIALIZED VIEW IF NOT EXISTS ${database}.fill_routed_github_code TO ${database}.routed_github_code AS
+SELECT * FROM ${database}.normalized_events
+WHERE source = 'github'
+    AND event_type IN ('pull_request', 'pull_request_review', 'pull_request_review_comment', 'issue_comment', 'push');
+
+CREATE TABLE IF NOT EXISTS ${database}.routed_github_delivery AS ${database}.normalized_events ENGINE = Null;
+
+CREATE MATERIALIZED VIEW IF NOT EXISTS ${database}.fill_routed_github_delivery TO ${database}.routed_github_delivery AS
+SELECT * FROM ${database}.normalized_events
+WHERE source = 'github' AND event_type IN ('deployment_status', 'release', 'workflow_run', 'workflow_job');
+
+CREATE TABLE IF NOT EXISTS ${database}.routed_jira AS ${database}.normalized_events ENGINE = Null;
+
+CREATE MATERIALIZED VIEW IF NOT EXISTS ${database}.fill_routed_jira TO ${database}.routed_jira AS
+SELECT * FROM ${database}.normalized_events
+WHERE source = 'jira';
 
 -- Accounts that caused an event, or that an event counts for.
 CREATE TABLE IF NOT EXISTS ${database}.accounts

@@ -32,7 +32,7 @@ SELECT
     if(account > 0, toString(account), '') AS account_id,
     action = 'added' AS joined,
     version
-FROM ${database}.normalized_events
+FROM ${database}.routed_github_planning
 WHERE (event_type, action) IN (
         ('membership', 'added'), ('membership', 'removed'), ('team', 'deleted'), ('organization', 'member_removed'))
     AND source = 'github' AND (team_id > 0 OR event_type = 'organization') AND (account > 0 OR event_type = 'team');

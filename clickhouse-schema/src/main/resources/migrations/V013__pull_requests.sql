@@ -70,6 +70,6 @@ SELECT
     toUInt64(toUnixTimestamp64Milli(assumeNotNull(updated_at))) * 4194304
         + multiIf((pr).merged, 3, (pr).state = 'closed', 2, action = 'opened', 0, 1) * 524288
         + cityHash64(payload) % 524288 AS version
-FROM ${database}.normalized_events
+FROM ${database}.routed_github_code
 WHERE event_type = 'pull_request' AND source = 'github'
     AND repo_id > 0 AND (pr).id > 0 AND time((pr).created_at) IS NOT NULL AND updated_at IS NOT NULL;

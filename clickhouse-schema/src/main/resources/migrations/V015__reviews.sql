@@ -46,7 +46,7 @@ SELECT
     toUInt64(toUnixTimestamp64Milli(assumeNotNull(updated_at))) * 4194304
         + multiIf(action IN ('deleted', 'dismissed'), 2, action = 'edited', 1, 0) * 524288
         + cityHash64(payload) % 524288 AS version
-FROM ${database}.normalized_events
+FROM ${database}.routed_github_code
 WHERE event_type IN ('pull_request_review', 'pull_request_review_comment', 'issue_comment') AND source = 'github'
     -- Issues have comments as well.
     AND (event_type <> 'issue_comment' OR (body).issue.pull_request.url <> '')

@@ -42,7 +42,7 @@ SELECT
         file -> extract(file, '^(?:.*/)?'),
         arrayConcat((commit).added, (commit).removed, (commit).modified)))) AS folders,
     (4294967295 - (body).repository.pushed_at) * 4294967296 + cityHash64(payload) % 4294967296 AS version
-FROM ${database}.normalized_events
+FROM ${database}.routed_github_code
 WHERE event_type = 'push' AND source = 'github'
     AND repo_id > 0 AND (body).repository.pushed_at > 0 AND startsWith((body).ref, 'refs/heads/')
     AND sha <> '' AND time((commit).timestamp) IS NOT NULL

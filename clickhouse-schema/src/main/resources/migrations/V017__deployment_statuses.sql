@@ -48,7 +48,7 @@ SELECT
         (status).target_url <> '', (status).target_url,
         concat((body).repository.html_url, '/deployments')) AS url,
     toUInt64(toUnixTimestamp64Milli(assumeNotNull(updated_at))) * 4194304 + cityHash64(payload) % 524288 AS version
-FROM ${database}.normalized_events
+FROM ${database}.routed_github_delivery
 WHERE event_type = 'deployment_status' AND source = 'github'
     AND repo_id > 0 AND deployment_id > 0 AND id > 0
     AND time((status).created_at) IS NOT NULL AND updated_at IS NOT NULL

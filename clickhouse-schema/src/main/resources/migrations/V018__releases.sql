@@ -34,5 +34,5 @@ SELECT
     (release).html_url AS url,
     toUInt64(toUnixTimestamp64Milli(assumeNotNull(coalesce(time((release).updated_at), published)))) * 4194304
         + cityHash64(payload) % 524288 AS version
-FROM ${database}.normalized_events
+FROM ${database}.routed_github_delivery
 WHERE event_type = 'release' AND source = 'github' AND repo_id > 0 AND id > 0 AND published IS NOT NULL;

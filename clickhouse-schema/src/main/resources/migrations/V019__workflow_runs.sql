@@ -50,7 +50,7 @@ SELECT
     toUInt64(toUnixTimestamp64Milli(updated_at)) * 4194304
         + multiIf(status = 'completed', 2, status = 'in_progress', 1, 0) * 524288
         + cityHash64(payload) % 524288 AS version
-FROM ${database}.normalized_events
+FROM ${database}.routed_github_delivery
 WHERE event_type = 'workflow_run' AND source = 'github'
     AND repo_id > 0 AND run_id > 0 AND started IS NOT NULL AND updated IS NOT NULL;
 
@@ -100,6 +100,6 @@ SELECT
     if(status = 'completed', time((job).completed_at), NULL) AS completed_at,
     -- A job has no time of its last change, and goes through its statuses once.
     multiIf(status = 'completed', 2, status = 'in_progress', 1, 0) * 524288 + cityHash64(payload) % 524288 AS version
-FROM ${database}.normalized_events
+FROM ${database}.routed_github_delivery
 WHERE event_type = 'workflow_job' AND source = 'github'
     AND repo_id > 0 AND run_id > 0 AND id > 0 AND created IS NOT NULL;

@@ -59,7 +59,7 @@ SELECT
     toUInt64(toUnixTimestamp64Milli(assumeNotNull(updated_at))) * 4194304
         + multiIf(deleted, 3, closed, 2, action = 'opened', 0, 1) * 524288
         + cityHash64(payload) % 524288 AS version
-FROM ${database}.normalized_events
+FROM ${database}.routed_github_planning
 WHERE event_type = 'issues' AND source = 'github' AND (issue).pull_request.url = ''
     AND id > 0 AND time((issue).created_at) IS NOT NULL AND updated_at IS NOT NULL;
 
@@ -104,6 +104,6 @@ SELECT
         + multiIf(deleted, 3, done, 2, event_type = 'jira:issue_created', 0, 1) * 524288
         -- Of two changes at the same time, the later one has the higher id.
         + toUInt64OrZero((body).changelog.id) % 4096 * 128 + cityHash64(payload) % 128 AS version
-FROM ${database}.normalized_events
+FROM ${database}.routed_jira
 WHERE source = 'jira' AND startsWith(event_type, 'jira:issue_')
     AND id > 0 AND time((fields).created) IS NOT NULL AND updated_at IS NOT NULL;

@@ -56,6 +56,6 @@ SELECT
     (item).toString AS to_name,
     (body).issue.fields.status.statusCategory.key AS to_category,
     cityHash64(payload) AS version
-FROM ${database}.normalized_events
+FROM ${database}.routed_jira
 WHERE source = 'jira' AND startsWith(event_type, 'jira:issue_')
     AND field IN ('status', 'resolution') AND issue_id > 0 AND updated_at IS NOT NULL;

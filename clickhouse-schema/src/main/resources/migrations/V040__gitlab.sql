@@ -1,7 +1,13 @@
 -- GitLab's objects, in the tables that V010 describes. V014 and V021 read its events too.
 --
--- Each view is planned at every insert, also without events of GitLab. So they take what they can from the event's
+-- Each view is planned at every insert with an event of GitLab. So they take what they can from the event's
 -- columns, and leave out the columns that GitLab cannot fill.
+
+CREATE TABLE IF NOT EXISTS ${database}.routed_gitlab AS ${database}.normalized_events ENGINE = Null;
+
+CREATE MATERIALIZED VIEW IF NOT EXISTS ${database}.fill_routed_gitlab TO ${database}.routed_gitlab AS
+SELECT * FROM ${database}.normalized_events
+WHERE source = 'gitlab';
 
 CREATE MATERIALIZED VIEW IF NOT EXISTS ${database}.fill_pull_requests_gitlab TO ${database}.pull_requests AS
 WITH
@@ -36,7 +42,7 @@ SELECT
         toUInt64(toUnixTimestamp64Milli(payload_time)) * 2097152
             + multiIf(closed, 1048576, action = 'opened', 0, 524288) + cityHash64(payload) % 524288,
         merged * 0xFFFFFFFFFFFFFFFF) AS version
-FROM ${database}.normalized_events
+FROM ${database}.routed_gitlab
 WHERE event_type = 'merge_request' AND source = 'gitlab' AND repo_id > 0 AND payload_time > 0 AND id > 0
     -- There is no closed_at either, so a later edit would move it.
     AND (closed OR (request).state <> 'closed');
@@ -61,7 +67,7 @@ SELECT
     actor_id = if(is_note, (body).merge_request.author_id, (body).object_attributes.author_id) AS is_by_author,
     if(is_note, 'commented', 'approved') AS state,
     bitNot(toUInt64(toUnixTimestamp64Milli(event_time)) * 4194304 + cityHash64(payload) % 524288) AS version
-FROM ${database}.normalized_events
+FROM ${database}.routed_gitlab
 WHERE source = 'gitlab' AND (is_note OR action IN ('approval', 'approved'))
     AND number > 0 AND NOT (body).object_attributes.system;
 
@@ -90,7 +96,7 @@ FROM
         project Tuple(default_branch String),
         commits Array(Tuple(
             id String, timestamp String, added Array(String), removed Array(String), modified Array(String))))') AS body
-    FROM ${database}.normalized_events
+    FROM ${database}.routed_gitlab
     WHERE source = 'gitlab' AND event_type = 'push' AND repo_id > 0
 )
 ARRAY JOIN (body).commits AS commit, arrayEnumerate((body).commits) AS position
@@ -116,7 +122,7 @@ SELECT
     payload_time AS deployment_created_at,
     ifNull((body).deployable_url, (body).commit_url) AS url,
     bitNot(toUInt64(toUnixTimestamp64Milli(payload_time)) * 4194304 + cityHash64(payload) % 524288) AS version
-FROM ${database}.normalized_events
+FROM ${database}.routed_gitlab
 WHERE source = 'gitlab' AND event_type = 'deployment' AND payload_time > 0 AND id > 0 AND deployment_id > 0;
 
 -- A retried pipeline keeps its id and has no number of the attempt, so its last result counts.
@@ -141,7 +147,7 @@ SELECT
     payload_time AS updated_at,
     (run).url AS url,
     toUInt64(toUnixTimestamp64Milli(payload_time)) * 4194304 + result * 524288 + cityHash64(payload) % 524288 AS version
-FROM ${database}.normalized_events
+FROM ${database}.routed_gitlab
 WHERE event_type = 'pipeline' AND source = 'gitlab' AND repo_id > 0 AND payload_time > 0 AND run_id > 0;
 
 -- Incidents and tasks are work items.
@@ -173,5 +179,5 @@ SELECT
     (issue).url AS url,
     toUInt64(toUnixTimestamp64Milli(payload_time)) * 4194304
         + multiIf(closed, 1048576, action = 'opened', 0, 524288) + cityHash64(payload) % 524288 AS version
-FROM ${database}.normalized_events
+FROM ${database}.routed_gitlab
 WHERE source = 'gitlab' AND event_type IN ('issue', 'work_item') AND repo_id > 0 AND payload_time > 0 AND id > 0;

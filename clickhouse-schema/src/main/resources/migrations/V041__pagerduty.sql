@@ -1,4 +1,11 @@
--- PagerDuty's incidents. Events about notes and responders do not carry the incident, and have no number.
+-- PagerDuty's incidents. V010 explains the route.
+CREATE TABLE IF NOT EXISTS ${database}.routed_pagerduty AS ${database}.normalized_events ENGINE = Null;
+
+CREATE MATERIALIZED VIEW IF NOT EXISTS ${database}.fill_routed_pagerduty TO ${database}.routed_pagerduty AS
+SELECT * FROM ${database}.normalized_events
+WHERE source = 'pagerduty';
+
+-- Events about notes and responders do not carry the incident, and have no number.
 CREATE MATERIALIZED VIEW IF NOT EXISTS ${database}.fill_service_incidents_pagerduty TO ${database}.service_incidents AS
 WITH
     JSONExtract(ifNull(payload, ''), 'event', 'data', 'Tuple(
@@ -15,7 +22,7 @@ SELECT
     if(resolved, payload_time, NULL) AS resolved_at,
     (incident).html_url AS url,
     toUInt64(toUnixTimestamp64Milli(payload_time)) * 4194304 + resolved * 524288 + cityHash64(payload) % 524288 AS version
-FROM ${database}.normalized_events
+FROM ${database}.routed_pagerduty
 WHERE source = 'pagerduty' AND payload_time > 0 AND id > 0
     -- Only the event has the time of the resolution, so a later change must not replace its row.
     AND (resolved OR (incident).status <> 'resolved');

@@ -1,6 +1,6 @@
 -- The tables of objects: each is filled from normalized_events by materialized views, has a version column and no
 -- deduplication window. There is one row per table. `rows` is a SELECT over normalized_events with the columns of the
--- table, as its views would insert them.
+-- table, as its views would insert them. It bypasses the routes (V010), which store nothing.
 WITH
     columns_of AS
     (
@@ -28,7 +28,7 @@ SELECT
                     column -> inserted(column.1, column.2, column.3, view_columns.names),
                     target_columns.definitions),
                 ', '),
-            view.as_select))),
+            replaceRegexpAll(view.as_select, '\\b${database}\\.routed_\\w+', '${database}.normalized_events')))),
         ' UNION ALL ') AS rows
 FROM system.tables AS view
 INNER JOIN system.tables AS target
@@ -39,7 +39,11 @@ INNER JOIN columns_of AS target_columns ON target_columns.table = target.name
 WHERE view.database = '${database}'
     AND view.engine = 'MaterializedView'
     AND has(
-        (SELECT dependencies_table FROM system.tables WHERE database = '${database}' AND name = 'normalized_events'),
+        (
+            SELECT groupArrayArray(dependencies_table)
+            FROM system.tables
+            WHERE database = '${database}' AND (name = 'normalized_events' OR startsWith(name, 'routed_'))
+        ),
         view.name)
     AND match(target.engine_full, 'ReplacingMergeTree\\((''[^'']*'', )*[^'')]')
     -- Only replicated tables have a window unless they set one.

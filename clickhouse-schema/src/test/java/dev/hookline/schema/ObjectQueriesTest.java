@@ -39,7 +39,7 @@ class ObjectQueriesTest {
     database.run(
         "CREATE MATERIALIZED VIEW DB.fill_things_jira TO DB.things AS SELECT org,"
             + " toUInt64OrZero(JSONExtractString(payload, 'id')) AS id, payload_time AS"
-            + " updated_at, 1 AS version FROM DB.normalized_events WHERE source = 'jira'");
+            + " updated_at, 1 AS version FROM DB.routed_jira WHERE source = 'jira'");
   }
 
   @AfterAll
@@ -111,6 +111,22 @@ class ObjectQueriesTest {
 
     assertThat(database.rows("SELECT * FROM DB.things FINAL ORDER BY id")).isEqualTo(right);
     assertThat(comparison()).isEqualTo("3 0 []");
+  }
+
+  /** The sink relies on this after a server was killed between the table and its views. */
+  @Test
+  void aBlockThatIsDroppedAsADuplicateStillPassesItsRoute() {
+    String insert =
+        "INSERT INTO DB.normalized_events (source, event_id, payload) SETTINGS"
+            + " insert_deduplication_token = 'once', deduplicate_blocks_in_dependent_materialized_views = 1"
+            + " VALUES ('jira', 'd', '{\"id\": \"4\"}')";
+    database.run(insert);
+    database.run("DELETE FROM DB.things WHERE id = 4");
+    database.run(insert);
+
+    assertThat(database.rows("SELECT count() FROM DB.normalized_events WHERE event_id = 'd'"))
+        .containsExactly("1");
+    assertThat(database.rows("SELECT count() FROM DB.things WHERE id = 4")).containsExactly("1");
   }
 
   private void event(String source, String id, String time, String payload) {

@@ -87,18 +87,18 @@ class MetricsOfHistoriesTest {
             "SELECT name, if(engine = 'ReplacingMergeTree', 'FINAL', '') FROM system.tables"
                 + " WHERE database = currentDatabase() AND name IN"
                 + " (SELECT table FROM system.columns WHERE database = currentDatabase() AND name = 'org')"
-                + " AND NOT match(name, '^fill_|^[.]inner|event|employee|hook_checks|missed|completeness')")
+                + " AND NOT match(name, '^fill_|^routed_|^[.]inner|event|employee|hook_checks|missed|completeness')")
         .stream()
         .map(table -> DynamicTest.dynamicTest(table, () -> compare(table)));
   }
 
+  /** The audit bypasses the routes, so this also fails if a route drops an event of a view. */
   @Test
-  void auditAndRefillCoverGitLabAndPagerDuty() {
+  void auditAndRefillCoverEveryTableOfObjects() {
     ObjectQueries queries = new ObjectQueries("histories");
     assertThat(database.read(queries.tables() + " FORMAT TSVRaw", Map.of()))
         .map(row -> new ObjectTable(row.get(0), row.get(1), row.get(2), row.get(3), row.get(4)))
-        .filteredOn(table -> table.rows().matches(".*'(gitlab|pagerduty)'.*"))
-        .hasSize(9)
+        .hasSize(14)
         .allSatisfy(
             table -> {
               assertThat(database.run(queries.comparison(table)).get(0)).endsWith(" 0 []");
