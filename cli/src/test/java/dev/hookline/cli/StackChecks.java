@@ -28,6 +28,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -59,6 +60,7 @@ abstract class StackChecks {
       """;
 
   @AutoClose private final AlertsDemo alerts = new AlertsDemo();
+  private Map<String, String> environment = System.getenv();
   private final Path home;
   private final ChildProcess demo;
 
@@ -87,6 +89,7 @@ abstract class StackChecks {
     long before = Long.parseLong(query("SELECT count() FROM v_events"));
     ctrlCStopsEverythingInOrder();
 
+    environment = alerts.environment(environment);
     JsonNode up = good("up", "--detach", "--json");
     assertThat(up.path("endpoints")).isEqualTo(endpoints);
     awaitQuery("SELECT count() FROM v_events", Long.toString(before));
@@ -313,9 +316,6 @@ abstract class StackChecks {
 
   private CommandRun run(String... arguments) {
     return CommandRun.run(
-        home,
-        Path.of(System.getProperty("hookline.dist")),
-        alerts.environment(System.getenv()),
-        arguments);
+        home, Path.of(System.getProperty("hookline.dist")), environment, arguments);
   }
 }

@@ -51,6 +51,7 @@ class UpCommandTest {
   void aPartThatIsUnknownOrNotRunningIsRefused() {
     assertThat(CommandRun.of(home, "up", "--with=reconciler").err())
         .contains("without the reconciler");
-    assertThat(CommandRun.of(home, "up", "--with=other").err()).contains("--with takes reconciler");
+    assertThat(CommandRun.of(home, "up", "--with=other").err())
+        .contains("--with takes outbox and reconciler");
   }
 }
