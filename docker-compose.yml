@@ -76,7 +76,7 @@ services:
     <<: *ours
     image: hookline/gateway:0.1.0-SNAPSHOT
     build: {context: ., dockerfile: ops/images/Dockerfile, target: gateway}
-    # requests under way have up to 19 s
+    # in-flight requests have up to 19 s
     stop_grace_period: 30s
     environment:
       HOOKLINE_LISTEN_HOST: 0.0.0.0
@@ -161,7 +161,7 @@ services:
     image: hookline/dispatcher:0.1.0-SNAPSHOT
     build: {context: ., dockerfile: ops/images/Dockerfile, target: dispatcher}
     profiles: [outbox]
-    # requests under way have 15 s
+    # in-flight requests have 15 s
     stop_grace_period: 30s
     environment:
       HOOKLINE_DISPATCHER_HOST: 0.0.0.0

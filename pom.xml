@@ -7,7 +7,7 @@
   <version>0.1.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Hookline</name>
-  <description>GitHub and Jira webhooks, counted exactly once in ClickHouse.</description>
+  <description>Webhooks of GitHub, GitLab, Jira and PagerDuty, counted exactly once in ClickHouse.</description>
 
   <licenses>
     <license>

@@ -1,5 +1,5 @@
 /**
- * Accepts webhooks and answers 2xx after Kafka has confirmed them. {@link
+ * Accepts webhooks and answers 2xx after Kafka, or the outbox, has confirmed them. {@link
  * dev.hookline.gateway.Gateway} assembles the parts, {@link dev.hookline.gateway.GatewayConfig}
  * describes the settings.
  */

@@ -21,7 +21,7 @@ public final class KafkaAccess implements Serializable {
 
   private static final long serialVersionUID = 1L;
 
-  /** A cluster that asks nobody who he is, without encryption. */
+  /** A cluster without authentication and encryption. */
   public static final KafkaAccess NONE = new KafkaAccess(Map.of());
 
   private static final List<String> PREFIXES = List.of("security.", "sasl.", "ssl.");

@@ -30,12 +30,12 @@ record Answer(
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Duration BUSY_RETRY = Duration.ofSeconds(5);
 
-  /** Kafka has just confirmed the event. */
+  /** The event has just been stored. */
   static Answer accepted(EventIdentity identity) {
     return success(ACCEPTED, "accepted", identity);
   }
 
-  /** Kafka has confirmed the same event with the same body before. */
+  /** The same event with the same body was stored before. */
   static Answer duplicate(EventIdentity identity) {
     return success(200, "duplicate", identity);
   }
