@@ -25,7 +25,7 @@ const problems = element("p", { class: "problems" });
 export const pipelineCard = element("section", { id: "pipeline", class: "card wide" },
   verdict, reason,
   element("div", { class: "drawing" },
-    part(null, "GitHub, Jira", "send webhooks"),
+    part(null, "Providers", "send webhooks"),
     arrow({ accepted_per_second: "{} events/s", refused: "{} refused" }),
     part("gateway", "Gateway", "checks and answers"),
     element("div", { class: "branch" }, arrow({ duplicates: "{} duplicates" }), part("redis", "Redis", "spots duplicates")),

@@ -185,7 +185,7 @@ class WebhookPipelineTest {
   }
 
   @Test
-  void stopsAtATopicThatWasCreatedAnewUntilAPersonDecides() throws Exception {
+  void stopsAtATopicThatWasRecreatedUntilAPersonDecides() throws Exception {
     append(merged("a", now));
     awaitEvents(1);
     String savepoint = job.stop();
@@ -201,7 +201,7 @@ class WebhookPipelineTest {
   }
 
   @Test
-  void stopsWhenTheTopicIsCreatedAnewUnderTheRunningJob() throws Exception {
+  void stopsWhenTheTopicIsRecreatedUnderTheRunningJob() throws Exception {
     append(merged("a", now));
     awaitEvents(1);
     job.awaitCheckpoint(); // else there is no state to which the new topic does not belong

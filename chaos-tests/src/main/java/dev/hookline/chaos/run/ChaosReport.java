@@ -17,7 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The result of a run. Its fields are those of the JSON report; docs/chaos-reference.md explains them. */
+/**
+ * The result of a run. Its fields are those of the JSON report; docs/chaos-reference.md explains
+ * them.
+ */
 public final class ChaosReport {
 
   /** Of one schedule there may be thousands. The evidence has them all. */

@@ -12,13 +12,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RejectedCompleteTest extends HandWrittenHistory {
 
   @Test
-  void anAcceptedRejectThatIsNotToldIsMissing() {
+  void anAcceptedRejectThatIsNotReportedIsMissing() {
     world.rejected.clear();
     assertRed("RejectedComplete");
   }
 
   @Test
-  void aRejectMayBeToldForEachAttemptOfUnknownOutcomeAndNoMore() {
+  void aRejectMayBeReportedForEachAttemptOfUnknownOutcomeAndNoMore() {
     world.rejected.add(rejectOf(UNREADABLE));
     assertThat(violations()).isEmpty();
     world.rejected.add(rejectOf(UNREADABLE));
@@ -26,7 +26,7 @@ class RejectedCompleteTest extends HandWrittenHistory {
   }
 
   @Test
-  void aRejectThatWasTakenTwiceMustBeToldTwice() {
+  void aRejectThatWasTakenTwiceMustBeReportedTwice() {
     world.attempt(UNREADABLE.identity(), Outcome.OK, 202);
     assertRed("RejectedComplete");
     world.rejected.add(rejectOf(UNREADABLE));

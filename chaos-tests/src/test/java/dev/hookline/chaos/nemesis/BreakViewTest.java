@@ -67,7 +67,7 @@ class BreakViewTest {
   }
 
   @Test
-  void aViewThatIsLeftBrokenIsTold() {
+  void aViewThatIsLeftBrokenIsReported() {
     BreakView worker = worker(URI.create("http://127.0.0.1:" + LoopbackPort.free()));
 
     assertThatThrownBy(worker::heal)

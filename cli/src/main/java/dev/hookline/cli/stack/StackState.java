@@ -8,7 +8,7 @@ import java.util.Locale;
  * What a supervisor reports about its stack to other commands.
  *
  * @param phase how far the stack is
- * @param message the step under way, or why it failed; may be empty
+ * @param message the current step, or why it failed; may be empty
  * @param supervisor the process that owns the stack; when it ends, the kernel kills all others
  * @param gatewayConfig the gateway's configuration file
  * @param processes in the order of their start; empty when the stack is down

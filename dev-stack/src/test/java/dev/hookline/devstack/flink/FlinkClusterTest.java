@@ -54,7 +54,7 @@ class FlinkClusterTest {
    * cluster was started with, whatever a build has made of the jar meanwhile.
    */
   @Test
-  void goesOnFromItsStateAfterATaskManagersDeathAndAfterAnewStartOfEverything() throws Exception {
+  void goesOnFromItsStateAfterATaskManagersDeathAndAfterARestartOfEverything() throws Exception {
     long atKill;
     try (FlinkCluster flink = cluster().start()) {
       awaitCheckpointAfter(flink, 0);

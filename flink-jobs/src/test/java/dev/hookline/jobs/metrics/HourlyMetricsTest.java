@@ -128,7 +128,7 @@ class HourlyMetricsTest {
   }
 
   @Test
-  void anEventOfAForgottenHourIsCountedAndToldAndChangesNothing() throws Exception {
+  void anEventOfARemovedHourIsCountedAndReportedAndChangesNothing() throws Exception {
     send(event("a"));
     harness.processWatermark(PURGE);
     assertThat(harness.extractOutputValues()).hasSize(1);

@@ -46,7 +46,7 @@ class TopicGuardTest {
   }
 
   @Test
-  void stopsAtATopicThatWasCreatedAnew() throws Exception {
+  void stopsAtATopicThatWasRecreated() throws Exception {
     OperatorSubtaskState state = stateAfterReading(4, 5);
     assertThatThrownBy(() -> start(state, topic("other", 0, 100)))
         .isInstanceOf(BrokenLogException.class)
@@ -56,7 +56,7 @@ class TopicGuardTest {
   }
 
   @Test
-  void stopsAtATopicThatWasCreatedAnewBeforeTheFirstRecord() throws Exception {
+  void stopsAtATopicThatWasRecreatedBeforeTheFirstRecord() throws Exception {
     OperatorSubtaskState state = stateAfterReading();
     assertThatThrownBy(() -> start(state, topic("other", 0, 0)))
         .isInstanceOf(BrokenLogException.class)
@@ -109,7 +109,7 @@ class TopicGuardTest {
   }
 
   @Test
-  void noCheckpointCompletesAfterTheTopicWasCreatedAnewUnderTheJob() throws Exception {
+  void noCheckpointCompletesAfterTheTopicWasRecreatedUnderTheJob() throws Exception {
     start(null, topic("id", 0, 100));
     read(1);
     FakeTopicLog.show(topic("other", 0, 100));

@@ -181,7 +181,7 @@ class DegradationTest {
   }
 
   @Test
-  void aTopicMadeAnewForgetsWhatWasDoneForTheOldOne() {
+  void aRecreatedTopicForgetsWhatWasDoneForTheOldOne() {
     ProviderClient.Request request = sender.github("push", BODY);
     assertThat(request.send().status()).isEqualTo(202);
     topic.delete();

@@ -63,7 +63,7 @@ abstract class IdempotencyStoreContract {
   }
 
   @Test
-  void theFirstAcquiresAndTheSecondIsToldItIsInFlight() {
+  void theFirstAcquiresAndTheSecondFindsItInFlight() {
     acquire();
     assertThat(store.claim(key).join()).isInstanceOf(InFlight.class);
   }

@@ -188,7 +188,7 @@ abstract class KafkaEventPublisherContract {
   }
 
   @Test
-  void aTopicThatIsMissingIsSaidAndOneMadeAnewHasAnotherId() {
+  void aTopicThatIsMissingIsReportedAndARecreatedOneHasAnotherId() {
     try (TopicWatch watch =
         new TopicWatch(
             Settings.of(

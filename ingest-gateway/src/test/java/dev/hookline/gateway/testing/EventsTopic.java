@@ -24,7 +24,9 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
-/** The topic that gateways publish to: made, made anew, and read from when this object was made. */
+/**
+ * The topic that gateways publish to: created, recreated, and read from when this object was made.
+ */
 public final class EventsTopic {
 
   /** Above any pause of a slow machine. */

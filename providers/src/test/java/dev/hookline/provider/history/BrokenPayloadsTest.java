@@ -84,7 +84,7 @@ class BrokenPayloadsTest {
       addBroken("jira", example.eventType(), example.body(), FAULTS.size());
     }
     Map<String, Integer> seen = new HashMap<>();
-    for (History history : Histories.all().values()) {
+    for (GoldenHistory history : Histories.all().values()) {
       for (Webhook webhook : history.webhooks()) {
         JsonNode body = JSON.readTree(webhook.body());
         String kind = webhook.source() + webhook.eventType() + body.path("action").asText();
@@ -110,7 +110,7 @@ class BrokenPayloadsTest {
       byte[] bytes = copy.toString().replace("\"FAULT\"", fault).getBytes(UTF_8);
       String org = "org" + accepted;
       Webhook webhook = new Webhook(source, eventType, "e", NOW, bytes);
-      NormalizeResult result = History.normalize(org, webhook, NOW);
+      NormalizeResult result = GoldenHistory.normalize(org, webhook, NOW);
       result.match(
           event -> {
             rows.add(EventDatabase.row(event.event()));

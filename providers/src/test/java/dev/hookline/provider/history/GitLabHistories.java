@@ -14,7 +14,7 @@ final class GitLabHistories {
         GitLabHistories::incident);
   }
 
-  private static void leadTime(History h) {
+  private static void leadTime(GoldenHistory h) {
     GitLabProject api = new GitLabProject(h);
     api.push("1 08:00", "main", "a1", "1 07:00");
     api.push("2 08:30", "cart", "b1", "2 08:00");
@@ -44,7 +44,7 @@ final class GitLabHistories {
         "2 13:55 success true");
   }
 
-  private static void closed(History h) {
+  private static void closed(GoldenHistory h) {
     GitLabProject api = new GitLabProject(h);
     api.mergeRequest("2 09:00", "open", "opened", "{}");
     api.mergeRequest("2 10:00", "close", "closed", "{}");
@@ -54,7 +54,7 @@ final class GitLabHistories {
         "closed 2 09:00 2 10:00 -");
   }
 
-  private static void pipelines(History h) {
+  private static void pipelines(GoldenHistory h) {
     GitLabProject api = new GitLabProject(h);
     api.pipeline("2 09:01", 1, "running");
     api.pipeline("2 09:05", 1, "failed");
@@ -68,7 +68,7 @@ final class GitLabHistories {
         "pipeline pull_request - -");
   }
 
-  private static void incident(History h) {
+  private static void incident(GoldenHistory h) {
     GitLabProject api = new GitLabProject(h);
     long id = h.deploy("2 10:00", h.push("2 09:00")).id();
     api.deployment("2 11:00", id, "success", "a1");

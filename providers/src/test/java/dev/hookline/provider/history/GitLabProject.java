@@ -7,7 +7,7 @@ import java.time.format.DateTimeFormatter;
  * Adds the webhooks of the project {@code group/api} to a history, with all three of GitLab's time
  * formats.
  */
-record GitLabProject(History history) {
+record GitLabProject(GoldenHistory history) {
 
   static final String AUTHOR = "{'id':1,'username':'ada'}";
   static final String REVIEWER = "{'id':2,'username':'bob'}";
@@ -28,7 +28,7 @@ record GitLabProject(History history) {
         'user_id':1,'user_username':'ada','ref':'refs/heads/%s',
         'commits':[{'id':'%s','timestamp':'%s','added':[],'modified':['src/a.rb'],'removed':[]}]
         """
-            .formatted(branch, sha, History.at(writtenAt)));
+            .formatted(branch, sha, GoldenHistory.at(writtenAt)));
   }
 
   /** Changes the merge request that was opened at {@code 2 09:00}. Its last commit is b1. */
@@ -52,7 +52,7 @@ record GitLabProject(History history) {
         'user':%s,'merge_request':{'id':90,'iid':4,'author_id':1},
         'object_attributes':{'id':%d,'action':'create','system':false,'updated_at':'%s'}
         """
-            .formatted(user, id, UTC.format(History.at(at))));
+            .formatted(user, id, UTC.format(GoldenHistory.at(at))));
   }
 
   void deployment(String at, long id, String status, String sha) {
@@ -63,12 +63,13 @@ record GitLabProject(History history) {
         'user':%s,'deployment_id':%d,'status':'%s','status_changed_at':'%s','deployable_url':null,
         'environment':'eu','environment_tier':'production','commit_url':'https://git.test/-/commit/%s'
         """
-            .formatted(AUTHOR, id, status, LOCAL.format(History.at(at)), sha));
+            .formatted(AUTHOR, id, status, LOCAL.format(GoldenHistory.at(at)), sha));
   }
 
   /** Changes a pipeline that was created at {@code 2 09:00}. */
   void pipeline(String at, int id, String status) {
-    String finished = status.equals("running") ? "null" : "'" + UTC.format(History.at(at)) + "'";
+    String finished =
+        status.equals("running") ? "null" : "'" + UTC.format(GoldenHistory.at(at)) + "'";
     send(
         "pipeline",
         at,
@@ -89,7 +90,7 @@ record GitLabProject(History history) {
         'state':'%s','description':'%s','created_at':'2026-03-03T09:00:00.000Z','updated_at':'%s',
         'due_date':'2026-03-09','moved_to_id':null,'assignee_ids':[2],'labels':[{'title':'api'}]}
         """
-            .formatted(AUTHOR, action, state, description, History.at(at)));
+            .formatted(AUTHOR, action, state, description, GoldenHistory.at(at)));
   }
 
   private static String mergeRequestFields(
@@ -99,7 +100,7 @@ record GitLabProject(History history) {
         'state':'%s','created_at':'2026-03-02 09:00:00 UTC','updated_at':'%s','source_project_id':7,
         'source_branch':'cart','target_branch':'main','merge_commit_sha':null,'last_commit':{'id':'b1'}}
         """
-        .formatted(user, action, state, UTC.format(History.at(updatedAt)));
+        .formatted(user, action, state, UTC.format(GoldenHistory.at(updatedAt)));
   }
 
   private void send(String kind, String at, String fields) {

@@ -7,9 +7,9 @@ import java.util.function.Consumer;
 /** All histories, by what each one shows. */
 final class Histories {
 
-  private final Map<String, History> byName = new LinkedHashMap<>();
+  private final Map<String, GoldenHistory> byName = new LinkedHashMap<>();
 
-  static Map<String, History> all() {
+  static Map<String, GoldenHistory> all() {
     Histories histories = new Histories();
     DeploymentHistories.addTo(histories);
     PullRequestHistories.addTo(histories);
@@ -22,9 +22,9 @@ final class Histories {
   }
 
   /** Lets the story happen in an organisation of its own. */
-  void add(String name, Consumer<History> story) {
+  void add(String name, Consumer<GoldenHistory> story) {
     int id = byName.size() + 1;
-    History history = new History("company" + id, id);
+    GoldenHistory history = new GoldenHistory("company" + id, id);
     story.accept(history);
     if (byName.put(name, history) != null) {
       throw new IllegalArgumentException("two histories are called " + name);

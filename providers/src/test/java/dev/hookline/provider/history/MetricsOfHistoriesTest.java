@@ -30,7 +30,7 @@ class MetricsOfHistoriesTest {
   @RegisterExtension static final DevStackExtension STACK = DevStackExtension.with(Part.CLICKHOUSE);
 
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final Map<String, History> HISTORIES = Histories.all();
+  private static final Map<String, GoldenHistory> HISTORIES = Histories.all();
 
   /** Each is the seed of its order, and the end of the organisations' names. */
   private static final List<Integer> COPIES = List.of(1, 2);
@@ -44,7 +44,7 @@ class MetricsOfHistoriesTest {
     database = new EventDatabase(STACK.clickHouse(), "histories");
     List<String> events = new ArrayList<>();
     List<String> catalogs = new ArrayList<>();
-    for (History history : HISTORIES.values()) {
+    for (GoldenHistory history : HISTORIES.values()) {
       history.events(history.org()).forEach(event -> events.add(EventDatabase.row(event)));
       catalogs.add(catalog(history, history.org()));
     }
@@ -52,7 +52,7 @@ class MetricsOfHistoriesTest {
     for (int copy : COPIES) {
       Random random = new Random(copy);
       List<String> shuffled = new ArrayList<>();
-      for (History history : HISTORIES.values()) {
+      for (GoldenHistory history : HISTORIES.values()) {
         String org = history.org() + "-" + copy;
         history.lateEvents(org, random).forEach(event -> shuffled.add(EventDatabase.row(event)));
         catalogs.add(catalog(history, org));
@@ -106,7 +106,7 @@ class MetricsOfHistoriesTest {
             });
   }
 
-  private static void check(History history) {
+  private static void check(GoldenHistory history) {
     Map<String, List<String>> rows = new LinkedHashMap<>();
     history.expected().keySet().forEach(sql -> rows.put(sql, history.rows(database, sql)));
     assertThat(rows).isEqualTo(history.expected());
@@ -124,7 +124,7 @@ class MetricsOfHistoriesTest {
     assertThat(database.run("SELECT count() > 0 FROM " + table)).containsExactly("1");
   }
 
-  private static String catalog(History history, String org) {
+  private static String catalog(GoldenHistory history, String org) {
     return JSON.createObjectNode().put("org", org).put("document", history.catalog()).toString();
   }
 }

@@ -43,12 +43,13 @@ final class PagerDutyHistories {
         });
   }
 
-  private static void deployBothWithOneId(History h) {
+  private static void deployBothWithOneId(GoldenHistory h) {
     long id = h.deploy("2 10:00", h.push("2 09:00")).id();
     new GitLabProject(h).deployment("2 11:00", id, "success", "a1");
   }
 
-  private static void incident(History h, String at, String service, String change, String status) {
+  private static void incident(
+      GoldenHistory h, String at, String service, String change, String status) {
     h.receive(
         "pagerduty",
         "incident." + change,
@@ -58,6 +59,6 @@ final class PagerDutyHistories {
         'data':{'id':'Q1ABC','type':'incident','number':12,'title':'Slow','status':'%s',
         'created_at':'2026-03-03T09:00:00Z','service':{'id':'P2DEF','summary':'%s'}}}}
         """
-            .formatted(change, History.at(at), status, service));
+            .formatted(change, GoldenHistory.at(at), status, service));
   }
 }

@@ -60,7 +60,7 @@ class PanelsOfHistoryTest {
             .events(2_500, 1)
             .recentShare(0.3)
             .webhooks()
-            .map(webhook -> History.normalize("acme", webhook, webhook.at()))
+            .map(webhook -> GoldenHistory.normalize("acme", webhook, webhook.at()))
             .map(Bodies::event)
             .map(EventDatabase::row)
             .toList());

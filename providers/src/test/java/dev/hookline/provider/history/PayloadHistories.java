@@ -1,6 +1,6 @@
 package dev.hookline.provider.history;
 
-import static dev.hookline.provider.history.History.at;
+import static dev.hookline.provider.history.GoldenHistory.at;
 
 import dev.hookline.devstack.organisation.PullRequest.MergeMethod;
 import dev.hookline.devstack.organisation.User;

@@ -5,7 +5,7 @@ import dev.hookline.sink.clickhouse.internal.settings.ConnectionSettings;
 import dev.hookline.sink.clickhouse.internal.settings.HiddenPassword;
 import dev.hookline.sink.clickhouse.internal.settings.RetryPolicy;
 import dev.hookline.sink.clickhouse.internal.settings.SinkSettings;
-import dev.hookline.sink.clickhouse.internal.settings.Target;
+import dev.hookline.sink.clickhouse.internal.settings.TargetTable;
 import dev.hookline.sink.clickhouse.internal.writer.WriterFactory;
 import java.net.URI;
 import java.time.Duration;
@@ -231,7 +231,7 @@ public final class ClickHouseSinkBuilder<T> {
         new SinkSettings(
             new ConnectionSettings(
                 endpoint, user, password, requestTimeout, serverSettings, caCertificate),
-            new Target(database, table, schema, partitionExpression),
+            new TargetTable(database, table, schema, partitionExpression),
             deliveryMode,
             BlockLimits.of(maxBlockRows, maxBlockBytes),
             RetryPolicy.withBudget(retryBudget),

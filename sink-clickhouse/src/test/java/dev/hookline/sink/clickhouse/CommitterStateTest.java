@@ -15,7 +15,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /**
  * A checkpoint that an earlier release wrote is restored: the bytes of its blocks go into the table
  * as they are. The file is the committer's whole state, Flink's part of it as well; it is never
- * written anew: a later format gets a file of its own.
+ * rewritten: a later format gets a file of its own.
  */
 class CommitterStateTest {
   @RegisterExtension static final DevStackExtension STACK = DevStackExtension.with(Part.CLICKHOUSE);

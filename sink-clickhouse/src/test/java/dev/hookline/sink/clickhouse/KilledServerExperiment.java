@@ -10,7 +10,7 @@ import dev.hookline.sink.clickhouse.internal.check.ViewRepair;
 import dev.hookline.sink.clickhouse.internal.client.InsertOutcome.Written;
 import dev.hookline.sink.clickhouse.internal.client.ServerConnection;
 import dev.hookline.sink.clickhouse.internal.client.VerifiedBlocks;
-import dev.hookline.sink.clickhouse.internal.settings.Target;
+import dev.hookline.sink.clickhouse.internal.settings.TargetTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -59,7 +59,7 @@ class KilledServerExperiment {
       server.run(
           "CREATE MATERIALIZED VIEW $db.killed_view TO $db.killed_counts AS SELECT n % 2 AS parity,"
               + " count() AS c, ingest_block FROM $db.killed GROUP BY parity, ingest_block");
-      Target target = server.target("killed", NUMBERED, "");
+      TargetTable target = server.target("killed", NUMBERED, "");
       for (int kill = 0; kill < kills; kill++) {
         CountDownLatch begun = new CountDownLatch(WRITERS);
         List<Future<SealedBlock>> writers = new ArrayList<>();
@@ -89,8 +89,8 @@ class KilledServerExperiment {
     }
   }
 
-  private SealedBlock writeUntilNoAnswer(TestServer server, Target target, CountDownLatch begun)
-      throws Exception {
+  private SealedBlock writeUntilNoAnswer(
+      TestServer server, TargetTable target, CountDownLatch begun) throws Exception {
     try (ServerConnection connection = server.connection(target)) {
       while (true) {
         SealedBlock block = block();
@@ -103,7 +103,7 @@ class KilledServerExperiment {
     }
   }
 
-  private void again(TestServer server, Target target, SealedBlock block) throws Exception {
+  private void again(TestServer server, TargetTable target, SealedBlock block) throws Exception {
     try (ServerConnection connection = server.connection(target)) {
       ViewRepair views = new ViewRepair(connection, target);
       VerifiedBlocks blocks =

@@ -7,7 +7,7 @@ import dev.hookline.devstack.clickhouse.ClickHouseServer;
 import dev.hookline.sink.clickhouse.internal.client.ServerConnection;
 import dev.hookline.sink.clickhouse.internal.settings.ConnectionSettings;
 import dev.hookline.sink.clickhouse.internal.settings.HiddenPassword;
-import dev.hookline.sink.clickhouse.internal.settings.Target;
+import dev.hookline.sink.clickhouse.internal.settings.TargetTable;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -74,12 +74,12 @@ public final class TestServer implements AutoCloseable {
   }
 
   /** The table as a sink's target. */
-  public Target target(String table, TableSchema schema, String partitionExpression) {
-    return new Target(database, table, schema, partitionExpression);
+  public TargetTable target(String table, TableSchema schema, String partitionExpression) {
+    return new TargetTable(database, table, schema, partitionExpression);
   }
 
   /** A connection to write {@code target}. */
-  public ServerConnection connection(Target target) {
+  public ServerConnection connection(TargetTable target) {
     return new ServerConnection(
         new ConnectionSettings(
             URI.create(clickHouse.httpUrl()),

@@ -3,7 +3,7 @@ package dev.hookline.sink.clickhouse.internal.check;
 import dev.hookline.sink.clickhouse.Column;
 import dev.hookline.sink.clickhouse.DeliveryMode;
 import dev.hookline.sink.clickhouse.TableSchema;
-import dev.hookline.sink.clickhouse.internal.settings.Target;
+import dev.hookline.sink.clickhouse.internal.settings.TargetTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +16,7 @@ final class TableRules {
 
   private static final Set<String> NOT_INSERTABLE = Set.of("MATERIALIZED", "ALIAS");
 
-  private final Target target;
+  private final TargetTable target;
   private final TableInfo table;
   private final String configuredPartitionKey;
   private final DeliveryMode mode;
@@ -27,7 +27,8 @@ final class TableRules {
    *
    * @param configuredPartitionKey the sink's partition key in the server's spelling
    */
-  TableRules(Target target, TableInfo table, String configuredPartitionKey, DeliveryMode mode) {
+  TableRules(
+      TargetTable target, TableInfo table, String configuredPartitionKey, DeliveryMode mode) {
     this.target = target;
     this.table = table;
     this.configuredPartitionKey = configuredPartitionKey;

@@ -7,7 +7,7 @@ import dev.hookline.sink.clickhouse.internal.client.QueryFailedException;
 import dev.hookline.sink.clickhouse.internal.client.Retries;
 import dev.hookline.sink.clickhouse.internal.client.ServerConnection;
 import dev.hookline.sink.clickhouse.internal.settings.RetryPolicy;
-import dev.hookline.sink.clickhouse.internal.settings.Target;
+import dev.hookline.sink.clickhouse.internal.settings.TargetTable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,11 +22,12 @@ final class TargetCheck {
   private static final Logger LOG = LoggerFactory.getLogger(TargetCheck.class);
 
   private final ServerConnection server;
-  private final Target target;
+  private final TargetTable target;
   private final DeliveryMode mode;
   private final RetryPolicy retryPolicy;
 
-  TargetCheck(ServerConnection server, Target target, DeliveryMode mode, RetryPolicy retryPolicy) {
+  TargetCheck(
+      ServerConnection server, TargetTable target, DeliveryMode mode, RetryPolicy retryPolicy) {
     this.server = server;
     this.target = target;
     this.mode = mode;
@@ -83,13 +84,13 @@ final class TargetCheck {
   private ServerInfo runOnce()
       throws TargetRefusedException, QueryFailedException, InterruptedException {
     ServerInfo info = ServerInfo.read(server);
-    Catalog catalog = new Catalog(server);
-    TableInfo table = catalog.table(new TableName(target.database(), target.table()));
-    String partitionKey = catalog.spelled(target.partitionExpression());
+    SystemTables systemTables = new SystemTables(server);
+    TableInfo table = systemTables.table(new TableName(target.database(), target.table()));
+    String partitionKey = systemTables.spelled(target.partitionExpression());
     List<String> problems = new ArrayList<>(info.problems());
     problems.addAll(new TableRules(target, table, partitionKey, mode).problems());
     if (table.isMergeTree()) {
-      for (ViewInfo view : catalog.viewsBehind(table)) {
+      for (ViewInfo view : systemTables.viewsBehind(table)) {
         problems.addAll(new ViewRules(view, table, mode).problems());
       }
     }

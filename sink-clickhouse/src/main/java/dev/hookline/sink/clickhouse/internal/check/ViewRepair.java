@@ -7,7 +7,7 @@ import dev.hookline.sink.clickhouse.internal.client.DependentViews;
 import dev.hookline.sink.clickhouse.internal.client.QueryFailedException;
 import dev.hookline.sink.clickhouse.internal.client.ServerConnection;
 import dev.hookline.sink.clickhouse.internal.settings.ReservedSettings;
-import dev.hookline.sink.clickhouse.internal.settings.Target;
+import dev.hookline.sink.clickhouse.internal.settings.TargetTable;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -32,7 +32,7 @@ public final class ViewRepair implements DependentViews {
   private static final Duration MAX_AGE = Duration.ofSeconds(5);
 
   private final ServerConnection server;
-  private final Target table;
+  private final TargetTable table;
 
   /** Null before the first block. */
   private List<ViewInfo> views;
@@ -40,7 +40,7 @@ public final class ViewRepair implements DependentViews {
   private long viewsReadAt;
 
   /** Repairs the views behind {@code table}. */
-  public ViewRepair(ServerConnection server, Target table) {
+  public ViewRepair(ServerConnection server, TargetTable table) {
     this.server = server;
     this.table = table;
   }
@@ -68,9 +68,9 @@ public final class ViewRepair implements DependentViews {
   private void readViews() throws QueryFailedException, InterruptedException {
     long now = System.nanoTime();
     if (views == null || now - viewsReadAt > MAX_AGE.toNanos()) {
-      Catalog catalog = new Catalog(server);
+      SystemTables systemTables = new SystemTables(server);
       TableName name = new TableName(table.database(), table.table());
-      views = catalog.viewsBehind(catalog.table(name));
+      views = systemTables.viewsBehind(systemTables.table(name));
       viewsReadAt = now;
     }
   }

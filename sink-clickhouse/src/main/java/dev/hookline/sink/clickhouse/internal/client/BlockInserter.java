@@ -3,7 +3,7 @@ package dev.hookline.sink.clickhouse.internal.client;
 import dev.hookline.sink.clickhouse.BlockNotWrittenException;
 import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
 import dev.hookline.sink.clickhouse.internal.client.InsertOutcome.Failed;
-import dev.hookline.sink.clickhouse.internal.settings.Target;
+import dev.hookline.sink.clickhouse.internal.settings.TargetTable;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
@@ -19,7 +19,7 @@ public final class BlockInserter implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(BlockInserter.class);
 
   private final InsertAttempt attempts;
-  private final Target target;
+  private final TargetTable target;
   private final Supplier<Retries> retries;
   private final RefusedBlocks refusedBlocks;
   private final InsertMetrics metrics;
@@ -32,7 +32,7 @@ public final class BlockInserter implements AutoCloseable {
    */
   public BlockInserter(
       InsertAttempt attempts,
-      Target target,
+      TargetTable target,
       Supplier<Retries> retries,
       RefusedBlocks refusedBlocks,
       InsertMetrics metrics) {

@@ -2,7 +2,7 @@ package dev.hookline.sink.clickhouse.internal.client;
 
 import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
 import dev.hookline.sink.clickhouse.internal.client.InsertOutcome.Failed;
-import dev.hookline.sink.clickhouse.internal.settings.Target;
+import dev.hookline.sink.clickhouse.internal.settings.TargetTable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -42,7 +42,7 @@ public final class RefusedBlocks {
    *
    * @return where the block is, or why it was not saved; part of an error message
    */
-  String save(SealedBlock block, Target target, Failed why) {
+  String save(SealedBlock block, TargetTable target, Failed why) {
     if (folder.isEmpty()) {
       return "to save such blocks for inspection, set refusedBlocksFolder()";
     }
@@ -75,7 +75,7 @@ public final class RefusedBlocks {
     }
   }
 
-  private static String description(SealedBlock block, Target target, Failed why) {
+  private static String description(SealedBlock block, TargetTable target, Failed why) {
     return """
         block: %s
         table: %s

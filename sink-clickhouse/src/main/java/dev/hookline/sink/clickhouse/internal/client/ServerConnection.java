@@ -13,7 +13,7 @@ import dev.hookline.sink.clickhouse.internal.client.InsertOutcome.Written;
 import dev.hookline.sink.clickhouse.internal.row.ColumnTypes;
 import dev.hookline.sink.clickhouse.internal.settings.ConnectionSettings;
 import dev.hookline.sink.clickhouse.internal.settings.ReservedSettings;
-import dev.hookline.sink.clickhouse.internal.settings.Target;
+import dev.hookline.sink.clickhouse.internal.settings.TargetTable;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;
@@ -52,7 +52,7 @@ public final class ServerConnection implements BlockStore, AutoCloseable {
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
 
   private final ConnectionSettings settings;
-  private final Target target;
+  private final TargetTable target;
   private final ExecutorService requests =
       new ThreadPoolExecutor(
           0,
@@ -70,7 +70,7 @@ public final class ServerConnection implements BlockStore, AutoCloseable {
   private boolean closed;
 
   /** A connection for inserts into {@code target}. The first request opens it. */
-  public ServerConnection(ConnectionSettings settings, Target target) {
+  public ServerConnection(ConnectionSettings settings, TargetTable target) {
     this.settings = settings;
     this.target = target;
   }

@@ -21,7 +21,7 @@ import java.util.Objects;
  */
 public record SinkSettings(
     ConnectionSettings connection,
-    Target target,
+    TargetTable target,
     DeliveryMode deliveryMode,
     BlockLimits blocks,
     RetryPolicy retries,

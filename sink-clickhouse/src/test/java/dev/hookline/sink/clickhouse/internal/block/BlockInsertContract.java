@@ -17,7 +17,7 @@ import dev.hookline.sink.clickhouse.internal.client.InsertOutcome.Written;
 import dev.hookline.sink.clickhouse.internal.client.ServerConnection;
 import dev.hookline.sink.clickhouse.internal.client.VerifiedBlocks;
 import dev.hookline.sink.clickhouse.internal.settings.BlockLimits;
-import dev.hookline.sink.clickhouse.internal.settings.Target;
+import dev.hookline.sink.clickhouse.internal.settings.TargetTable;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -53,7 +53,7 @@ abstract class BlockInsertContract {
 
   @Test
   void aBlockThatIsSentTwiceIsInTableAndViewOnce() throws Exception {
-    Target target = tables.create("twice", NUMBERED);
+    TargetTable target = tables.create("twice", NUMBERED);
     server.run(
         "CREATE TABLE $db.twice_counts (c UInt64) ENGINE = MergeTree ORDER BY tuple()"
             + " SETTINGS non_replicated_deduplication_window = 10000");
@@ -72,7 +72,7 @@ abstract class BlockInsertContract {
   /** Equal rows in two blocks are two deliveries of the stream, and not one that came twice. */
   @Test
   void keepsEqualRowsUnderTwoTokens() throws Exception {
-    Target target = tables.create("two_tokens", NUMBERED);
+    TargetTable target = tables.create("two_tokens", NUMBERED);
 
     tables.insert(target, TestBlocks.of(NUMBERED, numbers(10), NUMBER));
     tables.insert(target, TestBlocks.of(NUMBERED, numbers(10), NUMBER));
@@ -82,7 +82,7 @@ abstract class BlockInsertContract {
 
   @Test
   void aFullBlockIsOnePart() throws Exception {
-    Target target = tables.create("one_part", NUMBERED);
+    TargetTable target = tables.create("one_part", NUMBERED);
     server.run("SYSTEM STOP MERGES $db.one_part");
     SealedBlock block = TestBlocks.of(NUMBERED, numbers(BlockLimits.DEFAULT.maxRows()), NUMBER);
 
@@ -99,7 +99,7 @@ abstract class BlockInsertContract {
 
   @Test
   void rowsOfEqualKeyAreNotMergedInsideABlock() throws Exception {
-    Target target = tables.create("no_merge", NUMBERED, "ReplacingMergeTree ORDER BY n");
+    TargetTable target = tables.create("no_merge", NUMBERED, "ReplacingMergeTree ORDER BY n");
     server.run("SYSTEM STOP MERGES $db.no_merge");
 
     tables.insert(target, TestBlocks.of(NUMBERED, Collections.nCopies(5, 1), NUMBER));
@@ -110,7 +110,7 @@ abstract class BlockInsertContract {
 
   @Test
   void aBlockSealedBeforeAColumnWasAddedIsStillWritten() throws Exception {
-    Target target = tables.create("add_column", NUMBERED);
+    TargetTable target = tables.create("add_column", NUMBERED);
     SealedBlock block = TestBlocks.of(NUMBERED, numbers(3), NUMBER);
     server.run("ALTER TABLE $db.add_column ADD COLUMN first String DEFAULT 'd' FIRST");
 
@@ -122,7 +122,7 @@ abstract class BlockInsertContract {
   @Test
   void aDroppedColumnIsAnErrorAndNotASilentLoss() throws Exception {
     TableSchema two = TableSchema.of(Column.of("n", "UInt32"), Column.of("extra", "String"));
-    Target target = tables.create("drop_column", two);
+    TargetTable target = tables.create("drop_column", two);
     SealedBlock block =
         TestBlocks.of(two, numbers(3), (v, row) -> row.integer("n", v).string("extra", "x"));
     server.run("ALTER TABLE $db.drop_column DROP COLUMN extra");
@@ -136,7 +136,7 @@ abstract class BlockInsertContract {
 
   @Test
   void aTableThatWasDroppedIsAMisconfiguration() throws Exception {
-    Target target = new Target(server.database(), "nowhere", NUMBERED, "");
+    TargetTable target = new TargetTable(server.database(), "nowhere", NUMBERED, "");
 
     InsertOutcome outcome = tables.insert(target, TestBlocks.of(NUMBERED, numbers(1), NUMBER));
 
@@ -150,7 +150,7 @@ abstract class BlockInsertContract {
    */
   @Test
   void writesABlockWhoseTokenIsRememberedWithoutItsRows() throws Exception {
-    Target target = tables.create("remembered", NUMBERED);
+    TargetTable target = tables.create("remembered", NUMBERED);
     SealedBlock block = TestBlocks.of(NUMBERED, numbers(40), NUMBER);
     tables.insert(target, block);
     server.run("ALTER TABLE $db.remembered DELETE WHERE 1 SETTINGS mutations_sync = 1");
@@ -175,7 +175,7 @@ abstract class BlockInsertContract {
   /** The same in a view: what it made of the block is remembered and gone. */
   @Test
   void fillsAViewThatRemembersABlockWithoutItsRows() throws Exception {
-    Target target = tables.create("half", NUMBERED, "ReplacingMergeTree ORDER BY n");
+    TargetTable target = tables.create("half", NUMBERED, "ReplacingMergeTree ORDER BY n");
     String keyed =
         "CREATE TABLE $db.%s (parity UInt8, ingest_block UUID, c UInt64) ENGINE ="
             + " ReplacingMergeTree ORDER BY (parity, ingest_block) SETTINGS "
@@ -219,7 +219,7 @@ abstract class BlockInsertContract {
   /** Such a table has no window, so each insert of a block writes its rows. */
   @Test
   void fillsATableOfObjectsThatLacksABlock() throws Exception {
-    Target target = tables.create("events", NUMBERED, "ReplacingMergeTree ORDER BY n");
+    TargetTable target = tables.create("events", NUMBERED, "ReplacingMergeTree ORDER BY n");
     String versioned =
         "CREATE TABLE $db.%s (n UInt32, version UInt8) ENGINE = ReplacingMergeTree(version) ORDER BY"
             + " n SETTINGS non_replicated_deduplication_window = 0";
@@ -258,7 +258,7 @@ abstract class BlockInsertContract {
    */
   @Test
   void fillsAViewWithOneBlockDespiteItsOwnSettings() throws Exception {
-    Target target = tables.create("wide", NUMBERED, "ReplacingMergeTree ORDER BY n");
+    TargetTable target = tables.create("wide", NUMBERED, "ReplacingMergeTree ORDER BY n");
     server.run(
         "CREATE TABLE $db.wide_rows (n UInt32, k UInt8, ingest_block UUID) ENGINE ="
             + " ReplacingMergeTree ORDER BY (n, k, ingest_block) SETTINGS "

@@ -9,7 +9,7 @@ import dev.hookline.sink.clickhouse.Column;
 import dev.hookline.sink.clickhouse.TableSchema;
 import dev.hookline.sink.clickhouse.TestServer;
 import dev.hookline.sink.clickhouse.internal.client.InsertOutcome.Written;
-import dev.hookline.sink.clickhouse.internal.settings.Target;
+import dev.hookline.sink.clickhouse.internal.settings.TargetTable;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -105,7 +105,7 @@ class BlockValuesTest {
             .mapToObj(i -> Column.of("c" + i, CASES.get(i).type()))
             .toArray(Column[]::new);
     TableSchema schema = TableSchema.of(columns);
-    Target target = tables.create("every_type", schema);
+    TargetTable target = tables.create("every_type", schema);
     List<Object> row = new ArrayList<>();
     CASES.forEach(one -> row.add(one.value()));
     SealedBlock block =
@@ -141,7 +141,7 @@ class BlockValuesTest {
             Column.of("f", "Float64"),
             Column.of("t", "DateTime64(3, 'UTC')"),
             Column.of("a", "Array(Nullable(String))"));
-    Target target = tables.create("random_rows", schema);
+    TargetTable target = tables.create("random_rows", schema);
     List<List<Object>> rows = new ArrayList<>();
     for (int n = 0; n < 1000; n++) {
       rows.add(

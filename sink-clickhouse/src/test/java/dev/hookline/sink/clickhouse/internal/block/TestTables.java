@@ -4,7 +4,7 @@ import dev.hookline.sink.clickhouse.TableSchema;
 import dev.hookline.sink.clickhouse.TestServer;
 import dev.hookline.sink.clickhouse.internal.client.InsertOutcome;
 import dev.hookline.sink.clickhouse.internal.client.ServerConnection;
-import dev.hookline.sink.clickhouse.internal.settings.Target;
+import dev.hookline.sink.clickhouse.internal.settings.TargetTable;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -23,7 +23,7 @@ final class TestTables {
   }
 
   /** Creates a table that keeps duplicates. */
-  Target create(String name, TableSchema schema) {
+  TargetTable create(String name, TableSchema schema) {
     return create(name, schema, "MergeTree ORDER BY tuple()");
   }
 
@@ -32,7 +32,7 @@ final class TestTables {
    *
    * @param engine with its ORDER BY
    */
-  Target create(String name, TableSchema schema, String engine) {
+  TargetTable create(String name, TableSchema schema, String engine) {
     StringBuilder ddl = new StringBuilder("CREATE TABLE $db." + name + " (");
     schema.columns().forEach(c -> ddl.append(c.name() + " " + c.type() + ", "));
     ddl.append("ingest_block UUID) ENGINE = ").append(engine);
@@ -42,7 +42,7 @@ final class TestTables {
   }
 
   /** Tries once to insert a block, over a new connection. */
-  InsertOutcome insert(Target target, SealedBlock block) throws InterruptedException {
+  InsertOutcome insert(TargetTable target, SealedBlock block) throws InterruptedException {
     try (ServerConnection connection = server.connection(target)) {
       connection.sendDeduplicateInsert(sendDeduplicateInsert);
       return TestBlocks.insert(connection, block);

@@ -8,12 +8,12 @@ import dev.hookline.sink.clickhouse.TargetRefusedException;
 import dev.hookline.sink.clickhouse.TestServer;
 import dev.hookline.sink.clickhouse.internal.client.ServerConnection;
 import dev.hookline.sink.clickhouse.internal.settings.RetryPolicy;
-import dev.hookline.sink.clickhouse.internal.settings.Target;
+import dev.hookline.sink.clickhouse.internal.settings.TargetTable;
 import java.io.IOException;
 import java.util.List;
 
 /** Runs the check for a table in the real engine. */
-record CheckedTable(TestServer server, Target target, DeliveryMode mode) {
+record CheckedTable(TestServer server, TargetTable target, DeliveryMode mode) {
 
   /** Passes, or throws what the sink would throw. */
   void check() throws IOException, InterruptedException {

@@ -220,9 +220,9 @@ class ReplaySafetyTest {
         "CREATE MATERIALIZED VIEW $db.three TO $db.hours AS SELECT * FROM $db.hours WHERE n = 0");
 
     try (ServerConnection connection = server.connection(exactlyOnce().target())) {
-      Catalog catalog = new Catalog(connection);
-      TableInfo base = catalog.table(new TableName(server.database(), "base"));
-      assertThat(catalog.viewsBehind(base))
+      SystemTables systemTables = new SystemTables(connection);
+      TableInfo base = systemTables.table(new TableName(server.database(), "base"));
+      assertThat(systemTables.viewsBehind(base))
           .extracting(view -> view.name().table())
           .containsExactly("one", "two", "three");
     }

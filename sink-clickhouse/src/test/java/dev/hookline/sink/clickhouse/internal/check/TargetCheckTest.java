@@ -16,7 +16,7 @@ import dev.hookline.sink.clickhouse.internal.client.ServerConnection;
 import dev.hookline.sink.clickhouse.internal.settings.ConnectionSettings;
 import dev.hookline.sink.clickhouse.internal.settings.HiddenPassword;
 import dev.hookline.sink.clickhouse.internal.settings.RetryPolicy;
-import dev.hookline.sink.clickhouse.internal.settings.Target;
+import dev.hookline.sink.clickhouse.internal.settings.TargetTable;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -325,7 +325,7 @@ class TargetCheckTest {
       throws IOException, InterruptedException {
     RetryPolicy retries =
         new RetryPolicy(retryBudget, Duration.ofMillis(20), Duration.ofMillis(50));
-    Target target = server.target(table, schema, partition);
+    TargetTable target = server.target(table, schema, partition);
     try (ServerConnection open = new ServerConnection(connection, target)) {
       return new TargetCheck(open, target, DeliveryMode.AT_LEAST_ONCE, retries).run();
     }

@@ -7,7 +7,7 @@ import dev.hookline.sink.clickhouse.TableSchema;
 import dev.hookline.sink.clickhouse.internal.block.BlockToken;
 import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
 import dev.hookline.sink.clickhouse.internal.client.InsertOutcome.Failed;
-import dev.hookline.sink.clickhouse.internal.settings.Target;
+import dev.hookline.sink.clickhouse.internal.settings.TargetTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,8 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 class RefusedBlocksTest {
   private static final Supplier<BlockToken> TOKENS = BlockToken.source();
-  private static final Target TARGET =
-      new Target("db", "t", TableSchema.of(Column.of("n", "UInt8")), "");
+  private static final TargetTable TARGET =
+      new TargetTable("db", "t", TableSchema.of(Column.of("n", "UInt8")), "");
   private static final Failed WHY =
       new Failed(FailureKind.REFUSED_DATA, 117, new IOException("as scripted"));
 

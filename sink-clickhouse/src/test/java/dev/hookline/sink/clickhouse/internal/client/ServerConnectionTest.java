@@ -18,7 +18,7 @@ import dev.hookline.sink.clickhouse.internal.settings.BlockLimits;
 import dev.hookline.sink.clickhouse.internal.settings.ConnectionSettings;
 import dev.hookline.sink.clickhouse.internal.settings.HiddenPassword;
 import dev.hookline.sink.clickhouse.internal.settings.RetryPolicy;
-import dev.hookline.sink.clickhouse.internal.settings.Target;
+import dev.hookline.sink.clickhouse.internal.settings.TargetTable;
 import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
@@ -32,8 +32,8 @@ import org.junit.jupiter.api.Test;
 
 /** What an attempt sends, how it reads the answer, and that it ends in time. */
 class ServerConnectionTest {
-  private static final Target TARGET =
-      new Target("db", "events", TableSchema.of(Column.of("id", "String")), "");
+  private static final TargetTable TARGET =
+      new TargetTable("db", "events", TableSchema.of(Column.of("id", "String")), "");
   private static final Duration GENEROUS = Duration.ofMinutes(5);
 
   private final StubServer server = new StubServer();
@@ -79,7 +79,8 @@ class ServerConnectionTest {
   void sendsJsonAsText() throws Exception {
     TableSchema json = TableSchema.of(Column.of("j", "Array(JSON)"));
     try (ServerConnection other =
-        new ServerConnection(settings(Duration.ofMinutes(2)), new Target("db", "t", json, ""))) {
+        new ServerConnection(
+            settings(Duration.ofMinutes(2)), new TargetTable("db", "t", json, ""))) {
       TestBlocks.insert(other, block);
     }
 

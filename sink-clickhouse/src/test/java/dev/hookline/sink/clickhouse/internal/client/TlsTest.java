@@ -15,7 +15,7 @@ import dev.hookline.sink.clickhouse.internal.block.TestBlocks;
 import dev.hookline.sink.clickhouse.internal.client.InsertOutcome.Written;
 import dev.hookline.sink.clickhouse.internal.settings.ConnectionSettings;
 import dev.hookline.sink.clickhouse.internal.settings.HiddenPassword;
-import dev.hookline.sink.clickhouse.internal.settings.Target;
+import dev.hookline.sink.clickhouse.internal.settings.TargetTable;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -115,6 +115,6 @@ class TlsTest {
             Duration.ofMinutes(2),
             Map.of(),
             caCertificate),
-        new Target(server.database(), "t", SCHEMA, ""));
+        new TargetTable(server.database(), "t", SCHEMA, ""));
   }
 }

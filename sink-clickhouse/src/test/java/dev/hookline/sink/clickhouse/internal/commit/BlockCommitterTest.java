@@ -20,7 +20,7 @@ import dev.hookline.sink.clickhouse.internal.client.Time;
 import dev.hookline.sink.clickhouse.internal.settings.ConnectionSettings;
 import dev.hookline.sink.clickhouse.internal.settings.HiddenPassword;
 import dev.hookline.sink.clickhouse.internal.settings.RetryPolicy;
-import dev.hookline.sink.clickhouse.internal.settings.Target;
+import dev.hookline.sink.clickhouse.internal.settings.TargetTable;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,8 +36,8 @@ import org.junit.jupiter.api.Test;
 /** The committer's reaction to answers that a healthy server does not give. */
 class BlockCommitterTest {
   private static final Supplier<BlockToken> TOKENS = BlockToken.source();
-  private static final Target TARGET =
-      new Target("db", "t", TableSchema.of(Column.of("n", "UInt8")), "");
+  private static final TargetTable TARGET =
+      new TargetTable("db", "t", TableSchema.of(Column.of("n", "UInt8")), "");
 
   private final StubServer server = new StubServer();
   private final ServerConnection connection =

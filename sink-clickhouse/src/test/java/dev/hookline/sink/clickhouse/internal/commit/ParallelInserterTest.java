@@ -17,7 +17,7 @@ import dev.hookline.sink.clickhouse.internal.client.RecordedMetrics;
 import dev.hookline.sink.clickhouse.internal.client.RefusedBlocks;
 import dev.hookline.sink.clickhouse.internal.client.Retries;
 import dev.hookline.sink.clickhouse.internal.settings.RetryPolicy;
-import dev.hookline.sink.clickhouse.internal.settings.Target;
+import dev.hookline.sink.clickhouse.internal.settings.TargetTable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,8 +36,8 @@ import org.junit.jupiter.api.Test;
 
 class ParallelInserterTest {
   private static final Supplier<BlockToken> TOKENS = BlockToken.source();
-  private static final Target TARGET =
-      new Target("db", "t", TableSchema.of(Column.of("n", "UInt8")), "");
+  private static final TargetTable TARGET =
+      new TargetTable("db", "t", TableSchema.of(Column.of("n", "UInt8")), "");
   private static final long LIMIT_SECONDS = 300;
 
   private final List<SealedBlock> attempted = new CopyOnWriteArrayList<>();

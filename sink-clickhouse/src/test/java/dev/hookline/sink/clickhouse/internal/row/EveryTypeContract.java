@@ -17,7 +17,7 @@ import dev.hookline.sink.clickhouse.internal.block.TestBlocks;
 import dev.hookline.sink.clickhouse.internal.client.InsertOutcome;
 import dev.hookline.sink.clickhouse.internal.client.ServerConnection;
 import dev.hookline.sink.clickhouse.internal.settings.BlockLimits;
-import dev.hookline.sink.clickhouse.internal.settings.Target;
+import dev.hookline.sink.clickhouse.internal.settings.TargetTable;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -277,7 +277,7 @@ abstract class EveryTypeContract {
     for (int i = 0; i < types.size(); i++) {
       columns.add(Column.of("c" + i, types.get(i)));
     }
-    Target target = server.target(name, new TableSchema(columns), "");
+    TargetTable target = server.target(name, new TableSchema(columns), "");
     String definition =
         columns.stream()
             .map(column -> column.name() + " " + column.type())

@@ -24,7 +24,7 @@ import dev.hookline.sink.clickhouse.internal.row.BlockHeader;
 import dev.hookline.sink.clickhouse.internal.row.RowEncoder;
 import dev.hookline.sink.clickhouse.internal.settings.BlockLimits;
 import dev.hookline.sink.clickhouse.internal.settings.RetryPolicy;
-import dev.hookline.sink.clickhouse.internal.settings.Target;
+import dev.hookline.sink.clickhouse.internal.settings.TargetTable;
 import java.io.IOException;
 import java.time.Clock;
 import java.time.Duration;
@@ -45,7 +45,7 @@ import org.junit.jupiter.api.Test;
 
 class InsertingWriterTest {
   private static final TableSchema SCHEMA = TableSchema.of(Column.of("n", "UInt8"));
-  private static final Target TARGET = new Target("db", "t", SCHEMA, "");
+  private static final TargetTable TARGET = new TargetTable("db", "t", SCHEMA, "");
   private static final BlockLimits LIMITS = new BlockLimits(10, 1024, 2, 2048);
   private static final long INTERVAL = 1000;
   private static final Duration LIMIT = Duration.ofMinutes(5);

@@ -35,7 +35,7 @@ import java.util.function.UnaryOperator;
  * What happened in a small company, and what the views must say about it. Times are written as day
  * of March 2026 and time in UTC: {@code 2 09:30}. The 2nd is a Monday.
  */
-final class History {
+final class GoldenHistory {
 
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyy-MM-d HH:mm").withZone(ZoneOffset.UTC);
@@ -57,7 +57,7 @@ final class History {
    *
    * @param id another one for each history, so that no ids are shared
    */
-  History(String org, long id) {
+  GoldenHistory(String org, long id) {
     this.org = org;
     this.company = new Organisation(org, id, webhooks::add);
     this.ada = company.user("ada");

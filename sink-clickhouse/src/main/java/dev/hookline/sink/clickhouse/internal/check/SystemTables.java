@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * Reads the definitions of tables and views: two queries for any number of them, and one for each
  * view whose target has a version column.
  */
-final class Catalog {
+final class SystemTables {
   private static final String WINDOW = "deduplication_window";
 
   /** Each engine's default for a table that does not set its window. */
@@ -48,7 +48,7 @@ final class Catalog {
 
   private final ServerConnection server;
 
-  Catalog(ServerConnection server) {
+  SystemTables(ServerConnection server) {
     this.server = server;
   }
 

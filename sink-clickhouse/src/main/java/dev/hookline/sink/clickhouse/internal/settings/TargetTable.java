@@ -12,11 +12,12 @@ import java.util.Objects;
  * @param schema the columns that the sink writes
  * @param partitionExpression the table's PARTITION BY; empty if it has none
  */
-public record Target(String database, String table, TableSchema schema, String partitionExpression)
+public record TargetTable(
+    String database, String table, TableSchema schema, String partitionExpression)
     implements Serializable {
 
   /** Refuses a missing value and a name that cannot be quoted. */
-  public Target {
+  public TargetTable {
     requireName("database", database);
     requireName("table", table);
     Objects.requireNonNull(schema, "schema is missing: the columns to write");
