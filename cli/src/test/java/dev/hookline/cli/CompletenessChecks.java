@@ -93,7 +93,8 @@ abstract class CompletenessChecks {
         .untilAsserted(
             () ->
                 assertThat(CommandRun.of(home, "status").out())
-                    .contains("hook 7 of acme: complete from", " 0 missing, 2 redelivered"));
+                    .contains("hook 7 of acme: complete from", " 0 missing, 2 redelivered")
+                    .contains("of acme/github: matched last at"));
   }
 
   private static List<Webhook> issues(long id, String repository, Instant at) {

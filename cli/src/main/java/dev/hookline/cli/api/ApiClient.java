@@ -52,6 +52,7 @@ final class ApiClient {
   private final Function<Instant, Map<String, String>> headers;
   private final Waiting waiting;
   private final Consumer<String> notes;
+  private final Duration timeout;
   private Instant date = Instant.now();
   private long dateNanos;
   private Instant limitedUntil = Instant.MIN;
@@ -64,6 +65,16 @@ final class ApiClient {
       Function<Instant, Map<String, String>> headers,
       Waiting waiting,
       Consumer<String> notes) {
+    this(base, headers, waiting, notes, TIMEOUT);
+  }
+
+  ApiClient(
+      URI base,
+      Function<Instant, Map<String, String>> headers,
+      Waiting waiting,
+      Consumer<String> notes,
+      Duration timeout) {
+    this.timeout = timeout;
     this.base = base.toString().replaceAll("/+$", "");
     this.headers = headers;
     this.waiting = waiting;
@@ -168,7 +179,7 @@ final class ApiClient {
             HttpResponse.BodyHandlers.ofByteArrayConsumer(
                 part -> part.filter(any -> bytes.size() < MAX_BYTES).ifPresent(bytes::writeBytes)));
     try {
-      HttpResponse<Void> answer = exchange.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+      HttpResponse<Void> answer = exchange.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
       ApiResponse response =
           new ApiResponse(answer.statusCode(), answer.headers(), json(bytes.toByteArray()));
       date = response.date().orElseGet(this::now);
@@ -177,7 +188,7 @@ final class ApiClient {
     } catch (ExecutionException e) {
       return ApiResponse.none("cannot be reached (" + e.getCause() + ")");
     } catch (TimeoutException e) {
-      return ApiResponse.none("did not answer within " + TIMEOUT.toSeconds() + " s");
+      return ApiResponse.none("did not answer within " + timeout.toSeconds() + " s");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw CliFailure.undecided("interrupted", e);

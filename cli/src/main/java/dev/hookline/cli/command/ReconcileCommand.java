@@ -35,6 +35,7 @@ public final class ReconcileCommand implements Callable<Integer> {
   private static final int MAX_MINUTES = 24 * 60;
 
   private final CliContext context;
+  private final Waiting waiting;
 
   @Mixin private TargetOption target;
   @Mixin private ApiOptions options;
@@ -57,7 +58,12 @@ public final class ReconcileCommand implements Callable<Integer> {
   private Integer minutes;
 
   ReconcileCommand(CliContext context) {
+    this(context, Waiting.REAL);
+  }
+
+  ReconcileCommand(CliContext context, Waiting waiting) {
     this.context = context;
+    this.waiting = waiting;
   }
 
   @Override
@@ -72,7 +78,7 @@ public final class ReconcileCommand implements Callable<Integer> {
     Terminal terminal = context.terminal(false);
     ApiConfig config = options.load(context);
     String org = options.org(config);
-    GitHubApi api = new GitHubApi(config.github(), org, Waiting.REAL, terminal::note);
+    GitHubApi api = new GitHubApi(config.github(), org, waiting, terminal::note);
     ClickHouseHttp writer =
         target
             .load(context)
@@ -91,7 +97,7 @@ public final class ReconcileCommand implements Callable<Integer> {
       } catch (ApiException | CliFailure e) {
         terminal.note(e.getMessage() + "; next run in " + minutes + " min");
       }
-      Waiting.REAL.pause(Duration.ofMinutes(minutes));
+      waiting.pause(Duration.ofMinutes(minutes));
     }
   }
 
@@ -99,7 +105,7 @@ public final class ReconcileCommand implements Callable<Integer> {
     Reconciler.Result result;
     try (Progress progress = terminal.progress("reconcile")) {
       progress.at("asking GitHub");
-      result = new Reconciler(api, org, writer, Waiting.REAL).run(repositories);
+      result = new Reconciler(api, org, writer, waiting).run(repositories);
     }
     terminal.say(
         "compared %s deliveries, asked for %s redeliveries"

@@ -6,6 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.hookline.cli.standin.ApiStandIn;
 import dev.hookline.contract.settings.Settings;
 import io.javalin.http.Context;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -65,6 +69,19 @@ class GitHubApiTest {
     assertThat(api.repositories()).isEmpty();
     assertThat(server.now()).isEqualTo(start.plusSeconds(seconds));
     assertThat(notes).hasSizeGreaterThanOrEqualTo(2);
+  }
+
+  @Test
+  void aProviderThatNeverAnswersIsGivenUpAfterABackOff() throws IOException {
+    try (ServerSocket mute = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+      URI url = URI.create("http://127.0.0.1:" + mute.getLocalPort());
+      ApiClient client =
+          new ApiClient(url, now -> Map.of(), server, notes::add, Duration.ofMillis(20));
+
+      assertThatThrownBy(() -> client.get("/orgs/acme", body -> true))
+          .hasMessageContaining("/orgs/acme did not answer within");
+    }
+    assertThat(notes).hasSize(7).last().asString().endsWith("next attempt in 64 s");
   }
 
   @ParameterizedTest
