@@ -215,6 +215,10 @@ class ExactlyOnceJobTest extends SinkJobRun {
   }
 
   private boolean allRun(MiniCluster flink) throws Exception {
+    // A job that is still initializing has no subtasks.
+    if (status() != JobStatus.RUNNING) {
+      return false;
+    }
     for (AccessExecutionVertex subtask :
         flink
             .getExecutionGraph(job.getJobID())
