@@ -24,10 +24,10 @@ public record TargetQueue(OutboxDatabase database, String target) {
           WHERE target = ? AND due_at <= now() AND (state = 'sending' OR coalesce(expires_at > now(), true))
               AND NOT EXISTS (SELECT FROM outbox_disabled_targets WHERE target = ?)
           ORDER BY due_at LIMIT ? FOR UPDATE SKIP LOCKED)
-      UPDATE outbox SET state = 'sending', lease = ?, due_at = now() + ?::interval
+      UPDATE outbox SET state = 'sending', lease = coalesce(lease, ?), due_at = now() + ?::interval
       FROM (SELECT *, sum(size) OVER (ROWS UNBOUNDED PRECEDING) - size AS bytes_before FROM due) AS taken
       WHERE outbox.id = taken.id AND bytes_before < ?
-      RETURNING outbox.id, subject, headers, body, coalesce(caused_at, created_at) AS since, attempts,
+      RETURNING outbox.id, lease, subject, headers, body, coalesce(caused_at, created_at) AS since, attempts,
           taken.state = 'sending' AS abandoned
       """;
 
@@ -58,19 +58,19 @@ public record TargetQueue(OutboxDatabase database, String target) {
       LeasedMessage message, MessageState state, Duration delay, String result, String detail) {}
 
   /**
-   * Marks due messages as sending, and returns them.
+   * Marks due messages as sending, and returns them. An abandoned one must not be sent: it keeps
+   * its lease, so that a late answer still counts.
    *
    * @param bytes of all bodies; the last one may exceed it
    * @param time after it, another dispatcher may take them
    */
   public List<LeasedMessage> lease(int count, long bytes, Duration time) {
-    UUID lease = UUID.randomUUID();
     return database.query(
         LEASE,
         row ->
             new LeasedMessage(
                 row.getObject("id", UUID.class),
-                lease,
+                row.getObject("lease", UUID.class),
                 row.getString("subject"),
                 HEADERS.readValue(row.getString("headers")),
                 row.getBytes("body"),
@@ -80,15 +80,12 @@ public record TargetQueue(OutboxDatabase database, String target) {
         target,
         target,
         count,
-        lease,
+        UUID.randomUUID(),
         time.toString(),
         bytes);
   }
 
-  /**
-   * Notes outcomes. It is idempotent, and skips messages that another dispatcher has taken
-   * meanwhile.
-   */
+  /** Notes outcomes. It is idempotent, and only the first outcome of a lease counts. */
   public void note(List<Note> notes) {
     // An event that Kafka has needs no row: the job drops a copy.
     Map<Boolean, List<Note>> byDeletion =

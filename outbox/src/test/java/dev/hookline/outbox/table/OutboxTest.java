@@ -88,14 +88,30 @@ class OutboxTest {
     table.insert("team", "a");
     List<LeasedMessage> old = lease();
     table.makeDue("sending");
-    assertThat(lease()).singleElement().matches(LeasedMessage::abandoned);
+    List<LeasedMessage> abandoned = lease();
+    assertThat(abandoned).singleElement().matches(LeasedMessage::abandoned);
+    note(abandoned, MessageState.PENDING);
+    table.makeDue("pending");
+    assertThat(lease()).hasSize(1);
     note(old, MessageState.FAILED);
     table.database.update("UPDATE outbox SET expires_at = now()");
     table.admin.clean();
-    table.awaitRows("a sending 0");
+    table.awaitRows("a sending 1");
     table.makeDue("sending");
     table.admin.clean();
-    table.awaitRows("a failed 0");
+    table.awaitRows("a failed 1");
+  }
+
+  /** A request for leases that has waited in a frozen PostgreSQL runs before the note. */
+  @Test
+  void anAnswerCountsAfterTheEndOfItsLeaseUntilAnotherOutcomeIsNoted() {
+    table.insert("team", "a");
+    List<LeasedMessage> answered = lease();
+    table.makeDue("sending");
+    List<LeasedMessage> abandoned = lease();
+    note(answered, MessageState.SENT);
+    note(abandoned, MessageState.PENDING);
+    assertThat(table.rows("state, attempts")).containsExactly("sent 1");
   }
 
   @Test
