@@ -173,7 +173,7 @@ public final class HttpTarget implements MessageTarget {
         switch (status) {
           case 400, 409, 413, 422 -> Result.REFUSED;
           case 403, 404 -> hasUrlPerSubject() ? Result.REFUSED : Result.FAILED;
-          case 410 -> Result.GONE;
+          case 410 -> hasUrlPerSubject() ? Result.REFUSED : Result.GONE;
           default -> status / 100 == 2 ? Result.CONFIRMED : Result.FAILED;
         };
     boolean asksToWait = (status == 429 || status == 503) && response.containsHeader("Retry-After");

@@ -100,6 +100,13 @@ class HttpTargetTest {
     assertThat(receiver.requests()).hasSize(1);
   }
 
+  @Test
+  void aSubjectThatIsGoneDoesNotDisableTheTarget() {
+    receiver.answer((request, answer) -> 410);
+    assertThat(send(receiver.url() + "/issue/{subject}", Map.of()).result())
+        .isEqualTo(Result.REFUSED);
+  }
+
   @ParameterizedTest
   @CsvSource({
     "'Thu, 01 Jan 1970 00:02:00 GMT', 120",
