@@ -5,10 +5,17 @@
 SELECT
     concat(source, '/', entity_id) AS subject,
     'failed' AS cause,
-    -- A workflow that deploys reports no status of its own.
-    ifNull(broke_at, created_at) AS at,
+    ifNull(broke_at, run_failed_at) AS at,
     service,
     if(environment = '', 'production', environment) AS environment,
     url
 FROM v_deployments
-WHERE org = {org:String} AND is_production AND (broke_at IS NOT NULL OR state IN ('failure', 'timed_out'))
+-- A workflow that deploys reports no status of its own.
+LEFT JOIN
+(
+    SELECT source, 'workflow' AS method, run_id AS deployment_id, max(finished_at) AS run_failed_at
+    FROM v_workflow_runs
+    WHERE org = {org:String} AND conclusion IN ('failure', 'timed_out')
+    GROUP BY source, run_id
+) AS runs USING (source, method, deployment_id)
+WHERE org = {org:String} AND is_production AND at IS NOT NULL

@@ -195,6 +195,28 @@ class RuleRunnerTest {
   }
 
   @Test
+  void aDeployingWorkflowIsReportedWhenItFailsHoweverLongItHasWaited() throws Exception {
+    views.run(
+        """
+        INSERT INTO catalogs SELECT '%s', '{"deployments": [{"by": "workflow", "name": "Deploy"}]}', 1
+        """
+            .formatted(org));
+    shop.push(ada, minutesAgo(900), "main", shop.commit(ada, minutesAgo(901), "README"));
+    shop.workflowRun(ada, minutesAgo(800), "Deploy", "push", "main")
+        .complete(minutesAgo(799), "failure");
+    shop.workflowRun(ada, minutesAgo(700), "Deploy", "push", "main")
+        .complete(minutesAgo(9), "failure");
+    shop.workflowRun(ada, minutesAgo(8), "Deploy", "push", "main")
+        .complete(minutesAgo(7), "success");
+    shipped("deployment-failed");
+    views.insert(org, webhooks);
+    views.refresh();
+    assertThat(run("slack")).isEmpty();
+    assertThat(table.rows("extract(epoch FROM caused_at)::bigint"))
+        .containsExactly(Long.toString(minutesAgo(9).getEpochSecond()));
+  }
+
+  @Test
   void theSubscriptionOfTheDocsPostsTwoDeliveriesWithEqualContentTwice() throws Exception {
     Matcher example =
         Pattern.compile("(?s)-- rule: releases.*?(?=```)")
