@@ -34,7 +34,7 @@ import java.util.stream.IntStream;
 public final class RuleQuery {
   private static final int ROWS_PER_QUERY = 2_000;
   private static final int ROWS_PER_BATCH = 1_000;
-  private static final Pattern LINE = Pattern.compile("\\(line (\\d+), col \\d+\\)");
+  private static final Pattern LINE = Pattern.compile("\\(line (\\d{1,5}), col \\d+\\)");
   private static final Pattern QUOTED = Pattern.compile("[`'](\\w+)[`']");
 
   private final Rule rule;

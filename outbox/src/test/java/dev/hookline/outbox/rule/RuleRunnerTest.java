@@ -366,6 +366,7 @@ class RuleRunnerTest {
       'c' AS cause | 1 AS cause    | 7: column 'cause' is UInt8
       'c' AS cause | nope AS cause | 7: Unknown expression identifier `nope`
       'c' AS cause | 'c' 'd' cause | 7: Syntax error
+      'c' AS cause | toString(toInt8('(line 9999999999, col 1)')) AS cause | 6: Cannot parse
       """)
   void anInvalidRuleIsReportedWithItsLineAndStopsNoOther(String right, String wrong, String error)
       throws Exception {
