@@ -16,6 +16,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import javax.net.ServerSocketFactory;
 
 /**
  * A TCP proxy on 127.0.0.1 that causes network faults on request: it cuts or delays connections,
@@ -62,8 +63,17 @@ public final class FaultyProxy implements AutoCloseable {
    * @param mostConnections at least 1
    */
   public static FaultyProxy to(int port, int mostConnections) {
+    return open(port, mostConnections, ServerSocketFactory.getDefault());
+  }
+
+  /** Opens a proxy that listens on a socket of this factory, such as one for TLS. */
+  public static FaultyProxy to(int port, ServerSocketFactory sockets) {
+    return open(port, MOST_CONNECTIONS, sockets);
+  }
+
+  private static FaultyProxy open(int port, int mostConnections, ServerSocketFactory sockets) {
     try {
-      ServerSocket listening = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+      ServerSocket listening = sockets.createServerSocket(0, 50, InetAddress.getLoopbackAddress());
       FaultyProxy proxy = new FaultyProxy(listening, port, mostConnections);
       Thread accepting = new Thread(proxy::accept, "faulty-proxy-" + listening.getLocalPort());
       accepting.setDaemon(true);

@@ -2,17 +2,18 @@ package dev.hookline.devstack.tls;
 
 import dev.hookline.devstack.DevStackException;
 import dev.hookline.devstack.internal.CommandOutput;
+import dev.hookline.devstack.proxy.FaultyProxy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.Key;
 import java.security.KeyStore;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.List;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
 
 /**
  * A self-signed certificate for tests, valid for two days.
@@ -55,17 +56,18 @@ public record ServerCertificate(Path keyStore, Path certificate, Path trustStore
     }
   }
 
-  /** The private key in PEM (PKCS #8). */
-  public String privateKey() {
-    try {
-      KeyStore store = KeyStore.getInstance(keyStore.toFile(), PASSWORD.toCharArray());
-      Key key = store.getKey(ALIAS, PASSWORD.toCharArray());
-      String text = Base64.getMimeEncoder(64, new byte[] {'\n'}).encodeToString(key.getEncoded());
-      return "-----BEGIN PRIVATE KEY-----\n" + text + "\n-----END PRIVATE KEY-----\n";
-    } catch (IOException | GeneralSecurityException e) {
-      throw new DevStackException(
-          "the key in " + keyStore + " cannot be read: " + e.getMessage(), e);
-    }
+  /**
+   * Opens a proxy that accepts TLS with this certificate.
+   *
+   * @param port of a server without TLS on 127.0.0.1
+   */
+  public FaultyProxy proxyTo(int port) throws IOException, GeneralSecurityException {
+    char[] password = PASSWORD.toCharArray();
+    KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+    keys.init(KeyStore.getInstance(keyStore.toFile(), password), password);
+    SSLContext context = SSLContext.getInstance("TLS");
+    context.init(keys.getKeyManagers(), null, null);
+    return FaultyProxy.to(port, context.getServerSocketFactory());
   }
 
   @SafeVarargs

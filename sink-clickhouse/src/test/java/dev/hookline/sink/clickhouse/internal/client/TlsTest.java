@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import dev.hookline.devstack.Part;
 import dev.hookline.devstack.clickhouse.EmbeddedClickHouse;
 import dev.hookline.devstack.junit.DevStackExtension;
+import dev.hookline.devstack.proxy.FaultyProxy;
 import dev.hookline.devstack.tls.ServerCertificate;
-import dev.hookline.devstack.tls.TlsForwarder;
 import dev.hookline.sink.clickhouse.Column;
 import dev.hookline.sink.clickhouse.TableSchema;
 import dev.hookline.sink.clickhouse.TestServer;
@@ -36,7 +36,7 @@ class TlsTest {
   @TempDir static Path folder;
 
   private static TestServer server;
-  private static TlsForwarder forwarder;
+  private static FaultyProxy forwarder;
   private static ServerCertificate certificate;
   private static ServerCertificate otherName;
 
@@ -48,7 +48,7 @@ class TlsTest {
             + " non_replicated_deduplication_window = 10");
     certificate = ServerCertificate.make(folder, "ip:127.0.0.1");
     otherName = ServerCertificate.make(folder, "dns:elsewhere.example");
-    forwarder = TlsForwarder.start(certificate.keyStore(), STACK.clickHouse().port());
+    forwarder = certificate.proxyTo(STACK.clickHouse().port());
   }
 
   @AfterAll
@@ -72,7 +72,7 @@ class TlsTest {
 
   @Test
   void refusesACertificateForAnotherName() throws Exception {
-    try (TlsForwarder other = TlsForwarder.start(otherName.keyStore(), STACK.clickHouse().port())) {
+    try (FaultyProxy other = otherName.proxyTo(STACK.clickHouse().port())) {
       assertMisconfigured(otherName.certificate().toString(), other.port());
     }
   }
