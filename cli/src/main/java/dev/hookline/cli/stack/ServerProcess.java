@@ -1,10 +1,9 @@
 package dev.hookline.cli.stack;
 
 import dev.hookline.cli.HooklineMain;
-import dev.hookline.devstack.Service;
 import dev.hookline.devstack.process.ChildProcess;
-import dev.hookline.devstack.process.ChildProcess.Signal;
 import dev.hookline.devstack.process.Jvm;
+import dev.hookline.devstack.process.ProcessService;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -17,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 
 /** A program of ours as a process of its own, from the same main and file that a container uses. */
-public final class ServerProcess implements Service {
+public final class ServerProcess extends ProcessService {
 
   private static final Duration START_LIMIT = Duration.ofSeconds(90);
   private static final Duration PROBE_LIMIT = Duration.ofSeconds(2);
@@ -25,9 +24,9 @@ public final class ServerProcess implements Service {
   private final Launch launch;
   private final List<String> command;
   private final HttpClient http = HttpClient.newBuilder().connectTimeout(PROBE_LIMIT).build();
-  private volatile ChildProcess child;
 
   private ServerProcess(Launch launch, String main, String heap, String... arguments) {
+    super(launch.name());
     this.command = new ArrayList<>(Jvm.command(heap, launch.lib(), main));
     command.addAll(List.of(arguments));
     command.addAll(List.of("--config", launch.config().toString()));
@@ -97,19 +96,20 @@ public final class ServerProcess implements Service {
     return reconciler;
   }
 
-  private void begin() {
-    ChildProcess started =
-        ChildProcess.builder(name(), command).environment(launch.environment()).log(log()).start();
-    child = started;
-    try {
-      started.awaitReady(
-          "a 200 of " + launch.admin() + "/readyz",
-          () -> launch.admin().isEmpty() || isReady(),
-          START_LIMIT);
-    } catch (RuntimeException e) {
-      started.kill();
-      throw e;
-    }
+  @Override
+  protected ChildProcess launch() {
+    return ChildProcess.builder(name(), command)
+        .environment(launch.environment())
+        .log(log())
+        .start();
+  }
+
+  @Override
+  protected void awaitReady(ChildProcess started) {
+    started.awaitReady(
+        "a 200 of " + launch.admin() + "/readyz",
+        () -> launch.admin().isEmpty() || isReady(),
+        START_LIMIT);
   }
 
   private boolean isReady() {
@@ -126,21 +126,6 @@ public final class ServerProcess implements Service {
   }
 
   @Override
-  public String name() {
-    return launch.name();
-  }
-
-  @Override
-  public long pid() {
-    return child.pid();
-  }
-
-  @Override
-  public boolean isAlive() {
-    return child.isAlive();
-  }
-
-  @Override
   public String endpoint() {
     return launch.endpoint();
   }
@@ -148,31 +133,5 @@ public final class ServerProcess implements Service {
   @Override
   public Path log() {
     return launch.log();
-  }
-
-  @Override
-  public void kill() {
-    child.kill();
-  }
-
-  @Override
-  public void pause() {
-    child.signal(Signal.STOP);
-  }
-
-  @Override
-  public void resume() {
-    child.signal(Signal.CONT);
-  }
-
-  @Override
-  public void restart() {
-    child.close();
-    begin();
-  }
-
-  @Override
-  public void close() {
-    child.close();
   }
 }

@@ -1,14 +1,14 @@
 package dev.hookline.devstack.flink;
 
-import dev.hookline.devstack.CloseInReverse;
 import dev.hookline.devstack.DataFolder;
 import dev.hookline.devstack.DevStackException;
 import dev.hookline.devstack.Service;
+import dev.hookline.devstack.process.ProcessGroup;
+import dev.hookline.devstack.process.ProcessService;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,11 +18,8 @@ import java.util.stream.IntStream;
  * A JobManager in application mode and its TaskManagers, {@code tm-1}, {@code tm-2} and so on, each
  * a process on loopback. The state of the job outlives all of them: every start goes on from the
  * newest checkpoint or savepoint, with the jar, arguments and environment that it is given.
- *
- * <p>As a {@link Service} it acts on all its processes at once; {@link #pid()} and {@link #log()}
- * are the JobManager's.
  */
-public final class FlinkCluster implements Service {
+public final class FlinkCluster extends ProcessGroup {
   private final ClusterFiles files;
   private final Map<String, Object> config;
   private final FlinkRest rest;
@@ -113,11 +110,6 @@ public final class FlinkCluster implements Service {
     return "flink";
   }
 
-  @Override
-  public long pid() {
-    return jobManager.pid();
-  }
-
   /** Whether the JobManager and at least one TaskManager run. */
   @Override
   public boolean isAlive() {
@@ -130,62 +122,15 @@ public final class FlinkCluster implements Service {
   }
 
   @Override
-  public Path log() {
-    return jobManager.log();
-  }
-
-  @Override
-  public void kill() {
-    all().forEach(Service::kill);
-  }
-
-  @Override
-  public void pause() {
-    all().forEach(Service::pause);
-  }
-
-  @Override
-  public void resume() {
-    all().forEach(Service::resume);
-  }
-
-  @Override
-  public void restart() {
-    close();
-    begin();
-  }
-
-  /** SIGTERM to all, then a bounded wait for each. The job's state stays for the next start. */
-  @Override
-  public void close() {
-    jobManager.terminate();
-    taskManagers.forEach(TaskManager::terminate);
-    CloseInReverse.all(all());
-  }
-
-  /** Launches all before it waits for one: they need each other, and each takes seconds. */
-  private void begin() {
+  protected void prepare() {
     files.prepare(config);
-    List<Service> launched = new ArrayList<>();
-    try {
-      jobManager.launchOnly();
-      launched.add(jobManager);
-      for (TaskManager taskManager : taskManagers) {
-        taskManager.launchOnly();
-        launched.add(taskManager);
-      }
-      jobManager.awaitReadyOrEnd();
-      taskManagers.forEach(TaskManager::awaitReadyOrEnd);
-    } catch (RuntimeException e) {
-      CloseInReverse.after(e, launched);
-      throw e;
-    }
   }
 
-  private List<Service> all() {
-    List<Service> all = new ArrayList<>(List.of(jobManager));
+  @Override
+  protected List<ProcessService> members() {
+    List<ProcessService> all = new ArrayList<>(List.of(jobManager));
     all.addAll(taskManagers);
-    return Collections.unmodifiableList(all);
+    return all;
   }
 
   /** What a cluster is started with. */

@@ -1,7 +1,7 @@
 package dev.hookline.devstack.flink;
 
-import dev.hookline.devstack.internal.ProcessService;
 import dev.hookline.devstack.process.ChildProcess;
+import dev.hookline.devstack.process.ProcessService;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

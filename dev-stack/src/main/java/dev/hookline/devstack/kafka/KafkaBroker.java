@@ -1,11 +1,13 @@
 package dev.hookline.devstack.kafka;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.hookline.devstack.DataFolder;
 import dev.hookline.devstack.DevStackException;
 import dev.hookline.devstack.internal.JavaPart;
-import dev.hookline.devstack.internal.ProcessService;
 import dev.hookline.devstack.internal.Template;
 import dev.hookline.devstack.process.ChildProcess;
+import dev.hookline.devstack.process.ProcessService;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -13,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 
 /**
  * A Kafka broker that is also a controller. It accepts records up to 30 MiB and does not create
@@ -37,7 +40,9 @@ public final class KafkaBroker extends ProcessService {
     this.part = new JavaPart(name(), options.lib, folder, folder.data(name()));
     this.heapMib = options.heapMib;
     this.port = folder.choosePort(name(), options.port, options.portSetting);
-    this.clusterId = membership.clusterId();
+    // Brokers with the same folder are one cluster. An id has 22 characters of Base64.
+    UUID ofFolder = UUID.nameUUIDFromBytes(folder.root().toString().getBytes(UTF_8));
+    this.clusterId = ofFolder.toString().replace("-", "").substring(0, 22);
     this.logDirs = folder.data(name()).resolve("data");
     Map<Integer, Integer> controllers =
         membership.controllerPorts().isEmpty()

@@ -1,12 +1,10 @@
 package dev.hookline.devstack.kafka;
 
-import dev.hookline.devstack.CloseInReverse;
 import dev.hookline.devstack.DataFolder;
 import dev.hookline.devstack.DevStackException;
 import dev.hookline.devstack.Service;
-import java.nio.file.Files;
+import dev.hookline.devstack.process.ProcessGroup;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -15,11 +13,8 @@ import java.util.stream.IntStream;
 /**
  * Several Kafka brokers, {@code kafka-1} and up, which are also controllers. The cluster works
  * while a majority runs.
- *
- * <p>The methods of {@link Service} apply to all brokers; {@link #pid()} and {@link #log()} are
- * those of the first one.
  */
-public final class KafkaCluster implements Service {
+public final class KafkaCluster extends ProcessGroup {
   private final List<KafkaBroker> brokers;
 
   private KafkaCluster(List<KafkaBroker> brokers) {
@@ -43,7 +38,6 @@ public final class KafkaCluster implements Service {
     for (int node = 1; node <= size; node++) {
       controllers.put(node, folder.choosePort("kafka-controller-" + node, 0, ""));
     }
-    String clusterId = clusterId(folder);
     KafkaCluster cluster =
         new KafkaCluster(
             IntStream.rangeClosed(1, size)
@@ -51,25 +45,11 @@ public final class KafkaCluster implements Service {
                     node ->
                         KafkaBroker.builder(lib, folder)
                             .heapMib(heapMib)
-                            .member(new Membership("kafka-" + node, node, clusterId, controllers))
+                            .member(new Membership("kafka-" + node, node, controllers))
                             .prepare())
                 .toList());
     cluster.begin();
     return cluster;
-  }
-
-  /** Stored beside the data, for brokers that are formatted later. */
-  private static String clusterId(DataFolder folder) {
-    Path file = folder.data("kafka-cluster-id");
-    try {
-      if (!Files.exists(file)) {
-        Files.createDirectories(folder.root());
-        Files.writeString(file, Membership.newClusterId());
-      }
-      return Files.readString(file);
-    } catch (java.io.IOException e) {
-      throw new DevStackException("cannot write " + file, e);
-    }
   }
 
   /** The addresses of all brokers. */
@@ -87,11 +67,6 @@ public final class KafkaCluster implements Service {
     return "kafka";
   }
 
-  @Override
-  public long pid() {
-    return brokers.get(0).pid();
-  }
-
   /** Whether a majority runs. */
   @Override
   public boolean isAlive() {
@@ -104,51 +79,12 @@ public final class KafkaCluster implements Service {
   }
 
   @Override
-  public Path log() {
-    return brokers.get(0).log();
+  protected List<KafkaBroker> members() {
+    return brokers;
   }
 
   @Override
-  public void kill() {
-    brokers.forEach(Service::kill);
-  }
-
-  @Override
-  public void pause() {
-    brokers.forEach(Service::pause);
-  }
-
-  @Override
-  public void resume() {
-    brokers.forEach(Service::resume);
-  }
-
-  @Override
-  public void restart() {
-    close();
-    begin();
-  }
-
-  /** Sends SIGTERM to all brokers before it waits for one. */
-  @Override
-  public void close() {
-    brokers.forEach(KafkaBroker::terminate);
-    CloseInReverse.all(brokers);
-  }
-
-  /** Starts all brokers before it waits for one: a single one does not become ready. */
-  private void begin() {
+  protected void prepare() {
     brokers.parallelStream().forEach(KafkaBroker::formatIfNew); // a JVM for each
-    List<KafkaBroker> launched = new ArrayList<>();
-    try {
-      for (KafkaBroker broker : brokers) {
-        broker.launchOnly();
-        launched.add(broker);
-      }
-      brokers.forEach(KafkaBroker::awaitReadyOrEnd);
-    } catch (RuntimeException e) {
-      CloseInReverse.after(e, launched);
-      throw e;
-    }
   }
 }

@@ -1,7 +1,6 @@
-package dev.hookline.devstack.internal;
+package dev.hookline.devstack.process;
 
 import dev.hookline.devstack.Service;
-import dev.hookline.devstack.process.ChildProcess;
 import dev.hookline.devstack.process.ChildProcess.Signal;
 
 /** A service that is one process. Its factory method calls {@link #begin()}. */
@@ -26,12 +25,12 @@ public abstract class ProcessService implements Service {
   }
 
   /** Starts the process; {@link #awaitReadyOrEnd()} must follow. */
-  public final void launchOnly() {
+  final void launchOnly() {
     child = launch();
   }
 
   /** Waits until the process is ready. Kills it if that fails. */
-  public final void awaitReadyOrEnd() {
+  final void awaitReadyOrEnd() {
     ChildProcess started = child;
     try {
       awaitReady(started);
@@ -46,7 +45,7 @@ public abstract class ProcessService implements Service {
   }
 
   /** Sends SIGTERM without waiting. */
-  public final void terminate() {
+  final void terminate() {
     child.signal(Signal.TERM);
     child.signal(Signal.CONT);
   }
