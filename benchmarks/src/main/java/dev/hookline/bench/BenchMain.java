@@ -1,8 +1,10 @@
 package dev.hookline.bench;
 
+import dev.hookline.bench.analytics.AnalyticsBench;
 import dev.hookline.bench.gateway.GatewayBench;
 import dev.hookline.bench.job.PipelineBench;
 import dev.hookline.bench.job.StateBench;
+import dev.hookline.bench.sink.SinkBench;
 import java.io.PrintWriter;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -24,8 +26,8 @@ import picocli.CommandLine.Command;
       PipelineBench.class,
       StateBench.class,
       OutboxBench.class,
-      SinkCommand.class,
-      AnalyticsCommand.class
+      SinkBench.class,
+      AnalyticsBench.class
     })
 public final class BenchMain {
   /** Exit code without a measurement. */

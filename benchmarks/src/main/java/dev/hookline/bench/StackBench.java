@@ -63,7 +63,7 @@ public abstract class StackBench implements Callable<Integer> {
   }
 
   /** Refuses an option that is too small for a measurement. */
-  protected static void requireAtLeast(String option, long value, long least) {
+  public static void requireAtLeast(String option, long value, long least) {
     if (value < least) {
       throw new BenchFailure(option + " must be at least " + least + "; got " + value);
     }

@@ -1,125 +1,97 @@
 package dev.hookline.bench.analytics;
 
-import dev.hookline.bench.sink.BenchServer;
+import dev.hookline.bench.BenchDatabase;
+import dev.hookline.bench.Report;
+import dev.hookline.bench.StackBench;
 import dev.hookline.bench.sink.BlockInserter;
+import dev.hookline.cli.stack.ClickHouseHttp;
+import dev.hookline.console.panel.PanelFilter;
+import dev.hookline.contract.settings.Secret;
+import dev.hookline.devstack.DataFolder;
 import dev.hookline.devstack.clickhouse.EmbeddedClickHouse;
 import dev.hookline.jobs.rows.EventRows;
+import dev.hookline.schema.AnalystClient;
 import dev.hookline.schema.MigrationSettings;
-import dev.hookline.schema.Migrator;
 import dev.hookline.schema.Panel;
 import dev.hookline.schema.Panels;
 import dev.hookline.schema.RefreshableViews;
 import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
-import java.util.Arrays;
-import java.util.LinkedHashMap;
+import java.time.ZoneId;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ExecutionException;
-import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.stream.LongStream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /**
  * Measures the metrics' tables on the history of a large organisation: what they add to an insert,
  * how long a refresh takes, and how fast panels are.
  */
-public final class AnalyticsBench {
-
+@Command(
+    name = "analytics",
+    description = {
+      "Measure what the metrics add to inserts, their refresh, and the panels.",
+      "It generates two years of an organisation with 500 people and 200 repositories."
+    })
+public final class AnalyticsBench extends StackBench {
   private static final String WITH_VIEWS = MigrationSettings.DEFAULT_DATABASE;
   private static final String WITHOUT_VIEWS = "hookline_without_views";
   private static final long PROGRESS_ROWS = 500_000;
+  private static final int REFRESH_RUNS = 3;
+  private static final int PANEL_RUNS = 9;
 
-  private final Workload workload;
-  private final Path folder;
-  private final boolean keep;
-  private final Consumer<String> progress;
+  @Option(names = "--events", paramLabel = "N", description = "About how many events.")
+  private long events = 10_000_000;
 
-  /**
-   * A benchmark.
-   *
-   * @param folder for data and logs; created if missing
-   * @param keep whether the data stays there
-   * @param progress gets a line for each step
-   */
-  public AnalyticsBench(Workload workload, Path folder, boolean keep, Consumer<String> progress) {
-    this.workload = workload;
-    this.folder = folder;
-    this.keep = keep;
-    this.progress = progress;
-  }
+  @Option(
+      names = "--full-bodies",
+      description = "Give GitHub's bodies their real size, about 10 kB instead of 1 kB.")
+  private boolean fullBodies;
 
-  /**
-   * Takes 1 to 2 minutes for a million events.
-   *
-   * @throws IOException if the server refuses a statement or does not answer
-   */
-  public AnalyticsReport run() throws IOException, InterruptedException, ExecutionException {
-    try (EmbeddedClickHouse clickHouse =
-        EmbeddedClickHouse.start(folder.resolve("clickhouse"), 0)) {
-      BenchServer server =
-          new BenchServer(
-              clickHouse.httpUrl(), EmbeddedClickHouse.WRITER, clickHouse.writerPassword());
-      drop(server, WITHOUT_VIEWS);
-      drop(server, WITH_VIEWS);
-      try {
-        return measure(clickHouse, server);
-      } finally {
-        if (!keep) {
-          drop(server, WITHOUT_VIEWS);
-          drop(server, WITH_VIEWS);
-        }
+  @Option(
+      names = "--block-bytes",
+      paramLabel = "N",
+      description = "A block ends at this size or at 10,000 rows. The sink's default is 8000000.")
+  private int blockBytes = 128_000_000;
+
+  @Override
+  protected void measure(DataFolder folder, Report report)
+      throws IOException, InterruptedException {
+    requireAtLeast("--events", events, 1);
+    try (EmbeddedClickHouse clickHouse = EmbeddedClickHouse.start(folder, 0, "")) {
+      ClickHouseHttp server = BenchDatabase.create(clickHouse, WITH_VIEWS);
+      ClickHouseHttp baseline = BenchDatabase.create(clickHouse, WITHOUT_VIEWS);
+      // The migrations before the object tables made one view, which both databases keep.
+      String views =
+          "SELECT name FROM system.tables WHERE engine = 'MaterializedView'"
+              + " AND name <> 'fill_events_by_hour' AND database = currentDatabase()";
+      for (String view : baseline.text(views, "TSV").lines().toList()) {
+        baseline.text("DROP TABLE " + view + " SYNC", "TSV");
       }
+      // No refresh by itself, which would take time from the others or be measured twice.
+      for (String view : RefreshableViews.names()) {
+        server.text("ALTER TABLE " + view + " MODIFY REFRESH EVERY 1 YEAR", "TSV");
+      }
+      insert(clickHouse, report);
+      server.text("DROP DATABASE " + WITHOUT_VIEWS + " SYNC", "TSV");
+      refresh(server, report);
+      report.add(
+          "pull requests",
+          (double) BenchDatabase.number(server, "SELECT count() FROM v_pull_requests"));
+      panels(clickHouse, report);
     }
   }
 
-  private AnalyticsReport measure(EmbeddedClickHouse clickHouse, BenchServer server)
-      throws IOException, InterruptedException, ExecutionException {
-    migrate(clickHouse, WITH_VIEWS);
-    migrate(clickHouse, WITHOUT_VIEWS);
-    // The migrations before the object tables made one view, which both databases keep.
-    for (String view :
-        lines(
-            server,
-            "SELECT name FROM system.tables WHERE engine = 'MaterializedView'"
-                + " AND name <> 'fill_events_by_hour' AND database = '"
-                + WITHOUT_VIEWS
-                + "'")) {
-      server.run("DROP TABLE " + WITHOUT_VIEWS + "." + view + " SYNC");
-    }
-    // No refresh by itself, which would take time from the others or be measured twice.
-    for (String view : RefreshableViews.names()) {
-      server.run("ALTER TABLE " + WITH_VIEWS + "." + view + " MODIFY REFRESH EVERY 1 YEAR");
-    }
-    AnalyticsReport.Inserts inserts = insert(clickHouse);
-    drop(server, WITHOUT_VIEWS);
-    Map<String, Long> refreshes = refresh(server);
-    Map<String, Double> panels = panels(clickHouse);
-    return new AnalyticsReport(
-        inserts,
-        Long.parseLong(server.run("SELECT count() FROM " + WITH_VIEWS + ".v_pull_requests")),
-        refreshes,
-        panels);
-  }
-
-  private static void migrate(EmbeddedClickHouse clickHouse, String database) {
-    new Migrator(
-            MigrationSettings.of(
-                    URI.create(clickHouse.httpUrl()),
-                    EmbeddedClickHouse.WRITER,
-                    clickHouse.writerPassword(),
-                    clickHouse.analystPassword())
-                .withDatabase(database))
-        .migrate();
-  }
-
-  /** Inserts each block into both databases, so that the machine's speed affects both. */
-  private AnalyticsReport.Inserts insert(EmbeddedClickHouse clickHouse)
-      throws IOException, InterruptedException, ExecutionException {
+  /** Each block goes into both databases, so that changes of the machine's speed affect both. */
+  private void insert(EmbeddedClickHouse clickHouse, Report report)
+      throws IOException, InterruptedException {
     try (BlockInserter with = inserter(clickHouse, WITH_VIEWS);
         BlockInserter without = inserter(clickHouse, WITHOUT_VIEWS)) {
-      HistoryBlocks history = new HistoryBlocks(workload);
+      HistoryBlocks history = new HistoryBlocks(events, fullBodies, blockBytes);
       long rows = 0;
       long nanosWith = 0;
       long nanosWithout = 0;
@@ -136,12 +108,17 @@ public final class AnalyticsBench {
           }
           rows += block.rows();
           if (rows / PROGRESS_ROWS > (rows - block.rows()) / PROGRESS_ROWS) {
-            progress.accept("inserted %,d events".formatted(rows));
+            progress("inserted %,d events".formatted(rows));
           }
         }
       }
-      return new AnalyticsReport.Inserts(
-          rows, count, history.bodyBytes(), nanosWithout / 1e9, nanosWith / 1e9);
+      report.add("events", (double) rows);
+      report.add("rows per block", (double) rows / count);
+      report.add("bytes per body", (double) history.bodyBytes() / rows);
+      report.add("inserts without the object views, events/s", rows * 1e9 / nanosWithout);
+      report.add("inserts with the object views, events/s", rows * 1e9 / nanosWith);
+      report.atMost(
+          "insert time added by the object views, %", 100.0 * nanosWith / nanosWithout - 100, 60);
     }
   }
 
@@ -151,81 +128,60 @@ public final class AnalyticsBench {
   }
 
   private static long nanos(BlockInserter inserter, SealedBlock block)
-      throws IOException, InterruptedException, ExecutionException {
+      throws IOException, InterruptedException {
     long begun = System.nanoTime();
     inserter.insert(EventRows.TABLE, block.token().toString(), block.frame());
     return System.nanoTime() - begun;
   }
 
-  /** Returns the median duration of each view's refresh in milliseconds. */
-  private Map<String, Long> refresh(BenchServer server) throws IOException, InterruptedException {
-    progress.accept("refreshing the views");
-    Map<String, Long> millis = new LinkedHashMap<>();
+  private void refresh(ClickHouseHttp server, Report report) {
+    progress("refreshing the views");
+    double all = 0;
     for (String view : RefreshableViews.names()) {
-      long[] runs = new long[workload.refreshRuns()];
-      for (int run = 0; run < workload.refreshRuns(); run++) {
-        runs[run] = refreshMillis(server, view);
-      }
-      millis.put(view, median(runs));
+      double millis = (double) median(REFRESH_RUNS, () -> refreshMillis(server, view));
+      report.add("refresh of " + view + ", median ms", millis);
+      all += millis;
     }
-    return millis;
+    report.atMost("refresh of all views, ms", all, 5_000);
   }
 
-  private static long refreshMillis(BenchServer server, String view)
-      throws IOException, InterruptedException {
+  private static long refreshMillis(ClickHouseHttp server, String view) {
     for (String action : List.of("REFRESH", "WAIT")) {
-      server.run("SYSTEM " + action + " VIEW " + WITH_VIEWS + "." + view);
+      server.text("SYSTEM " + action + " VIEW " + WITH_VIEWS + "." + view, "TSV");
     }
-    return Long.parseLong(
-        server.run(
-            "SELECT last_success_duration_ms FROM system.view_refreshes WHERE view = '"
-                + view
-                + "'"));
+    return BenchDatabase.number(
+        server,
+        "SELECT last_success_duration_ms FROM system.view_refreshes WHERE view = '" + view + "'");
   }
 
-  private static long median(long[] values) {
-    return Arrays.stream(values).sorted().toArray()[values.length / 2];
-  }
-
-  /** Returns the median of each panel in milliseconds. */
-  private Map<String, Double> panels(EmbeddedClickHouse clickHouse)
-      throws IOException, InterruptedException {
-    BenchServer analyst =
-        new BenchServer(
-            clickHouse.httpUrl(), EmbeddedClickHouse.ANALYST, clickHouse.analystPassword());
+  /** Reads each panel over the whole history, with the client of the web page. */
+  private void panels(EmbeddedClickHouse clickHouse, Report report) {
+    progress("reading the panels");
     Instant start = HistoryBlocks.END.minus(HistoryBlocks.SPAN);
-    Map<String, String> parameters =
-        Map.of(
-            "database", WITH_VIEWS,
-            "default_format", "JSONCompact",
-            "param_org", HistoryBlocks.ORG,
-            "param_repo_id", "0",
-            "param_team", "",
-            "param_from", Long.toString(start.getEpochSecond()),
-            "param_to", Long.toString(HistoryBlocks.END.getEpochSecond()),
-            "param_period", "week",
-            "param_tz", "UTC");
-    Map<String, Double> millis = new LinkedHashMap<>();
-    progress.accept("reading the panels");
-    for (Panel panel : Panels.all().values()) {
-      long[] nanos = new long[workload.panelRuns()];
-      for (int run = 0; run < workload.panelRuns(); run++) {
-        long begun = System.nanoTime();
-        analyst.run(panel.sql(), parameters);
-        nanos[run] = System.nanoTime() - begun;
+    PanelFilter filter =
+        new PanelFilter(
+            HistoryBlocks.ORG, "", 0, "", start, HistoryBlocks.END, "week", ZoneId.of("UTC"));
+    try (AnalystClient analyst =
+        new AnalystClient(
+            URI.create(clickHouse.httpUrl()),
+            WITH_VIEWS,
+            new Secret(clickHouse.analystPassword()),
+            Duration.ofMinutes(5))) {
+      for (Panel panel : Panels.all().values()) {
+        long nanos =
+            median(
+                PANEL_RUNS,
+                () -> {
+                  long begun = System.nanoTime();
+                  analyst.query(panel.sql(), filter.parameters());
+                  return System.nanoTime() - begun;
+                });
+        report.atMost("panel " + panel.name() + ", median ms", nanos / 1e6, 100);
       }
-      millis.put(panel.name(), median(nanos) / 1e6);
     }
-    return millis;
   }
 
-  private static List<String> lines(BenchServer server, String sql)
-      throws IOException, InterruptedException {
-    return server.run(sql).lines().toList();
-  }
-
-  private static void drop(BenchServer server, String database)
-      throws IOException, InterruptedException {
-    server.run("DROP DATABASE IF EXISTS " + database + " SYNC");
+  private static long median(int runs, LongSupplier measurement) {
+    return LongStream.generate(measurement).limit(runs).sorted().toArray()[runs / 2];
   }
 }

@@ -3,11 +3,11 @@ package dev.hookline.bench.analytics;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.cli.delivery.GitHubExamples;
 import dev.hookline.devstack.npm.NpmPackage;
 import dev.hookline.devstack.organisation.Webhook;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -19,9 +19,9 @@ final class FullBodies {
 
   /** Reads the examples, and downloads them first if they are not in the cache folder. */
   FullBodies() throws IOException {
-    Path index = NpmPackage.OCTOKIT_WEBHOOKS_EXAMPLES.fetch().resolve("api.github.com/index.json");
-    for (JsonNode type : json.readTree(index.toFile())) {
-      examples.put(type.get("name").textValue(), type.get("examples").path(0));
+    for (GitHubExamples.Example example :
+        GitHubExamples.read(NpmPackage.OCTOKIT_WEBHOOKS_EXAMPLES.fetch())) {
+      examples.putIfAbsent(example.eventType(), example.body());
     }
   }
 

@@ -58,19 +58,19 @@ final class HistoryBlocks {
   private long offset;
   private long bodyBytes;
 
-  HistoryBlocks(Workload workload) throws IOException {
-    this.bodies = workload.fullBodies() ? new FullBodies()::of : Webhook::body;
+  HistoryBlocks(long events, boolean fullBodies, int blockBytes) throws IOException {
+    this.bodies = fullBodies ? new FullBodies()::of : Webhook::body;
     this.assembler =
         new BlockAssembler(
             BlockHeader.of(EventRows.SCHEMA),
-            BlockLimits.of(BLOCK_ROWS, workload.blockBytes()),
+            BlockLimits.of(BLOCK_ROWS, blockBytes),
             BlockToken.source(),
             Clock.systemUTC());
     this.webhooks =
         new OrganisationHistory(1, END)
             .span(SPAN)
             .size(PEOPLE, REPOSITORIES)
-            .events(workload.events(), JOBS_OF_BUILD)
+            .events(events, JOBS_OF_BUILD)
             .webhooks()
             .iterator();
   }

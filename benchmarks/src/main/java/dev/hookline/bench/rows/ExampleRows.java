@@ -3,7 +3,7 @@ package dev.hookline.bench.rows;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hookline.cli.delivery.GitHubExamples;
 import dev.hookline.contract.ContentHash;
 import dev.hookline.contract.ContentType;
 import dev.hookline.contract.EventIdentity;
@@ -16,7 +16,6 @@ import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.provider.WebhookNormalizer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -53,21 +52,15 @@ public final class ExampleRows {
    * @throws UncheckedIOException when they cannot be read
    */
   public static ExampleRows load() {
-    Path index =
-        NpmPackage.OCTOKIT_WEBHOOKS_EXAMPLES
-            .fetch()
-            .resolve("api.github.com")
-            .resolve("index.json");
     WebhookNormalizer normalizer = new WebhookNormalizer(new Lateness(Duration.ofDays(4)));
     List<NormalizedEvent> events = new ArrayList<>();
     try {
-      for (JsonNode type : new ObjectMapper().readTree(index.toFile())) {
-        for (JsonNode body : type.get("examples")) {
-          events.add(normalized(normalizer, type.get("name").textValue(), body));
-        }
+      for (GitHubExamples.Example example :
+          GitHubExamples.read(NpmPackage.OCTOKIT_WEBHOOKS_EXAMPLES.fetch())) {
+        events.add(normalized(normalizer, example.eventType(), example.body()));
       }
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot read the examples in " + index, e);
+      throw new UncheckedIOException("cannot read GitHub's examples", e);
     }
     return new ExampleRows(events);
   }

@@ -38,7 +38,7 @@ public final class BlockInserter implements AutoCloseable {
    * @param frame rows in RowBinaryWithNamesAndTypes, as one LZ4 frame
    */
   public void insert(String table, String token, byte[] frame)
-      throws InterruptedException, ExecutionException, IOException {
+      throws InterruptedException, IOException {
     InsertSettings settings = new InsertSettings();
     ReservedSettings.sent().forEach(settings::serverSetting);
     settings.serverSetting(ReservedSettings.DEDUPLICATE_INSERT, "enable");
@@ -56,10 +56,14 @@ public final class BlockInserter implements AutoCloseable {
             // onOutput has no state.
           }
         };
-    client
-        .insert(table, bytes, ClickHouseFormat.RowBinaryWithNamesAndTypes, settings)
-        .get()
-        .close();
+    try {
+      client
+          .insert(table, bytes, ClickHouseFormat.RowBinaryWithNamesAndTypes, settings)
+          .get()
+          .close();
+    } catch (ExecutionException e) {
+      throw new IOException("cannot insert into " + table, e);
+    }
   }
 
   @Override

@@ -4,10 +4,8 @@ import dev.hookline.bench.rows.ExampleRows;
 import dev.hookline.bench.sink.PreparedBlocks.Block;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -24,15 +22,14 @@ final class ClientWorkload implements Workload {
 
   private final VariantTask task;
   private final BlockInserter inserter;
-  private final ExecutorService threads;
+  private final ExecutorService thread = Executors.newSingleThreadExecutor();
   private final AtomicLong rowsWritten = new AtomicLong();
-  private List<Future<Void>> senders = List.of();
+  private Future<Void> sender;
   private PreparedBlocks blocks;
   private volatile boolean finishing;
 
   ClientWorkload(VariantTask task) {
     this.task = task;
-    this.threads = Executors.newFixedThreadPool(task.parallelism());
     this.inserter = new BlockInserter(task.url(), task.user(), task.password(), task.database());
   }
 
@@ -43,30 +40,27 @@ final class ClientWorkload implements Workload {
     long begun;
     try (PreparedBlocks trial = PreparedBlocks.make(rows, 0, TRIAL_ROWS, file)) {
       begun = System.nanoTime();
-      send(trial);
-      awaitSenders();
+      thread.submit(() -> send(trial)).get(2, TimeUnit.MINUTES);
     }
     double rowsPerSecond = TRIAL_ROWS * 1e9 / (System.nanoTime() - begun);
     long needed = (long) (rowsPerSecond * MARGIN * (task.warmupSeconds() + task.seconds()));
     blocks = PreparedBlocks.make(rows, TRIAL_ROWS, TRIAL_ROWS + needed, file);
-    send(blocks);
+    sender = thread.submit(() -> send(blocks));
   }
 
   @Override
   public void check() throws Exception {
-    for (Future<Void> sender : senders) {
-      if (sender.isDone()) {
-        sender.get();
-        throw new IllegalStateException(
-            "all " + rowsWritten + " prepared rows were sent before the end");
-      }
+    if (sender.isDone()) {
+      sender.get();
+      throw new IllegalStateException(
+          "all " + rowsWritten + " prepared rows were sent before the end");
     }
   }
 
   @Override
   public void finish() throws Exception {
     finishing = true;
-    awaitSenders();
+    sender.get(2, TimeUnit.MINUTES);
   }
 
   @Override
@@ -81,38 +75,19 @@ final class ClientWorkload implements Workload {
 
   @Override
   public void close() throws IOException {
-    threads.shutdownNow();
+    thread.shutdownNow();
     inserter.close();
     if (blocks != null) {
       blocks.close();
     }
   }
 
-  private void send(PreparedBlocks from) {
-    List<Future<Void>> started = new ArrayList<>();
-    for (int i = 0; i < task.parallelism(); i++) {
-      started.add(
-          threads.submit(
-              () -> {
-                for (Optional<Block> block = from.next();
-                    block.isPresent() && !finishing;
-                    block = from.next()) {
-                  insert(block.get());
-                }
-                return null;
-              }));
+  private Void send(PreparedBlocks from) throws IOException, InterruptedException {
+    for (Optional<Block> next = from.next(); next.isPresent() && !finishing; next = from.next()) {
+      Block block = next.get();
+      inserter.insert(task.table(), block.token(), block.frame());
+      rowsWritten.addAndGet(block.rows());
     }
-    senders = started;
-  }
-
-  private void awaitSenders() throws Exception {
-    for (Future<Void> sender : senders) {
-      sender.get(2, TimeUnit.MINUTES);
-    }
-  }
-
-  private void insert(Block block) throws InterruptedException, ExecutionException, IOException {
-    inserter.insert(task.table(), block.token(), block.frame());
-    rowsWritten.addAndGet(block.rows());
+    return null;
   }
 }

@@ -58,7 +58,7 @@ final class FlinkWorkload implements Workload {
     settings.set(RpcOptions.ASK_TIMEOUT_DURATION, TIMEOUT);
     settings.set(WebOptions.CHECKPOINTS_HISTORY_SIZE, HISTORY);
     StreamExecutionEnvironment env = StreamExecutionEnvironment.getExecutionEnvironment(settings);
-    env.setParallelism(task.parallelism());
+    env.setParallelism(1);
     RowSource.in(env, task.rowsPerSecond()).sinkTo(sink).name(task.variant().label());
     JobGraph graph = env.getStreamGraph().getJobGraph();
     job = graph.getJobID();
@@ -67,7 +67,7 @@ final class FlinkWorkload implements Workload {
             new MiniClusterConfiguration.Builder()
                 .setConfiguration(settings)
                 .setNumTaskManagers(1)
-                .setNumSlotsPerTaskManager(task.parallelism())
+                .setNumSlotsPerTaskManager(1)
                 .build());
     cluster.start();
     cluster.submitJob(graph).get(1, TimeUnit.MINUTES);

@@ -40,11 +40,15 @@ public enum Variant {
   }
 
   /**
-   * The variants of a letter.
+   * The variants of some letters.
    *
-   * @throws IllegalArgumentException if there is none
+   * @throws IllegalArgumentException for an unknown letter
    */
-  static List<Variant> ofLetter(String letter) {
+  static List<Variant> ofLetters(List<String> letters) {
+    return letters.stream().flatMap(letter -> ofLetter(letter).stream()).toList();
+  }
+
+  private static List<Variant> ofLetter(String letter) {
     List<Variant> found =
         Arrays.stream(values())
             .filter(variant -> letter.strip().equals(String.valueOf(variant.letter)))

@@ -1,8 +1,11 @@
 package dev.hookline.bench.sink;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hookline.bench.BenchDatabase;
 import dev.hookline.bench.sink.Throughput.Sample;
+import dev.hookline.cli.stack.ClickHouseHttp;
 import dev.hookline.sink.clickhouse.DeliveryMode;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,11 +27,12 @@ final class VariantMain {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final VariantTask task;
-  private final BenchServer server;
+  private final ClickHouseHttp server;
 
   private VariantMain(VariantTask task) {
     this.task = task;
-    this.server = new BenchServer(task.url(), task.user(), task.password());
+    this.server =
+        new ClickHouseHttp(URI.create(task.url()), task.user(), task.password(), task.database());
   }
 
   /**
@@ -102,7 +106,7 @@ final class VariantMain {
     long started = System.nanoTime();
     while (true) {
       workload.check();
-      long rows = server.rows(task.database() + "." + task.table());
+      long rows = BenchDatabase.number(server, "SELECT count() FROM " + task.table());
       long now = System.nanoTime();
       samples.add(new Sample(now, rows));
       if (now - started >= time.toNanos()) {

@@ -8,7 +8,6 @@ import java.nio.file.Path;
  * @param url the server's HTTP interface
  * @param table exists and is empty
  * @param warmupSeconds from the first row to the measurement
- * @param parallelism tasks of the job, or threads of the client
  * @param rowsPerSecond limit of the input; 0 for none
  * @param folder for results and checkpoints
  */
@@ -22,7 +21,6 @@ record VariantTask(
     String table,
     int warmupSeconds,
     int seconds,
-    int parallelism,
     long rowsPerSecond,
     long maxUncommittedBytes,
     String folder) {

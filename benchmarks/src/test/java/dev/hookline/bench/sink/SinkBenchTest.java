@@ -9,9 +9,8 @@ import org.junit.jupiter.api.Test;
 class SinkBenchTest {
   @Test
   void knowsTheVariantsOfEachLetterAndNoOthers() {
-    assertThat(SinkBenchSettings.variants(List.of("a", "b", "c", "d")))
-        .containsExactly(Variant.values());
-    assertThatThrownBy(() -> SinkBenchSettings.variants(List.of("x")))
+    assertThat(Variant.ofLetters(List.of("a", "b", "c", "d"))).containsExactly(Variant.values());
+    assertThatThrownBy(() -> Variant.ofLetters(List.of("x")))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("'x'");
   }
