@@ -91,24 +91,6 @@ public record CatalogDocument(JsonNode json) {
     return entries.containsKey(path) ? List.of(sign + path + ": " + entries.get(path)) : List.of();
   }
 
-  /** The file of this document, in YAML. */
-  public String yaml(String organisation) {
-    StringBuilder yaml = new StringBuilder("organisation: " + organisation + "\n");
-    String section = "";
-    for (Map.Entry<String, String> entry : entries().entrySet()) {
-      String[] path = entry.getKey().split("\\.", 2);
-      if (path.length == 2 && !path[0].equals(section)) {
-        yaml.append(path[0]).append(":\n");
-      }
-      section = path[0];
-      yaml.append(path.length == 2 ? "  " + path[1] : path[0])
-          .append(": ")
-          .append(entry.getValue())
-          .append('\n');
-    }
-    return yaml.toString();
-  }
-
   /** What the file says, by path, without what is empty. */
   private Map<String, String> entries() {
     Map<String, String> entries = new LinkedHashMap<>();

@@ -55,16 +55,7 @@ public record CatalogTable(Target target) {
    * @throws CliFailure if the target has no password of the writer, or ClickHouse refuses
    */
   public void replace(String org, Stored before, CatalogDocument document) {
-    String password =
-        target
-            .clickhouse()
-            .writerPassword()
-            .orElseThrow(
-                () ->
-                    CliFailure.undecided(
-                        "the target's file has no clickhouse.writerPassword: 'catalog apply'"
-                            + " writes as that user"))
-            .reveal();
+    String password = target.requireWriterPassword().reveal();
     try (Connection connection = connect(MigrationSettings.WRITER, password);
         PreparedStatement insert =
             connection.prepareStatement(

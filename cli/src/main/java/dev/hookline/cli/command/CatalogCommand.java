@@ -1,20 +1,64 @@
 package dev.hookline.cli.command;
 
-import dev.hookline.cli.CliFailure;
-import java.util.concurrent.Callable;
+import dev.hookline.cli.CliContext;
+import dev.hookline.cli.Terminal;
+import dev.hookline.cli.catalog.Catalog;
+import dev.hookline.cli.catalog.CatalogCheck;
+import dev.hookline.cli.catalog.CatalogDocument;
+import dev.hookline.cli.catalog.CatalogTable;
+import dev.hookline.cli.deployment.Target;
+import dev.hookline.console.panel.KnownNames;
+import dev.hookline.contract.settings.Settings;
+import dev.hookline.schema.AnalystClient;
+import java.nio.file.Path;
+import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code hookline catalog}. */
 @Command(
     name = "catalog",
     description = "Say what counts as a deployment or an incident, and who is who.",
     footer = {"", "conf/catalog.yaml is an example, docs/catalog.md describes it."},
-    mixinStandardHelpOptions = true,
-    subcommands = {CatalogApplyCommand.class, CatalogShowCommand.class})
-public final class CatalogCommand implements Callable<Integer> {
+    mixinStandardHelpOptions = true)
+public final class CatalogCommand {
 
-  @Override
-  public Integer call() {
-    throw CliFailure.undecided("use 'catalog apply FILE' or 'catalog show'");
+  private final CliContext context;
+
+  CatalogCommand(CliContext context) {
+    this.context = context;
+  }
+
+  @Command(
+      description = "Print what a catalog changes, and apply it.",
+      mixinStandardHelpOptions = true)
+  void apply(
+      @Parameters(paramLabel = "FILE", description = "Such as conf/catalog.yaml.") Path file,
+      @Option(names = "--dry-run", description = "Only print what it would change.") boolean dryRun,
+      @Mixin TargetOption target) {
+    Terminal terminal = context.terminal(false);
+    Catalog catalog = Settings.load(file, Catalog.class, context.environment());
+    Target deployment = target.load(context);
+    CatalogTable table = new CatalogTable(deployment);
+    try (AnalystClient analyst = deployment.panelClient()) {
+      CatalogCheck.warnings(catalog, new KnownNames(analyst))
+          .forEach(warning -> terminal.note("warning: " + warning));
+    }
+    CatalogTable.Stored before = table.read(catalog.organisation());
+    CatalogDocument document = CatalogDocument.of(catalog);
+    List<String> changes = before.document().changesTo(document);
+    if (changes.isEmpty()) {
+      terminal.say("nothing to change");
+      return;
+    }
+    changes.forEach(terminal::say);
+    if (dryRun) {
+      terminal.say("not applied, because of --dry-run");
+      return;
+    }
+    table.replace(catalog.organisation(), before, document);
+    terminal.say("applied; the numbers follow within a minute");
   }
 }

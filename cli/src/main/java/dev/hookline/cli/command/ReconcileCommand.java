@@ -79,14 +79,7 @@ public final class ReconcileCommand implements Callable<Integer> {
     ApiConfig config = options.load(context);
     String org = options.org(config);
     GitHubApi api = new GitHubApi(config.github(), org, waiting, terminal::note);
-    ClickHouseHttp writer =
-        target
-            .load(context)
-            .writer()
-            .orElseThrow(
-                () ->
-                    CliFailure.undecided(
-                        "the target's file has no clickhouse.writerPassword; add it"));
+    ClickHouseHttp writer = target.load(context).requireWriter();
     if (minutes == null) {
       return once(api, org, writer, terminal);
     }

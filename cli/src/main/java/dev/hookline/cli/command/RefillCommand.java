@@ -48,14 +48,7 @@ public final class RefillCommand implements Callable<Integer> {
   public Integer call() {
     Terminal terminal = context.terminal(json);
     Target deployment = target.load(context);
-    ClickHouseHttp writer =
-        deployment
-            .writer()
-            .orElseThrow(
-                () ->
-                    CliFailure.undecided(
-                        "the target's file has no clickhouse.writerPassword: 'refill' writes with"
-                            + " it"));
+    ClickHouseHttp writer = deployment.requireWriter();
     List<String> filled;
     try (Progress progress = terminal.progress("filling")) {
       ObjectQueries queries = new ObjectQueries(deployment.clickhouse().database());

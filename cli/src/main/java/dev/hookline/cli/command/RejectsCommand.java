@@ -1,26 +1,161 @@
 package dev.hookline.cli.command;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.cli.CliContext;
 import dev.hookline.cli.CliFailure;
-import java.util.concurrent.Callable;
+import dev.hookline.cli.Terminal;
+import dev.hookline.cli.deployment.Target;
+import dev.hookline.cli.rejects.RejectFilter;
+import dev.hookline.cli.rejects.RejectRow;
+import dev.hookline.cli.rejects.RejectTable;
+import dev.hookline.cli.rejects.RejectedRecords;
+import dev.hookline.cli.rejects.Replay;
+import dev.hookline.contract.RejectReason;
+import dev.hookline.contract.WireRecord;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code hookline rejects}. */
 @Command(
     name = "rejects",
     description = "List, show, replay or drop the events that the job has rejected.",
     footer = {"", "docs/rejects.md says what helps for each reason."},
-    mixinStandardHelpOptions = true,
-    subcommands = {
-      RejectsListCommand.class,
-      RejectsShowCommand.class,
-      RejectsReplayCommand.class,
-      RejectsDropCommand.class
-    })
-public final class RejectsCommand implements Callable<Integer> {
+    mixinStandardHelpOptions = true)
+public final class RejectsCommand {
 
-  @Override
-  public Integer call() {
-    throw CliFailure.undecided("use 'rejects list', 'show ID', 'replay ID' or 'drop ID'");
+  private static final int MAX_SHOWN = 4_000;
+
+  private final CliContext context;
+
+  static final class Options {
+    @Mixin private TargetOption target;
+
+    @Option(names = "--json", description = "Print one JSON object.")
+    private boolean json;
+  }
+
+  RejectsCommand(CliContext context) {
+    this.context = context;
+  }
+
+  @Command(description = "List the open rejects.", mixinStandardHelpOptions = true)
+  void list(@Mixin Options options, @Mixin RejectOptions selection) {
+    Terminal terminal = context.terminal(options.json);
+    RejectFilter filter = selection.filter();
+    RejectTable table = RejectTable.forReading(options.target.load(context));
+    List<RejectRow> rejects = table.find(filter);
+    ObjectNode result = JsonNodeFactory.instance.objectNode();
+    ArrayNode list = result.putArray("rejects");
+    terminal.say(
+        rejects.isEmpty()
+            ? "no open rejects"
+            : line("id", "received", "reason", "event type", "identity"));
+    for (RejectRow reject : rejects) {
+      list.add(reject.toJson());
+      Instant received = reject.receivedAt().truncatedTo(ChronoUnit.SECONDS);
+      terminal.say(
+          line(reject.id(), received, reject.reason(), reject.eventType(), reject.identity()));
+    }
+    selection.noteLimit(table, terminal);
+    terminal.result(result);
+  }
+
+  private static String line(Object... cells) {
+    return printable("%-12s %-20s  %-21s  %-20s %s".formatted(cells));
+  }
+
+  @Command(description = "Show one reject with its body.", mixinStandardHelpOptions = true)
+  void show(
+      @Mixin Options options,
+      @Parameters(paramLabel = "ID", description = "Such as 3/17, from 'rejects list'.")
+          String id) {
+    Terminal terminal = context.terminal(options.json);
+    RejectFilter filter = RejectFilter.of(id);
+    Target deployment = options.target.load(context);
+    RejectTable table = RejectTable.forReading(deployment);
+    RejectRow reject = table.find(filter).get(0);
+    ObjectNode result = reject.toJson();
+    for (var field : result.properties()) {
+      terminal.say("%-13s %s".formatted(field.getKey(), printable(field.getValue().asText())));
+    }
+    Optional<String> body = table.payload(reject).or(() -> fromKafka(deployment, reject));
+    String text = body.orElse("no body: the table keeps up to 1 MiB, and Kafka does not have it");
+    if (!options.json) {
+      terminal.say("");
+      text.substring(0, Math.min(text.length(), MAX_SHOWN))
+          .lines()
+          .map(RejectsCommand::printable)
+          .forEach(terminal::say);
+      if (text.length() > MAX_SHOWN) {
+        terminal.note("the body is cut after " + MAX_SHOWN + " characters: --json prints all");
+      }
+    }
+    terminal.result(result.put("payload", body.orElse(null)));
+  }
+
+  private static Optional<String> fromKafka(Target deployment, RejectRow reject) {
+    try (RejectedRecords records = new RejectedRecords(deployment.kafka())) {
+      return records.find(reject).map(WireRecord::value).map(body -> new String(body, UTF_8));
+    }
+  }
+
+  @Command(
+      description =
+          "Send rejects to the job again, under their identity. Exits with 1 if one is refused.",
+      mixinStandardHelpOptions = true)
+  int replay(@Mixin Options options, @Mixin RejectOptions selection) throws InterruptedException {
+    Terminal terminal = context.terminal(options.json);
+    RejectFilter filter = selection.explicitFilter();
+    Target deployment = options.target.load(context);
+    RejectTable table = RejectTable.forWriting(deployment);
+    selection.noteLimit(table, terminal);
+    ObjectNode result = JsonNodeFactory.instance.objectNode();
+    ArrayNode replayed = result.putArray("replayed");
+    ArrayNode refused = result.putArray("refused");
+    try (Replay replay = new Replay(deployment.kafka(), table)) {
+      replay.run(
+          filter,
+          one -> {
+            terminal.say(one.id() + " " + printable(one.text()));
+            (one.replayed() ? replayed : refused).add(one.id());
+          });
+    }
+    terminal.say(replayed.size() + " replayed, " + refused.size() + " refused");
+    terminal.result(result);
+    return refused.isEmpty() ? CliFailure.GOOD : CliFailure.WRONG;
+  }
+
+  @Command(
+      description =
+          "Remove rejects from the list and the web page. Their rows stay, for the audit.",
+      mixinStandardHelpOptions = true)
+  void drop(@Mixin Options options, @Mixin RejectOptions selection) {
+    Terminal terminal = context.terminal(options.json);
+    RejectFilter filter = selection.explicitFilter();
+    RejectTable table = RejectTable.forWriting(options.target.load(context));
+    selection.noteLimit(table, terminal);
+    List<RejectRow> rejects =
+        table.find(filter).stream()
+            .filter(reject -> !reject.state().equals(RejectTable.REPLAYED))
+            .toList();
+    table.mark(rejects, RejectTable.DROPPED);
+    if (rejects.stream().anyMatch(reject -> reject.has(RejectReason.WINDOW_EXPIRED))) {
+      terminal.note("the audit still reports window_expired: those hours lack an event");
+    }
+    terminal.say(rejects.size() + " dropped");
+    ObjectNode result = JsonNodeFactory.instance.objectNode();
+    rejects.stream().map(RejectRow::id).forEach(result.putArray("dropped")::add);
+    terminal.result(result);
   }
 
   /** Removes what could control a terminal: a reject may hold anything. */

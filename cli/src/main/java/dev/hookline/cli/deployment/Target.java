@@ -132,18 +132,28 @@ public record Target(
                 clickhouse.url, MigrationSettings.WRITER, password.reveal(), clickhouse.database));
   }
 
+  /** The writer's client, for a command that cannot work without it. */
+  public ClickHouseHttp requireWriter() {
+    return writer().orElseThrow(Target::noWriter);
+  }
+
+  /** The writer's password, for a command that cannot work without it. */
+  public Secret requireWriterPassword() {
+    return clickhouse.writerPassword.orElseThrow(Target::noWriter);
+  }
+
+  private static CliFailure noWriter() {
+    return CliFailure.undecided(
+        "the target's file has no clickhouse.writerPassword, and this command writes: add it");
+  }
+
   /**
    * What the migrations run with.
    *
    * @throws CliFailure when the file has no password for the writer
    */
   public MigrationSettings migration() {
-    Secret writer =
-        clickhouse.writerPassword.orElseThrow(
-            () ->
-                CliFailure.undecided(
-                    "the target's file has no clickhouse.writerPassword: 'migrate' creates the"
-                        + " user with it"));
+    Secret writer = requireWriterPassword();
     return new MigrationSettings(
         clickhouse.url,
         clickhouse.migrationUser,

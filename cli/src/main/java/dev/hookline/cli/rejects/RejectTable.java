@@ -39,13 +39,7 @@ public final class RejectTable {
 
   /** Opens it as the writer, who can also {@link #mark}. */
   public static RejectTable forWriting(Target target) {
-    return new RejectTable(
-        target
-            .writer()
-            .orElseThrow(
-                () ->
-                    CliFailure.undecided(
-                        "the target's file has no clickhouse.writerPassword: set it to replay or drop")));
+    return new RejectTable(target.requireWriter());
   }
 
   /** Returns the selected rejects. Fails if one of the filter's ids is not among them. */

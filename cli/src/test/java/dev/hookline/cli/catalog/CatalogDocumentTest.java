@@ -18,12 +18,10 @@ class CatalogDocumentTest {
   @TempDir private Path folder;
 
   @Test
-  void theExampleCanBeShownAndAppliedAgain() throws Exception {
+  void theExampleHasEverySection() throws Exception {
     CatalogDocument example = read(EXAMPLE);
-    CatalogDocument shown = read(example.yaml("acme"));
 
-    assertThat(shown).isEqualTo(example);
-    assertThat(example.changesTo(shown)).isEmpty();
+    assertThat(example.changesTo(read(EXAMPLE))).isEmpty();
     assertThat(example.json().fieldNames()).toIterable().hasSize(9);
     assertThat(example.json().path("bots")).hasToString("[\"github:acme-ci\"]");
     assertThat(example.json().path("deployments")).hasSize(1);
@@ -54,8 +52,10 @@ class CatalogDocumentTest {
   void aFolderEndsWithASlash() throws Exception {
     assertThat(
             read("organisation: acme\nservices: {cart: {repository: acme/shop, path: cart}}")
-                .yaml("acme"))
-        .contains("path: cart/}");
+                .json()
+                .at("/services/0/path")
+                .asText())
+        .isEqualTo("cart/");
   }
 
   @Test

@@ -153,9 +153,7 @@ class NumbersCommandsTest {
                 + " the nearest one is github:ada\n");
     assertThat(run("catalog", "apply", file.toString()).out()).startsWith(change + "applied");
     assertThat(run("catalog", "apply", file.toString()).out()).isEqualTo("nothing to change\n");
-    assertThat(run("catalog", "show", "--org", "umbrella").out())
-        .isEqualTo("organisation: umbrella\npeople:\n  Ada: [github:ada, github:adda]\n");
-    assertFails("use 'catalog apply FILE' or 'catalog show'", "catalog");
+    assertFails("Missing required subcommand", "catalog");
   }
 
   private static void assertFails(String message, String... arguments) {
