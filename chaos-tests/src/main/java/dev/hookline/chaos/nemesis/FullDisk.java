@@ -1,11 +1,11 @@
 package dev.hookline.chaos.nemesis;
 
-import dev.hookline.chaos.stack.SmallDisk;
 import dev.hookline.cli.CliFailure;
 import dev.hookline.cli.stack.ClickHouseHttp;
 import dev.hookline.devstack.proxy.AnswerWatch;
 import dev.hookline.devstack.proxy.FaultyProxy;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /**
  * Fills ClickHouse's disk until ClickHouse has refused an insert of the job for lack of space.
@@ -22,51 +22,30 @@ final class FullDisk implements Worker {
    */
   private static final String INSERT = "INSERT";
 
-  /** What is filled. */
-  interface Space {
-    /** Fills all free space and returns the number of bytes. */
-    long take();
-
-    /** Frees the space again. */
-    void giveBack();
-  }
-
-  private final Space space;
+  private final LongSupplier fill;
+  private final Runnable empty;
   private final ClickHouseHttp sql;
   private final FaultyProxy proxy;
   private AnswerWatch refused;
 
   /**
+   * @param fill fills all free space and returns the number of bytes
+   * @param empty frees the space again
    * @param sql ClickHouse past the proxy
    * @param proxy the proxy for the job's inserts
    */
-  FullDisk(Space space, ClickHouseHttp sql, FaultyProxy proxy) {
-    this.space = space;
+  FullDisk(LongSupplier fill, Runnable empty, ClickHouseHttp sql, FaultyProxy proxy) {
+    this.fill = fill;
+    this.empty = empty;
     this.sql = sql;
     this.proxy = proxy;
-  }
-
-  static FullDisk of(SmallDisk disk, ClickHouseHttp sql, FaultyProxy proxy) {
-    Space space =
-        new Space() {
-          @Override
-          public long take() {
-            return disk.fill();
-          }
-
-          @Override
-          public void giveBack() {
-            disk.empty();
-          }
-        };
-    return new FullDisk(space, sql, proxy);
   }
 
   @Override
   public String strike() throws DidNotBite, InterruptedException {
     sql.text(
         "CREATE TABLE IF NOT EXISTS chaos_probe (n UInt64) ENGINE = MergeTree ORDER BY n", "TSV");
-    long taken = space.take();
+    long taken = fill.getAsLong();
     refused = proxy.watch(INSERT, NO_ROOM);
     String refusal =
         Await.seen("ClickHouse to refuse an insert", () -> Optional.ofNullable(refusal()));
@@ -94,7 +73,7 @@ final class FullDisk implements Worker {
     if (refused != null) {
       refused.close();
     }
-    space.giveBack();
+    empty.run();
     try {
       Await.until("ClickHouse to accept an insert again", () -> refusal() == null);
     } catch (DidNotBite e) {

@@ -218,7 +218,9 @@ public class Nemesis {
       case FLUSH_REDIS -> new FlushRedis(stack.redis());
       case CUT_INSERT -> InsertWorker.cut(stack.proxy("clickhouse"), fault);
       case SWALLOW_ANSWER -> InsertWorker.swallowAnswer(stack.proxy("clickhouse"), fault);
-      case FULL_DISK -> FullDisk.of(smallDisk(), stack.sql(), stack.proxy("clickhouse"));
+      case FULL_DISK ->
+          new FullDisk(
+              smallDisk()::fill, smallDisk()::empty, stack.sql(), stack.proxy("clickhouse"));
       case BREAK_VIEW -> new BreakView(stack);
       case ROLLING_RESTART -> new RestartWorker(everyPart());
       case RESCALE -> new JobWorkers.Rescale(stack, fault.oneOf(2) == 0 ? 4 : 1);

@@ -1,8 +1,6 @@
 package dev.hookline.chaos.tables;
 
-import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.chaos.checker.AggregatesAgree;
 import dev.hookline.chaos.checker.Tables;
 import dev.hookline.chaos.checker.Tables.EventRow;
@@ -12,13 +10,11 @@ import dev.hookline.chaos.checker.Tables.RejectedRow;
 import dev.hookline.chaos.checker.Tables.TypeCell;
 import dev.hookline.chaos.checker.Tables.TypeCount;
 import dev.hookline.cli.stack.ClickHouseHttp;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /**
@@ -55,7 +51,6 @@ public final class TablesReader {
           + " toUnixTimestamp64Milli(event_time), toUnixTimestamp64Milli(received_at), late,"
           + " toString(ingest_block) FROM ";
 
-  private final ObjectMapper mapper = new ObjectMapper();
   private final ClickHouseHttp clickHouse;
   private final int most;
 
@@ -211,20 +206,16 @@ public final class TablesReader {
     return rows;
   }
 
-  private void each(String table, String sql, Consumer<JsonNode> row) {
-    int count = 0;
-    try (InputStream answer = clickHouse.run(sql + " LIMIT " + (most + 1L), "JSONCompactEachRow");
-        JsonParser lines = mapper.createParser(answer)) {
-      while (lines.nextToken() != null) {
-        if (++count > most) {
-          throw new IllegalStateException(
-              table + " has more than " + most + " rows; run fewer schedules on one stack");
-        }
-        JsonNode line = mapper.readTree(lines);
-        row.accept(line);
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException("the answer about " + table + " broke off", e);
-    }
+  private void each(String table, String sql, Consumer<JsonNode> reader) {
+    AtomicInteger count = new AtomicInteger();
+    clickHouse.rows(
+        sql + " LIMIT " + (most + 1L),
+        row -> {
+          if (count.incrementAndGet() > most) {
+            throw new IllegalStateException(
+                table + " has more than " + most + " rows; run fewer schedules on one stack");
+          }
+          reader.accept(row);
+        });
   }
 }

@@ -44,8 +44,9 @@ class FullDiskWorkerTest {
                   server.analystPassword()))
           .migrate();
       FullDisk worker =
-          FullDisk.of(
-              disk,
+          new FullDisk(
+              disk::fill,
+              disk::empty,
               new ClickHouseHttp(
                   URI.create(server.httpUrl()),
                   EmbeddedClickHouse.WRITER,

@@ -193,23 +193,18 @@ class InsertFaultsTest {
   }
 
   private FullDisk fullDisk(AtomicBoolean full) {
-    FullDisk.Space space =
-        new FullDisk.Space() {
-          @Override
-          public long take() {
-            full.set(true);
-            clickHouse.refusesProbe = NOT_ENOUGH_SPACE;
-            return 7;
-          }
-
-          @Override
-          public void giveBack() {
-            full.set(false);
-            clickHouse.refusesProbe = 0;
-          }
-        };
     return new FullDisk(
-        space, new ClickHouseHttp(clickHouse.address(), "u", "p", "d"), clickHouse.proxy());
+        () -> {
+          full.set(true);
+          clickHouse.refusesProbe = NOT_ENOUGH_SPACE;
+          return 7;
+        },
+        () -> {
+          full.set(false);
+          clickHouse.refusesProbe = 0;
+        },
+        new ClickHouseHttp(clickHouse.address(), "u", "p", "d"),
+        clickHouse.proxy());
   }
 
   /** One that waits by now. */

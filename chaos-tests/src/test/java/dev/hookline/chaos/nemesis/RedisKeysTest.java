@@ -1,0 +1,25 @@
+package dev.hookline.chaos.nemesis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hookline.devstack.DataFolder;
+import dev.hookline.devstack.redis.RedisServer;
+import java.net.URI;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import redis.clients.jedis.Jedis;
+
+class RedisKeysTest {
+  @Test
+  void aFlushReportsTheKeysThatItDeleted(@TempDir Path folder) throws Exception {
+    try (RedisServer redis = RedisServer.start(new DataFolder(folder));
+        Jedis client = new Jedis(URI.create(redis.url()), 60_000)) {
+      client.mset("a", "1", "b", "2");
+
+      assertThat(RedisKeys.count(redis)).isEqualTo(2);
+      assertThat(RedisKeys.flush(redis)).isEqualTo(2);
+      assertThat(RedisKeys.count(redis)).isZero();
+    }
+  }
+}
