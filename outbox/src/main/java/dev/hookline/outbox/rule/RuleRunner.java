@@ -136,6 +136,10 @@ public final class RuleRunner implements AutoCloseable {
         return new RuleStatus(name, "broken", e.getMessage());
       } catch (QueryException | OutboxException e) {
         return new RuleStatus(name, "waiting", e.getMessage());
+      } catch (RuntimeException e) {
+        // The dispatcher must go on: it also hands accepted events to Kafka.
+        LOG.error("rule {} has failed", name, e);
+        return new RuleStatus(name, "broken", "internal error; see the dispatcher's log");
       }
     }
 
