@@ -3,7 +3,7 @@ package dev.hookline.bench.analytics;
 import dev.hookline.bench.BenchDatabase;
 import dev.hookline.bench.Report;
 import dev.hookline.bench.StackBench;
-import dev.hookline.bench.sink.BlockInserter;
+import dev.hookline.bench.sink.BareInserter;
 import dev.hookline.cli.stack.ClickHouseHttp;
 import dev.hookline.console.panel.PanelFilter;
 import dev.hookline.contract.settings.Secret;
@@ -89,8 +89,8 @@ public final class AnalyticsBench extends StackBench {
   /** Each block goes into both databases, so that changes of the machine's speed affect both. */
   private void insert(EmbeddedClickHouse clickHouse, Report report)
       throws IOException, InterruptedException {
-    try (BlockInserter with = inserter(clickHouse, WITH_VIEWS);
-        BlockInserter without = inserter(clickHouse, WITHOUT_VIEWS)) {
+    try (BareInserter with = inserter(clickHouse, WITH_VIEWS);
+        BareInserter without = inserter(clickHouse, WITHOUT_VIEWS)) {
       HistoryBlocks history = new HistoryBlocks(events, fullBodies, blockBytes);
       long rows = 0;
       long nanosWith = 0;
@@ -122,12 +122,12 @@ public final class AnalyticsBench extends StackBench {
     }
   }
 
-  private static BlockInserter inserter(EmbeddedClickHouse clickHouse, String database) {
-    return new BlockInserter(
+  private static BareInserter inserter(EmbeddedClickHouse clickHouse, String database) {
+    return new BareInserter(
         clickHouse.httpUrl(), EmbeddedClickHouse.WRITER, clickHouse.writerPassword(), database);
   }
 
-  private static long nanos(BlockInserter inserter, SealedBlock block)
+  private static long nanos(BareInserter inserter, SealedBlock block)
       throws IOException, InterruptedException {
     long begun = System.nanoTime();
     inserter.insert(EventRows.TABLE, block.token().toString(), block.frame());

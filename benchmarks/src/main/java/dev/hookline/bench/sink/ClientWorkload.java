@@ -21,7 +21,7 @@ final class ClientWorkload implements Workload {
   private static final double MARGIN = 2.5;
 
   private final VariantTask task;
-  private final BlockInserter inserter;
+  private final BareInserter inserter;
   private final ExecutorService thread = Executors.newSingleThreadExecutor();
   private final AtomicLong rowsWritten = new AtomicLong();
   private Future<Void> sender;
@@ -30,7 +30,7 @@ final class ClientWorkload implements Workload {
 
   ClientWorkload(VariantTask task) {
     this.task = task;
-    this.inserter = new BlockInserter(task.url(), task.user(), task.password(), task.database());
+    this.inserter = new BareInserter(task.url(), task.user(), task.password(), task.database());
   }
 
   @Override

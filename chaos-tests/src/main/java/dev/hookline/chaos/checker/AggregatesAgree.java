@@ -47,17 +47,17 @@ public final class AggregatesAgree implements Checker {
   }
 
   @Override
-  public List<Violation> check(Findings findings) {
+  public List<Violation> check(Observations observed) {
     Map<PersonCell, Long> hours = new HashMap<>();
     Map<PersonCell, Long> windows = new HashMap<>();
     List<Violation> violations = new ArrayList<>();
     Set<String> counted = new HashSet<>();
-    for (EventRow row : findings.tables().events()) {
-      Intent intent = findings.history().intent(row.identity()).orElse(null);
+    for (EventRow row : observed.tables().events()) {
+      Intent intent = observed.history().intent(row.identity()).orElse(null);
       if (intent == null || intent.fate() != Fate.ROW) {
         continue;
       }
-      RowTimes.wrong(intent, findings.history().attempts(row.identity()), row)
+      RowTimes.wrong(intent, observed.history().attempts(row.identity()), row)
           .forEach(text -> violations.add(new Violation(name(), row.identity(), text)));
       if (counted.add(row.identity()) && !intent.person().isEmpty()) {
         add(hours, intent);
@@ -66,9 +66,9 @@ public final class AggregatesAgree implements Checker {
         }
       }
     }
-    compare("v_employee_metrics_hourly", hours, findings.tables().hours(), violations);
-    compare("v_employee_windows", windows, findings.tables().windows(), violations);
-    averages(hours, findings.tables().averages(), violations);
+    compare("v_employee_metrics_hourly", hours, observed.tables().hours(), violations);
+    compare("v_employee_windows", windows, observed.tables().windows(), violations);
+    averages(hours, observed.tables().averages(), violations);
     return violations;
   }
 

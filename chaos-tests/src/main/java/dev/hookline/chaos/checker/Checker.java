@@ -14,8 +14,8 @@ public interface Checker {
   /**
    * Checks.
    *
-   * @param findings everything that was seen
+   * @param observed everything that was seen
    * @return all violations, in a stable order; empty when all is well
    */
-  List<Violation> check(Findings findings);
+  List<Violation> check(Observations observed);
 }

@@ -37,7 +37,7 @@ public final class Checkers {
    *
    * @return all violations, by checker
    */
-  public static List<Violation> check(List<Checker> checkers, Findings findings) {
-    return checkers.stream().flatMap(checker -> checker.check(findings).stream()).toList();
+  public static List<Violation> check(List<Checker> checkers, Observations observed) {
+    return checkers.stream().flatMap(checker -> checker.check(observed).stream()).toList();
   }
 }

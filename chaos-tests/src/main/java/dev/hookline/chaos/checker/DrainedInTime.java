@@ -18,9 +18,9 @@ public final class DrainedInTime implements Checker {
   }
 
   @Override
-  public List<Violation> check(Findings findings) {
-    double seconds = findings.measures().drainSeconds();
-    double limit = findings.measures().drainLimitSeconds();
+  public List<Violation> check(Observations observed) {
+    double seconds = observed.measures().drainSeconds();
+    double limit = observed.measures().drainLimitSeconds();
     // NaN, which is what was not measured, is a violation too.
     boolean inTime = seconds >= 0 && seconds <= limit && limit > 0;
     return inTime

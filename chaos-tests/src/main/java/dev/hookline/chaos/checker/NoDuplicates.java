@@ -20,8 +20,8 @@ public final class NoDuplicates implements Checker {
   }
 
   @Override
-  public List<Violation> check(Findings findings) {
-    Tables tables = findings.tables();
+  public List<Violation> check(Observations observed) {
+    Tables tables = observed.tables();
     Map<String, List<String>> copies = new TreeMap<>();
     blocksByIdentity(tables.events())
         .forEach(

@@ -27,9 +27,9 @@ public final class NoLoss implements Checker {
   }
 
   @Override
-  public List<Violation> check(Findings findings) {
-    History history = findings.history();
-    Set<String> readable = identities(findings.tables().events());
+  public List<Violation> check(Observations observed) {
+    History history = observed.history();
+    Set<String> readable = identities(observed.tables().events());
     List<Violation> violations = new ArrayList<>();
     for (String identity : history.acknowledged()) {
       boolean mustBeARow = history.intent(identity).map(Intent::fate).orElseThrow() == Fate.ROW;
@@ -38,7 +38,7 @@ public final class NoLoss implements Checker {
             new Violation(name(), identity, acknowledgement(history, identity) + ": no row"));
       }
     }
-    Set<String> hidden = new TreeSet<>(identities(findings.tables().physical()));
+    Set<String> hidden = new TreeSet<>(identities(observed.tables().physical()));
     hidden.removeAll(readable);
     hidden.removeAll(history.acknowledged());
     for (String identity : hidden) {

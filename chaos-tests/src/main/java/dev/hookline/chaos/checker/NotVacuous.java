@@ -6,7 +6,7 @@ import dev.hookline.cli.delivery.Intent.Fate;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Refuses findings that prove nothing: where nothing was accepted, nothing can be missing. */
+/** Refuses observations that prove nothing: where nothing was accepted, nothing can be missing. */
 public final class NotVacuous implements Checker {
 
   @Override
@@ -15,8 +15,8 @@ public final class NotVacuous implements Checker {
   }
 
   @Override
-  public List<Violation> check(Findings findings) {
-    History history = findings.history();
+  public List<Violation> check(Observations observed) {
+    History history = observed.history();
     List<Violation> violations = new ArrayList<>();
     boolean acknowledged =
         history.acknowledged().stream()
@@ -27,10 +27,10 @@ public final class NotVacuous implements Checker {
       violations.add(
           new Violation(name(), "history", "no delivery that must be a row was acknowledged"));
     }
-    if (findings.tables().events().isEmpty()) {
+    if (observed.tables().events().isEmpty()) {
       violations.add(new Violation(name(), "v_events", "has no row"));
     }
-    for (ObjectsAgree.Comparison one : findings.objects()) {
+    for (ObjectsAgree.Comparison one : observed.objects()) {
       if (one.objects() == 0) {
         violations.add(
             new Violation(name(), one.table(), "has no object; ChaosWorkload must send some"));

@@ -20,9 +20,9 @@ public final class NothingInvented implements Checker {
   }
 
   @Override
-  public List<Violation> check(Findings findings) {
-    History history = findings.history();
-    Tables tables = findings.tables();
+  public List<Violation> check(Observations observed) {
+    History history = observed.history();
+    Tables tables = observed.tables();
     Set<String> seen = new TreeSet<>();
     tables.events().forEach(row -> seen.add(row.identity()));
     tables.physical().forEach(row -> seen.add(row.identity()));

@@ -20,9 +20,9 @@ public final class ObjectsAgree implements Checker {
   }
 
   @Override
-  public List<Violation> check(Findings findings) {
+  public List<Violation> check(Observations observed) {
     List<Violation> violations = new ArrayList<>();
-    for (Comparison one : findings.objects()) {
+    for (Comparison one : observed.objects()) {
       one.differences().forEach(text -> violations.add(new Violation(name(), one.table(), text)));
     }
     return violations;

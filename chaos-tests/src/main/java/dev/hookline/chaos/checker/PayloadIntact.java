@@ -24,11 +24,11 @@ public final class PayloadIntact implements Checker {
   }
 
   @Override
-  public List<Violation> check(Findings findings) {
+  public List<Violation> check(Observations observed) {
     Map<String, Set<String>> differences = new TreeMap<>();
-    for (List<EventRow> rows : List.of(findings.tables().events(), findings.tables().physical())) {
+    for (List<EventRow> rows : List.of(observed.tables().events(), observed.tables().physical())) {
       for (EventRow row : rows) {
-        findings
+        observed
             .history()
             .intent(row.identity())
             .ifPresent(

@@ -35,15 +35,15 @@ public final class RejectedComplete implements Checker {
   }
 
   @Override
-  public List<Violation> check(Findings findings) {
-    History history = findings.history();
+  public List<Violation> check(Observations observed) {
+    History history = observed.history();
     Map<String, List<RejectedRow>> told = new TreeMap<>();
-    for (RejectedRow row : findings.tables().rejected()) {
+    for (RejectedRow row : observed.tables().rejected()) {
       told.computeIfAbsent(row.identity(), any -> new ArrayList<>()).add(row);
     }
     Set<String> rows = new HashSet<>();
-    findings.tables().events().forEach(row -> rows.add(row.identity()));
-    findings.tables().physical().forEach(row -> rows.add(row.identity()));
+    observed.tables().events().forEach(row -> rows.add(row.identity()));
+    observed.tables().physical().forEach(row -> rows.add(row.identity()));
     List<Violation> violations = new ArrayList<>();
     for (Intent intent : history.intents()) {
       if (intent.fate() == Fate.REJECTED) {

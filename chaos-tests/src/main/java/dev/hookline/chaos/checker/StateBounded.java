@@ -14,9 +14,9 @@ public final class StateBounded implements Checker {
   }
 
   @Override
-  public List<Violation> check(Findings findings) {
-    Map<String, Long> sizes = findings.measures().sizes();
-    Map<String, Long> limits = findings.measures().limits();
+  public List<Violation> check(Observations observed) {
+    Map<String, Long> sizes = observed.measures().sizes();
+    Map<String, Long> limits = observed.measures().limits();
     List<Violation> violations = new ArrayList<>();
     if (limits.isEmpty()) {
       violations.add(new Violation(name(), "measures", "nothing has a limit"));

@@ -40,19 +40,19 @@ public final class ViewsAgree implements Checker {
   }
 
   @Override
-  public List<Violation> check(Findings findings) {
+  public List<Violation> check(Observations observed) {
     Map<TypeCell, Sum> ofRows = new HashMap<>();
     Map<TypeCell, Sum> ofHistory = new HashMap<>();
     Set<String> counted = new HashSet<>();
-    for (EventRow row : findings.tables().events()) {
+    for (EventRow row : observed.tables().events()) {
       if (counted.add(row.identity())) {
         String[] parts = row.identity().split(":", 3);
         add(ofRows, parts, row.eventType(), row.eventTimeMillis(), row.payloadSize());
-        addMeant(ofHistory, findings.history(), parts, row);
+        addMeant(ofHistory, observed.history(), parts, row);
       }
     }
     List<Violation> violations = new ArrayList<>();
-    Map<TypeCell, TypeCount> view = findings.tables().eventsByHour();
+    Map<TypeCell, TypeCount> view = observed.tables().eventsByHour();
     Set<TypeCell> cells = new TreeSet<>(ORDER);
     cells.addAll(ofRows.keySet());
     cells.addAll(ofHistory.keySet());
@@ -75,7 +75,7 @@ public final class ViewsAgree implements Checker {
                     .formatted(text(counts), text(rows), text(meant))));
       }
     }
-    ledger(findings.tables(), counted, violations);
+    ledger(observed.tables(), counted, violations);
     return violations;
   }
 

@@ -1,8 +1,8 @@
 package dev.hookline.chaos.mutants;
 
 import dev.hookline.chaos.checker.Checkers;
-import dev.hookline.chaos.checker.Findings;
 import dev.hookline.chaos.checker.Measures;
+import dev.hookline.chaos.checker.Observations;
 import dev.hookline.chaos.checker.Violation;
 import dev.hookline.chaos.tables.Ledger;
 import dev.hookline.chaos.tables.MergeHold;
@@ -88,7 +88,7 @@ final class Database implements AutoCloseable {
   List<Violation> check(History history) {
     return Checkers.check(
         Checkers.ofData(),
-        new Findings(history, new TablesReader(client, TablesReader.MOST_ROWS).read(), NONE));
+        new Observations(history, new TablesReader(client, TablesReader.MOST_ROWS).read(), NONE));
   }
 
   @Override

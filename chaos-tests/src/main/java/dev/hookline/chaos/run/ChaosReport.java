@@ -102,7 +102,7 @@ public final class ChaosReport {
    */
   public ChaosReport(long seed, Path root) {
     this.seed = seed;
-    this.commit = Commit.of(root);
+    this.commit = CodeVersion.of(root);
   }
 
   /** Adds a schedule. It counts only when a fault bit: without one nothing was tested. */

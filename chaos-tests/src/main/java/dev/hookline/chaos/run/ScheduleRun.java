@@ -2,9 +2,9 @@ package dev.hookline.chaos.run;
 
 import dev.hookline.chaos.checker.Checkers;
 import dev.hookline.chaos.checker.DrainedInTime;
-import dev.hookline.chaos.checker.Findings;
 import dev.hookline.chaos.checker.Measures;
 import dev.hookline.chaos.checker.ObjectsAgree.Comparison;
+import dev.hookline.chaos.checker.Observations;
 import dev.hookline.chaos.checker.Tables;
 import dev.hookline.chaos.checker.Violation;
 import dev.hookline.chaos.nemesis.Done;
@@ -77,7 +77,7 @@ final class ScheduleRun {
     this.nemesis = new Nemesis(stack, session.log());
   }
 
-  private interface Part {
+  private interface Phase {
     void run() throws IOException, InterruptedException;
   }
 
@@ -109,9 +109,9 @@ final class ScheduleRun {
   }
 
   /** A failure leaves the schedule undecided. The checks are made nevertheless. */
-  private void attempt(String what, Part part) throws InterruptedException {
+  private void attempt(String what, Phase phase) throws InterruptedException {
     try {
-      part.run();
+      phase.run();
     } catch (IOException | RuntimeException e) {
       StringWriter trace = new StringWriter();
       e.printStackTrace(new PrintWriter(trace));
@@ -228,7 +228,7 @@ final class ScheduleRun {
         "%d objects in %d tables compared"
             .formatted(objects.stream().mapToLong(Comparison::objects).sum(), objects.size()));
     violations.addAll(
-        Checkers.check(Checkers.all(), new Findings(history, tables, measures, objects)));
+        Checkers.check(Checkers.all(), new Observations(history, tables, measures, objects)));
     long difference = new BreakableView(stack.sql()).difference();
     if (difference != 0) {
       violations.add(

@@ -21,7 +21,7 @@ class CheckersTest extends HandWrittenHistory {
 
   @Test
   void anEmptyHistoryFails() {
-    Findings nothing = new World().findings();
+    Observations nothing = new World().findings();
     assertThat(Checkers.check(Checkers.ofData(), nothing))
         .extracting(Violation::checker)
         .containsOnly("NotVacuous")

@@ -42,8 +42,8 @@ final class World {
   final Map<String, Long> limits = new HashMap<>(Map.of("checkpoint bytes", 1_000L));
   double drainSeconds = 12;
 
-  Findings findings() {
-    return new Findings(
+  Observations findings() {
+    return new Observations(
         History.of(intents, attempts),
         new Tables(physical, events, ledger, hours, windows, averages, eventsByHour, rejected),
         new Measures(drainSeconds, 60, sizes, limits));

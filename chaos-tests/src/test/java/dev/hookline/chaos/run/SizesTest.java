@@ -2,8 +2,8 @@ package dev.hookline.chaos.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.chaos.checker.Findings;
 import dev.hookline.chaos.checker.Measures;
+import dev.hookline.chaos.checker.Observations;
 import dev.hookline.chaos.checker.StateBounded;
 import dev.hookline.chaos.checker.Tables;
 import dev.hookline.chaos.checker.Violation;
@@ -31,7 +31,7 @@ class SizesTest {
         new Tables(
             List.of(), List.of(), List.of(), Map.of(), Map.of(), Map.of(), Map.of(), List.of());
     return new StateBounded()
-        .check(new Findings(History.of(List.of(), List.of()), nothing, measures));
+        .check(new Observations(History.of(List.of(), List.of()), nothing, measures));
   }
 
   /** The largest for their number of events among 258 of 20 schedules, and the first ones. */

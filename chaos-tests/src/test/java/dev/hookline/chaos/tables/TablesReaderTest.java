@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hookline.chaos.checker.Checker;
-import dev.hookline.chaos.checker.Findings;
 import dev.hookline.chaos.checker.Measures;
 import dev.hookline.chaos.checker.NoDuplicates;
 import dev.hookline.chaos.checker.NotVacuous;
 import dev.hookline.chaos.checker.ObjectsAgree;
+import dev.hookline.chaos.checker.Observations;
 import dev.hookline.chaos.checker.Tables;
 import dev.hookline.chaos.checker.Tables.EventRow;
 import dev.hookline.chaos.checker.Tables.LedgerRow;
@@ -130,7 +130,7 @@ class TablesReaderTest {
 
   private static List<Violation> check(Checker checker, Tables tables) {
     return checker.check(
-        new Findings(
+        new Observations(
             History.of(List.of(), List.of()), tables, new Measures(0, 1, Map.of(), Map.of())));
   }
 
@@ -273,7 +273,7 @@ class TablesReaderTest {
     definitionChanged = true;
     run(
         "INSERT INTO normalized_events (org, source, event_type, event_id, repo_id, repo_name) SELECT 'acme', 'github', 'push', toString(number), number, 'shop' FROM numbers(1, 3)");
-    Findings right = withObjects();
+    Observations right = withObjects();
     assertThat(new ObjectsAgree().check(right)).isEmpty();
     assertThat(new NotVacuous().check(right))
         .extracting(Violation::subject)
@@ -294,8 +294,8 @@ class TablesReaderTest {
             text -> assertThat(text).contains("4) has version"));
   }
 
-  private Findings withObjects() {
-    return new Findings(
+  private Observations withObjects() {
+    return new Observations(
         History.of(List.of(), List.of()),
         read(),
         new Measures(0, 1, Map.of(), Map.of()),

@@ -7,11 +7,11 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** The code that runs, so that a report can be repeated. */
-final class Commit {
+final class CodeVersion {
 
   private static final int MOST_BYTES = 100;
 
-  private Commit() {}
+  private CodeVersion() {}
 
   /**
    * The short name of the checkout's commit, with {@code +changes} when the tree is not clean;

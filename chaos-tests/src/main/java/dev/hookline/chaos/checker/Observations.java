@@ -11,11 +11,11 @@ import java.util.List;
  * @param measures what was measured of the parts
  * @param objects the object tables, compared with the events
  */
-public record Findings(
+public record Observations(
     History history, Tables tables, Measures measures, List<ObjectsAgree.Comparison> objects) {
 
-  /** Findings of a set-up whose events describe no objects. */
-  public Findings(History history, Tables tables, Measures measures) {
+  /** Observations of a set-up whose events describe no objects. */
+  public Observations(History history, Tables tables, Measures measures) {
     this(history, tables, measures, List.of());
   }
 }

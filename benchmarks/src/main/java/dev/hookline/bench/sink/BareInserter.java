@@ -11,12 +11,12 @@ import java.io.OutputStream;
 import java.util.concurrent.ExecutionException;
 
 /** Inserts sealed blocks with client-v2 and the sink's settings. Thread-safe. */
-public final class BlockInserter implements AutoCloseable {
+public final class BareInserter implements AutoCloseable {
 
   private final Client client;
 
   /** A client for one database. It does not connect yet. */
-  public BlockInserter(String url, String user, String password, String database) {
+  public BareInserter(String url, String user, String password, String database) {
     this.client =
         new Client.Builder()
             .addEndpoint(url)
