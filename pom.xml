@@ -47,7 +47,7 @@
     <!-- JVMs that run a module's test classes side by side: most of them wait for other processes
          more than they compute. -->
     <test.forks>2</test.forks>
-    <!-- the same for integration tests; each starts the whole system -->
+    <!-- the same for integration tests -->
     <it.forks>1</it.forks>
 
     <!-- One version that Flink 2.2.1, connector-kafka 5.0.0-2.2 and a 4.4.0 broker were run with together. -->
@@ -219,6 +219,8 @@
             <!-- as for surefire -->
             <rerunFailingTestsCount>1</rerunFailingTestsCount>
             <forkCount>${it.forks}</forkCount>
+            <!-- The test of the whole system starts first. The others use the time in which it waits. -->
+            <runOrder>alphabetical</runOrder>
             <properties>
               <configurationParameters>jqwik.database =</configurationParameters>
             </properties>

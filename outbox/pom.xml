@@ -11,11 +11,6 @@
   <artifactId>outbox</artifactId>
   <description>Messages that wait in PostgreSQL, the rules that create them, and their dispatcher.</description>
 
-  <properties>
-    <!-- The tests share their servers. -->
-    <test.forks>1</test.forks>
-  </properties>
-
   <dependencies>
     <dependency><groupId>dev.hookline</groupId><artifactId>event-contract</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>providers</artifactId></dependency>

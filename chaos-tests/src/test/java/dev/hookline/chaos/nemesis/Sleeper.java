@@ -15,22 +15,15 @@ final class Sleeper implements Service {
   private static final Duration TERM_LIMIT = Duration.ofMillis(200);
 
   private final Path log;
-  private final String endpoint;
   private final List<String> command;
   private ChildProcess child;
 
   Sleeper(Path log) {
-    this(log, "");
+    this(log, List.of("sh", "-c", "echo up; exec sleep 600"));
   }
 
-  /** One that passes for whoever listens there. */
-  Sleeper(Path log, String endpoint) {
-    this(log, endpoint, List.of("sh", "-c", "echo up; exec sleep 600"));
-  }
-
-  private Sleeper(Path log, String endpoint, List<String> command) {
+  private Sleeper(Path log, List<String> command) {
     this.log = log;
-    this.endpoint = endpoint;
     this.command = command;
     restart();
   }
@@ -39,7 +32,6 @@ final class Sleeper implements Service {
   static Sleeper withBusyThreads(Path log) {
     return new Sleeper(
         log,
-        "",
         List.of(
             Path.of(System.getProperty("java.home"), "bin", "java").toString(),
             "-Xmx32m",
@@ -53,7 +45,7 @@ final class Sleeper implements Service {
   /** One that only SIGKILL ends. */
   static Sleeper deafToSigterm(Path log) {
     return new Sleeper(
-        log, "", List.of("sh", "-c", "trap '' TERM; echo up; while :; do sleep 1; done"));
+        log, List.of("sh", "-c", "trap '' TERM; echo up; while :; do sleep 1; done"));
   }
 
   @Override
@@ -73,10 +65,7 @@ final class Sleeper implements Service {
 
   @Override
   public String endpoint() {
-    if (endpoint.isEmpty()) {
-      throw new UnsupportedOperationException("it listens nowhere");
-    }
-    return endpoint;
+    throw new UnsupportedOperationException("it listens nowhere");
   }
 
   @Override

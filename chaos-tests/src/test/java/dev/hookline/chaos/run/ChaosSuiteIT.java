@@ -35,8 +35,8 @@ class ChaosSuiteIT {
   private static final Set<FaultKind> LONG_RUN_ONLY = EnumSet.of(FaultKind.RESCALE);
 
   /**
-   * Orderly restarts that would repeat another test. The rolling restart restarts each part,
-   * FlinkClusterTest and WebhookPipelineTest continue from a savepoint.
+   * Faults that would repeat another test. The rolling restart restarts each part. FlinkClusterTest
+   * stops all of Flink and continues from a savepoint. DemoIT kills a worker in a checkpoint.
    */
   private static final Set<FaultKind> COVERED =
       EnumSet.of(
@@ -46,7 +46,9 @@ class ChaosSuiteIT {
           FaultKind.RESTART_TASKMANAGER,
           FaultKind.RESTART_JOBMANAGER,
           FaultKind.RESTART_CLICKHOUSE,
-          FaultKind.SAVEPOINT);
+          FaultKind.SAVEPOINT,
+          FaultKind.JOB_DOWN,
+          FaultKind.KILL_IN_CHECKPOINT);
 
   private static final Path ROOT = Path.of(System.getProperty("hookline.root"));
 

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The clients on a broker with passwords, where each user has only the rights that
  * docs/containers.md lists.
  */
-class SaslKafkaTest {
+class SaslKafkaIT {
 
   private static final Duration LIMIT = Duration.ofMinutes(2);
   private static final String LOGIN =

@@ -20,7 +20,7 @@ import java.time.LocalDate;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class ImporterTest extends SmallOrganisation {
+class ImporterIT extends SmallOrganisation {
 
   private PullRequest pullRequest(int days) {
     return shop.pullRequest(ada, daysAgo(days), "b" + days, shop.commit(ada, daysAgo(days), "a"));

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class ReconcilerTest extends SmallOrganisation {
+class ReconcilerIT extends SmallOrganisation {
   private GitHubApi client = api.client(note -> {});
 
   /** A new event whose first attempt has this status. */

@@ -42,7 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * One history reaches three organisations: by webhooks, by an import, and by webhooks with gaps
  * that an import fills. docs/import.md has the command for a large history.
  */
-class ImportedNumbersTest {
+class ImportedNumbersIT {
   @RegisterExtension static final DevStackExtension STACK = DevStackExtension.with(Part.CLICKHOUSE);
 
   private static final int REPOSITORIES = Integer.getInteger("import.repositories", 2);

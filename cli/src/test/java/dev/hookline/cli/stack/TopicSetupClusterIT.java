@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The topics of three brokers, one of which is away. */
-class TopicSetupClusterTest {
+class TopicSetupClusterIT {
 
   private static final Path LIB = Path.of(System.getProperty("hookline.dist"), "lib", "kafka");
   private static final Duration LIMIT = Duration.ofSeconds(90);

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A disk that somebody else fills to its last byte while blocks are written. The engine asks for 1
  * MiB before a block, and takes what it could not write for written.
  */
-class FullDiskTest {
+class FullDiskIT {
 
   private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final int DISK_MIB = 512;
@@ -53,7 +53,7 @@ class FullDiskTest {
     try {
       disk = SmallDisk.mount(folder, DISK_MIB);
     } catch (IOException e) {
-      System.err.println("Skipped: FullDiskTest: nothing can be mounted here: " + e.getMessage());
+      System.err.println("Skipped: FullDiskIT: nothing can be mounted here: " + e.getMessage());
       assumeTrue(false, "nothing can be mounted here");
     }
     server = EmbeddedClickHouse.start(folder, 0);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code panel}, {@code explain} and {@code catalog} on a real engine with a few events. */
-class NumbersCommandsTest {
+class NumbersCommandsIT {
 
   @RegisterExtension static final DevStackExtension STACK = DevStackExtension.with(Part.CLICKHOUSE);
 
