@@ -9,7 +9,12 @@
   </parent>
 
   <artifactId>ingest-gateway</artifactId>
-  <description>Takes webhooks and answers 2xx when Kafka has them.</description>
+  <description>Takes webhooks and answers 2xx when they are stored.</description>
+
+  <properties>
+    <!-- Most tests wait for a deadline, and the next module waits for them. -->
+    <test.forks>4</test.forks>
+  </properties>
 
   <dependencies>
     <dependency><groupId>dev.hookline</groupId><artifactId>event-contract</artifactId></dependency>
