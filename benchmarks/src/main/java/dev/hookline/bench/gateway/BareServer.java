@@ -14,6 +14,7 @@ public final class BareServer {
     Javalin.create(
             javalin -> {
               javalin.http.compressionStrategy = CompressionStrategy.NONE;
+              javalin.http.responseBufferSize = 512;
               javalin.jetty.threadPool = new QueuedThreadPool(32, 4);
               javalin.routes.post(
                   "/webhooks/{source}/{org}",

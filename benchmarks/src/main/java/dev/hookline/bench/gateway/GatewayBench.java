@@ -105,15 +105,14 @@ public final class GatewayBench extends StackBench {
     progress(size + "(c) gateway");
     try (HttpLoad http =
         new HttpLoad(URI.create(gateway.endpoint()).getPort(), deliveries, SECRET)) {
-      warmUp(http, warm.multipliedBy(2)); // it has the code of both to compile
+      warmUp(http, warm.multipliedBy(3)); // it has the code of both to compile
       List<Service> busy = List.of(gateway, stack.kafka(), stack.redis());
       double withoutClaim = withoutClaim();
       CpuTimes before = CpuTimes.of(busy);
       Result c = OpenLoop.run(http, UNLIMITED, time);
+      report.add(size + "(c) gateway, requests/s", c.perSecond());
       report.atLeast(
-          size + "(c) gateway, requests/s",
-          c.perSecond(),
-          0.6 / (1 / a.perSecond() + 1 / b.perSecond()));
+          size + "c * (1/a + 1/b)", c.perSecond() * (1 / a.perSecond() + 1 / b.perSecond()), 0.6);
       CpuTimes.of(busy).reportSince(before, c.requests(), size + "(c)", report);
 
       Result half = OpenLoop.run(http, c.perSecond() / 2, time);
@@ -128,16 +127,19 @@ public final class GatewayBench extends StackBench {
     }
   }
 
-  /** Sends in bursts: under constant overload the JVM's compiler gets hardly any CPU. */
+  /**
+   * Alternates between full and light load. Under constant overload the JVM's compiler gets hardly
+   * any CPU, and a light load takes other paths, which it would compile during the measurement.
+   */
   private void warmUp(OpenLoop.Endpoint endpoint, Duration time)
       throws IOException, InterruptedException {
     long end = System.nanoTime() + time.toNanos();
     while (end - System.nanoTime() > 0) {
-      OpenLoop.run(endpoint, UNLIMITED, BURST);
-      Thread.sleep(2 * BURST.toMillis());
-    }
-    try (RedisClient redis = RedisClient.create(stack.redis().url())) {
-      redis.flushAll(); // a full Redis refuses claims
+      double most = OpenLoop.run(endpoint, UNLIMITED, BURST).perSecond();
+      OpenLoop.run(endpoint, most / 4, BURST.multipliedBy(2));
+      try (RedisClient redis = RedisClient.create(stack.redis().url())) {
+        redis.flushAll(); // a full Redis refuses claims
+      }
     }
   }
 

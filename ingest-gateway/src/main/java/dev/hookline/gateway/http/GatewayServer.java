@@ -80,6 +80,8 @@ public final class GatewayServer implements AutoCloseable {
   private static void configure(
       JavalinConfig javalin, InetSocketAddress listen, WebhookEndpoint endpoint) {
     Servers.configure(javalin, listen, new QueuedThreadPool(THREADS, 4));
+    // Allocated for each answer. The default is 32 kB.
+    javalin.http.responseBufferSize = 512;
     javalin.jetty.clientAbortStatus = Problem.INTERNAL.status();
     javalin.routes.post(WebhookEndpoint.PATH, endpoint::handle);
     javalin.routes.error(
