@@ -7,9 +7,9 @@ tests:
       - {series: 'up{job="hookline-gateway"}', values: 1x5 0 1x13 0x20}
       - {series: 'hookline_pipeline_up{part="redis"}', values: 0x40}
       - {series: 'hookline_pipeline_up{part="clickhouse"}', values: 1x20 0x20}
-      - {series: 'hookline_gateway_answers_seconds_count{source="jira",status="401"}', values: 0+1x40}
-      - {series: 'hookline_gateway_answers_seconds_count{source="jira",status="429"}', values: 1x35 2x5}
-      - {series: 'hookline_gateway_answers_seconds_count{source="github",status="503"}', values: _x35 1x5}
+      - {series: 'hookline_gateway_responses_seconds_count{source="jira",status="401"}', values: 0+1x40}
+      - {series: 'hookline_gateway_responses_seconds_count{source="jira",status="429"}', values: 1x35 2x5}
+      - {series: 'hookline_gateway_responses_seconds_count{source="github",status="503"}', values: _x35 1x5}
       - {series: 'hookline_pipeline_checkpoint_age_seconds{job="hookline-console"}', values: 1x20 60+60x15 stale}
       - {series: hookline_pipeline_lag_records, values: 0x15 20000x25}
       - {series: 'hookline_pipeline_refresh_age_seconds{instance="b"}', values: 30x15 60+60x25}

@@ -15,8 +15,8 @@ groups:
         # A counter appears with its first failure, which increase() does not see.
         expr: |
           sum by (source) (
-            increase(hookline_gateway_answers_seconds_count{status=~"429|5.."}[10m]) > 0
-            or (hookline_gateway_answers_seconds_count{status=~"429|5.."} unless hookline_gateway_answers_seconds_count offset 10m))
+            increase(hookline_gateway_responses_seconds_count{status=~"429|5.."}[10m]) > 0
+            or (hookline_gateway_responses_seconds_count{status=~"429|5.."} unless hookline_gateway_responses_seconds_count offset 10m))
         labels: {severity: critical}
         annotations:
           summary: The gateway could not accept webhooks of {{ $labels.source }}.

@@ -17,7 +17,7 @@ public record AnalystConfig(
     @Setting(example = "http://127.0.0.1:8123") URI url,
     @Setting(MigrationSettings.DEFAULT_DATABASE) String database,
     Secret analystPassword,
-    @Setting(value = "10s", least = "1s", most = "1min") Duration timeLimit) {
+    @Setting(value = "10s", min = "1s", max = "1min") Duration timeLimit) {
 
   /** A new client. The caller closes it. */
   public AnalystClient client() {

@@ -83,7 +83,7 @@ public final class JsonBody {
    * @param body the bytes as received
    * @throws MalformedBodyException naming what is wrong and where
    */
-  public static void check(ContentType contentType, byte[] body) throws MalformedBodyException {
+  public static void validate(ContentType contentType, byte[] body) throws MalformedBodyException {
     if (body.length == 0) {
       throw new MalformedBodyException("the body is empty");
     }

@@ -26,7 +26,7 @@ class JsonBodyTest {
   void anyBytesAreCheckedWithoutAnotherException(@ForAll byte[] body) {
     for (ContentType type : ContentType.values()) {
       try {
-        JsonBody.check(type, body);
+        JsonBody.validate(type, body);
       } catch (MalformedBodyException e) {
         assertThat(e.getMessage()).isNotBlank();
       }
@@ -42,7 +42,7 @@ class JsonBodyTest {
         "{\"n\":123456789012345678901234567890}"
       })
   void wellFormedObjectsPass(String json) {
-    assertThatCode(() -> JsonBody.check(ContentType.JSON, json.getBytes(UTF_8)))
+    assertThatCode(() -> JsonBody.validate(ContentType.JSON, json.getBytes(UTF_8)))
         .doesNotThrowAnyException();
   }
 
@@ -66,7 +66,7 @@ class JsonBodyTest {
         "{/* c */}"
       })
   void everythingElseIsRefusedWithACause(String body) {
-    assertThatThrownBy(() -> JsonBody.check(ContentType.JSON, body.getBytes(UTF_8)))
+    assertThatThrownBy(() -> JsonBody.validate(ContentType.JSON, body.getBytes(UTF_8)))
         .isInstanceOf(MalformedBodyException.class)
         .message()
         .isNotBlank();
@@ -77,16 +77,17 @@ class JsonBodyTest {
     byte[] latin = {'{', '"', 'a', '"', ':', '"', (byte) 0xe4, '"', '}'};
     byte[] utf16 = "{\"a\":1}".getBytes(java.nio.charset.StandardCharsets.UTF_16LE);
 
-    assertThatThrownBy(() -> JsonBody.check(ContentType.JSON, latin))
+    assertThatThrownBy(() -> JsonBody.validate(ContentType.JSON, latin))
         .isInstanceOf(MalformedBodyException.class);
-    assertThatThrownBy(() -> JsonBody.check(ContentType.JSON, utf16))
+    assertThatThrownBy(() -> JsonBody.validate(ContentType.JSON, utf16))
         .isInstanceOf(MalformedBodyException.class);
   }
 
   @Test
   void aDepthOf512PassesAndOneMoreDoesNot() {
-    assertThatCode(() -> JsonBody.check(ContentType.JSON, nested(512))).doesNotThrowAnyException();
-    assertThatThrownBy(() -> JsonBody.check(ContentType.JSON, nested(513)))
+    assertThatCode(() -> JsonBody.validate(ContentType.JSON, nested(512)))
+        .doesNotThrowAnyException();
+    assertThatThrownBy(() -> JsonBody.validate(ContentType.JSON, nested(513)))
         .isInstanceOf(MalformedBodyException.class)
         .hasMessageContaining("512");
   }
@@ -95,22 +96,22 @@ class JsonBodyTest {
   void aStringAsLongAsABodyMayBePasses() {
     byte[] body = ("{\"a\":\"" + "x".repeat(21 * 1024 * 1024) + "\"}").getBytes(UTF_8);
 
-    assertThatCode(() -> JsonBody.check(ContentType.JSON, body)).doesNotThrowAnyException();
+    assertThatCode(() -> JsonBody.validate(ContentType.JSON, body)).doesNotThrowAnyException();
   }
 
   @Test
   void aFormWithoutPayloadOrWithBrokenEncodingIsRefused() {
-    assertThatThrownBy(() -> JsonBody.check(ContentType.FORM, "a=1&b=2".getBytes(UTF_8)))
+    assertThatThrownBy(() -> JsonBody.validate(ContentType.FORM, "a=1&b=2".getBytes(UTF_8)))
         .hasMessageContaining("payload");
-    assertThatThrownBy(() -> JsonBody.check(ContentType.FORM, "payload=%7".getBytes(UTF_8)))
+    assertThatThrownBy(() -> JsonBody.validate(ContentType.FORM, "payload=%7".getBytes(UTF_8)))
         .hasMessageContaining("percent-encoding");
-    assertThatThrownBy(() -> JsonBody.check(ContentType.FORM, "payload=%zz".getBytes(UTF_8)))
+    assertThatThrownBy(() -> JsonBody.validate(ContentType.FORM, "payload=%zz".getBytes(UTF_8)))
         .hasMessageContaining("percent-encoding");
   }
 
   @Test
   void aFormsLastCharacterMayBeEncoded() {
-    assertThatCode(() -> JsonBody.check(ContentType.FORM, "payload=%7B%7D".getBytes(UTF_8)))
+    assertThatCode(() -> JsonBody.validate(ContentType.FORM, "payload=%7B%7D".getBytes(UTF_8)))
         .doesNotThrowAnyException();
   }
 

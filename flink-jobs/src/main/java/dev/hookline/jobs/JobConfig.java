@@ -37,9 +37,9 @@ public record JobConfig(Kafka kafka, ClickHouse clickhouse, Dedup dedup, Windows
       throw new SettingException(
           "windows.lateness",
           "must be at most dedup.horizon - 1h = "
-              + Durations.text(most)
+              + Durations.format(most)
               + ", otherwise an undetected duplicate could change an open hour; got "
-              + Durations.text(windows.lateness()));
+              + Durations.format(windows.lateness()));
     }
   }
 
@@ -56,11 +56,11 @@ public record JobConfig(Kafka kafka, ClickHouse clickhouse, Dedup dedup, Windows
       throw new SettingException(
           "clickhouse.retryBudget",
           "must be more than "
-              + Durations.text(ClickHouse.ATTEMPT)
+              + Durations.format(ClickHouse.ATTEMPT)
               + " (one attempt) below execution.checkpointing.timeout = "
-              + Durations.text(checkpointTimeout)
+              + Durations.format(checkpointTimeout)
               + ", otherwise checkpoints fail during an outage; got "
-              + Durations.text(clickhouse.retryBudget()));
+              + Durations.format(clickhouse.retryBudget()));
     }
   }
 
@@ -94,8 +94,8 @@ public record JobConfig(Kafka kafka, ClickHouse clickhouse, Dedup dedup, Windows
   public record Kafka(
       @Setting(example = "kafka-1:9092,kafka-2:9092") String bootstrapServers,
       @Setting("hookline-job") String groupId,
-      @Setting(value = "7d", least = "1min") Duration retention,
-      @Setting(value = "1d", least = "1min") Duration segment,
+      @Setting(value = "7d", min = "1min") Duration retention,
+      @Setting(value = "1d", min = "1min") Duration segment,
       KafkaAccess clientProperties) {
 
     /**
@@ -126,9 +126,9 @@ public record JobConfig(Kafka kafka, ClickHouse clickhouse, Dedup dedup, Windows
       @Setting("hookline") String database,
       @Setting("hookline_writer") String user,
       Optional<Secret> password,
-      @Setting(value = "1s", least = "10ms", most = "1min") Duration flushInterval,
-      @Setting(value = "75s", least = "1s") Duration retryBudget,
-      @Setting(value = "16MiB", least = "8MiB") Size uncommitted,
+      @Setting(value = "1s", min = "10ms", max = "1min") Duration flushInterval,
+      @Setting(value = "75s", min = "1s") Duration retryBudget,
+      @Setting(value = "16MiB", min = "8MiB") Size uncommitted,
       Optional<String> refusedBlocks) {
 
     /** The timeout of one insert attempt. */
@@ -151,7 +151,7 @@ public record JobConfig(Kafka kafka, ClickHouse clickhouse, Dedup dedup, Windows
    *
    * @param horizon a duplicate received within this time after the first delivery is dropped
    */
-  public record Dedup(@Setting(value = "7d", least = "2h") Duration horizon) {}
+  public record Dedup(@Setting(value = "7d", min = "2h") Duration horizon) {}
 
   /**
    * The hourly windows.
@@ -160,6 +160,6 @@ public record JobConfig(Kafka kafka, ClickHouse clickhouse, Dedup dedup, Windows
    * @param fireInterval how often changed hours are written
    */
   public record Windows(
-      @Setting(value = "4d", least = "1min") Duration lateness,
-      @Setting(value = "5s", least = "100ms", most = "1h") Duration fireInterval) {}
+      @Setting(value = "4d", min = "1min") Duration lateness,
+      @Setting(value = "5s", min = "100ms", max = "1h") Duration fireInterval) {}
 }

@@ -62,7 +62,7 @@ class JobConfigTest {
     assertThatThrownBy(() -> config("windows", Map.of("lateness", "168h")))
         .isInstanceOf(SettingException.class)
         .hasMessageStartingWith("windows.lateness: must be at most dedup.horizon - 1h = 167h");
-    assertThat(config("windows", Map.of("lateness", "167h")).lateness().allowance())
+    assertThat(config("windows", Map.of("lateness", "167h")).lateness().allowedLateness())
         .isEqualTo(Duration.ofHours(167));
   }
 

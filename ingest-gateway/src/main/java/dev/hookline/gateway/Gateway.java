@@ -3,17 +3,17 @@ package dev.hookline.gateway;
 import dev.hookline.gateway.http.AdminServer;
 import dev.hookline.gateway.http.GatewayMetrics;
 import dev.hookline.gateway.http.GatewayServer;
-import dev.hookline.gateway.idempotency.ClaimLifetimes;
+import dev.hookline.gateway.idempotency.ClaimTtls;
 import dev.hookline.gateway.idempotency.Claims;
 import dev.hookline.gateway.idempotency.IdempotencyStore;
 import dev.hookline.gateway.idempotency.InMemoryIdempotencyStore;
 import dev.hookline.gateway.idempotency.RedisIdempotencyStore;
 import dev.hookline.gateway.publish.EventPublisher;
 import dev.hookline.gateway.publish.KafkaEventPublisher;
-import dev.hookline.gateway.publish.KafkaOrOutbox;
+import dev.hookline.gateway.publish.OutboxFallbackPublisher;
 import dev.hookline.gateway.publish.OutboxPublisher;
 import dev.hookline.gateway.publish.PublishTimeouts;
-import dev.hookline.gateway.publish.TopicWatch;
+import dev.hookline.gateway.publish.TopicMonitor;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -79,17 +79,18 @@ public final class Gateway implements AutoCloseable {
   private void assemble(Supplier<GatewayConfig> file, Clock clock) throws StartException {
     PublicSecrets.warn(config);
     GatewayMetrics metrics = new GatewayMetrics();
-    TopicWatch topic = part("kafka.bootstrapServers", () -> new TopicWatch(config.kafka()));
+    TopicMonitor topic = part("kafka.bootstrapServers", () -> new TopicMonitor(config.kafka()));
     KafkaEventPublisher kafka =
-        new KafkaEventPublisher(config.kafka(), PublishTimeouts.within(config.limits().deadline()));
+        new KafkaEventPublisher(
+            config.kafka(), PublishTimeouts.within(config.limits().requestTimeout()));
     if (config.durability() == GatewayConfig.Durability.KAFKA_OR_OUTBOX) {
       outbox = new OutboxPublisher(config.outbox());
-      metrics.watchOutbox(outbox::isReachable, () -> topic.trouble().isEmpty());
+      metrics.watchOutbox(outbox::isReachable, () -> topic.error().isEmpty());
     }
     EventPublisher publisher =
         outbox == null
             ? kafka
-            : new KafkaOrOutbox(kafka, () -> topic.trouble().isPresent(), outbox);
+            : new OutboxFallbackPublisher(kafka, () -> topic.error().isPresent(), outbox);
     parts.push(() -> publisher.close(FLUSH));
     IdempotencyStore store = store(clock);
     parts.push(store);
@@ -105,7 +106,7 @@ public final class Gateway implements AutoCloseable {
     settings.start();
     adminPort = StartException.bind("admin", config.admin(), admin::start);
     topic.awaitFirst(FIRST_ANSWER);
-    if (topic.trouble().isEmpty()) {
+    if (topic.error().isEmpty()) {
       // If this fails, the first deliveries wait for the metadata.
       kafka.warmUp(FIRST_ANSWER);
     }
@@ -134,21 +135,21 @@ public final class Gateway implements AutoCloseable {
       LOG.warn(
           "the configuration has no section 'redis': claims are kept in memory, so only one gateway"
               + " may run");
-      return new InMemoryIdempotencyStore(clock, ClaimLifetimes.DEFAULT);
+      return new InMemoryIdempotencyStore(clock, ClaimTtls.DEFAULT);
     }
     RedisIdempotencyStore store =
-        new RedisIdempotencyStore(config.redis().get(), ClaimLifetimes.DEFAULT);
+        new RedisIdempotencyStore(config.redis().get(), ClaimTtls.DEFAULT);
     if (!store.warmUp(FIRST_ANSWER)) {
       LOG.warn("{} does not answer; deliveries are accepted without claims", config.redis().get());
     }
     return store;
   }
 
-  private Optional<String> trouble(TopicWatch topic) {
+  private Optional<String> trouble(TopicMonitor topic) {
     if (draining || port == 0) {
       return Optional.of("the gateway is " + (draining ? "stopping" : "starting"));
     }
-    return outbox != null && outbox.isReachable() ? Optional.empty() : topic.trouble();
+    return outbox != null && outbox.isReachable() ? Optional.empty() : topic.error();
   }
 
   /**
@@ -178,7 +179,7 @@ public final class Gateway implements AutoCloseable {
     draining = true;
     if (server != null && port != 0) {
       LOG.info("stopping; {} requests in flight", server.inFlight());
-      if (!server.drain(config.limits().deadline().plusSeconds(1))) {
+      if (!server.drain(config.limits().requestTimeout().plusSeconds(1))) {
         LOG.warn("{} requests were not answered in time", server.inFlight());
       }
     }

@@ -39,7 +39,7 @@ public record GatewayConfig(
     Kafka kafka,
     Optional<Redis> redis,
     Limits limits,
-    @Setting(least = "1") Map<String, Organisation> organisations) {
+    @Setting(min = "1") Map<String, Organisation> organisations) {
 
   /**
    * Checks the ports and the organisations' names.
@@ -82,20 +82,20 @@ public record GatewayConfig(
    */
   public record Kafka(
       @Setting(example = "kafka-1:9092,kafka-2:9092") String bootstrapServers,
-      @Setting(value = "96MiB", least = "64MiB", most = "16GiB") Size buffer,
+      @Setting(value = "96MiB", min = "64MiB", max = "16GiB") Size buffer,
       KafkaAccess clientProperties) {}
 
   /**
    * The Redis server.
    *
    * @param url {@code redis://} or {@code rediss://}, with the port
-   * @param budget how long a request waits for one answer
+   * @param timeout how long a request waits for one answer
    * @param user empty: Redis's default user
    * @param password of that user
    */
   public record Redis(
       @Setting(example = "redis://redis:6379") URI url,
-      @Setting(value = "100ms", least = "10ms", most = "1s") Duration budget,
+      @Setting(value = "100ms", min = "10ms", max = "1s") Duration timeout,
       Optional<String> user,
       Optional<Secret> password) {
 
@@ -123,14 +123,14 @@ public record GatewayConfig(
   /**
    * The limits of one gateway.
    *
-   * @param inFlight memory for the bodies of all requests; beyond it, 503
-   * @param requests at once; beyond it, 503
-   * @param deadline of one request, from its headers to its answer
+   * @param maxInFlightBytes memory for the bodies of all requests; beyond it, 503
+   * @param maxInFlightRequests at once; beyond it, 503
+   * @param requestTimeout of one request, from its headers to its answer
    */
   public record Limits(
-      @Setting(value = "128MiB", least = "64MiB", most = "16GiB") Size inFlight,
-      @Setting(value = "1000", least = "1", most = "100000") int requests,
-      @Setting(value = "8s", least = "4s", most = "19s") Duration deadline) {}
+      @Setting(value = "128MiB", min = "64MiB", max = "16GiB") Size maxInFlightBytes,
+      @Setting(value = "1000", min = "1", max = "100000") int maxInFlightRequests,
+      @Setting(value = "8s", min = "4s", max = "19s") Duration requestTimeout) {}
 
   /**
    * An organisation whose webhooks are accepted.
@@ -139,8 +139,7 @@ public record GatewayConfig(
    * @param rateLimit empty: no limit
    */
   public record Organisation(
-      @Setting(least = "1") Map<String, List<WebhookSecret>> secrets,
-      Optional<RateLimit> rateLimit) {
+      @Setting(min = "1") Map<String, List<WebhookSecret>> secrets, Optional<RateLimit> rateLimit) {
 
     private static final int MAX_SECRETS = 10;
 
@@ -159,14 +158,14 @@ public record GatewayConfig(
       Provider provider =
           Providers.find(source)
               .orElseThrow(
-                  () -> new SettingException(setting, "is unknown; known: " + Providers.known()));
+                  () -> new SettingException(setting, "is unknown; known: " + Providers.names()));
       if (secrets.isEmpty() || secrets.size() > MAX_SECRETS) {
         throw new SettingException(setting, "must hold 1 to " + MAX_SECRETS + " secrets");
       }
       Set<String> names = new HashSet<>();
       for (int i = 0; i < secrets.size(); i++) {
         WebhookSecret secret = secrets.get(i);
-        Optional<String> fault = provider.secretFault(secret.value());
+        Optional<String> fault = provider.validateSecret(secret.value());
         if (fault.isPresent()) {
           throw new SettingException(setting + "[" + i + "]", fault.get());
         }
@@ -198,6 +197,6 @@ public record GatewayConfig(
    * @param burst deliveries at once
    */
   public record RateLimit(
-      @Setting(least = "0.001", most = "1000000") double perSecond,
-      @Setting(least = "1", most = "1000000") int burst) {}
+      @Setting(min = "0.001", max = "1000000") double perSecond,
+      @Setting(min = "1", max = "1000000") int burst) {}
 }

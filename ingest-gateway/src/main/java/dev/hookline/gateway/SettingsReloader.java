@@ -136,7 +136,7 @@ final class SettingsReloader implements AutoCloseable {
             .objectNode()
             .put("started_at", startedAt.toString())
             .put("loaded_at", current.loadedAt().toString())
-            .put("refused", current.refusal().orElse(null));
+            .put("rejected", current.refusal().orElse(null));
     current.needsRestart().forEach(json.putArray("needs_restart")::add);
     return json.set("secrets", organisations.describeSecrets(clock.instant()));
   }

@@ -43,8 +43,8 @@ class GatewayConfigTest {
             listen: 0.0.0.0:80
             admin: 127.0.0.2:0
             kafka: {bootstrapServers: "a:1,b:2", buffer: 64MiB}
-            redis: {url: "rediss://r:6380/2", budget: 50ms, user: gateway, password: "a@b:c/%"}
-            limits: {inFlight: 1GiB, requests: 7, deadline: 9s}
+            redis: {url: "rediss://r:6380/2", timeout: 50ms, user: gateway, password: "a@b:c/%"}
+            limits: {maxInFlightBytes: 1GiB, maxInFlightRequests: 7, requestTimeout: 9s}
             organisations:
               acme:
                 secrets: {github: [one, two], jira: [3]}

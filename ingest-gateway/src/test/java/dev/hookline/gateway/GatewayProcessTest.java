@@ -107,7 +107,7 @@ class GatewayProcessTest {
     byte[] json = noise("{\"a\":\"", "\"}");
     byte[] form = noise("payload=%7B%22a%22%3A%22", "%22%7D");
     try (GatewayUnderTest gateway =
-        launch("large-bodies", config("large-bodies", "limits: {deadline: 19s}"), SMALL_HEAP)
+        launch("large-bodies", config("large-bodies", "limits: {requestTimeout: 19s}"), SMALL_HEAP)
             .awaitListening()) {
       ProviderClient sender = new ProviderClient(gateway.port());
       Admin admin = new Admin(gateway.adminPort());
@@ -171,7 +171,7 @@ class GatewayProcessTest {
   }
 
   private static double answered(Admin admin, int status) {
-    return admin.metric("hookline_gateway_answers_seconds_count", "status=\"" + status + "\"");
+    return admin.metric("hookline_gateway_responses_seconds_count", "status=\"" + status + "\"");
   }
 
   private static byte[] noise(String start, String end) {
@@ -213,7 +213,7 @@ class GatewayProcessTest {
   private static void drain(String name) throws Exception {
     EventsTopic topic = new EventsTopic(STACK.kafka().bootstrapServers());
     try (GatewayUnderTest gateway =
-        launch(name, config(name, "limits: {deadline: 19s}")).awaitListening()) {
+        launch(name, config(name, "limits: {requestTimeout: 19s}")).awaitListening()) {
       ProviderClient sender = new ProviderClient(gateway.port());
       Admin admin = new Admin(gateway.adminPort());
       await("a first delivery").atMost(LIMIT).until(() -> accepted(sender));

@@ -7,7 +7,7 @@ import dev.hookline.contract.settings.Settings;
 import dev.hookline.gateway.http.AdminServer;
 import dev.hookline.gateway.http.GatewayMetrics;
 import dev.hookline.gateway.http.GatewayServer;
-import dev.hookline.gateway.idempotency.ClaimLifetimes;
+import dev.hookline.gateway.idempotency.ClaimTtls;
 import dev.hookline.gateway.idempotency.Claims;
 import dev.hookline.gateway.idempotency.InMemoryIdempotencyStore;
 import dev.hookline.gateway.publish.KafkaEventPublisher;
@@ -54,7 +54,7 @@ class SettingsReloaderTest {
     GatewayConfig config = load.get();
     GatewayMetrics metrics = new GatewayMetrics();
     Claims claims =
-        new Claims(new InMemoryIdempotencyStore(CLOCK, ClaimLifetimes.DEFAULT), Optional::empty);
+        new Claims(new InMemoryIdempotencyStore(CLOCK, ClaimTtls.DEFAULT), Optional::empty);
     publisher =
         new KafkaEventPublisher(config.kafka(), PublishTimeouts.within(Duration.ofMinutes(1)));
     server = new GatewayServer(config, claims, publisher, CLOCK, metrics);
@@ -98,7 +98,7 @@ class SettingsReloaderTest {
   void invalidSettingsAreRefusedAndTheOldOnesStayUntilTheSecretFileIsComplete() throws IOException {
     reload("{acme: {secrets: {github: ['${file:token}']}}}");
     assertThat(admin.get("/settings").body()).contains("github[0]", "token does not exist");
-    assertThat(admin.metric("hookline_gateway_settings_refused", "")).isOne();
+    assertThat(admin.metric("hookline_gateway_settings_rejected", "")).isOne();
 
     Files.writeString(folder.resolve("token"), "s3c");
     reloader.check();
@@ -108,13 +108,13 @@ class SettingsReloaderTest {
     reloader.check();
     reloader.check();
     assertThat(List.of(send("s3cr3t-a"), send("s3cr3t-${B}"))).containsExactly(401, SIGNED);
-    assertThat(admin.metric("hookline_gateway_settings_refused", "")).isZero();
+    assertThat(admin.metric("hookline_gateway_settings_rejected", "")).isZero();
   }
 
   @Test
   void aReloadReportsWhatNeedsARestartAndDoesNotRefillARateLimit() throws IOException {
     String slow = "{acme: {secrets: {github: [s]}, rateLimit: {perSecond: 0.001, burst: 1}}}";
-    reload(slow + "\nlimits: {requests: 7}");
+    reload(slow + "\nlimits: {maxInFlightRequests: 7}");
     assertThat(admin.metric("hookline_gateway_settings_restart_needed", "")).isOne();
     assertThat(send("s")).isEqualTo(SIGNED);
 

@@ -204,7 +204,7 @@ class ManifestsTest {
         .map(JsonNode::asInt)
         .containsExactly(gateway.listen().getPort(), gateway.admin().getPort());
     // Gateway.close waits 1 s longer than the deadline, then up to 5 s for its clients.
-    long drain = gateway.limits().deadline().toSeconds() + 6;
+    long drain = gateway.limits().requestTimeout().toSeconds() + 6;
     assertThat(pod.path("terminationGracePeriodSeconds").asLong())
         .as("grace period")
         .isGreaterThan(pod.findValue("preStop").at("/exec/command/1").asLong() + drain);

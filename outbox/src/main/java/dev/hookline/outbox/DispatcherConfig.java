@@ -34,8 +34,8 @@ public record DispatcherConfig(
     AnalystConfig clickhouse,
     @Setting(example = "http://127.0.0.1:8082") URI flink,
     @Setting("rules") String rules,
-    @Setting(value = "5s", least = "100ms", most = "30s") Duration interval,
-    @Setting(most = "100") Map<String, TargetConfig> targets) {
+    @Setting(value = "5s", min = "100ms", max = "30s") Duration interval,
+    @Setting(max = "100") Map<String, TargetConfig> targets) {
 
   /** Checks the targets' names and topics. */
   public DispatcherConfig {

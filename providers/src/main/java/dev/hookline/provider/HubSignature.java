@@ -23,7 +23,7 @@ public record HubSignature(String header) {
    * @param headers of the request
    * @return what is wrong with it, for the sender; empty when it holds a signature
    */
-  public Optional<String> fault(RequestHeaders headers) {
+  public Optional<String> validateHeader(RequestHeaders headers) {
     Optional<String> value = headers.first(header);
     if (value.isEmpty()) {
       return Optional.of("header " + header + " is missing; set a secret at the sender's webhook");

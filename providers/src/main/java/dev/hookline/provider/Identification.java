@@ -17,11 +17,11 @@ public sealed interface Identification {
   static Identification byHeaderOrContent(
       Delivery delivery, String header, String typeField, Optional<String> type) {
     if (!Labels.isLabel(type.orElse(null))) {
-      return new Unidentified(Labels.complaint("the body's field " + typeField, type.isEmpty()));
+      return new Unidentified(Labels.errorMessage("the body's field " + typeField, type.isEmpty()));
     }
     Optional<String> id = delivery.headers().first(header);
     if (id.isPresent() && !Labels.isLabel(id.get())) {
-      return new Unidentified(Labels.complaint("header " + header, false));
+      return new Unidentified(Labels.errorMessage("header " + header, false));
     }
     String eventId = id.orElseGet(() -> ContentHash.ofEvent(type.get(), delivery.body()));
     return new Identified(eventId, "", id.orElse(""), type.get());

@@ -29,7 +29,7 @@ public final class Labels {
    * @param missing whether it is not there at all
    * @return a sentence for a person
    */
-  public static String complaint(String what, boolean missing) {
+  public static String errorMessage(String what, boolean missing) {
     return what + (missing ? " is missing; it " : " ") + LIMITS;
   }
 }

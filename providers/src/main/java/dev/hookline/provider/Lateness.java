@@ -8,19 +8,20 @@ import java.util.Objects;
 /**
  * Whether an event came too late for its hour's window. Decided by the record alone, never by a
  * watermark, so a replay decides the same: an event is late when it was received at or after the
- * end of its hour plus the allowance.
+ * end of its hour plus the allowedLateness.
  *
- * @param allowance how long after its end an hour still takes events, above zero
+ * @param allowedLateness how long after its end an hour still takes events, above zero
  */
-public record Lateness(Duration allowance) implements Serializable {
+public record Lateness(Duration allowedLateness) implements Serializable {
 
   private static final long HOUR_MILLIS = Duration.ofHours(1).toMillis();
 
-  /** Checks the allowance. */
+  /** Checks the allowedLateness. */
   public Lateness {
-    Objects.requireNonNull(allowance, "allowance");
-    if (allowance.isNegative() || allowance.isZero()) {
-      throw new IllegalArgumentException("the allowance must be above zero; got " + allowance);
+    Objects.requireNonNull(allowedLateness, "allowedLateness");
+    if (allowedLateness.isNegative() || allowedLateness.isZero()) {
+      throw new IllegalArgumentException(
+          "the allowedLateness must be above zero; got " + allowedLateness);
     }
   }
 
@@ -33,7 +34,7 @@ public record Lateness(Duration allowance) implements Serializable {
    */
   public boolean isLate(Instant eventTime, Instant receivedAt) {
     long end = hourOf(eventTime.toEpochMilli()) + HOUR_MILLIS;
-    return receivedAt.toEpochMilli() >= end + allowance.toMillis();
+    return receivedAt.toEpochMilli() >= end + allowedLateness.toMillis();
   }
 
   /**

@@ -32,7 +32,7 @@ public interface Provider {
    * @param secret as configured
    * @return what is wrong with it, without the secret; empty when it can be used
    */
-  default Optional<String> secretFault(Secret secret) {
+  default Optional<String> validateSecret(Secret secret) {
     return Optional.empty();
   }
 
@@ -43,16 +43,16 @@ public interface Provider {
    * @param receivedAt when they came
    * @return what is missing or malformed, for the sender; empty when the body may be read
    */
-  Optional<String> signatureFault(RequestHeaders headers, Instant receivedAt);
+  Optional<String> validateSignatureHeaders(RequestHeaders headers, Instant receivedAt);
 
   /**
    * Says whether the raw body was signed with one of the secrets.
    *
-   * @param delivery one without a {@link #signatureFault}
+   * @param delivery one without a {@link #validateSignatureHeaders}
    * @param secrets the organisation's current ones, more than one while they are being changed
    * @return false when it was not, and without secrets
    */
-  boolean isSigned(Delivery delivery, List<Secret> secrets);
+  boolean verifySignature(Delivery delivery, List<Secret> secrets);
 
   /**
    * Finds out which event a delivery is.
@@ -76,13 +76,13 @@ public interface Provider {
    * @param eventType known or not
    * @return never null
    */
-  PathTree wanted(String eventType);
+  PathTree requiredFields(String eventType);
 
   /**
    * The object without which an event of a type that is counted means nothing.
    *
    * @param eventType known or not
-   * @return its path, which {@link #wanted} holds; empty for all other types
+   * @return its path, which {@link #requiredFields} holds; empty for all other types
    */
   default Optional<String> mainObject(String eventType) {
     return Optional.empty();
@@ -95,14 +95,14 @@ public interface Provider {
    * @param fields the values at the wanted paths
    * @return never null
    */
-  Facts read(String eventType, Fields fields);
+  ExtractedEvent extract(String eventType, Fields fields);
 
   /**
    * The headers that the provider sends, signature included, without the content type.
    *
    * @param webhook what to send
-   * @param secret one without a {@link #secretFault}
+   * @param secret one without a {@link #validateSecret}
    * @return header name to value
    */
-  Map<String, String> sign(Outgoing webhook, Secret secret);
+  Map<String, String> sign(OutgoingWebhook webhook, Secret secret);
 }

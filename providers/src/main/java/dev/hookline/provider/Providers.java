@@ -36,7 +36,7 @@ public final class Providers {
    * Finds a provider.
    *
    * @param name case-sensitive
-   * @return empty when no provider has that name; {@link #known} says which there are
+   * @return empty when no provider has that name; {@link #names} says which there are
    */
   public static Optional<Provider> find(String name) {
     return Optional.ofNullable(ALL.get(name));
@@ -47,7 +47,7 @@ public final class Providers {
    *
    * @return such as {@code github, jira}
    */
-  public static String known() {
+  public static String names() {
     return String.join(", ", ALL.keySet());
   }
 

@@ -20,7 +20,7 @@ public final class WebhookNormalizer implements Normalizer {
 
   private static final long serialVersionUID = 1L;
 
-  private final TimeLabel timeLabel;
+  private final EventTimeAssigner timeAssigner;
 
   /**
    * A normalizer.
@@ -28,7 +28,7 @@ public final class WebhookNormalizer implements Normalizer {
    * @param lateness decides which events came too late for their hour's window
    */
   public WebhookNormalizer(Lateness lateness) {
-    this.timeLabel = new TimeLabel(lateness);
+    this.timeAssigner = new EventTimeAssigner(lateness);
   }
 
   @Override
@@ -38,13 +38,14 @@ public final class WebhookNormalizer implements Normalizer {
     if (found.isEmpty()) {
       return new Unreadable(
           RejectReason.INVALID_HEADER,
-          Headers.SOURCE + " must be one of " + Providers.known() + "; got '" + source + "'");
+          Headers.SOURCE + " must be one of " + Providers.names() + "; got '" + source + "'");
     }
     Provider provider = found.get();
     String eventType = record.eventType();
     Fields fields;
     try {
-      fields = FieldReader.read(record.contentType(), record.body(), provider.wanted(eventType));
+      fields =
+          FieldReader.read(record.contentType(), record.body(), provider.requiredFields(eventType));
     } catch (MalformedBodyException e) {
       return new Unreadable(RejectReason.MALFORMED_BODY, Text.clean(e.getMessage()));
     }
@@ -53,8 +54,8 @@ public final class WebhookNormalizer implements Normalizer {
     if (fault.isPresent()) {
       return fault.get();
     }
-    Facts facts = provider.read(eventType, fields);
-    EventTime time = timeLabel.of(facts.time(), record.receivedAt());
+    ExtractedEvent facts = provider.extract(eventType, fields);
+    EventTime time = timeAssigner.assign(facts.time(), record.receivedAt());
     return new Normalized(
         new NormalizedEvent(
             record.identity(),
@@ -77,7 +78,7 @@ public final class WebhookNormalizer implements Normalizer {
               new Unreadable(
                   RejectReason.UNREADABLE_PAYLOAD,
                   "'%s' of event type '%s' must be an object; got %s"
-                      .formatted(path, Text.clean(eventType), fields.kind(path).shown())));
+                      .formatted(path, Text.clean(eventType), fields.kind(path).description())));
     };
   }
 

@@ -46,7 +46,7 @@ class HubSignatureTest {
 
   @Test
   void aMissingHeaderIsNamed() {
-    assertThat(SIGNATURE.fault(name -> Optional.empty()))
+    assertThat(SIGNATURE.validateHeader(name -> Optional.empty()))
         .get()
         .asString()
         .startsWith("header X-Signature is missing");
@@ -72,7 +72,10 @@ class HubSignatureTest {
         "sha256=a4771c39fbe90f317c7824e83ddef3caae9cb3d976c214ace1f2937e133263c9,sha256=00"
       })
   void readsNothingElse(String header) {
-    assertThat(SIGNATURE.fault(name -> Optional.of(header))).get().asString().contains("64 hex");
+    assertThat(SIGNATURE.validateHeader(name -> Optional.of(header)))
+        .get()
+        .asString()
+        .contains("64 hex");
     assertThat(matches(header, BODY, List.of(SECRET))).isFalse();
   }
 }

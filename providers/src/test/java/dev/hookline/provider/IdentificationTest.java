@@ -32,7 +32,7 @@ class IdentificationTest {
         type);
   }
 
-  private static String complaint(Identification identification) {
+  private static String errorMessage(Identification identification) {
     return identification.match(identified -> "none", other -> other.detail());
   }
 
@@ -68,10 +68,10 @@ class IdentificationTest {
 
   @Test
   void gitHubsHeadersAreNamedWhenMissingOrUnusable() {
-    assertThat(complaint(identify(GITHUB, ContentType.JSON, "{}", Map.of())))
+    assertThat(errorMessage(identify(GITHUB, ContentType.JSON, "{}", Map.of())))
         .contains("X-GitHub-Event is missing");
     assertThat(
-            complaint(
+            errorMessage(
                 identify(
                     GITHUB,
                     ContentType.JSON,
@@ -107,11 +107,11 @@ class IdentificationTest {
 
   @Test
   void jirasEventIsNamedWhenMissingOrNoText() {
-    assertThat(complaint(identify(JIRA, ContentType.JSON, "{}", Map.of())))
+    assertThat(errorMessage(identify(JIRA, ContentType.JSON, "{}", Map.of())))
         .contains("webhookEvent is missing");
-    assertThat(complaint(identify(JIRA, ContentType.JSON, "{\"webhookEvent\":[1]}", Map.of())))
+    assertThat(errorMessage(identify(JIRA, ContentType.JSON, "{\"webhookEvent\":[1]}", Map.of())))
         .contains("webhookEvent is missing");
-    assertThat(complaint(identify(JIRA, ContentType.JSON, "{\"webhookEvent\":\"\"}", Map.of())))
+    assertThat(errorMessage(identify(JIRA, ContentType.JSON, "{\"webhookEvent\":\"\"}", Map.of())))
         .contains("webhookEvent must be 1 to 255");
   }
 }

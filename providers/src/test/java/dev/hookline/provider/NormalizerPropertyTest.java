@@ -106,7 +106,7 @@ class NormalizerPropertyTest {
 
   private static boolean isWellFormed(byte[] body) {
     try {
-      JsonBody.check(ContentType.JSON, body);
+      JsonBody.validate(ContentType.JSON, body);
       return true;
     } catch (MalformedBodyException e) {
       return false;

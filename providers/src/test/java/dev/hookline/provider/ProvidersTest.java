@@ -35,7 +35,8 @@ class ProvidersTest {
 
   private static Delivery sent(Provider provider, byte[] body) {
     Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-    headers.putAll(provider.sign(new Outgoing("some_type", "d-1", "h-1", body, NOW), SECRET));
+    headers.putAll(
+        provider.sign(new OutgoingWebhook("some_type", "d-1", "h-1", body, NOW), SECRET));
     return new Delivery(
         "acme", provider.name(), name -> Optional.ofNullable(headers.get(name)), body, NOW);
   }
@@ -65,9 +66,10 @@ class ProvidersTest {
   void whatItSignsItVerifiesAndIdentifies(Provider provider) {
     Delivery delivery = sent(provider, body(provider));
 
-    assertThat(provider.secretFault(SECRET)).isEmpty();
-    assertThat(provider.signatureFault(delivery.headers(), NOW)).isEmpty();
-    assertThat(provider.isSigned(delivery, List.of(new Secret("othersecret1"), SECRET))).isTrue();
+    assertThat(provider.validateSecret(SECRET)).isEmpty();
+    assertThat(provider.validateSignatureHeaders(delivery.headers(), NOW)).isEmpty();
+    assertThat(provider.verifySignature(delivery, List.of(new Secret("othersecret1"), SECRET)))
+        .isTrue();
     assertThat(provider.identify(delivery, ContentType.JSON))
         .isInstanceOfSatisfying(
             Identified.class,
@@ -84,20 +86,20 @@ class ProvidersTest {
     Delivery changed =
         new Delivery("acme", provider.name(), delivery.headers(), "{ }".getBytes(UTF_8), NOW);
 
-    assertThat(provider.isSigned(changed, List.of(SECRET))).isFalse();
-    assertThat(provider.isSigned(delivery, List.of(new Secret("othersecret1")))).isFalse();
-    assertThat(provider.isSigned(delivery, List.of())).isFalse();
-    assertThat(provider.signatureFault(name -> Optional.empty(), NOW)).isPresent();
+    assertThat(provider.verifySignature(changed, List.of(SECRET))).isFalse();
+    assertThat(provider.verifySignature(delivery, List.of(new Secret("othersecret1")))).isFalse();
+    assertThat(provider.verifySignature(delivery, List.of())).isFalse();
+    assertThat(provider.validateSignatureHeaders(name -> Optional.empty(), NOW)).isPresent();
   }
 
   @ParameterizedTest
   @MethodSource("all")
   void aPayloadThatSaysNothingHasFactsAllTheSame(Provider provider) throws IOException {
-    Facts facts =
-        provider.read(
+    ExtractedEvent facts =
+        provider.extract(
             "unheard_of",
             FieldReader.read(
-                ContentType.JSON, "{}".getBytes(UTF_8), provider.wanted("unheard_of")));
+                ContentType.JSON, "{}".getBytes(UTF_8), provider.requiredFields("unheard_of")));
 
     assertThat(facts.time()).isEmpty();
     assertThat(facts.credit()).isEqualTo(NormalizedEvent.Credit.NOTHING);

@@ -9,14 +9,14 @@ import dev.hookline.gateway.WebhookSecret;
 import dev.hookline.gateway.http.GatewayMetrics;
 import dev.hookline.gateway.http.GatewayServer;
 import dev.hookline.gateway.idempotency.ClaimKey;
-import dev.hookline.gateway.idempotency.ClaimLifetimes;
+import dev.hookline.gateway.idempotency.ClaimTtls;
 import dev.hookline.gateway.idempotency.Claims;
 import dev.hookline.gateway.idempotency.RedisIdempotencyStore;
 import dev.hookline.gateway.publish.EventPublisher;
 import dev.hookline.gateway.publish.KafkaEventPublisher;
 import dev.hookline.gateway.publish.PublishOutcome;
 import dev.hookline.gateway.publish.PublishTimeouts;
-import dev.hookline.gateway.publish.TopicWatch;
+import dev.hookline.gateway.publish.TopicMonitor;
 import dev.hookline.outbox.table.OutboxConfig;
 import dev.hookline.provider.github.GitHubProvider;
 import java.net.InetSocketAddress;
@@ -79,7 +79,7 @@ final class SmallGateway implements AutoCloseable {
                     Optional.empty())));
     String topicId = topicId(config.kafka());
     kafka = new KafkaEventPublisher(config.kafka(), TIMEOUTS);
-    store = new RedisIdempotencyStore(config.redis().orElseThrow(), ClaimLifetimes.DEFAULT);
+    store = new RedisIdempotencyStore(config.redis().orElseThrow(), ClaimTtls.DEFAULT);
     server =
         new GatewayServer(
             config,
@@ -94,7 +94,7 @@ final class SmallGateway implements AutoCloseable {
   }
 
   private static String topicId(GatewayConfig.Kafka kafka) {
-    try (TopicWatch topic = new TopicWatch(kafka)) {
+    try (TopicMonitor topic = new TopicMonitor(kafka)) {
       BoundedWait.until("the topic's id", LIMIT, () -> topic.topicId().isPresent());
       return topic.topicId().orElseThrow();
     }

@@ -94,7 +94,7 @@ class ConfigurationPageTest {
       return "`" + setting.value() + "`";
     }
     if (Set.of(Map.class, List.class).contains(component.getType())
-        && (setting == null || setting.least().isEmpty())) {
+        && (setting == null || setting.min().isEmpty())) {
       return "none";
     }
     return component.getType() == Optional.class || component.getType() == KafkaAccess.class
@@ -107,8 +107,8 @@ class ConfigurationPageTest {
     if (setting == null) {
       return "";
     }
-    String most = setting.most().isEmpty() ? "" : "to " + setting.most();
-    String least = setting.least();
+    String most = setting.max().isEmpty() ? "" : "to " + setting.max();
+    String least = setting.min();
     return (most.isEmpty() && !least.isEmpty() ? "from " + least : least + " " + most).strip();
   }
 }

@@ -109,7 +109,7 @@ public final class SendCommand implements Callable<Integer> {
             .orElseThrow(
                 () ->
                     CliFailure.undecided(
-                        "--source must be one of " + Providers.known() + "; got '" + source + "'"));
+                        "--source must be one of " + Providers.names() + "; got '" + source + "'"));
     if (!EventIdentity.isOrg(org)) {
       throw CliFailure.undecided(
           "--org must be 1 to 64 characters of a-z, 0-9, _ and -, starting with a letter or digit; got '"

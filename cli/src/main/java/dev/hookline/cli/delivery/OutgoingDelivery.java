@@ -3,7 +3,7 @@ package dev.hookline.cli.delivery;
 import dev.hookline.contract.ContentHash;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.contract.settings.Secret;
-import dev.hookline.provider.Outgoing;
+import dev.hookline.provider.OutgoingWebhook;
 import dev.hookline.provider.Providers;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -47,7 +47,8 @@ public record OutgoingDelivery(
   public Request request(String secret) {
     Map<String, String> headers = new LinkedHashMap<>();
     headers.put("Content-Type", contentType);
-    Outgoing webhook = new Outgoing(eventType, deliveryId, hookId, body, Instant.now());
+    OutgoingWebhook webhook =
+        new OutgoingWebhook(eventType, deliveryId, hookId, body, Instant.now());
     headers.putAll(Providers.all().get(source).sign(webhook, new Secret(secret)));
     return new Request("/webhooks/" + source + "/" + org, headers, body, 1);
   }

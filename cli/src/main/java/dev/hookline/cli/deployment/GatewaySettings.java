@@ -55,7 +55,7 @@ public record GatewaySettings(JsonNode json) {
           secret.hasNonNull("last_match")
               ? "matched last at " + secret.get("last_match").asText()
               : "no match since the gateway started at " + json.path("started_at").asText();
-      String ends = secret.path("ended").asBoolean() ? ", ended at " : ", ends at ";
+      String ends = secret.path("expired").asBoolean() ? ", ended at " : ", ends at ";
       lines.add(
           "secret %s of %s/%s: %s%s"
               .formatted(
@@ -71,10 +71,10 @@ public record GatewaySettings(JsonNode json) {
   /** Why the settings in force differ from the file, one line each. */
   List<String> problems() {
     List<String> problems = new ArrayList<>();
-    if (json.hasNonNull("refused")) {
+    if (json.hasNonNull("rejected")) {
       problems.add(
           "the gateway refuses its new settings and keeps those of %s: %s"
-              .formatted(json.path("loaded_at").asText(), json.get("refused").asText()));
+              .formatted(json.path("loaded_at").asText(), json.get("rejected").asText()));
     }
     for (JsonNode section : json.path("needs_restart")) {
       problems.add("restart the gateway to apply the change of '" + section.asText() + "'");

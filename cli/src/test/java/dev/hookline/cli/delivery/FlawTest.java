@@ -10,7 +10,7 @@ import dev.hookline.contract.settings.Settings;
 import dev.hookline.gateway.GatewayConfig;
 import dev.hookline.gateway.http.GatewayMetrics;
 import dev.hookline.gateway.http.GatewayServer;
-import dev.hookline.gateway.idempotency.ClaimLifetimes;
+import dev.hookline.gateway.idempotency.ClaimTtls;
 import dev.hookline.gateway.idempotency.Claims;
 import dev.hookline.gateway.idempotency.InMemoryIdempotencyStore;
 import dev.hookline.gateway.publish.EventPublisher;
@@ -57,7 +57,7 @@ class FlawTest {
         new GatewayServer(
             config,
             new Claims(
-                new InMemoryIdempotencyStore(Clock.systemUTC(), ClaimLifetimes.DEFAULT),
+                new InMemoryIdempotencyStore(Clock.systemUTC(), ClaimTtls.DEFAULT),
                 () -> Optional.of("topic")),
             new Publisher(),
             Clock.systemUTC(),

@@ -35,10 +35,11 @@ class GatewaySettingsTest {
         Gateway.start(() -> Settings.load(file, GatewayConfig.class, Map.of()), clock)) {
       URI admin = URI.create("http://127.0.0.1:" + gateway.adminPort());
 
-      Files.writeString(file, YAML + "limits: {requests: 7}");
+      Files.writeString(file, YAML + "limits: {maxInFlightRequests: 7}");
       awaitProblem(admin, "restart the gateway to apply the change of 'limits'");
-      Files.writeString(file, YAML + "limits: {requests: 0}");
-      awaitProblem(admin, "keeps those of 2026-03-01T10:00:00Z: " + file + ": limits.requests");
+      Files.writeString(file, YAML + "limits: {maxInFlightRequests: 0}");
+      awaitProblem(
+          admin, "keeps those of 2026-03-01T10:00:00Z: " + file + ": limits.maxInFlightRequests");
 
       assertThat(GatewaySettings.read(admin).lines())
           .containsExactly(

@@ -18,7 +18,7 @@ import dev.hookline.gateway.GatewayConfig;
 import dev.hookline.gateway.publish.KafkaEventPublisher;
 import dev.hookline.gateway.publish.PublishOutcome;
 import dev.hookline.gateway.publish.PublishTimeouts;
-import dev.hookline.gateway.publish.TopicWatch;
+import dev.hookline.gateway.publish.TopicMonitor;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -167,13 +167,13 @@ class SaslKafkaIT {
             address, Size.parse("96MiB"), as("gateway").kafka().clientProperties());
     KafkaEventPublisher publisher =
         new KafkaEventPublisher(kafka, PublishTimeouts.within(Duration.ofSeconds(8)));
-    try (TopicWatch watch = new TopicWatch(kafka)) {
+    try (TopicMonitor watch = new TopicMonitor(kafka)) {
       await("a record to be confirmed")
           .atMost(LIMIT)
           .until(() -> published(publisher) instanceof PublishOutcome.Confirmed);
       await("the gateway to see the topic")
           .atMost(LIMIT)
-          .untilAsserted(() -> assertThat(watch.trouble()).isEmpty());
+          .untilAsserted(() -> assertThat(watch.error()).isEmpty());
     } finally {
       publisher.close(Duration.ofSeconds(5));
     }

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 record GatewayProbe(URI admin) {
   private static final Pattern ANSWERS =
       Pattern.compile(
-          "(?m)^hookline_gateway_answers_seconds_count\\{.*status=\"(\\d+)\".*} (\\S+)$");
+          "(?m)^hookline_gateway_responses_seconds_count\\{.*status=\"(\\d+)\".*} (\\S+)$");
 
   void readInto(PipelineStatus status) {
     try {
@@ -39,9 +39,9 @@ record GatewayProbe(URI admin) {
           };
       status.figures().merge(figure, Double.valueOf(count.group(2)), Double::sum);
     }
-    if (metrics.contains("\nhookline_gateway_last_claim_answered 1")) {
+    if (metrics.contains("\nhookline_gateway_last_claim_succeeded 1")) {
       status.up("redis");
-    } else if (metrics.contains("\nhookline_gateway_last_claim_answered 0")) {
+    } else if (metrics.contains("\nhookline_gateway_last_claim_succeeded 0")) {
       status.down(
           "redis",
           "Redis did not answer at the last delivery. Nothing is lost: the job drops duplicates.");

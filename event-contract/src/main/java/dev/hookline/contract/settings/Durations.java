@@ -44,7 +44,7 @@ public final class Durations {
    * @param duration in whole milliseconds
    * @return such as {@code 8s}
    */
-  public static String text(Duration duration) {
+  public static String format(Duration duration) {
     for (Map.Entry<String, ChronoUnit> unit : UNITS.entrySet()) {
       long length = unit.getValue().getDuration().toMillis();
       if (!duration.isZero() && duration.toMillis() % length == 0) {

@@ -19,10 +19,10 @@ public @interface Setting {
   String value() default "";
 
   /** The least value, included; of a list or map the least size. Empty: no limit. */
-  String least() default "";
+  String min() default "";
 
   /** The greatest value, included; of a list or map the greatest size. Empty: no limit. */
-  String most() default "";
+  String max() default "";
 
   /** A value that would do, for the message about one that is missing or wrong. */
   String example() default "";

@@ -91,8 +91,8 @@ record ValueType<T>(String form, String example, Function<String, T> parse) {
   }
 
   private boolean allows(T value, Setting setting) {
-    return (setting.least().isEmpty() || compare(value, setting.least()) >= 0)
-        && (setting.most().isEmpty() || compare(value, setting.most()) <= 0);
+    return (setting.min().isEmpty() || compare(value, setting.min()) >= 0)
+        && (setting.max().isEmpty() || compare(value, setting.max()) <= 0);
   }
 
   @SuppressWarnings("unchecked") // see ALL
@@ -101,8 +101,8 @@ record ValueType<T>(String form, String example, Function<String, T> parse) {
   }
 
   private static String limits(Setting setting) {
-    return (setting.least().isEmpty() ? "" : ", at least " + setting.least())
-        + (setting.most().isEmpty() ? "" : ", at most " + setting.most());
+    return (setting.min().isEmpty() ? "" : ", at least " + setting.min())
+        + (setting.max().isEmpty() ? "" : ", at most " + setting.max());
   }
 
   /** Not what may be a URL with a password; a secret is never refused here. */

@@ -24,15 +24,15 @@ class SettingsTest {
   record Example(
       Section section,
       Optional<URI> url,
-      @Setting(most = "2") List<Secret> secrets,
+      @Setting(max = "2") List<Secret> secrets,
       Map<String, Limit> limits,
       KafkaAccess client,
       @Setting(example = "kafka:9092") String servers) {}
 
   record Section(
-      @Setting(value = "8080", least = "0", most = "65535") int port,
-      @Setting(value = "8s", least = "4s", most = "19s") Duration deadline,
-      @Setting(value = "96MiB", least = "64MiB") Size buffer,
+      @Setting(value = "8080", min = "0", max = "65535") int port,
+      @Setting(value = "8s", min = "4s", max = "19s") Duration deadline,
+      @Setting(value = "96MiB", min = "64MiB") Size buffer,
       Optional<String> user) {
     Section {
       if (port == 13) {
@@ -41,7 +41,7 @@ class SettingsTest {
     }
   }
 
-  record Limit(@Setting(least = "0.001") double perSecond) {}
+  record Limit(@Setting(min = "0.001") double perSecond) {}
 
   @TempDir private Path folder;
 

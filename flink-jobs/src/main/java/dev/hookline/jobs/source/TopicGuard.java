@@ -219,9 +219,9 @@ public final class TopicGuard extends AbstractStreamOperator<LogRecord>
               + " keeps records "
               + (readableFor.equals(TopicLog.Present.FOREVER)
                   ? "forever"
-                  : "for up to " + Durations.text(readableFor))
+                  : "for up to " + Durations.format(readableFor))
               + " (retention.ms + segment.ms), but kafka.retention + kafka.segment allow "
-              + Durations.text(expectedReadableFor)
+              + Durations.format(expectedReadableFor)
               + ". A duplicate could be read after the state of its identity was removed. Lower the"
               + " topic's settings or raise these");
     }

@@ -40,11 +40,11 @@ final class DeliveryCheck {
               Problem.NOT_FOUND,
               "the organisation is not configured for this source; send to"
                   + " /webhooks/{source}/{organisation}, where source is one of "
-                  + Providers.known()));
+                  + Providers.names()));
     }
     return provider
         .get()
-        .signatureFault(headers, receivedAt)
+        .validateSignatureHeaders(headers, receivedAt)
         .map(fault -> Answer.problem(Problem.SIGNATURE, fault));
   }
 
@@ -98,7 +98,7 @@ final class DeliveryCheck {
   /** Checks that the body holds one JSON object. */
   Optional<Answer> wellFormed(Delivery delivery) {
     try {
-      JsonBody.check(contentType(delivery).orElseThrow(), delivery.body());
+      JsonBody.validate(contentType(delivery).orElseThrow(), delivery.body());
       return Optional.empty();
     } catch (MalformedBodyException e) {
       return Optional.of(Answer.problem(Problem.MALFORMED_BODY, e.getMessage()));

@@ -40,7 +40,7 @@ public final class GatewayMetrics {
   public GatewayMetrics() {
     new JvmMemoryMetrics().bindTo(registry);
     new ProcessorMetrics().bindTo(registry);
-    Gauge.builder(PREFIX + "last.claim.answered", () -> lastClaimAnswered)
+    Gauge.builder(PREFIX + "last.claim.succeeded", () -> lastClaimAnswered)
         .description("1 if the store of claims answered the last claim, else 0")
         .register(registry);
   }
@@ -82,7 +82,7 @@ public final class GatewayMetrics {
 
   /** Reports the state of the settings file. */
   public void watchSettings(BooleanSupplier refused, BooleanSupplier needsRestart) {
-    Gauge.builder(PREFIX + "settings.refused", () -> refused.getAsBoolean() ? 1 : 0)
+    Gauge.builder(PREFIX + "settings.rejected", () -> refused.getAsBoolean() ? 1 : 0)
         .description("1 while the settings file is invalid and older settings are in force")
         .register(registry);
     Gauge.builder(PREFIX + "settings.restart.needed", () -> needsRestart.getAsBoolean() ? 1 : 0)
@@ -97,9 +97,9 @@ public final class GatewayMetrics {
             source,
             "status",
             Integer.toString(answer.status()),
-            "answer",
+            "outcome",
             answer.label());
-    Timer.builder(PREFIX + "answers")
+    Timer.builder(PREFIX + "responses")
         .description("deliveries by answer, with the time from headers to answer")
         .tags(tags)
         .register(registry)

@@ -51,7 +51,7 @@ public final class GatewayServer implements AutoCloseable {
       GatewayMetrics metrics) {
     timer.setRemoveOnCancelPolicy(true);
     GatewayConfig.Limits limits = config.limits();
-    requests = new InFlightRequests(limits.requests());
+    requests = new InFlightRequests(limits.maxInFlightRequests());
     writers =
         new ThreadPoolExecutor(
             WRITERS,
@@ -59,10 +59,10 @@ public final class GatewayServer implements AutoCloseable {
             0,
             TimeUnit.SECONDS,
             // A request submits at most one task.
-            new LinkedBlockingQueue<>(limits.requests() + WRITERS),
+            new LinkedBlockingQueue<>(limits.maxInFlightRequests() + WRITERS),
             task -> daemon(task, "answer"),
             new ThreadPoolExecutor.CallerRunsPolicy());
-    InFlightBytes bytes = new InFlightBytes(limits.inFlight().bytes());
+    InFlightBytes bytes = new InFlightBytes(limits.maxInFlightBytes().bytes());
     metrics.watch(bytes, requests);
     organisations = new Organisations(config.organisations(), metrics);
     DeliveryCheck check = new DeliveryCheck(organisations);
@@ -70,7 +70,7 @@ public final class GatewayServer implements AutoCloseable {
         new WebhookEndpoint(
             check,
             new WebhookHandler(check, bytes, claims, publisher, writers, metrics),
-            new WebhookEndpoint.Bounds(bytes, requests, limits.deadline()),
+            new WebhookEndpoint.Bounds(bytes, requests, limits.requestTimeout()),
             clock,
             timer,
             metrics);

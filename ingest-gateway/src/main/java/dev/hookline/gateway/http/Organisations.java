@@ -97,7 +97,7 @@ public final class Organisations {
     boolean signed = false;
     for (SecretUse use : secrets(delivery.org(), delivery.source())) {
       if (use.secret().isValidAt(delivery.receivedAt())
-          && provider.isSigned(delivery, List.of(use.secret().value()))) {
+          && provider.verifySignature(delivery, List.of(use.secret().value()))) {
         use.lastMatch().accumulateAndGet(delivery.receivedAt().toEpochMilli(), Math::max);
         signed = true;
       }
@@ -120,7 +120,7 @@ public final class Organisations {
           .put("source", use.source())
           .put("name", use.label())
           .put("until", use.secret().until().map(Instant::toString).orElse(null))
-          .put("ended", !use.secret().isValidAt(now))
+          .put("expired", !use.secret().isValidAt(now))
           .put("last_match", last == 0 ? null : Instant.ofEpochMilli(last).toString());
     }
     return list;

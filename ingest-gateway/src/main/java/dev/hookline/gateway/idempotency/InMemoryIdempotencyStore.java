@@ -21,7 +21,7 @@ public final class InMemoryIdempotencyStore implements IdempotencyStore {
   private static final int DEFAULT_CAPACITY = 100_000;
 
   private final Clock clock;
-  private final ClaimLifetimes lifetimes;
+  private final ClaimTtls ttls;
   private final int capacity;
   private final Map<ClaimKey, State> states = new LinkedHashMap<>();
 
@@ -29,15 +29,15 @@ public final class InMemoryIdempotencyStore implements IdempotencyStore {
    * Creates an empty store.
    *
    * @param clock decides when a claim expires
-   * @param lifetimes of the two states
+   * @param ttls of the two states
    */
-  public InMemoryIdempotencyStore(Clock clock, ClaimLifetimes lifetimes) {
-    this(clock, lifetimes, DEFAULT_CAPACITY);
+  public InMemoryIdempotencyStore(Clock clock, ClaimTtls ttls) {
+    this(clock, ttls, DEFAULT_CAPACITY);
   }
 
-  InMemoryIdempotencyStore(Clock clock, ClaimLifetimes lifetimes, int capacity) {
+  InMemoryIdempotencyStore(Clock clock, ClaimTtls ttls, int capacity) {
     this.clock = clock;
-    this.lifetimes = lifetimes;
+    this.ttls = ttls;
     this.capacity = capacity;
   }
 
@@ -48,13 +48,13 @@ public final class InMemoryIdempotencyStore implements IdempotencyStore {
       return CompletableFuture.completedFuture(state.outcome());
     }
     ClaimOutcome.Acquired mine = new ClaimOutcome.Acquired(UUID.randomUUID().toString());
-    put(key, new ClaimOutcome.InFlight(), mine.owner(), lifetimes.pending());
+    put(key, new ClaimOutcome.InFlight(), mine.owner(), ttls.pending());
     return CompletableFuture.completedFuture(mine);
   }
 
   @Override
   public synchronized CompletableFuture<Transition> complete(ClaimKey key, String contentHash) {
-    put(key, new ClaimOutcome.AlreadyPublished(contentHash), "", lifetimes.done());
+    put(key, new ClaimOutcome.AlreadyPublished(contentHash), "", ttls.done());
     return CompletableFuture.completedFuture(Transition.APPLIED);
   }
 

@@ -44,7 +44,7 @@ public final class RedisIdempotencyStore implements IdempotencyStore {
 
   private final RedisBatches batches;
   private final Duration budget;
-  private final ClaimLifetimes lifetimes;
+  private final ClaimTtls ttls;
 
   private final CircuitBreaker breaker =
       new CircuitBreaker(FAILURES_TO_OPEN, OPEN, System::nanoTime);
@@ -53,11 +53,11 @@ public final class RedisIdempotencyStore implements IdempotencyStore {
    * Creates a store, which connects when it is first used.
    *
    * @param redis the server and the budget
-   * @param lifetimes of the two states
+   * @param ttls of the two states
    */
-  public RedisIdempotencyStore(GatewayConfig.Redis redis, ClaimLifetimes lifetimes) {
-    this.budget = redis.budget();
-    this.lifetimes = lifetimes;
+  public RedisIdempotencyStore(GatewayConfig.Redis redis, ClaimTtls ttls) {
+    this.budget = redis.timeout();
+    this.ttls = ttls;
     URI url = redis.url();
     ConnectionPoolConfig pool = new ConnectionPoolConfig();
     pool.setMaxTotal(1);
@@ -73,7 +73,7 @@ public final class RedisIdempotencyStore implements IdempotencyStore {
 
   /** Returns the client settings. The URL selects encryption and the database. */
   static JedisClientConfig clientConfig(GatewayConfig.Redis redis) {
-    int millis = Math.toIntExact(redis.budget().toMillis());
+    int millis = Math.toIntExact(redis.timeout().toMillis());
     DefaultJedisClientConfig.Builder config =
         DefaultJedisClientConfig.builder(redis.url())
             .connectionTimeoutMillis(millis)
@@ -108,7 +108,7 @@ public final class RedisIdempotencyStore implements IdempotencyStore {
 
   @Override
   public CompletableFuture<Transition> complete(ClaimKey key, String contentHash) {
-    SetParams lifetime = SetParams.setParams().px(lifetimes.done().toMillis());
+    SetParams lifetime = SetParams.setParams().px(ttls.done().toMillis());
     return call(
         pipeline -> pipeline.set(key.toString(), DONE + contentHash, lifetime),
         budget,
@@ -146,7 +146,7 @@ public final class RedisIdempotencyStore implements IdempotencyStore {
   }
 
   private RedisBatches.RedisCommand eval(String script, ClaimKey key, String owner) {
-    List<String> arguments = List.of(owner, Long.toString(lifetimes.pending().toMillis()));
+    List<String> arguments = List.of(owner, Long.toString(ttls.pending().toMillis()));
     return pipeline -> pipeline.eval(script, List.of(key.toString()), arguments);
   }
 

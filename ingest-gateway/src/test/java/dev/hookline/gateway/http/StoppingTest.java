@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.hookline.gateway.GatewayConfig;
-import dev.hookline.gateway.idempotency.ClaimLifetimes;
+import dev.hookline.gateway.idempotency.ClaimTtls;
 import dev.hookline.gateway.idempotency.Claims;
 import dev.hookline.gateway.idempotency.InMemoryIdempotencyStore;
 import dev.hookline.gateway.publish.KafkaEventPublisher;
@@ -32,8 +32,7 @@ class StoppingTest {
       new GatewayServer(
           config,
           new Claims(
-              new InMemoryIdempotencyStore(Clock.systemUTC(), ClaimLifetimes.DEFAULT),
-              Optional::empty),
+              new InMemoryIdempotencyStore(Clock.systemUTC(), ClaimTtls.DEFAULT), Optional::empty),
           publisher,
           Clock.systemUTC(),
           new GatewayMetrics());

@@ -8,8 +8,8 @@ import dev.hookline.contract.ContentHash;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.contract.WebhookRecord;
 import dev.hookline.gateway.idempotency.ClaimKey;
-import dev.hookline.gateway.idempotency.ClaimLifetimes;
 import dev.hookline.gateway.idempotency.ClaimOutcome;
+import dev.hookline.gateway.idempotency.ClaimTtls;
 import dev.hookline.gateway.idempotency.Claims;
 import dev.hookline.gateway.idempotency.IdempotencyStore;
 import dev.hookline.gateway.idempotency.InMemoryIdempotencyStore;
@@ -42,7 +42,7 @@ class WebhookHandlerTest {
   private static final Duration LONG = Duration.ofMinutes(3);
 
   private final IdempotencyStore store =
-      new InMemoryIdempotencyStore(Clock.systemUTC(), new ClaimLifetimes(LONG, LONG));
+      new InMemoryIdempotencyStore(Clock.systemUTC(), new ClaimTtls(LONG, LONG));
   private final HeldPublisher publisher = new HeldPublisher();
   private final InFlightBytes bytes = new InFlightBytes(1_000);
   private final WebhookHandler handler = handler(Optional.of("topic"));

@@ -61,7 +61,7 @@ class ClaimTransitionsProperties {
   void aKeySaysDoneOnlyAfterAConfirmationAndForAsLongAsItMay(
       @ForAll("histories") List<Step> steps) {
     TestClock clock = new TestClock();
-    IdempotencyStore store = new InMemoryIdempotencyStore(clock, new ClaimLifetimes(PENDING, DONE));
+    IdempotencyStore store = new InMemoryIdempotencyStore(clock, new ClaimTtls(PENDING, DONE));
     Model model = new Model();
     List<ClaimOutcome> attempts = new ArrayList<>();
     for (Step step : steps) {

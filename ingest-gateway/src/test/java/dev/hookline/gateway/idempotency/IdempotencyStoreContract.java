@@ -33,12 +33,12 @@ abstract class IdempotencyStoreContract {
   private IdempotencyStore store;
 
   /** A store that shares its claims with the others made by the same test object. */
-  protected abstract IdempotencyStore open(ClaimLifetimes lifetimes);
+  protected abstract IdempotencyStore open(ClaimTtls ttls);
 
   @BeforeEach
   void openStore() {
     key = key("topic-a");
-    store = opened(new ClaimLifetimes(LONG, LONG));
+    store = opened(new ClaimTtls(LONG, LONG));
   }
 
   @AfterEach
@@ -46,8 +46,8 @@ abstract class IdempotencyStoreContract {
     opened.forEach(IdempotencyStore::close);
   }
 
-  private IdempotencyStore opened(ClaimLifetimes lifetimes) {
-    IdempotencyStore made = open(lifetimes);
+  private IdempotencyStore opened(ClaimTtls ttls) {
+    IdempotencyStore made = open(ttls);
     opened.add(made);
     return made;
   }
@@ -109,7 +109,7 @@ abstract class IdempotencyStoreContract {
 
   @Test
   void aPendingClaimEndsByItself() {
-    IdempotencyStore shortPending = opened(new ClaimLifetimes(SHORT, LONG));
+    IdempotencyStore shortPending = opened(new ClaimTtls(SHORT, LONG));
     assertThat(shortPending.claim(key).join()).isInstanceOf(Acquired.class);
     await("the pending claim to end")
         .atMost(LONG)
@@ -118,7 +118,7 @@ abstract class IdempotencyStoreContract {
 
   @Test
   void aDoneClaimEndsByItself() {
-    IdempotencyStore shortDone = opened(new ClaimLifetimes(LONG, SHORT));
+    IdempotencyStore shortDone = opened(new ClaimTtls(LONG, SHORT));
     shortDone.complete(key, HASH).join();
     await("the done claim to end")
         .atMost(LONG)
@@ -127,7 +127,7 @@ abstract class IdempotencyStoreContract {
 
   @Test
   void completingOutlivesThePendingLife() {
-    IdempotencyStore shortPending = opened(new ClaimLifetimes(SHORT, LONG));
+    IdempotencyStore shortPending = opened(new ClaimTtls(SHORT, LONG));
     shortPending.claim(key).join();
     shortPending.complete(key, HASH).join();
     await("twice the pending life")

@@ -10,13 +10,13 @@ import org.junit.jupiter.api.Test;
 class InMemoryIdempotencyStoreTest extends IdempotencyStoreContract {
 
   @Override
-  protected IdempotencyStore open(ClaimLifetimes lifetimes) {
-    return new InMemoryIdempotencyStore(Clock.systemUTC(), lifetimes);
+  protected IdempotencyStore open(ClaimTtls ttls) {
+    return new InMemoryIdempotencyStore(Clock.systemUTC(), ttls);
   }
 
   @Test
   void forgetsTheOldestWhenItIsFull() {
-    try (var store = new InMemoryIdempotencyStore(Clock.systemUTC(), ClaimLifetimes.DEFAULT, 2)) {
+    try (var store = new InMemoryIdempotencyStore(Clock.systemUTC(), ClaimTtls.DEFAULT, 2)) {
       for (String id : new String[] {"1", "2", "3"}) {
         store.complete(key(id), ContentHash.of(new byte[0])).join();
       }

@@ -29,9 +29,9 @@ abstract class RedisIdempotencyStoreContract extends IdempotencyStoreContract {
   protected abstract Server redis();
 
   @Override
-  protected IdempotencyStore open(ClaimLifetimes lifetimes) {
+  protected IdempotencyStore open(ClaimTtls ttls) {
     // The contract is about states, not about time: the machine may be busy.
-    RedisIdempotencyStore store = store(lifetimes, Duration.ofMinutes(1));
+    RedisIdempotencyStore store = store(ttls, Duration.ofMinutes(1));
     warmUp(store);
     return store;
   }
@@ -40,11 +40,11 @@ abstract class RedisIdempotencyStoreContract extends IdempotencyStoreContract {
     await("an answer from Redis").atMost(LIMIT).until(() -> store.warmUp(Duration.ofSeconds(20)));
   }
 
-  protected final RedisIdempotencyStore store(ClaimLifetimes lifetimes, Duration budget) {
+  protected final RedisIdempotencyStore store(ClaimTtls ttls, Duration timeout) {
     return new RedisIdempotencyStore(
         new GatewayConfig.Redis(
-            URI.create(redis().endpoint()), budget, Optional.empty(), Optional.empty()),
-        lifetimes);
+            URI.create(redis().endpoint()), timeout, Optional.empty(), Optional.empty()),
+        ttls);
   }
 
   protected static ClaimKey key() {
@@ -54,9 +54,9 @@ abstract class RedisIdempotencyStoreContract extends IdempotencyStoreContract {
   @Test
   void twoGatewaysShareTheirClaims() {
     ClaimKey key = key();
-    ClaimLifetimes lifetimes = new ClaimLifetimes(LIMIT, LIMIT);
-    try (IdempotencyStore one = open(lifetimes);
-        IdempotencyStore two = open(lifetimes)) {
+    ClaimTtls ttls = new ClaimTtls(LIMIT, LIMIT);
+    try (IdempotencyStore one = open(ttls);
+        IdempotencyStore two = open(ttls)) {
       assertThat(one.claim(key).join()).isInstanceOf(Acquired.class);
       assertThat(two.claim(key).join()).isInstanceOf(ClaimOutcome.InFlight.class);
     }
@@ -64,7 +64,7 @@ abstract class RedisIdempotencyStoreContract extends IdempotencyStoreContract {
 
   @Test
   void aFrozenRedisCostsARequestItsBudgetAndSoonNothing() {
-    try (RedisIdempotencyStore store = store(ClaimLifetimes.DEFAULT, Duration.ofMillis(100))) {
+    try (RedisIdempotencyStore store = store(ClaimTtls.DEFAULT, Duration.ofMillis(100))) {
       warmUp(store);
       redis().pause();
       try {
@@ -88,7 +88,7 @@ abstract class RedisIdempotencyStoreContract extends IdempotencyStoreContract {
   @Test
   void eachCommandOfABatchGetsItsOwnReplyAlsoIfRedisRefusesOne() {
     List<ClaimKey> keys = Stream.generate(() -> key()).limit(700).toList();
-    try (IdempotencyStore store = open(ClaimLifetimes.DEFAULT);
+    try (IdempotencyStore store = open(ClaimTtls.DEFAULT);
         RedisClient other = RedisClient.create(redis().endpoint())) {
       keys.stream()
           .map(key -> store.complete(key, hashOf(key)))

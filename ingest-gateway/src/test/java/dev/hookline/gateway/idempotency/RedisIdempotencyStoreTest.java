@@ -26,7 +26,7 @@ class RedisIdempotencyStoreTest extends RedisIdempotencyStoreContract {
 
   @Test
   void aKilledRedisIsUnavailableAndUsedAgainAfterItsReturn() {
-    try (RedisIdempotencyStore store = store(ClaimLifetimes.DEFAULT, Duration.ofMillis(500))) {
+    try (RedisIdempotencyStore store = store(ClaimTtls.DEFAULT, Duration.ofMillis(500))) {
       warmUp(store);
       STACK.redis().kill();
       try {
@@ -45,7 +45,7 @@ class RedisIdempotencyStoreTest extends RedisIdempotencyStoreContract {
     try (RedisIdempotencyStore store =
         new RedisIdempotencyStore(
             Settings.of(GatewayConfig.Redis.class, Map.of("url", "redis://127.0.0.1:1")),
-            ClaimLifetimes.DEFAULT)) {
+            ClaimTtls.DEFAULT)) {
       assertThat(store.warmUp(Duration.ofSeconds(3))).isFalse();
       assertThat(store.claim(key()).join()).isInstanceOf(Unavailable.class);
     }

@@ -189,8 +189,8 @@ abstract class KafkaEventPublisherContract {
 
   @Test
   void aTopicThatIsMissingIsReportedAndARecreatedOneHasAnotherId() {
-    try (TopicWatch watch =
-        new TopicWatch(
+    try (TopicMonitor watch =
+        new TopicMonitor(
             Settings.of(
                 GatewayConfig.Kafka.class, Map.of("bootstrapServers", kafka().endpoint())))) {
       watch.awaitFirst(Duration.ofSeconds(20));
@@ -199,12 +199,12 @@ abstract class KafkaEventPublisherContract {
       topic.delete();
       await("the loss to be seen")
           .atMost(PATIENCE)
-          .until(() -> watch.trouble().orElse("").contains("hookline migrate"));
+          .until(() -> watch.error().orElse("").contains("hookline migrate"));
       assertThat(watch.topicId()).isEmpty();
       topic.create();
       await("the new topic to be seen").atMost(PATIENCE).until(() -> watch.topicId().isPresent());
       assertThat(watch.topicId().orElseThrow()).isNotEqualTo(before);
-      assertThat(watch.trouble()).isEmpty();
+      assertThat(watch.error()).isEmpty();
     }
   }
 }

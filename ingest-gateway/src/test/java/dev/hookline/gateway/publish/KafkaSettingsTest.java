@@ -31,7 +31,7 @@ class KafkaSettingsTest {
     Map<String, Object> producer =
         KafkaEventPublisher.settings(kafka, PublishTimeouts.within(Duration.ofSeconds(8)));
     assertThat(producer).containsAllEntriesOf(kafka.clientProperties().properties());
-    assertThat(TopicWatch.settings(kafka))
+    assertThat(TopicMonitor.settings(kafka))
         .containsAllEntriesOf(kafka.clientProperties().properties());
   }
 

@@ -35,7 +35,7 @@ public final class Configs {
     return config(kafka, Optional.empty());
   }
 
-  /** The same with Redis, whose budget is generous: the machine is shared. */
+  /** The same with Redis, whose timeout is generous: the machine is shared. */
   public static GatewayConfig withRedis(String kafka, String redis) {
     // Patient: an answer that comes late on a busy machine would be taken for a Redis that is away.
     return config(

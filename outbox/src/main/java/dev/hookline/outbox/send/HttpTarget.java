@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.hookline.contract.settings.Durations;
 import dev.hookline.outbox.send.SendOutcome.Result;
 import dev.hookline.outbox.table.LeasedMessage;
-import dev.hookline.provider.Outgoing;
+import dev.hookline.provider.OutgoingWebhook;
 import dev.hookline.provider.standardwebhooks.StandardWebhooksProvider;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -110,7 +110,7 @@ public final class HttpTarget implements MessageTarget {
     CompletableFuture<SendOutcome> outcome = new CompletableFuture<>();
     AtomicReference<SendOutcome> known =
         new AtomicReference<>(
-            Result.UNKNOWN.because("no answer within " + Durations.text(config.timeout())));
+            Result.UNKNOWN.because("no answer within " + Durations.format(config.timeout())));
     threads.execute(() -> outcome.complete(post(request, known)));
     return outcome
         .orTimeout(config.timeout().toMillis(), TimeUnit.MILLISECONDS)
@@ -126,7 +126,8 @@ public final class HttpTarget implements MessageTarget {
     HttpPost request =
         new HttpPost(config.url().orElseThrow().reveal().replace("{subject}", subject));
     config.headers().forEach((name, value) -> request.setHeader(name, value.reveal()));
-    Outgoing webhook = new Outgoing("", message.id().toString(), "", message.body(), Instant.now());
+    OutgoingWebhook webhook =
+        new OutgoingWebhook("", message.id().toString(), "", message.body(), Instant.now());
     request.setHeader("Idempotency-Key", "\"" + message.id() + "\"");
     request.setHeader("webhook-id", message.id());
     request.setHeader("webhook-timestamp", webhook.sentAt().getEpochSecond());

@@ -28,12 +28,12 @@ public record TargetConfig(
     @Setting("json") String template,
     Map<String, Secret> fields,
     Map<String, Secret> headers,
-    @Setting(most = "2") List<Optional<Secret>> secrets,
+    @Setting(max = "2") List<Optional<Secret>> secrets,
     @Setting("public") Network network,
     @Setting("repeat") OnUnknown onUnknown,
-    @Setting(value = "10", least = "1", most = "100") int attempts,
-    @Setting(value = "15s", least = "1s", most = "1min") Duration timeout,
-    @Setting(value = "8", least = "1", most = "256") int concurrency) {
+    @Setting(value = "10", min = "1", max = "100") int attempts,
+    @Setting(value = "15s", min = "1s", max = "1min") Duration timeout,
+    @Setting(value = "8", min = "1", max = "256") int concurrency) {
 
   /** Which URLs are allowed. */
   public enum Network {
@@ -61,7 +61,7 @@ public record TargetConfig(
     Optional<String> fault =
         secrets.stream()
             .flatMap(Optional::stream)
-            .flatMap(secret -> new StandardWebhooksProvider().secretFault(secret).stream())
+            .flatMap(secret -> new StandardWebhooksProvider().validateSecret(secret).stream())
             .findFirst();
     if (fault.isPresent()) {
       throw new SettingException(

@@ -1,7 +1,7 @@
 package dev.hookline.provider.github;
 
 import dev.hookline.provider.Actor;
-import dev.hookline.provider.Facts;
+import dev.hookline.provider.ExtractedEvent;
 import dev.hookline.provider.NormalizedEvent.Subject;
 import dev.hookline.provider.json.Fields;
 import dev.hookline.provider.json.PathTree;
@@ -35,7 +35,7 @@ final class GitHubPayloads {
         .forEach(rule -> trees.computeIfAbsent(rule.eventType(), GitHubPayloads::treeOf));
   }
 
-  PathTree wanted(String eventType) {
+  PathTree requiredFields(String eventType) {
     return trees.getOrDefault(eventType, unknown);
   }
 
@@ -43,10 +43,10 @@ final class GitHubPayloads {
     return Optional.ofNullable(MAIN_OBJECTS.get(eventType));
   }
 
-  Facts read(String eventType, Fields fields) {
+  ExtractedEvent extract(String eventType, Fields fields) {
     String action = fields.string(ACTION);
     Actor sender = GitHubAccounts.read(fields, SENDER);
-    return new Facts(
+    return new ExtractedEvent(
         new Subject(
             action,
             fields.number(REPOSITORY_ID).orElse(0),

@@ -3,11 +3,11 @@ package dev.hookline.provider.github;
 import dev.hookline.contract.ContentType;
 import dev.hookline.contract.settings.Secret;
 import dev.hookline.provider.Delivery;
-import dev.hookline.provider.Facts;
+import dev.hookline.provider.ExtractedEvent;
 import dev.hookline.provider.HubSignature;
 import dev.hookline.provider.Identification;
 import dev.hookline.provider.Labels;
-import dev.hookline.provider.Outgoing;
+import dev.hookline.provider.OutgoingWebhook;
 import dev.hookline.provider.Provider;
 import dev.hookline.provider.RequestHeaders;
 import dev.hookline.provider.json.Fields;
@@ -41,12 +41,12 @@ public final class GitHubProvider implements Provider {
   }
 
   @Override
-  public Optional<String> signatureFault(RequestHeaders headers, Instant receivedAt) {
-    return SIGNATURE.fault(headers);
+  public Optional<String> validateSignatureHeaders(RequestHeaders headers, Instant receivedAt) {
+    return SIGNATURE.validateHeader(headers);
   }
 
   @Override
-  public boolean isSigned(Delivery delivery, List<Secret> secrets) {
+  public boolean verifySignature(Delivery delivery, List<Secret> secrets) {
     return SIGNATURE.matches(delivery.headers(), delivery.body(), secrets);
   }
 
@@ -73,8 +73,8 @@ public final class GitHubProvider implements Provider {
   }
 
   @Override
-  public PathTree wanted(String eventType) {
-    return payloads.wanted(eventType);
+  public PathTree requiredFields(String eventType) {
+    return payloads.requiredFields(eventType);
   }
 
   @Override
@@ -83,12 +83,12 @@ public final class GitHubProvider implements Provider {
   }
 
   @Override
-  public Facts read(String eventType, Fields fields) {
-    return payloads.read(eventType, fields);
+  public ExtractedEvent extract(String eventType, Fields fields) {
+    return payloads.extract(eventType, fields);
   }
 
   @Override
-  public Map<String, String> sign(Outgoing webhook, Secret secret) {
+  public Map<String, String> sign(OutgoingWebhook webhook, Secret secret) {
     Map<String, String> headers = new LinkedHashMap<>();
     headers.put(EVENT, webhook.eventType());
     headers.put(DELIVERY, webhook.deliveryId());
@@ -98,6 +98,6 @@ public final class GitHubProvider implements Provider {
   }
 
   private static Identification refused(String header, boolean missing) {
-    return new Identification.Unidentified(Labels.complaint("header " + header, missing));
+    return new Identification.Unidentified(Labels.errorMessage("header " + header, missing));
   }
 }

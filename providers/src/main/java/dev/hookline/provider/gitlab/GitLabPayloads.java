@@ -2,7 +2,7 @@ package dev.hookline.provider.gitlab;
 
 import dev.hookline.provider.Actor;
 import dev.hookline.provider.ActorKind;
-import dev.hookline.provider.Facts;
+import dev.hookline.provider.ExtractedEvent;
 import dev.hookline.provider.NormalizedEvent.Credit;
 import dev.hookline.provider.NormalizedEvent.Subject;
 import dev.hookline.provider.json.Fields;
@@ -28,7 +28,7 @@ final class GitLabPayloads {
   private static final String WAS_DRAFT = "changes.draft.previous";
   private static final String IS_DRAFT = "changes.draft.current";
 
-  static final PathTree WANTED =
+  static final PathTree REQUIRED_FIELDS =
       PathTree.of(
           List.of(
               ID,
@@ -58,14 +58,14 @@ final class GitLabPayloads {
 
   private GitLabPayloads() {}
 
-  static Facts read(String eventType, Fields fields) {
+  static ExtractedEvent extract(String eventType, Fields fields) {
     String action =
         switch (eventType) {
           case "pipeline" -> fields.string(STATUS);
           case "deployment" -> fields.string("status");
           default -> action(fields);
         };
-    return new Facts(
+    return new ExtractedEvent(
         new Subject(
             action,
             fields.number("project.id").orElse(0),

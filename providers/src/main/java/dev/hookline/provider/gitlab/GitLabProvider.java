@@ -5,9 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.hookline.contract.ContentType;
 import dev.hookline.contract.settings.Secret;
 import dev.hookline.provider.Delivery;
-import dev.hookline.provider.Facts;
+import dev.hookline.provider.ExtractedEvent;
 import dev.hookline.provider.Identification;
-import dev.hookline.provider.Outgoing;
+import dev.hookline.provider.OutgoingWebhook;
 import dev.hookline.provider.Provider;
 import dev.hookline.provider.RequestHeaders;
 import dev.hookline.provider.json.FieldReader;
@@ -42,30 +42,33 @@ public final class GitLabProvider implements Provider {
   }
 
   @Override
-  public Optional<String> secretFault(Secret secret) {
-    return secret.reveal().startsWith("whsec_") ? standard.secretFault(secret) : Optional.empty();
+  public Optional<String> validateSecret(Secret secret) {
+    return secret.reveal().startsWith("whsec_")
+        ? standard.validateSecret(secret)
+        : Optional.empty();
   }
 
   @Override
-  public Optional<String> signatureFault(RequestHeaders headers, Instant receivedAt) {
+  public Optional<String> validateSignatureHeaders(RequestHeaders headers, Instant receivedAt) {
     return headers.first(TOKEN).isPresent()
         ? Optional.empty()
         : standard
-            .signatureFault(headers, receivedAt)
+            .validateSignatureHeaders(headers, receivedAt)
             .map(fault -> "header " + TOKEN + " is missing, and " + fault);
   }
 
   @Override
-  public boolean isSigned(Delivery delivery, List<Secret> secrets) {
+  public boolean verifySignature(Delivery delivery, List<Secret> secrets) {
     Optional<byte[]> token = delivery.headers().first(TOKEN).map(text -> text.getBytes(UTF_8));
     boolean hasToken = false;
     for (Secret secret : secrets) {
       hasToken |= token.isPresent() && MessageDigest.isEqual(token.get(), secret.bytes());
     }
-    // Any token passes signatureFault, so the signature's age may not have been checked yet.
+    // Any token passes validateSignatureHeaders, so the signature's age may not have been checked
+    // yet.
     return hasToken
-        || (standard.signatureFault(delivery.headers(), delivery.receivedAt()).isEmpty()
-            && standard.isSigned(delivery, secrets.stream().filter(this::canSign).toList()));
+        || (standard.validateSignatureHeaders(delivery.headers(), delivery.receivedAt()).isEmpty()
+            && standard.verifySignature(delivery, secrets.stream().filter(this::canSign).toList()));
   }
 
   @Override
@@ -84,23 +87,23 @@ public final class GitLabProvider implements Provider {
   }
 
   @Override
-  public PathTree wanted(String eventType) {
-    return GitLabPayloads.WANTED;
+  public PathTree requiredFields(String eventType) {
+    return GitLabPayloads.REQUIRED_FIELDS;
   }
 
   @Override
-  public Facts read(String eventType, Fields fields) {
-    return GitLabPayloads.read(eventType, fields);
+  public ExtractedEvent extract(String eventType, Fields fields) {
+    return GitLabPayloads.extract(eventType, fields);
   }
 
   @Override
-  public Map<String, String> sign(Outgoing webhook, Secret secret) {
+  public Map<String, String> sign(OutgoingWebhook webhook, Secret secret) {
     return canSign(secret)
         ? standard.sign(webhook, secret)
         : Map.of(KEY, webhook.deliveryId(), TOKEN, secret.reveal());
   }
 
   private boolean canSign(Secret secret) {
-    return standard.secretFault(secret).isEmpty();
+    return standard.validateSecret(secret).isEmpty();
   }
 }

@@ -52,6 +52,8 @@ final class JiraCredits {
   /** Old Server bodies have no fieldId, so the name has to do there. */
   private static boolean setsResolution(Fields item) {
     String field = item.id("fieldId").isEmpty() ? item.id("field") : item.id("fieldId");
-    return field.equals(RESOLUTION) && !item.value("from").isSome() && item.value("to").isSome();
+    return field.equals(RESOLUTION)
+        && !item.value("from").isPresent()
+        && item.value("to").isPresent();
   }
 }

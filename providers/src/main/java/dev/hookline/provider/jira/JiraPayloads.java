@@ -1,7 +1,7 @@
 package dev.hookline.provider.jira;
 
 import dev.hookline.provider.Actor;
-import dev.hookline.provider.Facts;
+import dev.hookline.provider.ExtractedEvent;
 import dev.hookline.provider.NormalizedEvent.Subject;
 import dev.hookline.provider.json.Fields;
 import dev.hookline.provider.json.PathTree;
@@ -35,7 +35,7 @@ final class JiraPayloads {
         .forEach(rule -> trees.put(rule.eventType(), treeOf(rule.eventType())));
   }
 
-  PathTree wanted(String eventType) {
+  PathTree requiredFields(String eventType) {
     return trees.getOrDefault(eventType, unknown);
   }
 
@@ -43,9 +43,9 @@ final class JiraPayloads {
     return Optional.ofNullable(MAIN_OBJECTS.get(eventType));
   }
 
-  Facts read(String eventType, Fields fields) {
+  ExtractedEvent extract(String eventType, Fields fields) {
     Actor user = JiraAccounts.first(fields, actors(eventType));
-    return new Facts(
+    return new ExtractedEvent(
         new Subject(
             fields.string(ACTION),
             projectId(fields),

@@ -3,10 +3,10 @@ package dev.hookline.provider.jira;
 import dev.hookline.contract.ContentType;
 import dev.hookline.contract.settings.Secret;
 import dev.hookline.provider.Delivery;
-import dev.hookline.provider.Facts;
+import dev.hookline.provider.ExtractedEvent;
 import dev.hookline.provider.HubSignature;
 import dev.hookline.provider.Identification;
-import dev.hookline.provider.Outgoing;
+import dev.hookline.provider.OutgoingWebhook;
 import dev.hookline.provider.Provider;
 import dev.hookline.provider.RequestHeaders;
 import dev.hookline.provider.json.FieldReader;
@@ -42,12 +42,12 @@ public final class JiraProvider implements Provider {
   }
 
   @Override
-  public Optional<String> signatureFault(RequestHeaders headers, Instant receivedAt) {
-    return SIGNATURE.fault(headers);
+  public Optional<String> validateSignatureHeaders(RequestHeaders headers, Instant receivedAt) {
+    return SIGNATURE.validateHeader(headers);
   }
 
   @Override
-  public boolean isSigned(Delivery delivery, List<Secret> secrets) {
+  public boolean verifySignature(Delivery delivery, List<Secret> secrets) {
     return SIGNATURE.matches(delivery.headers(), delivery.body(), secrets);
   }
 
@@ -63,8 +63,8 @@ public final class JiraProvider implements Provider {
   }
 
   @Override
-  public PathTree wanted(String eventType) {
-    return payloads.wanted(eventType);
+  public PathTree requiredFields(String eventType) {
+    return payloads.requiredFields(eventType);
   }
 
   @Override
@@ -73,12 +73,12 @@ public final class JiraProvider implements Provider {
   }
 
   @Override
-  public Facts read(String eventType, Fields fields) {
-    return payloads.read(eventType, fields);
+  public ExtractedEvent extract(String eventType, Fields fields) {
+    return payloads.extract(eventType, fields);
   }
 
   @Override
-  public Map<String, String> sign(Outgoing webhook, Secret secret) {
+  public Map<String, String> sign(OutgoingWebhook webhook, Secret secret) {
     Map<String, String> headers = new LinkedHashMap<>();
     if (!webhook.deliveryId().isEmpty()) {
       headers.put(IDENTIFIER, webhook.deliveryId());

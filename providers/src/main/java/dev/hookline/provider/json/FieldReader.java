@@ -62,7 +62,7 @@ public final class FieldReader {
    * Reads one string of the outermost object, and nothing after it.
    *
    * @param contentType how the body carries its JSON
-   * @param body one that {@link JsonBody#check} has accepted
+   * @param body one that {@link JsonBody#validate} has accepted
    * @param name the field's
    * @return the first value of that name; empty when it is absent or no string
    */

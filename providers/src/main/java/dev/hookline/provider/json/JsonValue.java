@@ -31,10 +31,10 @@ public record JsonValue(Kind kind, String text) {
     /** An array. */
     ARRAY("an array");
 
-    private final String shown;
+    private final String description;
 
-    Kind(String shown) {
-      this.shown = shown;
+    Kind(String description) {
+      this.description = description;
     }
 
     /**
@@ -42,8 +42,8 @@ public record JsonValue(Kind kind, String text) {
      *
      * @return for a message
      */
-    public String shown() {
-      return shown;
+    public String description() {
+      return description;
     }
   }
 
@@ -55,7 +55,7 @@ public record JsonValue(Kind kind, String text) {
    *
    * @return false for nothing, null and the empty string
    */
-  public boolean isSome() {
+  public boolean isPresent() {
     return kind != Kind.ABSENT && kind != Kind.NULL && !(kind == Kind.STRING && text.isEmpty());
   }
 }

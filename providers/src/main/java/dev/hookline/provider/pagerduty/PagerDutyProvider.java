@@ -6,12 +6,12 @@ import dev.hookline.contract.settings.Secret;
 import dev.hookline.provider.Actor;
 import dev.hookline.provider.ActorKind;
 import dev.hookline.provider.Delivery;
-import dev.hookline.provider.Facts;
+import dev.hookline.provider.ExtractedEvent;
 import dev.hookline.provider.Hmac;
 import dev.hookline.provider.Identification;
 import dev.hookline.provider.NormalizedEvent.Credit;
 import dev.hookline.provider.NormalizedEvent.Subject;
-import dev.hookline.provider.Outgoing;
+import dev.hookline.provider.OutgoingWebhook;
 import dev.hookline.provider.Provider;
 import dev.hookline.provider.RequestHeaders;
 import dev.hookline.provider.json.FieldReader;
@@ -44,7 +44,7 @@ public final class PagerDutyProvider implements Provider {
   private static final String AGENT_ID = "event.agent.id";
   private static final String AGENT_NAME = "event.agent.summary";
   private static final String AGENT_TYPE = "event.agent.type";
-  private static final PathTree WANTED =
+  private static final PathTree REQUIRED_FIELDS =
       PathTree.of(List.of(TYPE, TIME, NUMBER, AGENT_ID, AGENT_NAME, AGENT_TYPE));
 
   @Override
@@ -53,14 +53,14 @@ public final class PagerDutyProvider implements Provider {
   }
 
   @Override
-  public Optional<String> signatureFault(RequestHeaders headers, Instant receivedAt) {
+  public Optional<String> validateSignatureHeaders(RequestHeaders headers, Instant receivedAt) {
     return signatures(headers).isEmpty()
         ? Optional.of("header " + SIGNATURE + " must hold v1= and 64 hex digits; use a v3 webhook")
         : Optional.empty();
   }
 
   @Override
-  public boolean isSigned(Delivery delivery, List<Secret> secrets) {
+  public boolean verifySignature(Delivery delivery, List<Secret> secrets) {
     return Hmac.matches(
         signatures(delivery.headers()),
         secrets.stream().map(Secret::bytes).toList(),
@@ -70,7 +70,7 @@ public final class PagerDutyProvider implements Provider {
   @Override
   public Identification identify(Delivery delivery, ContentType contentType) {
     try {
-      String type = FieldReader.read(contentType, delivery.body(), WANTED).string(TYPE);
+      String type = FieldReader.read(contentType, delivery.body(), REQUIRED_FIELDS).string(TYPE);
       return Identification.byHeaderOrContent(
           delivery, ID, TYPE, Optional.of(type).filter(text -> !text.isEmpty()));
     } catch (MalformedBodyException e) {
@@ -84,22 +84,22 @@ public final class PagerDutyProvider implements Provider {
   }
 
   @Override
-  public PathTree wanted(String eventType) {
-    return WANTED;
+  public PathTree requiredFields(String eventType) {
+    return REQUIRED_FIELDS;
   }
 
   @Override
-  public Facts read(String eventType, Fields fields) {
+  public ExtractedEvent extract(String eventType, Fields fields) {
     OptionalLong number = fields.number(NUMBER);
     String entity = number.isPresent() ? "incident:" + number.getAsLong() : "";
-    return new Facts(
+    return new ExtractedEvent(
         new Subject("", 0, "", actor(fields), entity),
         Timestamps.parse(fields.string(TIME)),
         Credit.NOTHING);
   }
 
   @Override
-  public Map<String, String> sign(Outgoing webhook, Secret secret) {
+  public Map<String, String> sign(OutgoingWebhook webhook, Secret secret) {
     String signature = HexFormat.of().formatHex(Hmac.sign(secret.bytes(), webhook.body()));
     return Map.of(ID, webhook.deliveryId(), SIGNATURE, "v1=" + signature);
   }

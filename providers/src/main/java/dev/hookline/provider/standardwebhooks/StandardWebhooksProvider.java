@@ -6,13 +6,13 @@ import dev.hookline.contract.ContentType;
 import dev.hookline.contract.settings.Secret;
 import dev.hookline.provider.Actor;
 import dev.hookline.provider.Delivery;
-import dev.hookline.provider.Facts;
+import dev.hookline.provider.ExtractedEvent;
 import dev.hookline.provider.Hmac;
 import dev.hookline.provider.Identification;
 import dev.hookline.provider.Labels;
 import dev.hookline.provider.NormalizedEvent.Credit;
 import dev.hookline.provider.NormalizedEvent.Subject;
-import dev.hookline.provider.Outgoing;
+import dev.hookline.provider.OutgoingWebhook;
 import dev.hookline.provider.Provider;
 import dev.hookline.provider.RequestHeaders;
 import dev.hookline.provider.json.FieldReader;
@@ -57,7 +57,7 @@ public final class StandardWebhooksProvider implements Provider {
 
   private static final String TYPE_FIELD = "type";
   private static final String TIME_FIELD = "timestamp";
-  private static final PathTree WANTED = PathTree.of(List.of(TIME_FIELD));
+  private static final PathTree REQUIRED_FIELDS = PathTree.of(List.of(TIME_FIELD));
 
   @Override
   public String name() {
@@ -65,7 +65,7 @@ public final class StandardWebhooksProvider implements Provider {
   }
 
   @Override
-  public Optional<String> secretFault(Secret secret) {
+  public Optional<String> validateSecret(Secret secret) {
     try {
       if (key(secret).length >= LEAST_KEY_BYTES) {
         return Optional.empty();
@@ -80,7 +80,7 @@ public final class StandardWebhooksProvider implements Provider {
   }
 
   @Override
-  public Optional<String> signatureFault(RequestHeaders headers, Instant receivedAt) {
+  public Optional<String> validateSignatureHeaders(RequestHeaders headers, Instant receivedAt) {
     for (String name : List.of(ID, TIMESTAMP, SIGNATURE)) {
       if (headers.first(name).isEmpty()) {
         return Optional.of("header " + name + " is missing");
@@ -106,7 +106,7 @@ public final class StandardWebhooksProvider implements Provider {
   }
 
   @Override
-  public boolean isSigned(Delivery delivery, List<Secret> secrets) {
+  public boolean verifySignature(Delivery delivery, List<Secret> secrets) {
     RequestHeaders headers = delivery.headers();
     return Hmac.matches(
         signatures(headers),
@@ -119,12 +119,12 @@ public final class StandardWebhooksProvider implements Provider {
   public Identification identify(Delivery delivery, ContentType contentType) {
     String id = delivery.headers().first(ID).orElse("");
     if (!Labels.isLabel(id)) {
-      return new Identification.Unidentified(Labels.complaint("header " + ID, id.isEmpty()));
+      return new Identification.Unidentified(Labels.errorMessage("header " + ID, id.isEmpty()));
     }
     Optional<String> type = FieldReader.readFirst(contentType, delivery.body(), TYPE_FIELD);
     if (!Labels.isLabel(type.orElse(null))) {
       return new Identification.Unidentified(
-          Labels.complaint("the body's field " + TYPE_FIELD, type.isEmpty()));
+          Labels.errorMessage("the body's field " + TYPE_FIELD, type.isEmpty()));
     }
     return new Identification.Identified(id, "", id, type.get());
   }
@@ -135,21 +135,21 @@ public final class StandardWebhooksProvider implements Provider {
   }
 
   @Override
-  public PathTree wanted(String eventType) {
-    return WANTED;
+  public PathTree requiredFields(String eventType) {
+    return REQUIRED_FIELDS;
   }
 
   /** Who did what to what is in {@code data}, which each sender defines for itself. */
   @Override
-  public Facts read(String eventType, Fields fields) {
-    return new Facts(
+  public ExtractedEvent extract(String eventType, Fields fields) {
+    return new ExtractedEvent(
         new Subject("", 0, "", Actor.NONE, ""),
         Timestamps.read(fields, TIME_FIELD, ChronoUnit.SECONDS),
         Credit.NOTHING);
   }
 
   @Override
-  public Map<String, String> sign(Outgoing webhook, Secret secret) {
+  public Map<String, String> sign(OutgoingWebhook webhook, Secret secret) {
     String timestamp = Long.toString(webhook.sentAt().getEpochSecond());
     byte[] signature =
         Hmac.sign(key(secret), signedHead(webhook.deliveryId(), timestamp), webhook.body());

@@ -9,7 +9,7 @@ import dev.hookline.contract.settings.Secret;
 import dev.hookline.provider.Bodies;
 import dev.hookline.provider.Delivery;
 import dev.hookline.provider.Identification;
-import dev.hookline.provider.Outgoing;
+import dev.hookline.provider.OutgoingWebhook;
 import dev.hookline.provider.Provider;
 import java.time.Instant;
 import java.util.HashMap;
@@ -48,15 +48,15 @@ class GitLabProviderTest {
 
   private static Map<String, String> signedWithWrongToken(Instant at) {
     Map<String, String> headers =
-        new HashMap<>(GITLAB.sign(new Outgoing("", "a", "", BODY, at), SIGNING_TOKEN));
+        new HashMap<>(GITLAB.sign(new OutgoingWebhook("", "a", "", BODY, at), SIGNING_TOKEN));
     headers.put("X-Gitlab-Token", "wrong");
     return headers;
   }
 
   private static boolean accepts(Map<String, String> headers) {
     Delivery delivery = delivery(headers);
-    return GITLAB.signatureFault(delivery.headers(), Bodies.RECEIVED).isEmpty()
-        && GITLAB.isSigned(delivery, SECRETS);
+    return GITLAB.validateSignatureHeaders(delivery.headers(), Bodies.RECEIVED).isEmpty()
+        && GITLAB.verifySignature(delivery, SECRETS);
   }
 
   private static String eventId(Map<String, String> headers) {

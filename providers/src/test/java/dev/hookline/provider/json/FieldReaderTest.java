@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class FieldReaderTest {
 
-  private static final PathTree WANTED =
+  private static final PathTree REQUIRED_FIELDS =
       PathTree.of(List.of("action", "a.b", "a.b.c", "n"))
           .withElements("log.items", List.of("id", "x.y"), item -> item.isTrue("x.y"));
 
@@ -139,6 +139,6 @@ class FieldReaderTest {
   }
 
   private static Fields read(byte[] body) throws MalformedBodyException {
-    return FieldReader.read(ContentType.JSON, body, WANTED);
+    return FieldReader.read(ContentType.JSON, body, REQUIRED_FIELDS);
   }
 }

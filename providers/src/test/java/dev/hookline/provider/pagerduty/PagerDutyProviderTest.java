@@ -21,15 +21,15 @@ class PagerDutyProviderTest {
   @Test
   void anySignatureOfVersionOneInTheListMayMatch() {
     String other = "v1=" + "0".repeat(64);
-    assertThat(isSigned(other + ",v1=" + HMAC)).isTrue();
-    assertThat(isSigned(other + ",v2=" + HMAC)).isFalse();
+    assertThat(verifySignature(other + ",v1=" + HMAC)).isTrue();
+    assertThat(verifySignature(other + ",v2=" + HMAC)).isFalse();
   }
 
-  private static boolean isSigned(String signatures) {
+  private static boolean verifySignature(String signatures) {
     RequestHeaders headers =
         name -> Optional.ofNullable(Map.of("X-PagerDuty-Signature", signatures).get(name));
     Delivery delivery =
         new Delivery("acme", "pagerduty", headers, "{}".getBytes(UTF_8), Bodies.RECEIVED);
-    return new PagerDutyProvider().isSigned(delivery, List.of(new Secret("secret")));
+    return new PagerDutyProvider().verifySignature(delivery, List.of(new Secret("secret")));
   }
 }

@@ -11,7 +11,7 @@ import dev.hookline.provider.EventTimeSource;
 import dev.hookline.provider.Identification;
 import dev.hookline.provider.Identification.Identified;
 import dev.hookline.provider.NormalizedEvent;
-import dev.hookline.provider.Outgoing;
+import dev.hookline.provider.OutgoingWebhook;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -50,20 +50,22 @@ class StandardWebhooksProviderTest {
   }
 
   private static Optional<String> fault(Map<String, String> headers, Instant receivedAt) {
-    return PROVIDER.signatureFault(name -> Optional.ofNullable(headers.get(name)), receivedAt);
+    return PROVIDER.validateSignatureHeaders(
+        name -> Optional.ofNullable(headers.get(name)), receivedAt);
   }
 
   @Test
   void signsAndVerifiesThePublishedExample() {
-    assertThat(PROVIDER.sign(new Outgoing("", ID, "", BODY, SENT), SECRET)).isEqualTo(headers());
+    assertThat(PROVIDER.sign(new OutgoingWebhook("", ID, "", BODY, SENT), SECRET))
+        .isEqualTo(headers());
     assertThat(fault(headers(), SENT)).isEmpty();
-    assertThat(PROVIDER.isSigned(delivery(headers(), BODY), List.of(SECRET))).isTrue();
+    assertThat(PROVIDER.verifySignature(delivery(headers(), BODY), List.of(SECRET))).isTrue();
   }
 
   @Test
   void theSecretsPrefixIsNoPartOfTheKey() {
     Secret bare = new Secret("MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw");
-    assertThat(PROVIDER.isSigned(delivery(headers(), BODY), List.of(bare))).isTrue();
+    assertThat(PROVIDER.verifySignature(delivery(headers(), BODY), List.of(bare))).isTrue();
   }
 
   @ParameterizedTest
@@ -77,7 +79,7 @@ class StandardWebhooksProviderTest {
     Map<String, String> headers = headers();
     headers.put("webhook-signature", signatures);
     assertThat(fault(headers, SENT)).isEmpty();
-    assertThat(PROVIDER.isSigned(delivery(headers, BODY), List.of(SECRET))).isTrue();
+    assertThat(PROVIDER.verifySignature(delivery(headers, BODY), List.of(SECRET))).isTrue();
   }
 
   @ParameterizedTest
@@ -94,7 +96,7 @@ class StandardWebhooksProviderTest {
     Map<String, String> headers = headers();
     headers.put("webhook-signature", signature);
     assertThat(fault(headers, SENT)).get().asString().contains("webhook-signature must hold");
-    assertThat(PROVIDER.isSigned(delivery(headers, BODY), List.of(SECRET))).isFalse();
+    assertThat(PROVIDER.verifySignature(delivery(headers, BODY), List.of(SECRET))).isFalse();
   }
 
   @ParameterizedTest
@@ -102,7 +104,7 @@ class StandardWebhooksProviderTest {
   void theSignatureCoversIdAndTimestamp(String header, String value) {
     Map<String, String> headers = headers();
     headers.put(header, value);
-    assertThat(PROVIDER.isSigned(delivery(headers, BODY), List.of(SECRET))).isFalse();
+    assertThat(PROVIDER.verifySignature(delivery(headers, BODY), List.of(SECRET))).isFalse();
   }
 
   @ParameterizedTest
@@ -132,7 +134,7 @@ class StandardWebhooksProviderTest {
   @ParameterizedTest
   @ValueSource(strings = {"whsec_", "whsec_no base64", "demo-secret", "password"})
   void aSecretThatCanMatchNothingIsRefused(String secret) {
-    assertThat(PROVIDER.secretFault(new Secret(secret)))
+    assertThat(PROVIDER.validateSecret(new Secret(secret)))
         .get()
         .asString()
         .contains("whsec_ and base64")

@@ -12,11 +12,11 @@ import java.util.Objects;
  * @param body the bytes to send
  * @param sentAt the time of this attempt
  */
-public record Outgoing(
+public record OutgoingWebhook(
     String eventType, String deliveryId, String hookId, byte[] body, Instant sentAt) {
 
   /** Checks that nothing is null. */
-  public Outgoing {
+  public OutgoingWebhook {
     Objects.requireNonNull(eventType, "eventType");
     Objects.requireNonNull(deliveryId, "deliveryId");
     Objects.requireNonNull(hookId, "hookId");

@@ -13,13 +13,13 @@ import java.util.Optional;
  *
  * @param lateness decides about too late
  */
-public record TimeLabel(Lateness lateness) implements Serializable {
+public record EventTimeAssigner(Lateness lateness) implements Serializable {
 
   /** How far ahead of the receipt a payload's time may be before it is a fault of some clock. */
   public static final Duration MAX_AHEAD = Duration.ofDays(1);
 
   /** Checks that nothing is null. */
-  public TimeLabel {
+  public EventTimeAssigner {
     Objects.requireNonNull(lateness, "lateness");
   }
 
@@ -30,7 +30,7 @@ public record TimeLabel(Lateness lateness) implements Serializable {
    * @param receivedAt when the gateway received it
    * @return never null
    */
-  public EventTime of(Optional<Instant> payloadTime, Instant receivedAt) {
+  public EventTime assign(Optional<Instant> payloadTime, Instant receivedAt) {
     if (payloadTime.isEmpty()) {
       return new EventTime(Instant.EPOCH, receivedAt, EventTimeSource.RECEIVED, false);
     }

@@ -12,7 +12,7 @@ import java.util.function.BooleanSupplier;
  *
  * @param kafkaIsDown if so, the outbox is asked first
  */
-public record KafkaOrOutbox(
+public record OutboxFallbackPublisher(
     EventPublisher kafka, BooleanSupplier kafkaIsDown, OutboxPublisher outbox)
     implements EventPublisher {
   private static final PublishOutcome SLOW = new PublishOutcome.Unknown("no answer yet");

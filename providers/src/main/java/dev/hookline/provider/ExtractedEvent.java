@@ -13,9 +13,9 @@ import java.util.Optional;
  * @param time when it happened, or empty when the body does not say
  * @param credit what it counts for, provided that its time holds
  */
-public record Facts(Subject subject, Optional<Instant> time, Credit credit) {
+public record ExtractedEvent(Subject subject, Optional<Instant> time, Credit credit) {
   /** Checks that nothing is null. */
-  public Facts {
+  public ExtractedEvent {
     Objects.requireNonNull(subject, "subject");
     Objects.requireNonNull(time, "time");
     Objects.requireNonNull(credit, "credit");

@@ -21,7 +21,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-class KafkaOrOutboxTest {
+class OutboxFallbackPublisherTest {
   @RegisterExtension
   static final DevStackExtension STACK = DevStackExtension.with(Part.KAFKA, Part.POSTGRES);
 
@@ -92,7 +92,7 @@ class KafkaOrOutboxTest {
                 outbox,
                 usual.kafka(),
                 usual.redis(),
-                new GatewayConfig.Limits(usual.limits().inFlight(), 10, deadline),
+                new GatewayConfig.Limits(usual.limits().maxInFlightBytes(), 10, deadline),
                 usual.organisations()),
             Clock.systemUTC());
     admin = new Admin(gateway.adminPort());

@@ -27,9 +27,9 @@ import org.slf4j.LoggerFactory;
  * <p>If an id was not confirmed for 10 s, it counts as unknown, because the topic may have been
  * recreated. Without an id, events are not claimed.
  */
-public final class TopicWatch implements AutoCloseable {
+public final class TopicMonitor implements AutoCloseable {
 
-  private static final Logger LOG = LoggerFactory.getLogger(TopicWatch.class);
+  private static final Logger LOG = LoggerFactory.getLogger(TopicMonitor.class);
   private static final Duration INTERVAL = Duration.ofSeconds(2);
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
   private static final Duration TRUST = Duration.ofSeconds(10);
@@ -51,7 +51,7 @@ public final class TopicWatch implements AutoCloseable {
    *
    * @param kafka the cluster
    */
-  public TopicWatch(GatewayConfig.Kafka kafka) {
+  public TopicMonitor(GatewayConfig.Kafka kafka) {
     this.bootstrapServers = kafka.bootstrapServers();
     this.admin = Admin.create(settings(kafka));
     var unused =
@@ -100,8 +100,8 @@ public final class TopicWatch implements AutoCloseable {
    *
    * @return a sentence for the operator; empty if the last check reached the topic
    */
-  public Optional<String> trouble() {
-    return seen.trouble();
+  public Optional<String> error() {
+    return seen.error();
   }
 
   private void check() {
@@ -129,8 +129,8 @@ public final class TopicWatch implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    if (!seen.trouble().equals(before.trouble())) {
-      LOG.info("Kafka: {}", seen.trouble().orElse("the topic is reachable"));
+    if (!seen.error().equals(before.error())) {
+      LOG.info("Kafka: {}", seen.error().orElse("the topic is reachable"));
     }
     first.countDown();
   }
@@ -157,9 +157,9 @@ public final class TopicWatch implements AutoCloseable {
   }
 
   /** The result of the last check. The id was last confirmed at {@code atNanos}. */
-  private record Seen(String id, long atNanos, Optional<String> trouble) {
-    Seen with(String newTrouble) {
-      return new Seen(id, atNanos, Optional.of(newTrouble));
+  private record Seen(String id, long atNanos, Optional<String> error) {
+    Seen with(String newError) {
+      return new Seen(id, atNanos, Optional.of(newError));
     }
   }
 }
