@@ -1,4 +1,5 @@
 -- title: Queue time
+-- order: 430
 -- chart: line
 -- unit: time
 -- about: How long completed runs waited for a machine.

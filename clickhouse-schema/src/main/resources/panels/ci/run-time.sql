@@ -1,4 +1,5 @@
 -- title: Time of a workflow run
+-- order: 420
 -- chart: line
 -- unit: time
 -- about: How long successful runs took, without the wait for a machine.

@@ -1,4 +1,5 @@
 -- title: Workflow runs
+-- order: 410
 -- chart: stacked
 -- unit: runs
 -- about: Completed runs of CI workflows, each attempt on its own. Others were cancelled or skipped, for example.

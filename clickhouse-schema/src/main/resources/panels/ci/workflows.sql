@@ -1,4 +1,5 @@
 -- title: Workflows
+-- order: 440
 -- chart: table
 -- about: Each workflow with its speed and reliability. A flaky run has a failed attempt and a re-run that passed.
 -- explains: success-rate

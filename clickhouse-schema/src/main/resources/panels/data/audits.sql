@@ -1,4 +1,5 @@
 -- title: Audits
+-- order: 650
 -- chart: table
 -- about: Whether the tables have each accepted event of all organisations once: the results of hookline audit, the newest first.
 SELECT

@@ -1,4 +1,5 @@
 -- title: Event types
+-- order: 620
 -- chart: table
 -- about: Accepted events by provider and type. If a type is missing, select it in the settings of the webhook.
 SELECT source, event_type, sum(c.events) AS events, max(hour) AS newest_hour

@@ -1,4 +1,5 @@
 -- title: Accepted events
+-- order: 610
 -- chart: bar
 -- unit: events
 -- about: Events that were accepted and stored, each counted once however often it was delivered.

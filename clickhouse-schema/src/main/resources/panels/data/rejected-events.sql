@@ -1,4 +1,5 @@
 -- title: Rejected events
+-- order: 630
 -- chart: table
 -- about: Accepted events that could not be read or counted, until they are replayed or dropped. Requests that the gateway refused are not stored.
 SELECT

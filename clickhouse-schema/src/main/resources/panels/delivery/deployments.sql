@@ -1,4 +1,5 @@
 -- title: Deployments
+-- order: 140
 -- chart: stacked
 -- unit: deployments
 -- about: Deployments that reached production. A failed one then had an incident, a rollback or a failure status.

@@ -1,4 +1,5 @@
 -- title: DORA metrics over time
+-- order: 170
 -- chart: table
 -- about: Deployments to production, the changes in them, their median lead time, and what failed.
 -- explains: lead-time

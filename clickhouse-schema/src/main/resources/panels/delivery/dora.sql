@@ -1,4 +1,5 @@
 -- title: DORA metrics
+-- order: 110
 -- chart: value
 -- about: How fast changes are delivered and how often that fails, rated by DORA's bands and compared with the time before.
 WITH

@@ -1,4 +1,5 @@
 -- title: Failed deployments
+-- order: 160
 -- chart: table
 -- about: Production deployments that needed intervention, with their incidents, the newest first.
 -- explains: change-failure-rate

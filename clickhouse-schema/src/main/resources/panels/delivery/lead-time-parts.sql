@@ -1,4 +1,5 @@
 -- title: Where changes wait
+-- order: 130
 -- chart: stacked
 -- unit: time
 -- about: The average lead time: writing the change, waiting for a review, the review, waiting for the deployment.

@@ -1,4 +1,5 @@
 -- title: Lead time
+-- order: 120
 -- chart: line
 -- unit: time
 -- about: From the first commit of a change to its deployment. Half of the changes took less than the median.

@@ -1,4 +1,5 @@
 -- title: Slowest changes
+-- order: 150
 -- chart: table
 -- about: The deployed pull requests with the longest lead time, and where the time went. Without a review, pickup lasts until the merge.
 -- explains: lead-time

@@ -1,4 +1,5 @@
 -- title: Lead time of issues
+-- order: 520
 -- chart: line
 -- unit: time
 -- about: From the creation of an issue to its last resolution. Eight of ten issues took less than the 80th percentile.

@@ -1,4 +1,5 @@
 -- title: Issues by type
+-- order: 540
 -- chart: table
 -- about: Resolved issues by type, how long they took, and how many had been reopened.
 -- explains: issue-lead-time

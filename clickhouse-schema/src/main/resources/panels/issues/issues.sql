@@ -1,4 +1,5 @@
 -- title: Issues
+-- order: 510
 -- chart: line
 -- unit: issues
 -- about: Issues of GitHub, GitLab and Jira that were created and resolved. A team has those assigned to its members.

@@ -1,4 +1,5 @@
 -- title: Open bugs
+-- order: 550
 -- chart: table
 -- about: Bugs that are open now, by priority and age.
 SELECT

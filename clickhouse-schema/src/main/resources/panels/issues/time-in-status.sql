@@ -1,4 +1,5 @@
 -- title: Time in status
+-- order: 530
 -- chart: bar
 -- unit: time
 -- about: How long issues were in a status before they left it. Half of them took less than the median.

@@ -1,4 +1,5 @@
 -- title: Who writes the changes
+-- order: 310
 -- chart: stacked
 -- unit: merged pull requests
 -- about: Merged pull requests by humans, by coding agents such as Copilot, and by other bots.

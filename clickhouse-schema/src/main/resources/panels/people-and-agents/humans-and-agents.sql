@@ -1,4 +1,5 @@
 -- title: Humans, agents and bots
+-- order: 320
 -- chart: table
 -- about: Closed pull requests by kind of author: how many were merged, how large they are and how long reviews take.
 SELECT

@@ -1,4 +1,5 @@
 -- title: Review load
+-- order: 330
 -- chart: table
 -- about: Submitted reviews by the team of the reviewer, and how many of its members reviewed.
 SELECT

@@ -1,4 +1,5 @@
 -- title: Merged without review
+-- order: 260
 -- chart: line
 -- unit: share of merged pull requests
 -- about: Merged pull requests that no other human reviewed or commented on.

@@ -1,4 +1,5 @@
 -- title: Pull requests
+-- order: 210
 -- chart: line
 -- unit: pull requests
 -- about: Pull requests that were opened, merged, and closed without a merge. Those of bots do not count.

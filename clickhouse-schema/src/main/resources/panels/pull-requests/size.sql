@@ -1,4 +1,5 @@
 -- title: Size of pull requests
+-- order: 270
 -- chart: table
 -- about: Merged pull requests by the number of changed lines. Small ones are usually reviewed sooner.
 -- explains: time-to-merge

@@ -1,4 +1,5 @@
 -- title: Longest waits for a review
+-- order: 240
 -- chart: table
 -- about: The pull requests that got their first review in this time, the longest wait first. Nights and weekends count.
 -- explains: time-to-first-review

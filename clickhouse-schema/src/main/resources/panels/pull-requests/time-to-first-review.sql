@@ -1,4 +1,5 @@
 -- title: Time to first review
+-- order: 220
 -- chart: line
 -- unit: time
 -- about: From the moment a pull request is ready for review to the first review or comment by another human.

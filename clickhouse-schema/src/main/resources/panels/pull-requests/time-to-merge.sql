@@ -1,4 +1,5 @@
 -- title: Time to merge
+-- order: 230
 -- chart: line
 -- unit: time
 -- about: From the moment a pull request is ready for review to its merge.

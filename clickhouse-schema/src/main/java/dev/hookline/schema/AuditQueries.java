@@ -21,7 +21,8 @@ public final class AuditQueries {
   public static final int MAX_IDENTITIES = 1_000;
 
   /** Providers whose metrics can be recounted, each by a file in {@code /audit/recount}. */
-  private static final List<String> RECOUNTED = List.of("github", "jira");
+  private static final List<String> RECOUNTED =
+      SqlFiles.list("audit/recount").stream().map(file -> file.replace(".sql", "")).toList();
 
   private static final Pattern HASH = Pattern.compile("[0-9a-f]{32}");
 

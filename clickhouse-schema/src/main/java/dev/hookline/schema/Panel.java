@@ -19,6 +19,8 @@ import java.util.regex.Pattern;
  *
  * @param name unique, as in the file name, such as {@code lead-time}
  * @param page the folder, such as {@code delivery}
+ * @param order position among all panels, ascending; a page stands where its first panel does. A
+ *     panel without this header comes last on its page
  * @param title for people
  * @param chart how to show it
  * @param unit what the vertical axis counts, such as deployments; tables and values have none
@@ -30,6 +32,7 @@ import java.util.regex.Pattern;
 public record Panel(
     String name,
     String page,
+    int order,
     String title,
     Chart chart,
     Optional<String> unit,
@@ -37,7 +40,8 @@ public record Panel(
     Optional<String> explains,
     String sql) {
 
-  private static final List<String> KEYS = List.of("title", "chart", "unit", "about", "explains");
+  private static final List<String> KEYS =
+      List.of("title", "order", "chart", "unit", "about", "explains");
   private static final Pattern PARAMETER = Pattern.compile("\\{([a-z_]+):");
 
   /** How a panel is shown. */
@@ -71,10 +75,15 @@ public record Panel(
           "unit",
           hasAxis ? "is missing: name what the axis counts" : "is for axes; remove it");
     }
+    String order = header.optional("order").orElse("999999");
+    if (!order.matches("[0-9]{1,6}")) {
+      throw SqlHeader.error(file, "order", "must be 0 to 999999; got '" + order + "'");
+    }
     int slash = file.indexOf('/');
     return new Panel(
         file.substring(slash + 1, file.length() - ".sql".length()),
         file.substring(0, slash),
+        Integer.parseInt(order),
         header.required("title"),
         chart,
         header.optional("unit"),

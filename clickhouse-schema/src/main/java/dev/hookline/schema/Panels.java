@@ -2,37 +2,51 @@ package dev.hookline.schema;
 
 import dev.hookline.schema.internal.SqlFiles;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
-/** The panels and explanations of this release. A new one is a file, and a line in SqlFiles. */
+/** Loads every file in {@code /panels} and {@code /explanations}. */
 public final class Panels {
 
-  private static final Map<String, Panel> PANELS = new LinkedHashMap<>();
+  private static final Map<String, Panel> PANELS =
+      inDisplayOrder(
+          SqlFiles.list("panels").stream()
+              .map(file -> Panel.of(file, SqlFiles.read("panels/" + file)))
+              .toList());
   private static final Map<String, Explanation> EXPLANATIONS = new LinkedHashMap<>();
 
   static {
-    SqlFiles.PANELS.forEach(
-        file -> {
-          Panel panel = Panel.of(file, SqlFiles.read("panels/" + file));
-          PANELS.put(panel.name(), panel);
-        });
-    SqlFiles.EXPLANATIONS.forEach(
-        file -> {
-          Explanation explanation = Explanation.of(file, SqlFiles.read("explanations/" + file));
-          EXPLANATIONS.put(explanation.metric(), explanation);
-        });
+    for (String file : SqlFiles.list("explanations")) {
+      Explanation explanation = Explanation.of(file, SqlFiles.read("explanations/" + file));
+      EXPLANATIONS.put(explanation.metric(), explanation);
+    }
   }
 
   private Panels() {}
 
-  /** All panels by name, in the order in which the pages show them. */
+  /** Returns all panels by name, page by page in display order. */
   public static Map<String, Panel> all() {
     return Collections.unmodifiableMap(PANELS);
   }
 
-  /** All explanations by metric. */
+  /** Returns all explanations by metric, sorted by file name. */
   public static Map<String, Explanation> explanations() {
     return Collections.unmodifiableMap(EXPLANATIONS);
+  }
+
+  static Map<String, Panel> inDisplayOrder(List<Panel> panels) {
+    List<Panel> sorted = panels.stream().sorted(Comparator.comparingInt(Panel::order)).toList();
+    Map<String, Panel> byName = new LinkedHashMap<>();
+    for (String page : sorted.stream().map(Panel::page).distinct().toList()) {
+      for (Panel panel : sorted) {
+        if (panel.page().equals(page) && byName.put(panel.name(), panel) != null) {
+          throw new IllegalArgumentException(
+              "two pages have a panel " + panel.name() + ".sql; rename one");
+        }
+      }
+    }
+    return byName;
   }
 }

@@ -4,24 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hookline.schema.internal.SqlFiles;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class MigrationTest {
-
-  @Test
-  void theListOfFilesIsTheFolder() throws IOException {
-    try (var files = Files.list(Path.of("src/main/resources/migrations"))) {
-      assertThat(SqlFiles.migrations())
-          .extracting(Migration::fileName)
-          .containsExactlyElementsOf(
-              files.map(file -> file.getFileName().toString()).sorted().toList());
-    }
-  }
 
   @Test
   void versionsAscend() {

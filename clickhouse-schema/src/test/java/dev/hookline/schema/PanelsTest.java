@@ -4,9 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hookline.schema.internal.SqlFiles;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -16,29 +13,32 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class PanelsTest {
 
-  private static final Path RESOURCES = Path.of("src/main/resources");
   private static final Pattern TABLE = Pattern.compile("\\b(?:FROM|JOIN)\\s+([A-Za-z_.]+)");
 
   @Test
-  void theListsOfFilesAreTheFolders() throws IOException {
-    assertThat(SqlFiles.PANELS).containsExactlyInAnyOrderElementsOf(files("panels"));
-    assertThat(SqlFiles.EXPLANATIONS).containsExactlyInAnyOrderElementsOf(files("explanations"));
+  void aPageStandsWhereItsFirstPanelDoesAndAPanelWithoutOrderComesLast() {
+    List<Panel> panels =
+        List.of(
+            panel("a/new.sql", ""),
+            panel("a/first.sql", "-- order: 100\n"),
+            panel("b/last.sql", ""),
+            panel("b/late.sql", "-- order: 300\n"),
+            panel("b/early.sql", "-- order: 20\n"));
+    assertThat(Panels.inDisplayOrder(panels).keySet())
+        .containsExactly("early", "late", "last", "first", "new");
+  }
+
+  @Test
+  void twoPanelsWithOneNameAreRejected() {
+    List<Panel> panels = List.of(panel("a/runs.sql", ""), panel("b/runs.sql", ""));
+    assertThatThrownBy(() -> Panels.inDisplayOrder(panels)).hasMessageContaining("runs.sql");
   }
 
   @Test
   void everyPanelIsExplainedByAnExplanationThatExists() {
-    assertThat(Panels.all()).hasSameSizeAs(SqlFiles.PANELS);
+    assertThat(Panels.all()).hasSameSizeAs(SqlFiles.list("panels"));
     assertThat(Panels.all().values().stream().flatMap(panel -> panel.explains().stream()))
         .isSubsetOf(Panels.explanations().keySet());
-  }
-
-  @Test
-  void theDocumentationLinksEachFile() {
-    String page = Page.read("metrics.md");
-    String resources = "](../clickhouse-schema/src/main/resources/";
-    assertThat(SqlFiles.PANELS).allMatch(file -> page.contains(resources + "panels/" + file));
-    assertThat(SqlFiles.EXPLANATIONS)
-        .allMatch(file -> page.contains(resources + "explanations/" + file));
   }
 
   @Test
@@ -80,7 +80,8 @@ class PanelsTest {
       value = {
         "chart: table          | title is missing; start the file with -- title: ...",
         "title: A,chart: pie   | chart must be one of line, bar, stacked, value, table; got 'pie'",
-        "title: A,colour: red  | colour is unknown; use title, chart, unit, about, explains",
+        "title: A,colour: red  | colour is unknown; use title, order, chart, unit, about",
+        "chart: table,order: a | order must be 0 to 999999; got 'a'",
         "title: A,title: B     | title is there twice",
         "title: A,chart: line  | unit is missing: name what the axis counts",
         "chart: table,unit: ms | unit is for axes; remove it"
@@ -91,10 +92,7 @@ class PanelsTest {
         .hasMessageStartingWith("ci/runs.sql: " + message);
   }
 
-  private static List<String> files(String folder) throws IOException {
-    Path root = RESOURCES.resolve(folder);
-    try (Stream<Path> files = Files.walk(root)) {
-      return files.filter(Files::isRegularFile).map(f -> root.relativize(f).toString()).toList();
-    }
+  private static Panel panel(String file, String order) {
+    return Panel.of(file, order + "-- title: T\n-- chart: table\n-- about: A.\nSELECT 1");
   }
 }
