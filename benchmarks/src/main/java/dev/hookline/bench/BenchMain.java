@@ -3,7 +3,6 @@ package dev.hookline.bench;
 import dev.hookline.bench.analytics.AnalyticsBench;
 import dev.hookline.bench.gateway.GatewayBench;
 import dev.hookline.bench.job.PipelineBench;
-import dev.hookline.bench.job.StateBench;
 import dev.hookline.bench.sink.SinkBench;
 import java.io.PrintWriter;
 import picocli.CommandLine;
@@ -21,14 +20,7 @@ import picocli.CommandLine.Command;
     },
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
-    subcommands = {
-      GatewayBench.class,
-      PipelineBench.class,
-      StateBench.class,
-      OutboxBench.class,
-      SinkBench.class,
-      AnalyticsBench.class
-    })
+    subcommands = {GatewayBench.class, PipelineBench.class, SinkBench.class, AnalyticsBench.class})
 public final class BenchMain {
   /** Exit code without a measurement. */
   private static final int NOT_MEASURED = 2;

@@ -2,7 +2,6 @@ package dev.hookline.bench.job;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.hookline.contract.ContentHash;
 import dev.hookline.contract.ContentType;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.contract.Headers;
@@ -11,8 +10,6 @@ import dev.hookline.jobs.JobConfig;
 import dev.hookline.jobs.WebhookAnalyticsMain;
 import dev.hookline.jobs.WebhookPipeline;
 import dev.hookline.jobs.WebhookSinks;
-import dev.hookline.jobs.dedup.DropDuplicates;
-import dev.hookline.jobs.reject.Reject;
 import dev.hookline.jobs.source.LogRecord;
 import dev.hookline.jobs.source.WebhookSource;
 import dev.hookline.provider.Actor;
@@ -21,21 +18,15 @@ import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.provider.WebhookNormalizer;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.UUID;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.UnaryOperator;
 import org.apache.flink.api.common.eventtime.WatermarkStrategy;
-import org.apache.flink.api.common.typeinfo.TypeInformation;
-import org.apache.flink.api.common.typeinfo.Types;
 import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
 import org.apache.flink.streaming.api.functions.sink.v2.DiscardingSink;
-import org.apache.flink.util.OutputTag;
 
 /** Jobs that have only a part of the pipeline. The JobManager runs this main. */
 public final class PartialJobs {
   static final String UNPARSED = "unparsed";
   static final String WITHOUT_CLICKHOUSE = "without-clickhouse";
-  static final String DEDUPLICATION = "deduplication";
 
   private PartialJobs() {}
 
@@ -64,16 +55,6 @@ public final class PartialJobs {
                   new DiscardingSink<>(),
                   new DiscardingSink<>(),
                   new DiscardingSink<>()));
-      case DEDUPLICATION ->
-          env.fromSequence(0, Long.MAX_VALUE - 1)
-              .map(PartialJobs::withoutBody)
-              .returns(NormalizedEvent.class)
-              .keyBy(event -> event.identity().toString(), Types.STRING)
-              .process(
-                  new DropDuplicates(
-                      config.dedupHorizon(),
-                      new OutputTag<>("rejects", TypeInformation.of(Reject.class))))
-              .sinkTo(new DiscardingSink<>());
       default -> throw new IllegalArgumentException("no such job: " + args[0]);
     }
     env.execute(args[0]);
@@ -91,17 +72,6 @@ public final class PartialJobs {
             record.partition(),
             record.offset()),
         record.wire().value());
-  }
-
-  /** The id and the hash are random, so RocksDB cannot compress them. */
-  private static NormalizedEvent withoutBody(long number) {
-    String id =
-        new UUID(ThreadLocalRandom.current().nextLong(), ThreadLocalRandom.current().nextLong())
-            .toString();
-    return event(
-        new NormalizedEvent.Receipt(
-            "ping", id, "123456789", Instant.now(), ContentHash.of(id.getBytes(UTF_8)), 0, number),
-        new byte[0]);
   }
 
   private static NormalizedEvent event(NormalizedEvent.Receipt receipt, byte[] body) {

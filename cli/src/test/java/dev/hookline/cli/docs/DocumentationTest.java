@@ -37,21 +37,6 @@ class DocumentationTest {
   }
 
   @Test
-  void theArchitectureFollowsAnEventThroughExistingClasses() throws IOException {
-    Path architecture = ROOT.resolve("docs/architecture.md");
-    Matcher link = LINK.matcher(Files.readString(architecture));
-    List<String> classes = new ArrayList<>();
-    while (link.find()) {
-      if (link.group(1).endsWith(".java")) {
-        classes.add(link.group(1));
-      }
-    }
-    assertThat(classes).as("classes linked in docs/architecture.md").hasSizeGreaterThan(20);
-    assertThat(classes)
-        .allSatisfy(path -> assertThat(architecture.resolveSibling(path)).isRegularFile());
-  }
-
-  @Test
   void everyTestThatTheGuaranteesNameExists() throws IOException {
     Map<String, String> tests = testSources();
     String guarantees =

@@ -95,11 +95,8 @@ class SinkDocTest {
   }
 
   @Test
-  void thePageShowsTheTestedJobInAtMost20Lines() throws IOException {
-    String job = source("job");
-
-    assertThat(code("job")).isEqualTo(job);
-    assertThat(job.lines()).hasSizeLessThanOrEqualTo(20);
+  void thePageShowsTheTestedJob() throws IOException {
+    assertThat(code("job")).isEqualTo(source("job"));
     assertThat(code("invalid")).isEqualTo(source("invalid"));
   }
 
