@@ -1,0 +1,20 @@
+import js from "@eslint/js";
+import globals from "globals";
+
+export default [
+  js.configs.recommended,
+  {
+    languageOptions: { globals: { ...globals.browser, echarts: "readonly" } },
+    rules: {
+      eqeqeq: ["error", "always", { null: "ignore" }],
+      "no-eval": "error",
+      "no-var": "error",
+      "prefer-const": "error",
+      // Browser globals with these names would hide a missing variable.
+      "no-restricted-globals": ["error", "close", "event", "length", "name", "open", "parent", "status", "top"],
+      // Text from a payload must never be parsed as HTML.
+      "no-restricted-properties": ["error", ...["innerHTML", "outerHTML", "insertAdjacentHTML"]
+        .map((property) => ({ property, message: "Use element() from dom.js." }))],
+    },
+  },
+];
