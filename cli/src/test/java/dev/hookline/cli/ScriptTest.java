@@ -1,6 +1,7 @@
 package dev.hookline.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -9,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -16,27 +18,18 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The script in a checkout of its own, with programs that only note how they were called. */
+/**
+ * The script in a checkout of its own, with stubs that record their calls. The PATH has no flock
+ * and no readlink -f, as on older macOS.
+ */
 class ScriptTest {
 
   private static final List<String> TOOLS =
       List.of(
-          "bash",
-          "env",
-          "dirname",
-          "readlink",
-          "uname",
-          "sed",
-          "grep",
-          "find",
-          "touch",
-          "mkdir",
-          "rm",
-          "sleep",
-          "tail",
-          "cat",
-          "flock",
-          "kill");
+          "bash", "env", "dirname", "uname", "sed", "grep", "find", "touch", "mkdir", "rm", "sleep",
+          "tail", "cat", "ln", "rmdir", "kill");
+
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   @TempDir private Path folder;
   private Path root;
@@ -70,7 +63,11 @@ class ScriptTest {
           exit ${FAKE_EXIT:-0}
         fi
         """);
+    program("readlink", "[[ $1 != -* ]] && exec /usr/bin/readlink \"$1\"\n");
+    program("unzip", "");
     program("javac", "");
+    Files.createDirectories(root.resolve("dev/lint"));
+    program("../checkout/dev/lint/run", "exit ${FAKE_LINT:-0}\n");
     program("node", "");
     program("npm", "");
     program(
@@ -78,6 +75,7 @@ class ScriptTest {
         """
         echo "mvn $*" >>CALLS
         echo "[INFO] Building cli 0.1.0 [8/8]"
+        [ -z "${FAKE_HOLD:-}" ] || read -r -t 60 <>"$FAKE_HOLD"
         if [ -n "${FAKE_FAILURE:-}" ]; then
           echo "[ERROR] $FAKE_FAILURE"
           exit 1
@@ -167,6 +165,59 @@ class ScriptTest {
   }
 
   @Test
+  void aSecondBuildWaitsForTheFirst() throws Exception {
+    Path pipe = root.resolve("pipe");
+    assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor()).isZero();
+    ProcessBuilder one = script("status");
+    one.environment().put("FAKE_HOLD", pipe.toString());
+    Process first = one.start();
+    await().atMost(TIMEOUT).until(() -> calls().contains("mvn"));
+    ProcessBuilder two = script("status");
+    Process second = two.start();
+    Path errors = two.redirectError().file().toPath();
+    await().atMost(TIMEOUT).until(() -> Files.readString(errors).contains("waiting for another"));
+    assertThat(calls()).containsExactly("mvn");
+    Files.writeString(pipe, "continue\n");
+    assertThat(finish(one, first).exitCode()).isZero();
+    assertThat(finish(two, second).exitCode()).isZero();
+    assertThat(calls()).containsExactly("mvn", "java", "java");
+  }
+
+  @Test
+  void theLockOfADeadProcessIsTakenOverByOneBuild() throws Exception {
+    Process dead = new ProcessBuilder("true").start();
+    dead.waitFor();
+    Path lock = Files.createDirectories(root.resolve("target")).resolve(".build.pid");
+    Files.createSymbolicLink(lock, Path.of(Long.toString(dead.pid())));
+    twoFirstUsesAtOnceBuildOnce();
+    assertThat(Files.isSymbolicLink(lock)).isFalse();
+  }
+
+  @Test
+  void aDeletedSourceCausesABuild() throws Exception {
+    Path source = Files.createFile(root.resolve("cli/src/main/panel.sql"));
+    run(script("status"));
+    Files.delete(source);
+    assertThat(run(script("status")).err()).contains("sources are newer");
+  }
+
+  @Test
+  void theWrapperBuildsAndTestsWhereMavenIsMissing() throws Exception {
+    Files.move(bin.resolve("mvn"), root.resolve("mvnw"));
+    assertThat(run(script("status")).err()).contains("using ./mvnw", "built in");
+    assertThat(run(script("test")).exitCode()).isZero();
+    assertThat(calls()).containsExactly("mvn", "java", "mvn");
+  }
+
+  @Test
+  void aLintFindingFailsTheTestsBeforeMavenStarts() throws Exception {
+    ProcessBuilder builder = script("test");
+    builder.environment().put("FAKE_LINT", "1");
+    assertThat(run(builder).exitCode()).isEqualTo(1);
+    assertThat(calls()).isEmpty();
+  }
+
+  @Test
   void theExitCodeIsTheCommandsOwn() throws Exception {
     run(script("status"));
     ProcessBuilder builder = script("audit");
@@ -220,6 +271,7 @@ class ScriptTest {
     Files.delete(bin.resolve("node"));
     assertMissing(run(script("demo")), "node is missing");
     Files.delete(bin.resolve("mvn"));
+    Files.delete(bin.resolve("unzip"));
     assertMissing(run(script("status")), "mvn is missing");
     assertMissing(run(script("test")), "mvn is missing");
     Files.delete(bin.resolve("java"));
@@ -246,7 +298,8 @@ class ScriptTest {
 
   @Test
   void itFindsItsRootThroughALinkAndFromAnyFolder() throws Exception {
-    Path link = Files.createSymbolicLink(folder.resolve("link"), root.resolve("hookline"));
+    Path relative = Files.createSymbolicLink(bin.resolve("link"), Path.of("../checkout/hookline"));
+    Path link = Files.createSymbolicLink(folder.resolve("link"), relative);
     ProcessBuilder builder = script("status");
     builder.command().set(0, link.toString());
     builder.directory(Path.of("/").toFile());
