@@ -27,7 +27,7 @@ x-job: &job
     HOOKLINE_KAFKA_PROPERTIES: /etc/hookline/kafka.properties
     HOOKLINE_CLICKHOUSE: "${HOOKLINE_CLICKHOUSE:-http://clickhouse:8123}"
     HOOKLINE_WRITER_PASSWORD: "${HOOKLINE_WRITER_PASSWORD:-demo-writer-password}"
-    HOOKLINE_REFUSED_BLOCKS: /var/lib/hookline/flink/refused-blocks
+    HOOKLINE_REJECTED_BLOCKS_DIR: /var/lib/hookline/flink/rejected-blocks
     HOOKLINE_RESTORE_FROM: "${HOOKLINE_RESTORE_FROM:-}"
   volumes:
     - ./conf/job.yaml:/etc/hookline/job.yaml:ro

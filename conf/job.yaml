@@ -6,5 +6,5 @@ kafka:
 clickhouse:
   url: "${HOOKLINE_CLICKHOUSE:-http://127.0.0.1:8123}"
   password: "${HOOKLINE_WRITER_PASSWORD:-demo-writer-password}"
-  # folder for blocks that ClickHouse refuses as data
-  refusedBlocks: "${HOOKLINE_REFUSED_BLOCKS:-}"
+  # directory for blocks whose data ClickHouse rejects
+  rejectedBlocksDirectory: "${HOOKLINE_REJECTED_BLOCKS_DIR:-}"

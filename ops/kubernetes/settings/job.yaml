@@ -4,4 +4,4 @@ kafka:
 clickhouse:
   url: "${HOOKLINE_CLICKHOUSE}"
   password: "${HOOKLINE_WRITER_PASSWORD}"
-  refusedBlocks: /var/lib/hookline/flink/refused-blocks
+  rejectedBlocksDirectory: /var/lib/hookline/flink/rejected-blocks

@@ -119,7 +119,7 @@ public record JobConfig(Kafka kafka, ClickHouse clickhouse, Dedup dedup, Windows
    * @param retryBudget how long the job retries while the server is unavailable; then it fails and
    *     restarts from its checkpoint
    * @param uncommitted compressed events that each subtask may hold for the next checkpoints
-   * @param refusedBlocks folder or URI for blocks that the server refuses
+   * @param rejectedBlocksDirectory folder or URI for blocks that the server refuses
    */
   public record ClickHouse(
       URI url,
@@ -129,7 +129,7 @@ public record JobConfig(Kafka kafka, ClickHouse clickhouse, Dedup dedup, Windows
       @Setting(value = "1s", min = "10ms", max = "1min") Duration flushInterval,
       @Setting(value = "75s", min = "1s") Duration retryBudget,
       @Setting(value = "16MiB", min = "8MiB") Size uncommitted,
-      Optional<String> refusedBlocks) {
+      Optional<String> rejectedBlocksDirectory) {
 
     /** The timeout of one insert attempt. */
     public static final Duration ATTEMPT = Duration.ofSeconds(20);

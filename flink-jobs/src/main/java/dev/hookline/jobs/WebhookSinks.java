@@ -68,7 +68,7 @@ public record WebhookSinks(
   private static <T> ClickHouseSinkBuilder<T> table(
       JobConfig.ClickHouse server, String table, TableSchema schema, RowMapper<T> mapper) {
     ClickHouseSinkBuilder<T> builder = ClickHouseSink.builder();
-    server.refusedBlocks().ifPresent(builder::refusedBlocksFolder);
+    server.rejectedBlocksDirectory().ifPresent(builder::rejectedBlocksDirectory);
     return builder
         .endpoint(server.url().toString())
         .user(server.user())

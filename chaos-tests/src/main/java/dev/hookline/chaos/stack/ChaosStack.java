@@ -160,7 +160,7 @@ public final class ChaosStack implements AutoCloseable {
             "HOOKLINE_KAFKA", kafkaForClients(),
             "HOOKLINE_CLICKHOUSE", proxy("clickhouse").httpUrl(),
             "HOOKLINE_WRITER_PASSWORD", parts.clickHouse().writerPassword(),
-            "HOOKLINE_REFUSED_BLOCKS", plan.refusedBlocks().toString());
+            "HOOKLINE_REJECTED_BLOCKS_DIR", plan.rejectedBlocks().toString());
     job =
         opened(
             new JobCluster(

@@ -32,8 +32,8 @@ public record StackPlan(Path dist, Path root, Path folder, int brokers, boolean 
    * Where the job saves a block that ClickHouse refuses, which may be the only copy. The folder is
    * missing while there is no such block.
    */
-  public Path refusedBlocks() {
-    return folder.resolve("refused-blocks");
+  public Path rejectedBlocks() {
+    return folder.resolve("rejected-blocks");
   }
 
   /** The secret with which deliveries of a hook are signed; good on loopback only. */

@@ -268,8 +268,8 @@ public final class StackSettings {
         "redis://" + address("redis"),
         "HOOKLINE_CLICKHOUSE",
         "http://" + address("clickhouse"),
-        "HOOKLINE_REFUSED_BLOCKS",
-        context.home().resolve("refused-blocks").toString());
+        "HOOKLINE_REJECTED_BLOCKS_DIR",
+        context.home().resolve("rejected-blocks").toString());
   }
 
   /** The file by which the commands find this stack. */

@@ -11,7 +11,7 @@ record AtLeastOnceSink<T>(WriterFactory<T> writers) implements ClickHouseSink<T>
 
   @Override
   public SinkWriter<T> createWriter(WriterInitContext context) throws IOException {
-    return writers.inserting(context);
+    return writers.createInsertingWriter(context);
   }
 
   @Override

@@ -3,8 +3,8 @@ package dev.hookline.sink.clickhouse;
 import java.io.IOException;
 
 /**
- * A block that the server refused, or that could not be inserted within the retry budget. It fails
- * the job, and no row is lost.
+ * Thrown if the server rejects a block or the retry budget is exhausted. The job fails, and no row
+ * is lost.
  */
 public final class BlockNotWrittenException extends IOException {
   private static final long serialVersionUID = 1L;
@@ -12,11 +12,10 @@ public final class BlockNotWrittenException extends IOException {
   private final int code;
 
   /**
-   * A failure.
+   * Creates the exception.
    *
-   * @param message names block, table, last failure and fix
+   * @param message names the block, the table, the last failure and the fix
    * @param code the server's error code; 0 if there is none
-   * @param cause the last failure
    */
   public BlockNotWrittenException(String message, int code, Throwable cause) {
     super(message, cause);

@@ -6,12 +6,12 @@ import org.apache.flink.streaming.api.functions.ProcessFunction;
 /**
  * Writes a stream into a ClickHouse table.
  *
- * <p>The sink collects rows into blocks of one partition. It seals each block with a deduplication
- * token, compresses it once, and inserts it with one request. A retry sends the same bytes under
- * the same token, and the server drops them if it has them.
+ * <p>The sink batches rows into blocks of one partition. It then seals each block: the block is
+ * compressed, gets a deduplication token and never changes again. A retry sends the same bytes with
+ * the same token, so the server can discard a duplicate.
  *
- * <p>The table needs a column {@code ingest_block UUID} and a deduplication window. At its start
- * the sink checks the table, its materialized views and the user's profile. If they do not support
+ * <p>The table needs a column {@code ingest_block UUID} and a deduplication window. On startup the
+ * sink validates the table, its materialized views and the user's profile. If they do not support
  * the {@link DeliveryMode}, the job fails with a message that says how to fix them.
  *
  * @param <T> the stream's type
@@ -20,7 +20,7 @@ import org.apache.flink.streaming.api.functions.ProcessFunction;
 // SupportsCommitter.
 public sealed interface ClickHouseSink<T> extends Sink<T> permits AtLeastOnceSink, ExactlyOnceSink {
 
-  /** A builder with default settings. */
+  /** Returns a builder with default settings. */
   static <T> ClickHouseSinkBuilder<T> builder() {
     return new ClickHouseSinkBuilder<>();
   }

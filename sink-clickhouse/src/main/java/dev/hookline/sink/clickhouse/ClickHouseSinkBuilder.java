@@ -17,7 +17,7 @@ import org.apache.flink.util.OutputTag;
 
 /**
  * Builds a {@link ClickHouseSink}. Endpoint, table, schema, row mapper, partition key and delivery
- * mode are required. Each other method names its default.
+ * mode are required. Every other option has a default.
  *
  * @param <T> the stream's type
  */
@@ -34,7 +34,7 @@ public final class ClickHouseSinkBuilder<T> {
   private PartitionKey<T> partitionKey;
   private DeliveryMode deliveryMode;
   private OutputTag<InvalidRow<T>> invalidRows;
-  private String refusedBlocksFolder = "";
+  private String rejectedBlocksDirectory = "";
   private int maxBlockRows = BlockLimits.DEFAULT.maxRows();
   private int maxBlockBytes = BlockLimits.DEFAULT.maxBytes();
   private Duration flushInterval = Duration.ofSeconds(1);
@@ -47,7 +47,7 @@ public final class ClickHouseSinkBuilder<T> {
   ClickHouseSinkBuilder() {}
 
   /**
-   * The server's HTTP interface, such as {@code http://127.0.0.1:8123} or {@code
+   * Sets the URL of the server's HTTP interface, such as {@code http://127.0.0.1:8123} or {@code
    * https://clickhouse.example.com:8443}.
    */
   public ClickHouseSinkBuilder<T> endpoint(String endpoint) {
@@ -55,20 +55,20 @@ public final class ClickHouseSinkBuilder<T> {
     return this;
   }
 
-  /** The user that inserts; default {@code default}. */
+  /** Sets the ClickHouse user; default {@code default}. */
   public ClickHouseSinkBuilder<T> user(String user) {
     this.user = user;
     return this;
   }
 
-  /** The user's password; default none. It is never logged. */
+  /** Sets the user's password; default none. It is never logged. */
   public ClickHouseSinkBuilder<T> password(String password) {
     this.password = new HiddenPassword(password);
     return this;
   }
 
   /**
-   * For https: the only certificate to trust; default those that the Java platform trusts.
+   * Trusts only this CA certificate for https; by default the JVM's trust store is used.
    *
    * @param path of a PEM file on every TaskManager
    */
@@ -77,34 +77,34 @@ public final class ClickHouseSinkBuilder<T> {
     return this;
   }
 
-  /** The table's database; default {@code default}. */
+  /** Sets the target table's database; default {@code default}. */
   public ClickHouseSinkBuilder<T> database(String database) {
     this.database = database;
     return this;
   }
 
-  /** The table to write. */
+  /** Sets the target table. */
   public ClickHouseSinkBuilder<T> table(String table) {
     this.table = table;
     return this;
   }
 
-  /** The columns to write, without {@value TableSchema#INGEST_BLOCK}. */
+  /** Sets the columns to write, without {@value TableSchema#INGEST_BLOCK}. */
   public ClickHouseSinkBuilder<T> schema(TableSchema schema) {
     this.schema = schema;
     return this;
   }
 
-  /** The function that turns a value into a row. */
+  /** Sets the function that maps a value to a row. */
   public ClickHouseSinkBuilder<T> rowMapper(RowMapper<T> rowMapper) {
     this.rowMapper = rowMapper;
     return this;
   }
 
   /**
-   * For a partitioned table.
+   * Declares how the table is partitioned.
    *
-   * @param expression its PARTITION BY; the check compares it with the server's
+   * @param expression the table's PARTITION BY; validated against the server on startup
    * @param key must differ for rows of different partitions
    */
   public ClickHouseSinkBuilder<T> partitionedBy(String expression, PartitionKey<T> key) {
@@ -116,22 +116,22 @@ public final class ClickHouseSinkBuilder<T> {
     return this;
   }
 
-  /** For a table without PARTITION BY. */
+  /** Declares that the table has no PARTITION BY. */
   public ClickHouseSinkBuilder<T> unpartitioned() {
     this.partitionExpression = "";
     this.partitionKey = value -> "";
     return this;
   }
 
-  /** The guarantee after a failure. */
+  /** Sets the delivery guarantee. */
   public ClickHouseSinkBuilder<T> deliveryMode(DeliveryMode deliveryMode) {
     this.deliveryMode = deliveryMode;
     return this;
   }
 
   /**
-   * A side output for rows that the table cannot hold; by default such a row fails the job. The
-   * stream must pass {@link ClickHouseSink#validation()} before the sink.
+   * Sets a side output for invalid rows; by default an invalid row fails the job. The stream must
+   * pass through {@link ClickHouseSink#validation()} before the sink.
    */
   public ClickHouseSinkBuilder<T> invalidRowOutput(OutputTag<InvalidRow<T>> tag) {
     this.invalidRows = Objects.requireNonNull(tag, "tag");
@@ -139,25 +139,25 @@ public final class ClickHouseSinkBuilder<T> {
   }
 
   /**
-   * Where to save a block that the server refuses as data; default nowhere.
+   * Saves blocks whose data the server rejects in this directory; by default they are not saved.
    *
-   * @param folder path or URI of a file system that Flink supports
+   * @param directory path or URI of a file system that Flink supports
    */
-  public ClickHouseSinkBuilder<T> refusedBlocksFolder(String folder) {
-    this.refusedBlocksFolder = folder;
+  public ClickHouseSinkBuilder<T> rejectedBlocksDirectory(String directory) {
+    this.rejectedBlocksDirectory = directory;
     return this;
   }
 
-  /** The most rows of a block; default 50,000. */
+  /** Sets the maximum number of rows in a block; default 50,000. */
   public ClickHouseSinkBuilder<T> maxBlockRows(int maxBlockRows) {
     this.maxBlockRows = maxBlockRows;
     return this;
   }
 
   /**
-   * The most bytes of a block before compression, and so of a row; default 8,000,000. All open
-   * blocks of a subtask together hold twice as much. A block also ends at 8,000,000 compressed
-   * bytes.
+   * Sets the maximum uncompressed size of a block, and so of a row; default 8,000,000. All open
+   * blocks of a subtask together may hold twice as much. A block is also sealed at 8,000,000
+   * compressed bytes.
    */
   public ClickHouseSinkBuilder<T> maxBlockBytes(int maxBlockBytes) {
     this.maxBlockBytes = maxBlockBytes;
@@ -165,8 +165,8 @@ public final class ClickHouseSinkBuilder<T> {
   }
 
   /**
-   * {@link DeliveryMode#AT_LEAST_ONCE}: the longest time that a row waits between two checkpoints;
-   * default 1 s.
+   * Sets the maximum time that a row is buffered between checkpoints; default 1 s. Applies to
+   * {@link DeliveryMode#AT_LEAST_ONCE}.
    */
   public ClickHouseSinkBuilder<T> flushInterval(Duration flushInterval) {
     this.flushInterval = flushInterval;
@@ -174,9 +174,9 @@ public final class ClickHouseSinkBuilder<T> {
   }
 
   /**
-   * {@link DeliveryMode#EXACTLY_ONCE}: about the most compressed bytes that a subtask holds until
-   * they are committed; default 24,000,000. The sink slows down a faster stream. While a checkpoint
-   * is written they need some four times their size of the TaskManager's heap.
+   * Sets a soft limit on a subtask's uncommitted compressed bytes; default 24,000,000. Applies to
+   * {@link DeliveryMode#EXACTLY_ONCE}. The sink throttles the stream to stay near the limit. During
+   * a checkpoint these bytes need about four times their size in TaskManager heap.
    */
   public ClickHouseSinkBuilder<T> maxUncommittedBytes(long maxUncommittedBytes) {
     this.maxUncommittedBytes = maxUncommittedBytes;
@@ -184,9 +184,9 @@ public final class ClickHouseSinkBuilder<T> {
   }
 
   /**
-   * {@link DeliveryMode#EXACTLY_ONCE}: connections over which a subtask commits, 1 to 8; default 1.
-   * With more, blocks may overtake each other. If the stream rewrites rows, the table's
-   * ReplacingMergeTree then needs a version column.
+   * Sets the number of connections over which a subtask commits, 1 to 8; default 1. Applies to
+   * {@link DeliveryMode#EXACTLY_ONCE}. With more than one, blocks may arrive out of order. If the
+   * stream updates rows, the table's ReplacingMergeTree then needs a version column.
    */
   public ClickHouseSinkBuilder<T> parallelInserts(int parallelInserts) {
     this.parallelInserts = parallelInserts;
@@ -194,25 +194,25 @@ public final class ClickHouseSinkBuilder<T> {
   }
 
   /**
-   * How long the server may be unavailable before the job fails; default 60 s. No row is lost by
-   * it: the job restarts and tries again. {@link DeliveryMode#EXACTLY_ONCE} has one budget for all
-   * blocks of a checkpoint. The next checkpoint waits for them, so the budget must be below the
-   * job's checkpoint timeout.
+   * Sets how long the sink retries before the job fails; default 60 s. No row is lost: the job
+   * restarts and retries. In {@link DeliveryMode#EXACTLY_ONCE} all blocks of a checkpoint share one
+   * budget. The next checkpoint waits for them, so the budget must be below the job's checkpoint
+   * timeout.
    */
   public ClickHouseSinkBuilder<T> retryBudget(Duration retryBudget) {
     this.retryBudget = retryBudget;
     return this;
   }
 
-  /** The longest duration of one request, including the table's views; default 20 s. */
+  /** Sets the timeout of one request, including the table's materialized views; default 20 s. */
   public ClickHouseSinkBuilder<T> requestTimeout(Duration requestTimeout) {
     this.requestTimeout = requestTimeout;
     return this;
   }
 
   /**
-   * A ClickHouse setting for every insert, such as {@code insert_quorum}. {@link #build()} refuses
-   * those on which the guarantee rests.
+   * Adds a ClickHouse setting to every insert, such as {@code insert_quorum}. {@link #build()}
+   * rejects the settings that the delivery guarantee depends on.
    */
   public ClickHouseSinkBuilder<T> serverSetting(String name, String value) {
     serverSettings.put(name, value);
@@ -226,7 +226,8 @@ public final class ClickHouseSinkBuilder<T> {
    * @throws NullPointerException naming a required setting that is missing
    */
   public ClickHouseSink<T> build() {
-    Objects.requireNonNull(rowMapper, "rowMapper is missing: the function that makes a row");
+    Objects.requireNonNull(
+        rowMapper, "rowMapper is missing: the function that maps a value to a row");
     SinkSettings settings =
         new SinkSettings(
             new ConnectionSettings(
@@ -238,7 +239,7 @@ public final class ClickHouseSinkBuilder<T> {
             flushInterval,
             maxUncommittedBytes,
             parallelInserts,
-            refusedBlocksFolder);
+            rejectedBlocksDirectory);
     WriterFactory<T> writers = new WriterFactory<>(settings, rowMapper, partitionKey, invalidRows);
     return switch (deliveryMode) {
       case AT_LEAST_ONCE -> new AtLeastOnceSink<>(writers);

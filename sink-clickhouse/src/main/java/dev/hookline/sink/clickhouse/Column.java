@@ -7,11 +7,11 @@ import java.util.Objects;
 /**
  * A column of the table.
  *
- * @param type its ClickHouse type in the server's spelling, such as {@code DateTime64(3, 'UTC')}
+ * @param type its ClickHouse type in the server's notation, such as {@code DateTime64(3, 'UTC')}
  */
 public record Column(String name, String type) implements Serializable {
 
-  /** Changes the type to the server's spelling. */
+  /** Normalizes the type to the server's notation. */
   public Column {
     Objects.requireNonNull(name, "name");
     Objects.requireNonNull(type, "type");
@@ -26,9 +26,9 @@ public record Column(String name, String type) implements Serializable {
   }
 
   /**
-   * A column.
+   * Creates a column.
    *
-   * @param type in any spelling that ClickHouse accepts
+   * @param type in any notation that ClickHouse accepts
    * @throws IllegalArgumentException if the sink does not support the type; the message lists the
    *     supported ones
    */

@@ -1,6 +1,6 @@
 package dev.hookline.sink.clickhouse;
 
-/** The guarantee for a row after a failure and a restart of the job. */
+/** The sink's delivery guarantee across failures and restarts. */
 public enum DeliveryMode {
   /**
    * Every row is in the table before its checkpoint completes. After a restart the rows since the

@@ -31,7 +31,7 @@ record ExactlyOnceSink<T>(WriterFactory<T> writers, UUID id)
 
   @Override
   public SinkWriter<T> createWriter(WriterInitContext context) throws IOException {
-    return writers.sealing(id, context);
+    return writers.createSealingWriter(id, context);
   }
 
   @Override

@@ -1,15 +1,15 @@
 package dev.hookline.sink.clickhouse;
 
-/** A row that the table cannot hold. It is not part of any block. */
+/** Thrown for a row that cannot be stored in the table. The row is not added to any block. */
 public final class InvalidRowException extends RuntimeException {
   private static final long serialVersionUID = 1L;
-  private static final int VALUE_LIMIT = 80;
-  private static final int ROW_LIMIT = 400;
+  private static final int MAX_VALUE_CHARS = 80;
+  private static final int MAX_ROW_CHARS = 400;
 
   private final String column;
 
   /**
-   * A column that cannot hold its value. The message shortens value and row.
+   * Reports an invalid value in a column. The message truncates value and row.
    *
    * @param type the column's ClickHouse type
    * @param value may be null
@@ -19,12 +19,16 @@ public final class InvalidRowException extends RuntimeException {
     super(
         "column '%s' %s cannot hold %s: %s; row: %s"
             .formatted(
-                column, type, shortened(value, VALUE_LIMIT), reason, shortened(row, ROW_LIMIT)));
+                column,
+                type,
+                truncate(value, MAX_VALUE_CHARS),
+                reason,
+                truncate(row, MAX_ROW_CHARS)));
     this.column = column;
   }
 
   /**
-   * A row that is too large. The message shortens the row.
+   * Reports a row that is too large. The message truncates the row.
    *
    * @param bytes the encoded size
    * @param limit the largest size that fits into a block
@@ -34,16 +38,16 @@ public final class InvalidRowException extends RuntimeException {
     super(
         ("the row has %d bytes and a block holds at most %d: shorten the row or raise"
                 + " maxBlockBytes; row: %s")
-            .formatted(bytes, limit, shortened(row, ROW_LIMIT)));
+            .formatted(bytes, limit, truncate(row, MAX_ROW_CHARS)));
     this.column = "";
   }
 
-  /** The column that cannot hold its value; empty if the whole row is too large. */
+  /** The column with the invalid value; empty if the whole row is too large. */
   public String column() {
     return column;
   }
 
-  private static String shortened(Object value, int limit) {
+  private static String truncate(Object value, int limit) {
     if (value == null) {
       return "null";
     }

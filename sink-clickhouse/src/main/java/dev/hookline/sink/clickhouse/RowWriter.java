@@ -10,11 +10,11 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * Takes the values of a row, in the order of the {@link TableSchema}.
+ * Writes the values of a row, in the order of the {@link TableSchema}.
  *
- * <p>All methods throw {@link InvalidRowException} if the column cannot hold the value, and {@link
- * IllegalStateException} if the column is not the next one of the schema. Only Nullable columns
- * hold {@code null}.
+ * <p>All methods throw {@link InvalidRowException} if the value is invalid for the column, and
+ * {@link IllegalStateException} if the column is not the next one in the schema. Only Nullable
+ * columns accept {@code null}.
  */
 public interface RowWriter {
 
@@ -46,7 +46,7 @@ public interface RowWriter {
   /** For IPv4 and IPv6 columns. An IPv6 column stores an IPv4 address as {@code ::ffff:a.b.c.d}. */
   RowWriter address(String column, InetAddress value);
 
-  /** For DateTime64 and DateTime columns. Digits beyond the column's precision are cut off. */
+  /** For DateTime64 and DateTime columns. Digits beyond the column's precision are truncated. */
   RowWriter timestamp(String column, Instant value);
 
   /** For DateTime64 and DateTime columns, in milliseconds since 1970 UTC. */

@@ -17,7 +17,7 @@ public record TableSchema(List<Column> columns) implements Serializable {
   /** The UUID column that holds the id of a row's block. */
   public static final String INGEST_BLOCK = "ingest_block";
 
-  /** Refuses an empty list, a duplicate name, and the sink's own column. */
+  /** Rejects an empty list, a duplicate name, and the sink's own column. */
   public TableSchema {
     columns = List.copyOf(columns);
     if (columns.isEmpty()) {
@@ -30,12 +30,12 @@ public record TableSchema(List<Column> columns) implements Serializable {
             "column '" + INGEST_BLOCK + "' is written by the sink: remove it from the schema");
       }
       if (!seen.add(column.name())) {
-        throw new IllegalArgumentException("column '" + column.name() + "' is given twice");
+        throw new IllegalArgumentException("column '" + column.name() + "' is declared twice");
       }
     }
   }
 
-  /** A schema with these columns. */
+  /** Creates a schema with these columns. */
   public static TableSchema of(Column... columns) {
     return new TableSchema(Arrays.asList(columns));
   }

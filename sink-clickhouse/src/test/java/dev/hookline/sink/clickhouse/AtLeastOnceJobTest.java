@@ -23,7 +23,7 @@ class AtLeastOnceJobTest extends SinkJobRun {
     engine.restart();
 
     finish();
-    table.holdsExactly(ROWS);
+    table.assertExact(ROWS);
   }
 
   /** Without a checkpoint the restarted job writes all rows again. */
@@ -37,22 +37,22 @@ class AtLeastOnceJobTest extends SinkJobRun {
     assertThat(failedOnce()).as("the planned failure happened").isTrue();
     long written = table.rows();
     assertThat(written).as("rows with duplicates").isGreaterThan(ROWS);
-    table.holdsExactlyUnderFinalAndCountsInTheView(ROWS, written);
+    table.assertExactWithFinalAndViewCount(ROWS, written);
   }
 
   @Test
-  void noLossAfterASpentRetryBudgetRestartedTheJob() throws Exception {
-    ClickHouseSinkBuilder<Long> impatient = atLeastOnce().retryBudget(Duration.ofMillis(300));
-    start(CHECKPOINT_INTERVAL, 2, ROWS, null, impatient, -1);
+  void noLossAfterAnExhaustedRetryBudgetRestartedTheJob() throws Exception {
+    ClickHouseSinkBuilder<Long> shortBudget = atLeastOnce().retryBudget(Duration.ofMillis(300));
+    start(CHECKPOINT_INTERVAL, 2, ROWS, null, shortBudget, -1);
     awaitRowsInTable();
 
     proxy.cut();
-    Pace.release();
+    InputRate.release();
     awaitStatus(JobStatus.RESTARTING);
     proxy.pass();
 
     finish();
-    table.holdsExactlyUnderFinalAndCountsInTheView(ROWS, table.rows());
+    table.assertExactWithFinalAndViewCount(ROWS, table.rows());
   }
 
   private ClickHouseSinkBuilder<Long> atLeastOnce() {
@@ -60,6 +60,6 @@ class AtLeastOnceJobTest extends SinkJobRun {
   }
 
   private void awaitRowsInTable() {
-    await("rows in the table").atMost(LIMIT).until(() -> table.rows() > 0);
+    await("rows in the table").atMost(TIMEOUT).until(() -> table.rows() > 0);
   }
 }

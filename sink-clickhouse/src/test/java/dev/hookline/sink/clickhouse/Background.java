@@ -2,7 +2,7 @@ package dev.hookline.sink.clickhouse;
 
 import java.util.concurrent.CompletableFuture;
 
-/** Runs a part of a test in another thread. */
+/** Runs a step of a test in another thread. */
 final class Background {
 
   interface Work {
@@ -11,7 +11,7 @@ final class Background {
 
   private Background() {}
 
-  /** Starts the work; the future has its failure. */
+  /** Starts the work. The future completes with its exception, if any. */
   static CompletableFuture<Void> run(Work work) {
     CompletableFuture<Void> done = new CompletableFuture<>();
     Thread thread =

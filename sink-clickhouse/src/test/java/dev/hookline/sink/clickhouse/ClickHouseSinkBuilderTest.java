@@ -31,7 +31,7 @@ class ClickHouseSinkBuilderTest {
   }
 
   @Test
-  void namesEachSettingThatIsMissing() {
+  void reportsEachSettingThatIsMissing() {
     ClickHouseSinkBuilder<Event> nothing = ClickHouseSink.builder();
     assertThatThrownBy(nothing::build).hasMessageContaining("rowMapper is missing");
 
@@ -67,7 +67,7 @@ class ClickHouseSinkBuilderTest {
         "input_format_binary_read_json_as_string",
         "password"
       })
-  void refusesAReservedServerSettingWithTheReason(String name) {
+  void rejectsAReservedServerSettingWithTheReason(String name) {
     ClickHouseSinkBuilder<Event> builder = complete().serverSetting(name, "1");
 
     assertThatThrownBy(builder::build)
@@ -90,7 +90,7 @@ class ClickHouseSinkBuilderTest {
   }
 
   @Test
-  void refusesValuesOutOfTheirRangeNamingSettingAndLimit() {
+  void rejectsValuesOutOfTheirRangeNamingSettingAndLimit() {
     assertThatThrownBy(() -> complete().maxBlockRows(0).build())
         .hasMessage("maxBlockRows is 0 and must be between 1 and 1048449");
     assertThatThrownBy(() -> complete().maxBlockBytes(300_000_000).build())
@@ -108,11 +108,11 @@ class ClickHouseSinkBuilderTest {
   }
 
   @Test
-  void refusesASchemaWithIngestBlockOrAnUnsupportedType() {
+  void rejectsASchemaWithIngestBlockOrAnUnsupportedType() {
     assertThatThrownBy(() -> TableSchema.of(Column.of("ingest_block", "UUID")))
         .hasMessageContaining("remove it from the schema");
     assertThatThrownBy(() -> TableSchema.of(Column.of("a", "UInt8"), Column.of("a", "UInt8")))
-        .hasMessageContaining("is given twice");
+        .hasMessageContaining("is declared twice");
     assertThatThrownBy(() -> Column.of("a", "Dynamic"))
         .hasMessageStartingWith("column 'a': type Dynamic is not supported")
         .hasMessageContaining("Nullable(T)");

@@ -9,7 +9,7 @@ import org.apache.flink.streaming.api.datastream.SingleOutputStreamOperator;
 import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
 import org.apache.flink.util.OutputTag;
 
-/** The examples of docs/sink.md, which shows the lines between the marks. */
+/** The examples of docs/sink.md, which shows the lines between the markers. */
 final class ClicksJob {
   static final OutputTag<InvalidRow<Click>> INVALID = new OutputTag<>("invalid") {};
 
@@ -42,7 +42,7 @@ final class ClicksJob {
     // end of job
   }
 
-  static DataStream<InvalidRow<Click>> writeTheValid(
+  static DataStream<InvalidRow<Click>> writeValidRows(
       DataStream<Click> clicks, ClickHouseSinkBuilder<Click> builder) {
     // begin of invalid
     ClickHouseSink<Click> sink = builder.invalidRowOutput(INVALID).build();

@@ -97,7 +97,7 @@ class CommitterParallelismTest {
 
     run(flink, graph);
 
-    table.holdsExactly(ROWS);
+    table.assertExact(ROWS);
     Set<Object> left =
         METRICS.findMetrics(graph.getJobID(), "uncommittedBytes").values().stream()
             .map(metric -> ((Gauge<?>) metric).getValue())
@@ -113,7 +113,7 @@ class CommitterParallelismTest {
     StreamGraph graph = env.getStreamGraph();
 
     flink.submitJob(graph).get(5, TimeUnit.MINUTES);
-    ended(flink, graph.getJobID());
+    awaitSuccess(flink, graph.getJobID());
 
     Map<String, Integer> parallelism = new HashMap<>();
     for (AccessExecutionJobVertex task :
@@ -123,15 +123,15 @@ class CommitterParallelismTest {
     assertThat(parallelism.get("Sink: Committer"))
         .as("more committers than the one writer, of %s", parallelism)
         .isGreaterThan(1);
-    table.holdsExactly(ROWS);
+    table.assertExact(ROWS);
   }
 
   private static void run(MiniCluster flink, JobGraph graph) throws Exception {
     flink.submitJob(graph).get(5, TimeUnit.MINUTES);
-    ended(flink, graph.getJobID());
+    awaitSuccess(flink, graph.getJobID());
   }
 
-  private static void ended(MiniCluster flink, JobID job) throws Exception {
+  private static void awaitSuccess(MiniCluster flink, JobID job) throws Exception {
     JobResult result = flink.requestJobResult(job).get(5, TimeUnit.MINUTES);
     assertThat(result.getSerializedThrowable())
         .as("why the job failed")

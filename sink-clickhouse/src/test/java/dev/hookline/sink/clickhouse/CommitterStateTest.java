@@ -13,9 +13,10 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * A checkpoint that an earlier release wrote is restored: the bytes of its blocks go into the table
- * as they are. The file is the committer's whole state, Flink's part of it as well; it is never
- * rewritten: a later format gets a file of its own.
+ * Restores a checkpoint that an earlier release wrote, and commits its blocks unchanged.
+ *
+ * <p>The golden file is the committer's whole state, including Flink's part. Never regenerate it: a
+ * new format gets a new file.
  */
 class CommitterStateTest {
   @RegisterExtension static final DevStackExtension STACK = DevStackExtension.with(Part.CLICKHOUSE);
@@ -35,15 +36,15 @@ class CommitterStateTest {
         SinkHarness.restore(table.sink(STACK.clickHouse().httpUrl()), checkpoint).close();
       }
 
-      table.holdsExactly(ROWS);
+      table.assertExact(ROWS);
       assertThat(table.tokensInOrder()).as("blocks of three months").hasSize(3);
     }
   }
 
-  /** How the file was made; for the next format, with a new name. */
+  /** Generates a golden file. Use it for the next format, with a new file name. */
   @Test
   @EnabledIfSystemProperty(named = "hookline.golden", matches = ".+", disabledReason = "on demand")
-  void writesTheState() throws Exception {
+  void generatesTheGoldenFile() throws Exception {
     try (TestServer server = new TestServer(STACK.clickHouse())) {
       ExactTable table = ExactTable.create(server, "written");
       try (SinkHarness sink = SinkHarness.start(table.sink(STACK.clickHouse().httpUrl()))) {

@@ -87,21 +87,22 @@ final class ExactTable {
     run("INSERT INTO $t_switch VALUES (0, 1)");
   }
 
-  /** Prepares both views for {@link #slowViewDown}. */
-  void letViewBeSlowedDown() {
+  /** Prepares both views for {@link #slowDownViews}. */
+  void prepareSlowViews() {
     run(
         "ALTER TABLE $t_mv MODIFY QUERY SELECT intDiv(n, 100) AS bucket, count() AS rows, sum(v) +"
             + " sum(if(joinGet('$t_switch', 'broken', 0) = 2, sleepEachRow(3), 0)) AS total,"
             + " ingest_block FROM $t GROUP BY bucket, ingest_block"
             + SLEEP_IN_A_BRANCH);
     run(
-        "ALTER TABLE $t_to_objects MODIFY QUERY SELECT n, v + if(joinGet('$t_switch', 'broken', 0) ="
+        "ALTER TABLE $t_to_objects MODIFY QUERY SELECT n, v + if(joinGet('$t_switch',"
+            + " 'broken', 0) ="
             + " 2, sleepEachRow(3), 0) AS v FROM $t"
             + SLEEP_IN_A_BRANCH);
   }
 
   /** From now on each view needs 5 minutes for a full block. */
-  void slowViewDown() {
+  void slowDownViews() {
     run("INSERT INTO $t_switch VALUES (0, 2)");
   }
 
@@ -110,7 +111,7 @@ final class ExactTable {
     run("TRUNCATE TABLE $t_switch");
   }
 
-  /** A sink with blocks of 100 rows. Its limits tolerate a slow machine. */
+  /** Returns a sink with blocks of 100 rows. Its timeouts tolerate a slow machine. */
   ClickHouseSinkBuilder<Long> sink(String endpoint) {
     return sink(endpoint, server.clickHouse().password(), server.database(), name);
   }
@@ -151,29 +152,29 @@ final class ExactTable {
     return text.toString();
   }
 
-  /** Table and view hold the numbers below {@code rows}, each once, also without FINAL. */
-  void holdsExactly(long rows) {
+  /** Asserts that table and view have each number below {@code rows} once, even without FINAL. */
+  void assertExact(long rows) {
     assertThat(number("SELECT count() FROM $t")).as("rows without FINAL").isEqualTo(rows);
-    holdsExactlyUnderFinal(rows);
+    assertExactWithFinal(rows);
     assertThat(number("SELECT sum(rows) FROM $t_totals"))
         .as("rows counted by the view, without FINAL")
         .isEqualTo(rows);
   }
 
-  /** As {@link #holdsExactly}, but only with FINAL. */
-  void holdsExactlyUnderFinal(long rows) {
-    holdsExactlyUnderFinalAndCountsInTheView(rows, rows);
+  /** Like {@link #assertExact}, but only with FINAL. */
+  void assertExactWithFinal(long rows) {
+    assertExactWithFinalAndViewCount(rows, rows);
     assertThat(number("SELECT sum(total) FROM $t_totals FINAL"))
         .as("their sum in the view")
         .isEqualTo(rows * (rows - 1));
   }
 
   /**
-   * As {@link #holdsExactlyUnderFinal}, if rows were sealed in a second block.
+   * Like {@link #assertExactWithFinal}, for rows that were sealed again in a second block.
    *
    * @param counted rows in the view, which counts both blocks
    */
-  void holdsExactlyUnderFinalAndCountsInTheView(long rows, long counted) {
+  void assertExactWithFinalAndViewCount(long rows, long counted) {
     long sum = rows * (rows - 1);
     assertThat(number("SELECT uniqExact(n) FROM $t WHERE n < " + rows))
         .as("numbers that are there")

@@ -43,44 +43,44 @@ class ExactlyOnceJobTest extends SinkJobRun {
     finish();
 
     assertThat(failedOnce()).as("the planned failure happened").isTrue();
-    table.holdsExactly(ROWS);
+    table.assertExact(ROWS);
   }
 
-  /** There is no second checkpoint meanwhile: its blocks would wait, and then the rows. */
+  /** Triggers only one checkpoint: a second one would block at the committer and stall the rows. */
   @Test
   void acceptsRowsWhileTheLastCheckpointIsCommitted(@InjectMiniCluster MiniCluster flink)
       throws Exception {
     try (RequestHold inserts = proxy.hold("insert_deduplication_token")) {
       start(NEVER, 2, ROWS, null, sink(), -1);
-      awaitAllRun(flink);
-      await("rows before the checkpoint").atMost(LIMIT).until(() -> passed() > 0);
+      awaitAllRunning(flink);
+      await("rows before the checkpoint").atMost(TIMEOUT).until(() -> passed() > 0);
       checkpoint(flink);
-      await("an insert").atMost(LIMIT).until(() -> inserts.held() > 0);
+      await("an insert").atMost(TIMEOUT).until(() -> inserts.held() > 0);
 
-      Pace.release();
+      InputRate.release();
 
-      await("all other rows").atMost(LIMIT).until(() -> passed() == ROWS);
+      await("all other rows").atMost(TIMEOUT).until(() -> passed() == ROWS);
       assertThat(table.rows()).as("the proxy holds all inserts").isZero();
     }
     assertThat(endWithACheckpoint(flink)).isEqualTo(JobStatus.FINISHED);
-    table.holdsExactly(ROWS);
+    table.assertExact(ROWS);
   }
 
-  /** Ends a job that makes no checkpoint by itself, but needs one to finish. */
+  /** Triggers checkpoints until the job ends. It needs one to finish, and has no periodic ones. */
   private JobStatus endWithACheckpoint(MiniCluster flink) {
     AtomicReference<JobStatus> end = new AtomicReference<>();
     await("the end of the job")
-        .atMost(LIMIT)
+        .atMost(TIMEOUT)
         .pollInterval(Duration.ofMillis(500))
         .ignoreExceptions()
         .until(
             () -> {
-              // First, because a checkpoint of a job that has ended throws.
+              // Check the status first: triggering a checkpoint on a finished job throws.
               end.set(status());
               if (end.get().isGloballyTerminalState()) {
                 return true;
               }
-              // Not awaited: if the job ends meanwhile, the checkpoint may never do.
+              // Not awaited: if the job ends meanwhile, the future may never complete.
               CompletableFuture<String> unused = flink.triggerCheckpoint(job.getJobID());
               return false;
             });
@@ -88,7 +88,7 @@ class ExactlyOnceJobTest extends SinkJobRun {
   }
 
   private void checkpoint(MiniCluster flink) throws Exception {
-    flink.triggerCheckpoint(job.getJobID()).get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+    flink.triggerCheckpoint(job.getJobID()).get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
   }
 
   @Test
@@ -96,25 +96,27 @@ class ExactlyOnceJobTest extends SinkJobRun {
     start(2, ROWS);
     awaitRowsInTable();
 
-    String savepoint = stopWithSavepoint(false).get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+    String savepoint = stopWithSavepoint(false).get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     long stopped = passed();
     assertThat(stopped).isLessThan(ROWS);
     assertThat(table.rows()).as("all rows were committed").isEqualTo(stopped);
 
     start(CHECKPOINT_INTERVAL, 2, ROWS, savepoint, sink(), -1);
     finish();
-    table.holdsExactly(ROWS);
-    hasMetricsAfterRestore(ROWS - stopped);
+    table.assertExact(ROWS);
+    assertMetricsAfterRestore(ROWS - stopped);
   }
 
-  private void hasMetricsAfterRestore(long newRows) {
+  private void assertMetricsAfterRestore(long newRows) {
     // Retries count as well, and a busy machine may cause some.
     long restored =
-        counted("blocksResent") - counted("retries_retryable") - counted("retries_outcome_unknown");
+        counterTotal("blocksResent")
+            - counterTotal("retries_retryable")
+            - counterTotal("retries_outcome_unknown");
     assertThat(restored).as("blocks of the savepoint").isPositive();
-    assertThat(counted("rowsCommitted")).isGreaterThan(newRows);
-    assertThat(counted("blocksCommitted")).isEqualTo(counted("blocksSealed") + restored);
-    assertThat(counted("bytesCommitted")).isPositive();
+    assertThat(counterTotal("rowsCommitted")).isGreaterThan(newRows);
+    assertThat(counterTotal("blocksCommitted")).isEqualTo(counterTotal("blocksSealed") + restored);
+    assertThat(counterTotal("bytesCommitted")).isPositive();
     for (String gauge : List.of("uncommittedBytes", "oldestUncommittedBlockAgeMs")) {
       assertThat(metrics(gauge))
           .as(gauge)
@@ -126,30 +128,33 @@ class ExactlyOnceJobTest extends SinkJobRun {
     }
   }
 
-  /** There is no checkpoint before: its commit would fail instead, and the savepoint with it. */
+  /**
+   * No checkpoint precedes the savepoint, because its commit would fail first and abort the
+   * savepoint.
+   */
   @Test
   void everyRowOnceWhenTheCommitOfAStopWithSavepointFails(@InjectMiniCluster MiniCluster flink)
       throws Exception {
     start(NEVER, 2, ROWS, null, sink().retryBudget(Duration.ofMillis(300)), -1);
-    awaitAllRun(flink);
-    await("uncommitted rows").atMost(LIMIT).until(() -> passed() > 0);
+    awaitAllRunning(flink);
+    await("uncommitted rows").atMost(TIMEOUT).until(() -> passed() > 0);
     proxy.cut();
 
     CompletableFuture<String> stopped = stopWithSavepoint(false);
-    assertThatThrownBy(() -> stopped.get(LIMIT.toSeconds(), TimeUnit.SECONDS))
+    assertThatThrownBy(() -> stopped.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS))
         .as("the stop")
         .isInstanceOf(ExecutionException.class);
     String savepoint = onlySavepoint();
     proxy.pass();
-    Pace.release();
+    InputRate.release();
 
-    // Flink continues the job. But if some tasks had finished, it ends the job as failed, and the
-    // operator must start it from the savepoint.
+    // Flink continues the job. But if some tasks had finished, the job fails and must be restarted
+    // from the savepoint.
     if (endWithACheckpoint(flink) == JobStatus.FAILED) {
       start(CHECKPOINT_INTERVAL, 2, ROWS, savepoint, sink(), -1);
       finish();
     }
-    table.holdsExactly(ROWS);
+    table.assertExact(ROWS);
   }
 
   private String onlySavepoint() throws IOException {
@@ -165,7 +170,7 @@ class ExactlyOnceJobTest extends SinkJobRun {
     start(2, 1_000_000);
     awaitRowsInTable();
 
-    stopWithSavepoint(true).get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+    stopWithSavepoint(true).get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     finish();
 
     assertThat(table.rows()).as("every row that reached the sink").isEqualTo(passed());
@@ -184,7 +189,7 @@ class ExactlyOnceJobTest extends SinkJobRun {
     proxy.pass();
     start(NEVER, 4, ROWS, first, sink(), -1);
     // A task runs when its committer has committed the restored blocks.
-    awaitAllRun(flink);
+    awaitAllRunning(flink);
     long committed = table.rows();
     assertThat(committed).as("rows of the first savepoint").isPositive();
     String second = savepointWithUncommittedBlocks(flink);
@@ -193,28 +198,28 @@ class ExactlyOnceJobTest extends SinkJobRun {
     proxy.pass();
     start(CHECKPOINT_INTERVAL, 2, ROWS, second, sink(), -1);
     finish();
-    table.holdsExactly(ROWS);
+    table.assertExact(ROWS);
   }
 
   /** Takes a savepoint while the server is unavailable, and ends the job before the commit. */
   private String savepointWithUncommittedBlocks(MiniCluster flink) throws Exception {
     // Flink declines a savepoint until all subtasks run.
-    awaitAllRun(flink);
-    await("uncommitted rows").atMost(LIMIT).until(() -> passed() >= 500);
+    awaitAllRunning(flink);
+    await("uncommitted rows").atMost(TIMEOUT).until(() -> passed() >= 500);
     proxy.cut();
     String savepoint =
         job.triggerSavepoint(savepoints.toString(), SavepointFormatType.CANONICAL)
-            .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
-    job.cancel().get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+            .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+    job.cancel().get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     awaitStatus(JobStatus.CANCELED);
     return savepoint;
   }
 
-  private void awaitAllRun(MiniCluster flink) {
-    await("all subtasks run").atMost(LIMIT).ignoreExceptions().until(() -> allRun(flink));
+  private void awaitAllRunning(MiniCluster flink) {
+    await("all subtasks run").atMost(TIMEOUT).ignoreExceptions().until(() -> allRunning(flink));
   }
 
-  private boolean allRun(MiniCluster flink) throws Exception {
+  private boolean allRunning(MiniCluster flink) throws Exception {
     // A job that is still initializing has no subtasks.
     if (status() != JobStatus.RUNNING) {
       return false;
@@ -222,7 +227,7 @@ class ExactlyOnceJobTest extends SinkJobRun {
     for (AccessExecutionVertex subtask :
         flink
             .getExecutionGraph(job.getJobID())
-            .get(LIMIT.toSeconds(), TimeUnit.SECONDS)
+            .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
             .getAllExecutionVertices()) {
       if (subtask.getExecutionState() != ExecutionState.RUNNING) {
         return false;
@@ -238,18 +243,18 @@ class ExactlyOnceJobTest extends SinkJobRun {
 
     HaLeadershipControl leaders = flink.getHaLeadershipControl().orElseThrow();
     try (RequestHold inserts = proxy.hold("insert_deduplication_token")) {
-      await("an uncommitted block").atMost(LIMIT).until(() -> inserts.held() > 0);
-      leaders.revokeJobMasterLeadership(job.getJobID()).get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+      await("an uncommitted block").atMost(TIMEOUT).until(() -> inserts.held() > 0);
+      leaders.revokeJobMasterLeadership(job.getJobID()).get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
-    leaders.grantJobMasterLeadership(job.getJobID()).get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+    leaders.grantJobMasterLeadership(job.getJobID()).get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
 
     finish();
-    assertThat(counted("blocksResent")).as("blocks of the restored checkpoint").isPositive();
-    table.holdsExactly(ROWS);
+    assertThat(counterTotal("blocksResent")).as("blocks of the restored checkpoint").isPositive();
+    table.assertExact(ROWS);
   }
 
   private void awaitRowsInTable() {
-    await("rows in the table").atMost(LIMIT).until(() -> table.rows() > 0);
+    await("rows in the table").atMost(TIMEOUT).until(() -> table.rows() > 0);
   }
 
   private CompletableFuture<String> stopWithSavepoint(boolean drain) {

@@ -15,16 +15,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Each point at which a task can die between a row and its table. Afterwards table and view hold
- * each row once, also without FINAL where the test does not say otherwise.
+ * Crashes a task at each point between receiving a row and committing it. Afterwards table and view
+ * have each row once, even without FINAL unless the test says otherwise.
  *
  * <p>{@link SinkHarness} runs Flink's operators against the real engine, and the test decides when
- * a checkpoint completes and when the task dies.
+ * a checkpoint completes and when the task crashes.
  */
 class ExactlyOnceTest {
   @RegisterExtension static final ServerAndProxy SERVER = new ServerAndProxy();
 
-  private static final Duration LIMIT = Duration.ofMinutes(3);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   private final ExactTable table = SERVER.newTable();
 
@@ -33,7 +33,7 @@ class ExactlyOnceTest {
     ExactTable withoutWindow = SERVER.newTable(0);
 
     assertThatThrownBy(() -> SinkHarness.start(withoutWindow.sink(SERVER.engine().httpUrl())))
-        .isInstanceOf(TargetRefusedException.class)
+        .isInstanceOf(TargetValidationException.class)
         .hasMessageContaining("non_replicated_deduplication_window is 0")
         .hasMessageContaining("ALTER TABLE");
   }
@@ -48,7 +48,7 @@ class ExactlyOnceTest {
 
       sink.complete(1);
     }
-    table.holdsExactly(1000);
+    table.assertExact(1000);
   }
 
   @Test
@@ -59,22 +59,22 @@ class ExactlyOnceTest {
       checkpoint = sink.barrier(1);
       sink.complete(1);
     }
-    table.holdsExactly(700);
+    table.assertExact(700);
 
     for (int again = 0; again < 3; again++) {
       SinkHarness.restore(sink(), checkpoint).close();
-      table.holdsExactly(700);
+      table.assertExact(700);
     }
     try (SinkHarness sink = SinkHarness.restore(sink(), checkpoint)) {
       sink.write(700, 900);
       sink.barrier(2);
       sink.complete(2);
     }
-    table.holdsExactly(900);
+    table.assertExact(900);
   }
 
   @Test
-  void newTokensWhenTheTaskDiesBeforeTheCheckpointCompletes() throws Exception {
+  void newTokensWhenTheTaskCrashesBeforeTheCheckpointCompletes() throws Exception {
     Checkpoint completed;
     List<String> lost;
     try (SinkHarness sink = SinkHarness.start(sink())) {
@@ -94,12 +94,12 @@ class ExactlyOnceTest {
       sink.complete(2);
     }
 
-    table.holdsExactly(600);
+    table.assertExact(600);
     assertThat(table.tokensInOrder()).doesNotContainAnyElementsOf(lost);
   }
 
   @Test
-  void noLossWhenTheTaskDiesBetweenCompletionAndCommit() throws Exception {
+  void noLossWhenTheTaskCrashesBetweenCompletionAndCommit() throws Exception {
     Checkpoint completed;
     try (SinkHarness sink = SinkHarness.start(sink())) {
       sink.write(0, 300);
@@ -109,7 +109,7 @@ class ExactlyOnceTest {
 
     SinkHarness.restore(sink(), completed).close();
 
-    table.holdsExactly(300);
+    table.assertExact(300);
   }
 
   @Test
@@ -124,7 +124,7 @@ class ExactlyOnceTest {
 
       sink.complete(3);
 
-      table.holdsExactly(900);
+      table.assertExact(900);
       assertThat(table.tokensInOrder()).isEqualTo(sink.tokens());
     }
   }
@@ -142,12 +142,12 @@ class ExactlyOnceTest {
         }
       }
       completed = sink.barrier(1);
-      assertThat(sink.handedOver()).hasSizeGreaterThanOrEqualTo(blocks);
+      assertThat(sink.emitted()).hasSizeGreaterThanOrEqualTo(blocks);
     }
 
     SinkHarness.restore(sink(), completed).close();
 
-    table.holdsExactly(rows);
+    table.assertExact(rows);
   }
 
   @Test
@@ -162,12 +162,12 @@ class ExactlyOnceTest {
       sink.barrier(2);
       sink.complete(2);
     }
-    small.holdsExactly(900);
+    small.assertExact(900);
 
     SinkHarness.restore(small.sink(SERVER.engine().httpUrl()), savepoint).close();
 
     assertThat(small.rows()).as("the server has forgotten the tokens").isEqualTo(1200);
-    small.holdsExactlyUnderFinal(900);
+    small.assertExactWithFinal(900);
   }
 
   @Test
@@ -190,7 +190,7 @@ class ExactlyOnceTest {
     }
 
     assertThat(table.rows()).as("300 of them twice").isEqualTo(1050);
-    table.holdsExactlyUnderFinalAndCountsInTheView(750, 1050);
+    table.assertExactWithFinalAndViewCount(750, 1050);
   }
 
   @Test
@@ -204,7 +204,7 @@ class ExactlyOnceTest {
     }
 
     assertThat(table.rows()).as("all of them twice").isEqualTo(600);
-    table.holdsExactlyUnderFinalAndCountsInTheView(300, 600);
+    table.assertExactWithFinalAndViewCount(300, 600);
   }
 
   @Test
@@ -219,10 +219,10 @@ class ExactlyOnceTest {
             .limit(3)
             .toList();
     for (CompletableFuture<Void> attempt : attempts) {
-      attempt.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+      attempt.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
 
-    table.holdsExactly(2000);
+    table.assertExact(2000);
   }
 
   private ClickHouseSinkBuilder<Long> sink() {

@@ -30,7 +30,7 @@ class InvalidRowsTest {
 
   private static final OutputTag<InvalidRow<Order>> INVALID = new OutputTag<>("invalid rows") {};
 
-  /** A row is an id of at most 255 and a state that the table knows. */
+  /** A valid row has an id of at most 255 and a state from the column's enum. */
   public record Order(int id, String state) {}
 
   @Test
@@ -108,7 +108,7 @@ class InvalidRowsTest {
   }
 
   @Test
-  void theSideOutputNeedsNoKryo() {
+  void theSideOutputDoesNotUseKryo() {
     TypeInformation<InvalidRow<Order>> type = INVALID.getTypeInfo();
 
     assertThat(type.getTotalFields()).isEqualTo(4);

@@ -9,7 +9,7 @@ import dev.hookline.sink.clickhouse.internal.block.TestBlocks;
 import dev.hookline.sink.clickhouse.internal.check.ViewRepair;
 import dev.hookline.sink.clickhouse.internal.client.InsertOutcome.Written;
 import dev.hookline.sink.clickhouse.internal.client.ServerConnection;
-import dev.hookline.sink.clickhouse.internal.client.VerifiedBlocks;
+import dev.hookline.sink.clickhouse.internal.client.VerifyingInserter;
 import dev.hookline.sink.clickhouse.internal.settings.TargetTable;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,10 +26,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * An experiment that is not part of the tests. It kills the server during concurrent inserts and
- * retries the blocks without an answer. It counts how often the server remembers a block and lacks
- * its rows, in the table or in the view, and asserts that {@link VerifiedBlocks} writes them. Set
- * {@code -Dkills=150} and {@code -Dseed=…}.
+ * A manual experiment that the build does not run. It kills the server during concurrent inserts
+ * and retries the blocks that got no response. It counts how often table or view know a token
+ * without its rows, and asserts that {@link VerifyingInserter} writes them. Set {@code -Dkills=150}
+ * and {@code -Dseed=…}.
  */
 class KilledServerExperiment {
   @RegisterExtension static final DevStackExtension STACK = DevStackExtension.with(Part.CLICKHOUSE);
@@ -61,18 +61,18 @@ class KilledServerExperiment {
               + " count() AS c, ingest_block FROM $db.killed GROUP BY parity, ingest_block");
       TargetTable target = server.target("killed", NUMBERED, "");
       for (int kill = 0; kill < kills; kill++) {
-        CountDownLatch begun = new CountDownLatch(WRITERS);
+        CountDownLatch started = new CountDownLatch(WRITERS);
         List<Future<SealedBlock>> writers = new ArrayList<>();
         for (int i = 0; i < WRITERS; i++) {
-          writers.add(threads.submit(() -> writeUntilNoAnswer(server, target, begun)));
+          writers.add(threads.submit(() -> writeUntilNoResponse(server, target, started)));
         }
-        assertThat(begun.await(60, TimeUnit.SECONDS)).as("inserts before kill " + kill).isTrue();
+        assertThat(started.await(60, TimeUnit.SECONDS)).as("inserts before kill " + kill).isTrue();
         // The kill must hit any moment of an insert, so this waits for a random time.
         LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(random.nextInt(250)));
         STACK.clickHouse().kill();
         STACK.clickHouse().restart();
         for (Future<SealedBlock> writer : writers) {
-          again(server, target, writer.get(60, TimeUnit.SECONDS));
+          retry(server, target, writer.get(60, TimeUnit.SECONDS));
         }
       }
       System.out.printf(
@@ -89,8 +89,8 @@ class KilledServerExperiment {
     }
   }
 
-  private SealedBlock writeUntilNoAnswer(
-      TestServer server, TargetTable target, CountDownLatch begun) throws Exception {
+  private SealedBlock writeUntilNoResponse(
+      TestServer server, TargetTable target, CountDownLatch started) throws Exception {
     try (ServerConnection connection = server.connection(target)) {
       while (true) {
         SealedBlock block = block();
@@ -98,16 +98,16 @@ class KilledServerExperiment {
           return block;
         }
         written.incrementAndGet();
-        begun.countDown();
+        started.countDown();
       }
     }
   }
 
-  private void again(TestServer server, TargetTable target, SealedBlock block) throws Exception {
+  private void retry(TestServer server, TargetTable target, SealedBlock block) throws Exception {
     try (ServerConnection connection = server.connection(target)) {
       ViewRepair views = new ViewRepair(connection, target);
-      VerifiedBlocks blocks =
-          new VerifiedBlocks(
+      VerifyingInserter blocks =
+          new VerifyingInserter(
               connection,
               (seen, rows) -> {
                 if (server.number(
@@ -117,16 +117,16 @@ class KilledServerExperiment {
                     == 0) {
                   missingInView.incrementAndGet();
                 }
-                views.complete(seen, rows);
+                views.repair(seen, rows);
               },
               block.sealedAtMillis() + 1);
-      boolean there = blocks.insert(block) instanceof Written;
-      if (!there) {
+      boolean found = blocks.insert(block) instanceof Written;
+      if (!found) {
         missingInTable.incrementAndGet();
       }
-      while (!there) {
+      while (!found) {
         // The second query decides.
-        there = blocks.insert(block) instanceof Written;
+        found = blocks.insert(block) instanceof Written;
       }
       written.incrementAndGet();
     }

@@ -14,7 +14,7 @@ import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
 /**
  * Runs Flink and a job with two subtasks in this JVM. The job writes rows of 1 MiB that do not
  * compress, as fast as the sink accepts them, and prints a line for each. Arguments: endpoint,
- * user, password, database, table, rows, folder for checkpoints. Exits with 0 when all rows are
+ * user, password, database, table, rows, directory for checkpoints. Exits with 0 when all rows are
  * committed.
  */
 final class LargeRowsJob {

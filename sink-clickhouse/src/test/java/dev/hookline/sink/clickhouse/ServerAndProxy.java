@@ -46,7 +46,7 @@ final class ServerAndProxy implements BeforeAllCallback, AfterEachCallback, Afte
     server.close();
   }
 
-  /** A test that kills or pauses it must bring it back. */
+  /** Returns the server. A test that kills or pauses it must restart or resume it. */
   EmbeddedClickHouse engine() {
     return stack.clickHouse();
   }

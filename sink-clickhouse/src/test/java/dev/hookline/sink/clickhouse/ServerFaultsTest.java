@@ -22,22 +22,22 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class ServerFaultsTest {
   @RegisterExtension static final ServerAndProxy SERVER = new ServerAndProxy();
 
-  private static final Duration LIMIT = Duration.ofMinutes(3);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
-  /** Only requests with a block have it. */
+  /** Identifies insert requests. */
   private static final String INSERT = "insert_deduplication_token";
 
   private final FaultyProxy proxy = SERVER.proxy();
   private final ExactTable table = SERVER.newTable();
 
   @Test
-  void noDuplicatesWhenTheAnswerIsLost() throws Exception {
+  void noDuplicatesWhenTheResponseIsLost() throws Exception {
     OneTimeFault fault = proxy.swallowAnswer(INSERT);
 
     commit(400);
 
     assertThat(fault.bit()).isTrue();
-    table.holdsExactly(400);
+    table.assertExact(400);
   }
 
   @Test
@@ -47,7 +47,7 @@ class ServerFaultsTest {
     commit(400);
 
     assertThat(fault.bit()).isTrue();
-    table.holdsExactly(400);
+    table.assertExact(400);
   }
 
   @Test
@@ -65,13 +65,15 @@ class ServerFaultsTest {
       try {
         long before = proxy.connectionsMade();
         commit = completing(sink, 2);
-        await("aborted attempts").atMost(LIMIT).until(() -> proxy.connectionsMade() >= before + 2);
+        await("aborted attempts")
+            .atMost(TIMEOUT)
+            .until(() -> proxy.connectionsMade() >= before + 2);
       } finally {
         engine.resume();
       }
-      commit.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+      commit.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
-    table.holdsExactly(800);
+    table.assertExact(800);
   }
 
   @Test
@@ -87,14 +89,14 @@ class ServerFaultsTest {
       long before = proxy.connectionsMade();
       CompletableFuture<Void> commit = completing(sink, 2);
       await("attempts without a server")
-          .atMost(LIMIT)
+          .atMost(TIMEOUT)
           .until(() -> proxy.connectionsMade() >= before + 2);
 
       engine.restart();
 
-      commit.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+      commit.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
-    table.holdsExactly(800);
+    table.assertExact(800);
   }
 
   @Test
@@ -106,17 +108,17 @@ class ServerFaultsTest {
       CompletableFuture<Void> commit;
       try (RequestHold inserts = proxy.hold(INSERT)) {
         commit = completing(sink, 1);
-        await("three inserts at the same time").atMost(LIMIT).until(() -> inserts.held() == 3);
+        await("three inserts at the same time").atMost(TIMEOUT).until(() -> inserts.held() == 3);
         engine.kill();
       }
       engine.restart();
 
-      commit.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+      commit.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
-    table.holdsExactly(900);
+    table.assertExact(900);
   }
 
-  /** As when a TaskManager is paused, replaced by another one, and resumed. */
+  /** Simulates a TaskManager that is paused, replaced by another one, and resumed. */
   @Test
   void noDuplicatesWhenAPausedTaskContinuesAfterItsSuccessorHasCommitted() throws Exception {
     try (SinkHarness paused = SinkHarness.start(sink())) {
@@ -124,37 +126,39 @@ class ServerFaultsTest {
       Checkpoint checkpoint = paused.barrier(1);
       RequestHold insert = proxy.holdOne(INSERT);
       CompletableFuture<Void> commit = completing(paused, 1);
-      await("an insert of the paused task").atMost(LIMIT).until(() -> insert.held() == 1);
+      await("an insert of the paused task").atMost(TIMEOUT).until(() -> insert.held() == 1);
 
       SinkHarness.restore(sink(), checkpoint).close();
-      table.holdsExactly(400);
+      table.assertExact(400);
 
       insert.release();
-      commit.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+      commit.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
-    table.holdsExactly(400);
+    table.assertExact(400);
   }
 
-  /** As when the JobManager is killed between the completion of a checkpoint and its commit. */
+  /**
+   * Simulates a JobManager that is killed between the completion of a checkpoint and its commit.
+   */
   @Test
-  void noDuplicatesWhenTheTaskDiesDuringTheCommit() throws Exception {
+  void noDuplicatesWhenTheTaskCrashesDuringTheCommit() throws Exception {
     SinkHarness killed = SinkHarness.start(sink().retryBudget(Duration.ZERO));
     killed.write(0, 400);
     Checkpoint checkpoint = killed.barrier(1);
     RequestHold insert = proxy.holdOne(INSERT);
     CompletableFuture<Void> commit = completing(killed, 1);
-    await("an insert of the killed task").atMost(LIMIT).until(() -> insert.held() == 1);
+    await("an insert of the killed task").atMost(TIMEOUT).until(() -> insert.held() == 1);
 
     killed.close();
-    assertThatThrownBy(() -> commit.get(LIMIT.toSeconds(), TimeUnit.SECONDS)).isNotNull();
+    assertThatThrownBy(() -> commit.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isNotNull();
     SinkHarness.restore(sink(), checkpoint).close();
     insert.release();
 
-    table.holdsExactly(400);
+    table.assertExact(400);
   }
 
   @Test
-  void waitsForAServerThatRefusesManyAttempts() throws Exception {
+  void waitsForAServerThatRejectsManyAttempts() throws Exception {
     try (SinkHarness sink = SinkHarness.start(sink())) {
       sink.write(0, 400);
       sink.barrier(1);
@@ -164,21 +168,21 @@ class ServerFaultsTest {
       proxy.cut();
       long before = proxy.connectionsMade();
       CompletableFuture<Void> commit = completing(sink, 2);
-      await("attempts up to the longest back-off")
-          .atMost(LIMIT)
+      await("attempts up to the maximum backoff")
+          .atMost(TIMEOUT)
           .until(() -> proxy.connectionsMade() >= before + 7);
       assertThat(commit).isNotDone();
       assertThat(table.rows()).isEqualTo(400);
 
       proxy.pass();
 
-      commit.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+      commit.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
-    table.holdsExactly(800);
+    table.assertExact(800);
   }
 
   @Test
-  void keepsBlocksInTheCheckpointWhenTheRetryBudgetIsSpent() throws Exception {
+  void keepsBlocksInTheCheckpointWhenTheRetryBudgetIsExhausted() throws Exception {
     Checkpoint completed;
     try (SinkHarness sink = SinkHarness.start(sink().retryBudget(Duration.ofMillis(300)))) {
       sink.write(0, 200);
@@ -190,13 +194,13 @@ class ServerFaultsTest {
 
       assertThatThrownBy(() -> sink.complete(2))
           .isInstanceOf(BlockNotWrittenException.class)
-          .hasMessageContaining("retryBudget is spent");
+          .hasMessageContaining("retryBudget is exhausted");
     }
 
     proxy.pass();
     SinkHarness.restore(sink(), completed).close();
 
-    table.holdsExactly(400);
+    table.assertExact(400);
   }
 
   private void commit(long rows) throws Exception {

@@ -54,7 +54,7 @@ class SinkDocTest {
   private static final int CLICKS = 3000;
 
   @Test
-  void theJobOfThePageWritesEveryClickOnce() throws Exception {
+  void theExampleJobWritesEveryClickOnce() throws Exception {
     try (TestServer server = new TestServer(STACK.clickHouse())) {
       statements("tables").forEach(server::run);
       Configuration configuration = new Configuration();
@@ -95,13 +95,13 @@ class SinkDocTest {
   }
 
   @Test
-  void thePageShowsTheTestedJob() throws IOException {
+  void documentsTheTestedJob() throws IOException {
     assertThat(code("job")).isEqualTo(source("job"));
     assertThat(code("invalid")).isEqualTo(source("invalid"));
   }
 
   @Test
-  void thePageHasEverySettingWithItsDefault() throws Exception {
+  void documentsEveryOptionWithItsDefault() throws Exception {
     ClickHouseSinkBuilder<Object> builder = ClickHouseSink.builder();
     Map<String, String> defaults = new TreeMap<>();
     for (Method method : ClickHouseSinkBuilder.class.getDeclaredMethods()) {
@@ -115,7 +115,7 @@ class SinkDocTest {
   }
 
   @Test
-  void thePageHasTheReservedSettings() throws IOException {
+  void documentsTheReservedSettings() throws IOException {
     assertThat(table("sent")).isEqualTo(new TreeMap<>(ReservedSettings.sent()));
     assertThat(table("required")).isEqualTo(new TreeMap<>(ReservedSettings.required()));
   }

@@ -25,7 +25,7 @@ final class SinkHarness implements AutoCloseable {
   private final OneInputStreamOperatorTestHarness<
           CommittableMessage<SealedBlock>, CommittableMessage<SealedBlock>>
       committer;
-  private final List<SealedBlock> handedOver = new ArrayList<>();
+  private final List<SealedBlock> emitted = new ArrayList<>();
 
   private SinkHarness(ClickHouseSink<Long> sink) throws Exception {
     writer = new OneInputStreamOperatorTestHarness<>(new SinkWriterOperatorFactory<>(sink));
@@ -69,7 +69,7 @@ final class SinkHarness implements AutoCloseable {
     writer.prepareSnapshotPreBarrier(id);
     for (CommittableMessage<SealedBlock> message : writer.extractOutputValues()) {
       if (message instanceof CommittableWithLineage<SealedBlock> block) {
-        handedOver.add(block.getCommittable());
+        emitted.add(block.getCommittable());
       }
       committer.processElement(message, 0);
     }
@@ -84,12 +84,12 @@ final class SinkHarness implements AutoCloseable {
   }
 
   /** The blocks of all barriers, in order. */
-  List<SealedBlock> handedOver() {
-    return handedOver;
+  List<SealedBlock> emitted() {
+    return emitted;
   }
 
   List<String> tokens() {
-    return handedOver.stream().map(block -> block.token().toString()).toList();
+    return emitted.stream().map(block -> block.token().toString()).toList();
   }
 
   /** Ends the task without a flush, like a crash. */

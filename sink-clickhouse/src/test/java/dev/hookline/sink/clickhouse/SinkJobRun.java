@@ -33,7 +33,7 @@ abstract class SinkJobRun {
   @RegisterExtension
   static final MiniClusterExtension FLINK = new MiniClusterExtension(SinkJobRun::cluster);
 
-  static final Duration LIMIT = Duration.ofMinutes(3);
+  static final Duration TIMEOUT = Duration.ofMinutes(3);
   static final Duration CHECKPOINT_INTERVAL = Duration.ofMillis(300);
 
   /** Rows that have reached the sink. The tasks run in this JVM. */
@@ -53,7 +53,7 @@ abstract class SinkJobRun {
     return new MiniClusterResourceConfiguration.Builder()
         .setConfiguration(
             reporter.addToConfiguration(
-                new Configuration().set(RpcOptions.ASK_TIMEOUT_DURATION, LIMIT)))
+                new Configuration().set(RpcOptions.ASK_TIMEOUT_DURATION, TIMEOUT)))
         .setNumberTaskManagers(1)
         .setNumberSlotsPerTaskManager(4)
         .withHaLeadershipControl()
@@ -63,17 +63,17 @@ abstract class SinkJobRun {
   @AfterEach
   void endJob() throws Exception {
     if (job != null && !status().isGloballyTerminalState()) {
-      job.cancel().get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+      job.cancel().get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
   }
 
-  /** Starts the job at a slow {@link Pace}. */
+  /** Starts the job at a slow {@link InputRate}. */
   void start(int parallelism, long rows) throws Exception {
     start(CHECKPOINT_INTERVAL, parallelism, rows, null, sink(), -1);
   }
 
   /**
-   * Starts the job at a slow {@link Pace}.
+   * Starts the job at a slow {@link InputRate}.
    *
    * @param savepoint to start from; null for none
    * @param failAt the number at which the job fails once; -1 for none
@@ -101,7 +101,7 @@ abstract class SinkJobRun {
     env.setParallelism(parallelism);
     env.enableCheckpointing(checkpointInterval.toMillis());
     DataGeneratorSource<Long> numbers =
-        new DataGeneratorSource<>(n -> n, rows, Pace.slow(), Types.LONG);
+        new DataGeneratorSource<>(n -> n, rows, InputRate.slow(), Types.LONG);
     env.fromSource(numbers, WatermarkStrategy.noWatermarks(), "numbers")
         .uid("numbers")
         .map(
@@ -120,22 +120,22 @@ abstract class SinkJobRun {
   }
 
   JobStatus status() throws Exception {
-    return job.getJobStatus().get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+    return job.getJobStatus().get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
   }
 
   /** Polls often, because a status may last for a short time only. */
-  void awaitStatus(JobStatus wanted) {
-    await("the job to be " + wanted)
-        .atMost(LIMIT)
+  void awaitStatus(JobStatus expected) {
+    await("the job to be " + expected)
+        .atMost(TIMEOUT)
         .pollInterval(Duration.ofMillis(20))
         .ignoreExceptions()
-        .until(() -> status() == wanted);
+        .until(() -> status() == expected);
   }
 
-  /** Lets all rows come, and waits for the end of the job. */
+  /** Removes the rate limit, and waits for the job to finish. */
   void finish() throws Exception {
-    Pace.release();
-    job.getJobExecutionResult().get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+    InputRate.release();
+    job.getJobExecutionResult().get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
   }
 
   ClickHouseSinkBuilder<Long> sink() {
@@ -152,7 +152,7 @@ abstract class SinkJobRun {
   }
 
   /** The sum of a counter over all subtasks and attempts. */
-  long counted(String name) {
+  long counterTotal(String name) {
     String id = job.getJobID().toString();
     long count = 0;
     for (var group : reporter.getMetricsByGroup().entrySet()) {

@@ -19,35 +19,39 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The memory for uncommitted blocks is bounded, whatever the stream brings. */
+/** The memory for uncommitted blocks is bounded for any input. */
 class SmallHeapTest {
   @RegisterExtension static final DevStackExtension STACK = DevStackExtension.with(Part.CLICKHOUSE);
 
   private static final int ROWS = 100;
-  private static final Duration LIMIT = Duration.ofMinutes(3);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final Duration STUCK = Duration.ofSeconds(20);
 
-  /** While a commit is stuck the sink still accepts rows, and holds them beside the blocks. */
+  /**
+   * While a commit is stuck the sink still accepts rows, which need memory in addition to the
+   * blocks.
+   */
   @Test
-  void rowsOf1MibFitIntoAHeapOf320MbWhileACommitIsStuck(@TempDir Path folder) throws IOException {
+  void rowsOf1MibFitIntoAHeapOf320MbWhileACommitIsStuck(@TempDir Path directory)
+      throws IOException {
     try (TestServer server = new TestServer(STACK.clickHouse());
         FaultyProxy proxy = FaultyProxy.to(STACK.clickHouse().port())) {
       ExactTable table = ExactTable.create(server, "large_rows");
       RequestHold inserts = proxy.hold("insert_deduplication_token");
-      try (ChildProcess job = start(proxy.httpUrl(), table, folder)) {
-        await("a commit of each subtask").atMost(LIMIT).until(() -> inserts.held() >= 2);
+      try (ChildProcess job = start(proxy.httpUrl(), table, directory)) {
+        await("a commit of each subtask").atMost(TIMEOUT).until(() -> inserts.held() >= 2);
         // On a slow machine all rows may have been accepted before the first commit.
         long more = Math.min(ROWS, accepted(job) + 4);
         // The next checkpoint may come before them. Then they wait for the commit as well.
         await("more rows, or a commit that has been stuck for long")
-            .atMost(LIMIT)
+            .atMost(TIMEOUT)
             .until(() -> accepted(job) >= more || inserts.standing(STUCK) == 0);
         assertThat(job.isAlive()).as("%s", job.logTail()).isTrue();
         inserts.release();
-        assertThat(job.awaitExit(LIMIT)).as("the job ends").isTrue();
+        assertThat(job.awaitExit(TIMEOUT)).as("the job ends").isTrue();
         assertThat(job.exitCode()).as("%s", job.logTail()).isZero();
       }
-      table.holdsExactly(ROWS);
+      table.assertExact(ROWS);
       assertThat(table.number("SELECT min(length(p)) FROM $t")).isEqualTo(1 << 20);
     }
   }
@@ -58,7 +62,7 @@ class SmallHeapTest {
     }
   }
 
-  private static ChildProcess start(String url, ExactTable table, Path folder) {
+  private static ChildProcess start(String url, ExactTable table, Path directory) {
     EmbeddedClickHouse engine = STACK.clickHouse();
     List<String> command =
         List.of(
@@ -76,10 +80,10 @@ class SmallHeapTest {
             table.database(),
             table.name(),
             Integer.toString(ROWS),
-            folder.resolve("checkpoints").toString());
+            directory.resolve("checkpoints").toString());
     return ChildProcess.builder("large-rows", command)
-        .log(folder.resolve("job.log"))
-        .pidFile(folder.resolve("job.pid"))
+        .log(directory.resolve("job.log"))
+        .pidFile(directory.resolve("job.pid"))
         .start();
   }
 }

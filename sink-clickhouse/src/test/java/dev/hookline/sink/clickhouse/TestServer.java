@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A ClickHouse as a test sees it: a database of its own, statements and answers. */
+/** A ClickHouse client for tests, with its own database. */
 public final class TestServer implements AutoCloseable {
   private static final AtomicInteger DATABASES = new AtomicInteger();
 
@@ -23,7 +23,7 @@ public final class TestServer implements AutoCloseable {
   private final String database = "sink_test_" + DATABASES.incrementAndGet();
   private final Client client;
 
-  /** Makes the database. */
+  /** Creates the database. */
   public TestServer(ClickHouseServer clickHouse) {
     this.clickHouse = clickHouse;
     this.client =
@@ -36,12 +36,12 @@ public final class TestServer implements AutoCloseable {
     run("CREATE DATABASE " + database);
   }
 
-  /** The database's name. */
+  /** The name of the test's database. */
   public String database() {
     return database;
   }
 
-  /** The server itself. */
+  /** The server that this client connects to. */
   public ClickHouseServer clickHouse() {
     return clickHouse;
   }
@@ -63,22 +63,22 @@ public final class TestServer implements AutoCloseable {
     return client.queryAll(select.replace("$db", database));
   }
 
-  /** The one number that a SELECT gives. */
+  /** Runs a SELECT that returns one number. */
   public long number(String select) {
     return Long.parseLong(text("SELECT toString((" + select + "))"));
   }
 
-  /** The one text that a SELECT gives. */
+  /** Runs a SELECT that returns one string. */
   public String text(String select) {
     return rows(select).get(0).getString(1);
   }
 
-  /** The table as a sink's target. */
+  /** Describes a target table in the test's database. */
   public TargetTable target(String table, TableSchema schema, String partitionExpression) {
     return new TargetTable(database, table, schema, partitionExpression);
   }
 
-  /** A connection to write {@code target}. */
+  /** Creates a connection for inserts into {@code target}. */
   public ServerConnection connection(TargetTable target) {
     return new ServerConnection(
         new ConnectionSettings(

@@ -16,24 +16,25 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Faults and changes of the view behind the table. Afterwards both hold each row once. */
+/** Failures and changes of a materialized view. Afterwards table and view have each row once. */
 class ViewFaultsTest {
   @RegisterExtension static final ServerAndProxy SERVER = new ServerAndProxy();
 
-  private static final Duration LIMIT = Duration.ofMinutes(3);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   private final ExactTable table = SERVER.newTable();
 
   @Test
-  void aThrowingViewFailsTheJobAndIsFilledOnceItIsFixed(@TempDir Path refused) throws Exception {
+  void aThrowingViewFailsTheJobAndIsFilledOnceItIsFixed(@TempDir Path rejected) throws Exception {
     table.breakView();
     Checkpoint completed;
     String token;
-    try (SinkHarness sink = SinkHarness.start(sink().refusedBlocksFolder(refused.toString()))) {
+    try (SinkHarness sink =
+        SinkHarness.start(sink().rejectedBlocksDirectory(rejected.toString()))) {
       sink.write(0, 400);
       completed = sink.barrier(1);
       token = sink.tokens().get(0);
-      byte[] sealed = sink.handedOver().get(0).frame();
+      byte[] sealed = sink.emitted().get(0).frame();
 
       assertThatThrownBy(() -> sink.complete(1))
           .isInstanceOf(BlockNotWrittenException.class)
@@ -41,7 +42,7 @@ class ViewFaultsTest {
           .hasMessageContaining("the view is broken")
           .hasMessageContaining(table.name() + "_mv")
           .hasMessageContaining("the block was saved as");
-      Path kept = refused.resolve(table.database() + "." + table.name());
+      Path kept = rejected.resolve(table.database() + "." + table.name());
       assertThat(kept.resolve(token + ".rowbinary.lz4")).hasBinaryContent(sealed);
       assertThat(kept.resolve(token + ".txt")).content().contains("lz4 -dc", "rows: 100");
       try (Stream<Path> files = Files.list(kept)) {
@@ -53,11 +54,11 @@ class ViewFaultsTest {
     table.fixView();
     SinkHarness.restore(sink(), completed).close();
 
-    table.holdsExactly(400);
+    table.assertExact(400);
   }
 
   @Test
-  void saysHowToSaveARefusedBlock() throws Exception {
+  void explainsHowToSaveARejectedBlock() throws Exception {
     table.breakView();
     try (SinkHarness sink = SinkHarness.start(sink())) {
       sink.write(0, 1);
@@ -65,7 +66,7 @@ class ViewFaultsTest {
 
       assertThatThrownBy(() -> sink.complete(1))
           .isInstanceOf(BlockNotWrittenException.class)
-          .hasMessageContaining("refusedBlocksFolder()");
+          .hasMessageContaining("rejectedBlocksDirectory()");
     }
   }
 
@@ -88,13 +89,13 @@ class ViewFaultsTest {
     SinkHarness.restore(sink(), completed).close();
 
     assertThat(table.rows()).isEqualTo(300);
-    table.holdsExactlyUnderFinal(300);
+    table.assertExactWithFinal(300);
   }
 
   @Test
   void everyBlockOnceWhenTheServerIsKilledWhileItFillsTheViews() throws Exception {
     EmbeddedClickHouse engine = SERVER.engine();
-    table.letViewBeSlowedDown();
+    table.prepareSlowViews();
     Checkpoint completed;
     try (SinkHarness sink = SinkHarness.start(sink().retryBudget(Duration.ZERO))) {
       sink.write(0, 300);
@@ -102,12 +103,12 @@ class ViewFaultsTest {
       sink.complete(1);
       sink.write(300, 600);
       completed = sink.barrier(2);
-      table.slowViewDown();
+      table.slowDownViews();
       CompletableFuture<Void> commit = Background.run(() -> sink.complete(2));
-      await("a block that the table has").atMost(LIMIT).until(() -> table.rows() > 300);
+      await("a block that the table has").atMost(TIMEOUT).until(() -> table.rows() > 300);
       assertThat(commit).as("the commit, whose view is slow").isNotDone();
       engine.kill();
-      assertThatThrownBy(() -> commit.get(LIMIT.toSeconds(), TimeUnit.SECONDS))
+      assertThatThrownBy(() -> commit.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS))
           .hasCauseInstanceOf(BlockNotWrittenException.class);
     }
     engine.restart();
@@ -122,7 +123,7 @@ class ViewFaultsTest {
     table.fixView();
     SinkHarness.restore(sink(), completed).close();
 
-    table.holdsExactly(600);
+    table.assertExact(600);
   }
 
   private ClickHouseSinkBuilder<Long> sink() {

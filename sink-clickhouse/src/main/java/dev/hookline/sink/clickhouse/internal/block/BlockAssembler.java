@@ -25,10 +25,10 @@ public final class BlockAssembler {
   private long openCompressedBytes;
 
   /**
-   * An assembler without rows.
+   * Creates an empty assembler.
    *
    * @param header the first bytes of each block
-   * @param tokens gives a new token each time
+   * @param tokens returns a new token on each call
    */
   public BlockAssembler(
       byte[] header, BlockLimits limits, Supplier<BlockToken> tokens, Clock clock) {
@@ -48,7 +48,10 @@ public final class BlockAssembler {
     return open.isEmpty();
   }
 
-  /** The size of the open blocks in memory, without up to 256 KB each that are not compressed. */
+  /**
+   * The compressed size of the open blocks. Excludes up to 256 KB per block that are not compressed
+   * yet.
+   */
   public long openCompressedBytes() {
     return openCompressedBytes;
   }
@@ -74,7 +77,7 @@ public final class BlockAssembler {
       block = null;
     }
     if (block == null) {
-      makeRoom(sealed, header.length + bytes);
+      sealUntilFits(sealed, header.length + bytes);
       block = new OpenBlock(tokens.get(), header);
       open.put(partition, block);
       openBytes += header.length;
@@ -85,7 +88,7 @@ public final class BlockAssembler {
     openCompressedBytes += block.compressedBytes();
     openBytes += bytes;
     if (block.rows() >= limits.maxRows()
-        || block.compressedBytes() >= BlockLimits.COMPRESSED_BYTES) {
+        || block.compressedBytes() >= BlockLimits.MAX_COMPRESSED_BYTES) {
       sealed.add(seal(partition));
     }
     while (openBytes > limits.maxOpenBytes()) {
@@ -103,7 +106,7 @@ public final class BlockAssembler {
     return sealed;
   }
 
-  private void makeRoom(List<SealedBlock> sealed, int bytes) {
+  private void sealUntilFits(List<SealedBlock> sealed, int bytes) {
     while (!open.isEmpty()
         && (open.size() >= limits.maxOpenPartitions()
             || openBytes + bytes > limits.maxOpenBytes())) {
@@ -111,7 +114,7 @@ public final class BlockAssembler {
     }
   }
 
-  /** The largest open block; the oldest of several. */
+  /** Returns the partition of the largest open block; the oldest one on a tie. */
   private Object largest() {
     return open.entrySet().stream()
         .max(Comparator.comparingInt(entry -> entry.getValue().rawBytes()))

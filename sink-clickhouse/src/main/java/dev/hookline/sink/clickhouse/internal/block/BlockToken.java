@@ -9,14 +9,15 @@ import java.util.function.Supplier;
 /**
  * The id of a block: its deduplication token, and the column {@code ingest_block} of its rows.
  *
- * <p>The server drops a block whose token it remembers, whatever the block contains. So each block
- * gets a random token. Checkpoint ids, subtask numbers and attempt numbers repeat with other rows.
+ * <p>The server discards a block with a known token, whatever the block contains. So each block
+ * gets a random token. Checkpoint ids, subtask indexes and attempt numbers would not do: they can
+ * recur with different rows.
  *
  * @param value a UUID of version 7
  */
 public record BlockToken(UUID value) {
 
-  /** Refuses other versions: readers sort blocks by the time in the UUID. */
+  /** Rejects other versions: readers sort blocks by the time in the UUID. */
   public BlockToken {
     Objects.requireNonNull(value, "value");
     if (value.version() != 7) {
@@ -25,7 +26,7 @@ public record BlockToken(UUID value) {
     }
   }
 
-  /** A generator of new tokens, for one thread. */
+  /** Returns a token generator for one thread. */
   public static Supplier<BlockToken> source() {
     NoArgGenerator generator = Generators.timeBasedEpochGenerator();
     return () -> new BlockToken(generator.generate());

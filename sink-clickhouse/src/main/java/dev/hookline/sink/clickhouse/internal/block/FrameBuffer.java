@@ -5,13 +5,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
-/** A growing buffer that is copied once, when it is read, and not each time that it is full. */
+/** A buffer that grows in chunks, so that its bytes are copied only once, when they are read. */
 final class FrameBuffer extends OutputStream {
-  private static final int FIRST_PIECE = 8 << 10;
-  private static final int LARGEST_PIECE = 512 << 10;
+  private static final int INITIAL_CHUNK_BYTES = 8 << 10;
+  private static final int MAX_CHUNK_BYTES = 512 << 10;
 
-  private final List<byte[]> full = new ArrayList<>();
-  private byte[] piece = new byte[FIRST_PIECE];
+  private final List<byte[]> fullChunks = new ArrayList<>();
+  private byte[] chunk = new byte[INITIAL_CHUNK_BYTES];
   private int used;
   private int size;
 
@@ -21,10 +21,10 @@ final class FrameBuffer extends OutputStream {
 
   @Override
   public void write(int b) {
-    if (used == piece.length) {
-      nextPiece();
+    if (used == chunk.length) {
+      nextChunk();
     }
-    piece[used++] = (byte) b;
+    chunk[used++] = (byte) b;
     size = Math.addExact(size, 1);
   }
 
@@ -32,34 +32,34 @@ final class FrameBuffer extends OutputStream {
   public void write(byte[] source, int offset, int length) {
     Objects.checkFromIndexSize(offset, length, source.length);
     int from = offset;
-    int left = length;
-    while (left > 0) {
-      if (used == piece.length) {
-        nextPiece();
+    int remaining = length;
+    while (remaining > 0) {
+      if (used == chunk.length) {
+        nextChunk();
       }
-      int now = Math.min(left, piece.length - used);
-      System.arraycopy(source, from, piece, used, now);
-      used += now;
-      from += now;
-      left -= now;
+      int count = Math.min(remaining, chunk.length - used);
+      System.arraycopy(source, from, chunk, used, count);
+      used += count;
+      from += count;
+      remaining -= count;
     }
     size = Math.addExact(size, length);
   }
 
-  private void nextPiece() {
-    full.add(piece);
-    piece = new byte[Math.min(LARGEST_PIECE, 2 * piece.length)];
+  private void nextChunk() {
+    fullChunks.add(chunk);
+    chunk = new byte[Math.min(MAX_CHUNK_BYTES, 2 * chunk.length)];
     used = 0;
   }
 
   byte[] toByteArray() {
     byte[] all = new byte[size];
-    int at = 0;
-    for (byte[] before : full) {
-      System.arraycopy(before, 0, all, at, before.length);
-      at += before.length;
+    int position = 0;
+    for (byte[] fullChunk : fullChunks) {
+      System.arraycopy(fullChunk, 0, all, position, fullChunk.length);
+      position += fullChunk.length;
     }
-    System.arraycopy(piece, 0, all, at, used);
+    System.arraycopy(chunk, 0, all, position, used);
     return all;
   }
 }

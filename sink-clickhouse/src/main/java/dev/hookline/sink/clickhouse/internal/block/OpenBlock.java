@@ -10,13 +10,13 @@ import net.jpountz.lz4.LZ4FrameOutputStream.BLOCKSIZE;
 import net.jpountz.lz4.LZ4FrameOutputStream.FLG;
 import org.slf4j.LoggerFactory;
 
-/** A block that accepts rows and compresses them at once. */
+/** A block that still accepts rows. It compresses them as they arrive. */
 final class OpenBlock {
   /** Bytes of the column {@code ingest_block}, which is added to each row. */
   static final int ROW_OVERHEAD = 16;
 
   static {
-    // In a job's class loader lz4-java uses its native code only after it was asked for.
+    // In a job's class loader, lz4-java uses its native code only if it is loaded explicitly.
     try {
       LZ4Factory.nativeInstance();
     } catch (AssertionError | LinkageError e) {
@@ -50,7 +50,7 @@ final class OpenBlock {
               FLG.Bits.CONTENT_CHECKSUM);
       out.write(header);
     } catch (IOException e) {
-      throw impossible(e);
+      throw unexpected(e);
     }
     this.rawBytes = header.length;
   }
@@ -60,7 +60,7 @@ final class OpenBlock {
       out.write(row, 0, length);
       out.write(tokenBytes);
     } catch (IOException e) {
-      throw impossible(e);
+      throw unexpected(e);
     }
     rows++;
     rawBytes += length + ROW_OVERHEAD;
@@ -74,7 +74,7 @@ final class OpenBlock {
     return rawBytes;
   }
 
-  /** The size in memory, without the last rows, which are not compressed yet. */
+  /** The compressed size so far. Excludes the latest rows, which are still buffered. */
   int compressedBytes() {
     return compressed.size();
   }
@@ -83,12 +83,12 @@ final class OpenBlock {
     try {
       out.close();
     } catch (IOException e) {
-      throw impossible(e);
+      throw unexpected(e);
     }
     return SealedBlock.seal(token, nowMillis, rows, rawBytes, compressed.toByteArray());
   }
 
-  private static UncheckedIOException impossible(IOException e) {
+  private static UncheckedIOException unexpected(IOException e) {
     return new UncheckedIOException("a write to memory failed", e);
   }
 }

@@ -27,7 +27,7 @@ public record SealedBlock(
   /** The length of a SHA-256. */
   static final int HASH_BYTES = 32;
 
-  /** Refuses a block without rows. */
+  /** Rejects a block without rows. */
   public SealedBlock {
     Objects.requireNonNull(token, "token");
     Objects.requireNonNull(contentHash, "contentHash");

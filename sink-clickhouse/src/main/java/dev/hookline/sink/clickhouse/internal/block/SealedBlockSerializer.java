@@ -6,7 +6,7 @@ import java.util.UUID;
 import org.apache.flink.core.io.SimpleVersionedSerializer;
 
 /**
- * Serialises a block for checkpoints. Version 1, big-endian: token (16 bytes), time of sealing in
+ * Serializes a block for checkpoints. Version 1, big-endian: token (16 bytes), time of sealing in
  * ms (8), rows (4), bytes before compression (4), SHA-256 of the frame (32), length of the frame
  * (4), frame.
  *
@@ -39,7 +39,7 @@ public final class SealedBlockSerializer implements SimpleVersionedSerializer<Se
   /**
    * Reads a block.
    *
-   * @throws IOException if the version is unknown or the bytes are damaged
+   * @throws IOException if the version is unknown or the bytes are corrupt
    */
   @Override
   public SealedBlock deserialize(int version, byte[] serialized) throws IOException {
@@ -77,7 +77,7 @@ public final class SealedBlockSerializer implements SimpleVersionedSerializer<Se
       return new SealedBlock(new BlockToken(token), sealedAtMillis, rows, rawBytes, hash, frame)
           .verified();
     } catch (IllegalArgumentException e) {
-      throw new IOException("the state has a damaged block: " + e.getMessage(), e);
+      throw new IOException("the state has a corrupt block: " + e.getMessage(), e);
     }
   }
 }

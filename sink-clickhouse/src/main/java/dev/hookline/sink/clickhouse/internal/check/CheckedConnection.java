@@ -1,30 +1,30 @@
 package dev.hookline.sink.clickhouse.internal.check;
 
-import dev.hookline.sink.clickhouse.TargetRefusedException;
+import dev.hookline.sink.clickhouse.TargetValidationException;
 import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
 import dev.hookline.sink.clickhouse.internal.client.BlockInserter;
 import dev.hookline.sink.clickhouse.internal.client.InsertAttempt;
 import dev.hookline.sink.clickhouse.internal.client.InsertMetrics;
 import dev.hookline.sink.clickhouse.internal.client.InsertOutcome;
 import dev.hookline.sink.clickhouse.internal.client.InsertOutcome.Failed;
-import dev.hookline.sink.clickhouse.internal.client.RefusedBlocks;
-import dev.hookline.sink.clickhouse.internal.client.Retries;
+import dev.hookline.sink.clickhouse.internal.client.RejectedBlockStore;
+import dev.hookline.sink.clickhouse.internal.client.RetryBudget;
 import dev.hookline.sink.clickhouse.internal.client.ServerConnection;
-import dev.hookline.sink.clickhouse.internal.client.VerifiedBlocks;
+import dev.hookline.sink.clickhouse.internal.client.VerifyingInserter;
 import dev.hookline.sink.clickhouse.internal.settings.ReservedSettings;
 import dev.hookline.sink.clickhouse.internal.settings.SinkSettings;
 import java.io.IOException;
 
 /**
- * A task's connection to a table that has passed the {@link TargetCheck}. After a refused block it
- * runs the check again, to name the reason.
+ * A task's connection to a table that has passed the {@link TargetCheck}. If the server rejects a
+ * block, the check runs again to find the cause.
  */
 public final class CheckedConnection implements InsertAttempt {
   private final ServerConnection server;
   private final TargetCheck check;
-  private final VerifiedBlocks blocks;
+  private final VerifyingInserter blocks;
 
-  private CheckedConnection(ServerConnection server, TargetCheck check, VerifiedBlocks blocks) {
+  private CheckedConnection(ServerConnection server, TargetCheck check, VerifyingInserter blocks) {
     this.server = server;
     this.check = check;
     this.blocks = blocks;
@@ -33,9 +33,9 @@ public final class CheckedConnection implements InsertAttempt {
   /**
    * Connects and runs the check.
    *
-   * @param unverifiedBeforeMillis as in {@link VerifiedBlocks}
-   * @throws TargetRefusedException if the table, a view or the server does not support the sink
-   * @throws IOException if the server does not answer within the retry budget
+   * @param unverifiedBeforeMillis see {@link VerifyingInserter}
+   * @throws TargetValidationException if the table, a view or the server does not support the sink
+   * @throws IOException if the server does not respond within the retry budget
    */
   public static CheckedConnection open(SinkSettings settings, long unverifiedBeforeMillis)
       throws IOException, InterruptedException {
@@ -50,7 +50,7 @@ public final class CheckedConnection implements InsertAttempt {
       return new CheckedConnection(
           server,
           check,
-          new VerifiedBlocks(
+          new VerifyingInserter(
               server, new ViewRepair(server, settings.target()), unverifiedBeforeMillis));
     } finally {
       if (!passed) {
@@ -59,15 +59,15 @@ public final class CheckedConnection implements InsertAttempt {
     }
   }
 
-  /** As {@link #open}, with retries for the blocks. The inserter owns the connection. */
+  /** Like {@link #open}, but returns an inserter that retries. The inserter owns the connection. */
   public static BlockInserter openInserter(
       SinkSettings settings, long unverifiedBeforeMillis, InsertMetrics metrics)
       throws IOException, InterruptedException {
     return new BlockInserter(
         open(settings, unverifiedBeforeMillis),
         settings.target(),
-        () -> new Retries(settings.retries()),
-        new RefusedBlocks(settings.refusedBlocksFolder()),
+        () -> new RetryBudget(settings.retries()),
+        new RejectedBlockStore(settings.rejectedBlocksDirectory()),
         metrics);
   }
 

@@ -22,8 +22,8 @@ import java.util.stream.Stream;
  * @param settings by name; a setting that the server does not have is absent
  */
 record ServerInfo(String version, Map<String, Setting> settings) {
-  private static final int FLOOR_YEAR = 25;
-  private static final int FLOOR_MONTH = 8;
+  private static final int MIN_YEAR = 25;
+  private static final int MIN_MONTH = 8;
   private static final Pattern VERSION = Pattern.compile("(\\d+)\\.(\\d+)\\..*");
   private static final String TOKEN = "insert_deduplication_token";
 
@@ -40,7 +40,7 @@ record ServerInfo(String version, Map<String, Setting> settings) {
       return (!readOnly || sent.equals(value)) && !isBelow(sent, min) && !isBelow(max, sent);
     }
 
-    /** False if one of them is not a number. */
+    /** Returns false if either argument is not a number. */
     private static boolean isBelow(String number, String limit) {
       return number.matches("\\d+")
           && limit.matches("\\d+")
@@ -63,7 +63,8 @@ record ServerInfo(String version, Map<String, Setting> settings) {
     for (GenericRecord row :
         server.query(
             "SELECT version() AS version, name, toString(value) AS current, toString(readonly) AS"
-                + " fixed, ifNull(toString(min), '') AS least, ifNull(toString(max), '') AS most"
+                + " is_readonly, ifNull(toString(min), '') AS min_value,"
+                + " ifNull(toString(max), '') AS max_value"
                 + " FROM system.settings WHERE name IN ("
                 + names
                 + ")")) {
@@ -72,9 +73,9 @@ record ServerInfo(String version, Map<String, Setting> settings) {
           row.getString("name"),
           new Setting(
               row.getString("current"),
-              row.getString("fixed").equals("1"),
-              row.getString("least"),
-              row.getString("most")));
+              row.getString("is_readonly").equals("1"),
+              row.getString("min_value"),
+              row.getString("max_value")));
     }
     return new ServerInfo(version, settings);
   }
@@ -83,7 +84,7 @@ record ServerInfo(String version, Map<String, Setting> settings) {
     return settings.containsKey(name);
   }
 
-  /** What prevents the sink from keeping its guarantee, and how to fix it. */
+  /** Returns the validation errors, each with its fix. */
   List<String> problems() {
     List<String> problems = new ArrayList<>();
     checkVersion(problems);
@@ -128,10 +129,10 @@ record ServerInfo(String version, Map<String, Setting> settings) {
     }
     int year = Integer.parseInt(numbers.group(1));
     int month = Integer.parseInt(numbers.group(2));
-    if (year < FLOOR_YEAR || (year == FLOOR_YEAR && month < FLOOR_MONTH)) {
+    if (year < MIN_YEAR || (year == MIN_YEAR && month < MIN_MONTH)) {
       problems.add(
           "the server's version is %s: upgrade it to %d.%d or later"
-              .formatted(version, FLOOR_YEAR, FLOOR_MONTH));
+              .formatted(version, MIN_YEAR, MIN_MONTH));
     }
   }
 }

@@ -29,20 +29,24 @@ final class SystemTables {
   /** Each engine's default for a table that does not set its window. */
   private static final String DEFAULT_WINDOW =
       "multiIf(startsWith(engine, 'Replicated'), (SELECT toString(value) FROM"
-          + " system.replicated_merge_tree_settings WHERE name = 'replicated_deduplication_window'),"
+          + " system.replicated_merge_tree_settings WHERE name ="
+          + " 'replicated_deduplication_window'),"
           + " startsWith(engine, 'Shared'), (SELECT toString(value) FROM system.merge_tree_settings"
           + " WHERE name = 'replicated_deduplication_window'), (SELECT toString(value) FROM"
           + " system.merge_tree_settings WHERE name = 'non_replicated_deduplication_window'))";
 
   private static final String IDENTIFIER = "(`(?:[^`\\\\]|\\\\.)*`|[A-Za-z_][A-Za-z0-9_]*)";
 
-  /** The head of a view's definition, up to the target that it names. */
+  /** Matches a view's CREATE statement up to its target table. */
   private static final Pattern TO =
       Pattern.compile(
-          "CREATE MATERIALIZED VIEW (?:IF NOT EXISTS )?%1$s\\.%1$s(?: UUID '[^']*')?(?: ON CLUSTER \\S+)? TO (?:%1$s\\.)?%1$s(?= |$)"
-              .formatted(IDENTIFIER));
+          "CREATE MATERIALIZED VIEW (?:IF NOT EXISTS )?%1$s\\.%1$s(?: UUID '[^']*')?(?: ON"
+              + " CLUSTER \\S+)? TO (?:%1$s\\.)?%1$s(?= |$)".formatted(IDENTIFIER));
 
-  /** The version column, after the two texts that a replicated engine may have. */
+  /**
+   * Matches an engine with a version column. It follows the ZooKeeper path and replica name, if
+   * any.
+   */
   private static final Pattern VERSIONED =
       Pattern.compile("\\w*ReplacingMergeTree\\((?:'[^']*', )*[^')]");
 
@@ -52,26 +56,26 @@ final class SystemTables {
     this.server = server;
   }
 
-  /** One table; if there is none, {@link TableInfo#exists()} is false. */
+  /** Reads one table; if it is missing, {@link TableInfo#exists()} is false. */
   TableInfo table(TableName name) throws QueryFailedException, InterruptedException {
     return tables(List.of(name)).getOrDefault(name, TableInfo.missing(name));
   }
 
-  /** All views that an insert into a table triggers, each once, the nearest first. */
-  List<ViewInfo> viewsBehind(TableInfo table) throws QueryFailedException, InterruptedException {
+  /** Returns all views that an insert into the table triggers, breadth first, each once. */
+  List<ViewInfo> dependentViews(TableInfo table) throws QueryFailedException, InterruptedException {
     List<ViewInfo> all = new ArrayList<>();
     Set<TableName> seen = new HashSet<>();
-    List<TableName> next = table.readers();
+    List<TableName> next = table.directViews();
     while (!next.isEmpty()) {
       List<ViewInfo> views = views(next.stream().filter(seen::add).toList());
       all.addAll(views);
-      next = views.stream().flatMap(view -> view.target().readers().stream()).toList();
+      next = views.stream().flatMap(view -> view.target().directViews().stream()).toList();
     }
     return all;
   }
 
-  /** An expression in the server's spelling; empty for none. */
-  String spelled(String expression) throws QueryFailedException, InterruptedException {
+  /** Formats an expression as the server does; empty stays empty. */
+  String normalized(String expression) throws QueryFailedException, InterruptedException {
     String select = "SELECT " + (expression.isEmpty() ? "tuple()" : expression);
     return partitionKey(
         server
@@ -153,8 +157,8 @@ final class SystemTables {
   }
 
   /**
-   * The table that a view writes. A view without TO has a table of its own, which is named after
-   * the view's id in an Atomic database and after the view in an Ordinary one.
+   * Returns the possible names of a view's target table. A view without TO has an inner table. It
+   * is named after the view's UUID in an Atomic database, and after the view in an Ordinary one.
    */
   private static List<TableName> targets(TableName view, GenericRecord row) {
     Matcher to = TO.matcher(row.getString("create_table_query"));
@@ -181,7 +185,7 @@ final class SystemTables {
                 + " partition_key)) AS partition, "
                 + DEFAULT_WINDOW
                 + " AS default_window FROM system.tables WHERE "
-                + among("name", names))) {
+                + matching("name", names))) {
       rows.put(new TableName(row.getString("database"), row.getString("name")), row);
     }
     return rows;
@@ -198,7 +202,7 @@ final class SystemTables {
             "SELECT database, table, name, type, toString(default_kind) AS kind,"
                 + " toUInt64(is_in_partition_key AND NOT is_in_sorting_key) AS only_partitions"
                 + " FROM system.columns WHERE "
-                + among("table", names)
+                + matching("table", names)
                 + " ORDER BY position")) {
       columns
           .computeIfAbsent(
@@ -215,10 +219,11 @@ final class SystemTables {
   }
 
   /**
-   * A condition that these tables meet, and perhaps their namesakes in the other databases. With an
-   * exact condition on pairs, the server would first build the definitions of all its tables.
+   * Returns a WHERE condition for these tables. It may also match tables of the same name in the
+   * other databases. With an exact condition on pairs, the server would first build the definitions
+   * of all its tables.
    */
-  private static String among(String tableColumn, Collection<TableName> names) {
+  private static String matching(String tableColumn, Collection<TableName> names) {
     return "database IN %s AND %s IN %s"
         .formatted(
             list(names.stream().map(TableName::database)),
@@ -226,11 +231,11 @@ final class SystemTables {
             list(names.stream().map(TableName::table)));
   }
 
-  private static String list(Stream<String> texts) {
-    return texts.distinct().map(SqlText::literal).collect(Collectors.joining(", ", "(", ")"));
+  private static String list(Stream<String> values) {
+    return values.distinct().map(SqlText::literal).collect(Collectors.joining(", ", "(", ")"));
   }
 
-  /** From {@code SELECT key}, with one spelling for a tuple. */
+  /** Extracts the key from {@code SELECT key}, and normalizes {@code tuple(…)}. */
   private static String partitionKey(String select) {
     String key = select.substring("SELECT ".length());
     if (key.equals("tuple()")) {

@@ -10,14 +10,14 @@ import java.util.regex.Pattern;
  *
  * @param engine such as {@code ReplacingMergeTree}; empty if the table does not exist or the user
  *     may not see it
- * @param partitionKey its PARTITION BY in the server's spelling; empty if none
+ * @param partitionKey its PARTITION BY in the server's notation; empty if none
  * @param sortingKey its ORDER BY without parentheses around the whole; empty if none
  * @param versioned whether the engine has a version column, whose highest value wins among rows of
  *     equal sorting key
  * @param windowSetting the setting that holds the table's deduplication window
  * @param window the number of blocks whose tokens the table remembers
  * @param columns by name, in the table's order
- * @param readers the materialized views that read inserts into the table
+ * @param directViews the materialized views that read inserts into the table
  */
 record TableInfo(
     TableName name,
@@ -28,16 +28,16 @@ record TableInfo(
     String windowSetting,
     long window,
     Map<String, Column> columns,
-    List<TableName> readers) {
+    List<TableName> directViews) {
 
   /**
    * A column.
    *
-   * @param type in the server's spelling
+   * @param type in the server's notation
    * @param defaultKind empty, DEFAULT, MATERIALIZED, ALIAS or EPHEMERAL
-   * @param onlyPartitions whether the partition key uses it and the sorting key does not
+   * @param partitionKeyOnly whether the partition key uses it and the sorting key does not
    */
-  record Column(String type, String defaultKind, boolean onlyPartitions) {}
+  record Column(String type, String defaultKind, boolean partitionKeyOnly) {}
 
   private static final Pattern KEYED_BY_BLOCK =
       Pattern.compile("(^|, )`?" + TableSchema.INGEST_BLOCK + "`?(,|$)");
@@ -61,10 +61,11 @@ record TableInfo(
   }
 
   /**
-   * Whether rows of equal sorting key can be in different partitions, where no merge joins them.
+   * Whether rows with equal sorting keys can be in different partitions, where they are never
+   * merged.
    */
   boolean splitsEqualKeys() {
-    return columns.values().stream().anyMatch(Column::onlyPartitions);
+    return columns.values().stream().anyMatch(Column::partitionKeyOnly);
   }
 
   /** Whether {@code ingest_block} is a column of the sorting key. */

@@ -3,7 +3,7 @@ package dev.hookline.sink.clickhouse.internal.check;
 /** The full name of a table or view. */
 record TableName(String database, String table) {
 
-  /** As in a statement, quoted where it must be. */
+  /** Returns the name for use in SQL, quoted if necessary. */
   @Override
   public String toString() {
     return SqlText.identifier(database) + "." + SqlText.identifier(table);

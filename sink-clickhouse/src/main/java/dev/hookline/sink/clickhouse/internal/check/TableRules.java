@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Finds what prevents a table from taking the sink's blocks, and how to fix it. */
+/** Validates the target table. Each error says how to fix it. */
 final class TableRules {
   /** The default of replicated tables. */
   private static final int RECOMMENDED_WINDOW = 10_000;
@@ -23,9 +23,9 @@ final class TableRules {
   private final List<String> problems = new ArrayList<>();
 
   /**
-   * Rules for one table.
+   * Creates the rules for one table.
    *
-   * @param configuredPartitionKey the sink's partition key in the server's spelling
+   * @param configuredPartitionKey the sink's partition key in the server's notation
    */
   TableRules(
       TargetTable target, TableInfo table, String configuredPartitionKey, DeliveryMode mode) {
@@ -38,8 +38,8 @@ final class TableRules {
   List<String> problems() {
     if (!table.exists()) {
       return List.of(
-          "it does not exist, or the user may not see it: create it, or GRANT SHOW, SELECT, INSERT"
-              + " ON "
+          "it does not exist, or the user has no permission to see it: create it, or"
+              + " GRANT SHOW, SELECT, INSERT ON "
               + table.name());
     }
     if (!table.isMergeTree()) {
@@ -57,13 +57,14 @@ final class TableRules {
     return problems;
   }
 
-  /** The problem with the deduplication window of a table or of a view's target. */
+  /** Validates the deduplication window of the sink's table or of a view's target table. */
   static Optional<String> checkWindow(TableInfo table) {
     return table.window() > 0
         ? Optional.empty()
         : Optional.of(
-            "%1$s is 0, so the server does not drop a block that is sent twice: ALTER TABLE %2$s MODIFY SETTING %1$s = %3$d"
-                .formatted(table.windowSetting(), table.name(), RECOMMENDED_WINDOW));
+            "%1$s is 0, so the server does not drop a block that is sent twice: ALTER TABLE"
+                + " %2$s MODIFY SETTING %1$s = %3$d"
+                    .formatted(table.windowSetting(), table.name(), RECOMMENDED_WINDOW));
   }
 
   private void checkColumns() {
@@ -79,8 +80,9 @@ final class TableRules {
       problems.add(missingColumn(name, type));
     } else if (!found.type().equals(type)) {
       problems.add(
-          "column '%s' is %s and the sink writes %s: change the sink's schema, or ALTER TABLE %s MODIFY COLUMN `%s` %s"
-              .formatted(name, found.type(), type, table.name(), name, type));
+          "column '%s' is %s and the sink writes %s: change the sink's schema, or ALTER TABLE"
+              + " %s MODIFY COLUMN `%s` %s"
+                  .formatted(name, found.type(), type, table.name(), name, type));
     } else if (NOT_INSERTABLE.contains(found.defaultKind())) {
       problems.add(
           "column '%s' is %s and cannot be inserted: remove it from the sink's schema"
@@ -116,9 +118,10 @@ final class TableRules {
   private void checkReplay() {
     if (!table.isReplacing() || table.sortingKey().isEmpty()) {
       problems.add(
-          ("its engine is %s with ORDER BY (%s): EXACTLY_ONCE needs a ReplacingMergeTree whose ORDER"
-                  + " BY identifies a row, because a block may be inserted again after a restore."
-                  + " Create the table so, or use AT_LEAST_ONCE")
+          ("its engine is %s with ORDER BY (%s): EXACTLY_ONCE needs a"
+                  + " ReplacingMergeTree whose ORDER BY identifies a row, because a block may"
+                  + " be inserted again after a restore. Recreate the table that way, or use"
+                  + " AT_LEAST_ONCE")
               .formatted(table.engine(), table.sortingKey()));
     }
   }

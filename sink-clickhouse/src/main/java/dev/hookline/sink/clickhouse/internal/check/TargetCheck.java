@@ -1,10 +1,10 @@
 package dev.hookline.sink.clickhouse.internal.check;
 
 import dev.hookline.sink.clickhouse.DeliveryMode;
-import dev.hookline.sink.clickhouse.TargetRefusedException;
+import dev.hookline.sink.clickhouse.TargetValidationException;
 import dev.hookline.sink.clickhouse.internal.client.InsertOutcome.Failed;
 import dev.hookline.sink.clickhouse.internal.client.QueryFailedException;
-import dev.hookline.sink.clickhouse.internal.client.Retries;
+import dev.hookline.sink.clickhouse.internal.client.RetryBudget;
 import dev.hookline.sink.clickhouse.internal.client.ServerConnection;
 import dev.hookline.sink.clickhouse.internal.settings.RetryPolicy;
 import dev.hookline.sink.clickhouse.internal.settings.TargetTable;
@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks that server, table and views support the delivery mode. Without the check a wrong setting
- * would show only as duplicates after the next failure.
+ * Validates that server, table and views support the delivery mode. Otherwise a wrong setting would
+ * only show up as duplicates after the next failure.
  */
 final class TargetCheck {
   private static final Logger LOG = LoggerFactory.getLogger(TargetCheck.class);
@@ -35,13 +35,13 @@ final class TargetCheck {
   }
 
   /**
-   * Runs the check, with retries while the server does not answer.
+   * Runs the check, and retries while the server is unavailable.
    *
-   * @throws TargetRefusedException with everything that is wrong
-   * @throws IOException if the server refuses a query, or does not answer within the retry budget
+   * @throws TargetValidationException with all validation errors
+   * @throws IOException if the server rejects a query, or does not respond within the retry budget
    */
   ServerInfo run() throws IOException, InterruptedException {
-    Retries retries = new Retries(retryPolicy);
+    RetryBudget retries = new RetryBudget(retryPolicy);
     while (true) {
       try {
         return runOnce();
@@ -53,7 +53,7 @@ final class TargetCheck {
               e);
         }
         LOG.warn("{} cannot be checked yet ({}): {}", target, e.kind(), e.getMessage());
-        if (!retries.waitForNext()) {
+        if (!retries.backOffIfAllowed()) {
           throw new IOException(
               "table %s could not be checked within a retryBudget of %d ms: %s"
                   .formatted(target, retryPolicy.budget().toMillis(), e.getMessage()),
@@ -64,38 +64,38 @@ final class TargetCheck {
   }
 
   /**
-   * Looks for the reason of a refused block, such as a column that was dropped.
+   * Looks for the cause of a rejected block, such as a dropped column.
    *
-   * @return the failure, with a {@link TargetRefusedException} as cause if the check finds a
+   * @return the failure, with a {@link TargetValidationException} as cause if the check finds a
    *     problem
    */
-  Failed explain(Failed refused) throws InterruptedException {
+  Failed explain(Failed rejected) throws InterruptedException {
     try {
       runOnce();
-    } catch (TargetRefusedException problem) {
-      problem.initCause(refused.cause());
-      return new Failed(refused.kind(), refused.code(), problem);
+    } catch (TargetValidationException problem) {
+      problem.initCause(rejected.cause());
+      return new Failed(rejected.kind(), rejected.code(), problem);
     } catch (QueryFailedException e) {
-      LOG.warn("{} cannot be checked after a refused block: {}", target, e.getMessage());
+      LOG.warn("{} cannot be checked after a rejected block: {}", target, e.getMessage());
     }
-    return refused;
+    return rejected;
   }
 
   private ServerInfo runOnce()
-      throws TargetRefusedException, QueryFailedException, InterruptedException {
+      throws TargetValidationException, QueryFailedException, InterruptedException {
     ServerInfo info = ServerInfo.read(server);
     SystemTables systemTables = new SystemTables(server);
     TableInfo table = systemTables.table(new TableName(target.database(), target.table()));
-    String partitionKey = systemTables.spelled(target.partitionExpression());
+    String partitionKey = systemTables.normalized(target.partitionExpression());
     List<String> problems = new ArrayList<>(info.problems());
     problems.addAll(new TableRules(target, table, partitionKey, mode).problems());
     if (table.isMergeTree()) {
-      for (ViewInfo view : systemTables.viewsBehind(table)) {
+      for (ViewInfo view : systemTables.dependentViews(table)) {
         problems.addAll(new ViewRules(view, table, mode).problems());
       }
     }
     if (!problems.isEmpty()) {
-      throw new TargetRefusedException(target.toString(), problems);
+      throw new TargetValidationException(target.toString(), problems);
     }
     return info;
   }

@@ -6,13 +6,13 @@ import java.util.List;
  * A materialized view that an insert into the sink's table triggers, directly or through other
  * views.
  *
- * @param engine {@code MaterializedView}; another one is a kind that the sink does not know; empty
- *     if the user may not see the view
- * @param select its SELECT in the server's spelling
+ * @param engine {@code MaterializedView} if the sink supports the view; empty if the user has no
+ *     permission to see it
+ * @param select its SELECT in the server's notation
  * @param columns the names of the selected columns
  * @param selectsBlock whether {@code ingest_block} is one of them
- * @param combiningSteps as in {@link ViewPlan}; only read if the target has a version column
- * @param target the table that it writes
+ * @param combiningSteps see {@link ViewPlan}; only read if the target table has a version column
+ * @param target its target table
  */
 record ViewInfo(
     TableName name,
@@ -46,11 +46,11 @@ record ViewInfo(
     if (selectsBlock && target.isKeyedByBlock()) {
       return Form.KEYED_BY_BLOCK;
     }
-    return writesObjects() && target.window() == 0 ? Form.REPLACED_BY_VERSION : Form.ADDITIVE;
+    return writesVersionedRows() && target.window() == 0 ? Form.REPLACED_BY_VERSION : Form.ADDITIVE;
   }
 
   /** Whether each row comes from one row of the source, and the target keeps its newest version. */
-  boolean writesObjects() {
+  boolean writesVersionedRows() {
     return target.versioned() && combiningSteps.isEmpty();
   }
 }

@@ -11,19 +11,19 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * Reads the server's query plan of a view's SELECT. That takes the server some 30 ms for each view,
- * and all tasks of a starting job ask for the same ones, so plans are kept for a minute. Only a
- * change of another view, from which the SELECT reads, can be missed for as long.
+ * Reads the query plan of a view's SELECT.
+ *
+ * <p>Plans are cached for a minute: each takes the server about 30 ms, and all tasks of a starting
+ * job request the same ones. A cached plan is stale only if the SELECT reads another view that has
+ * changed.
  */
 final class ViewPlan {
   private static final Duration MAX_AGE = Duration.ofMinutes(1);
-  private static final Map<String, ViewPlan> KNOWN = new ConcurrentHashMap<>();
+  private static final Map<String, ViewPlan> CACHE = new ConcurrentHashMap<>();
 
   private static final Pattern STEP = Pattern.compile("\"Node Type\": \"(\\w+)\"");
 
-  /**
-   * Steps that treat each row by itself. A step that is not known is taken for one that does not.
-   */
+  /** Steps that process each row independently. An unknown step is assumed to combine rows. */
   private static final Pattern ROW_BY_ROW =
       Pattern.compile("Expression|Filter|ArrayJoin|ReadNothing|ReadFrom\\w*");
 
@@ -35,28 +35,28 @@ final class ViewPlan {
   }
 
   /**
-   * The steps that combine rows, such as {@code Aggregating} or {@code Limit}, each once. If there
-   * are none, the SELECT gives the same result for a row whatever rows are beside it.
+   * Returns the distinct steps that combine rows, such as {@code Aggregating} or {@code Limit}. If
+   * there are none, the SELECT's result for a row does not depend on other rows.
    */
   static List<String> combiningSteps(ServerConnection server, String select)
       throws QueryFailedException, InterruptedException {
-    KNOWN.values().removeIf(ViewPlan::isOld);
+    CACHE.values().removeIf(ViewPlan::isExpired);
     String key = server.endpoint() + " " + select;
-    ViewPlan known = KNOWN.get(key);
-    if (known == null) {
-      known = new ViewPlan(read(server, select));
-      KNOWN.put(key, known);
+    ViewPlan cached = CACHE.get(key);
+    if (cached == null) {
+      cached = new ViewPlan(read(server, select));
+      CACHE.put(key, cached);
     }
-    return known.combiningSteps;
+    return cached.combiningSteps;
   }
 
-  private boolean isOld() {
+  private boolean isExpired() {
     return System.nanoTime() - readAtNanos > MAX_AGE.toNanos();
   }
 
   private static List<String> read(ServerConnection server, String select)
       throws QueryFailedException, InterruptedException {
-    // Not optimized: the plan then has the steps of the query, whatever rows the table has.
+    // Unoptimized, so that the plan does not depend on the table's current rows.
     StringBuilder plan = new StringBuilder();
     for (GenericRecord line : server.query("EXPLAIN json = 1, optimize = 0 " + select)) {
       plan.append(line.getString("explain")).append('\n');

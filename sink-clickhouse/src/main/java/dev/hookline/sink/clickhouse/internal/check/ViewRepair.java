@@ -16,19 +16,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fills views that lack a block of their table after a crash of the server.
+ * Backfills materialized views that are missing a block after a server crash.
  *
- * <p>A killed server may remember the token of a block in a view's target and lack the rows. It
- * then drops each retry in the view as well. So if the target has no row of the block, the view's
- * own SELECT is run over the block's rows in the table.
+ * <p>A killed server may have recorded a block's token in a view's target table without storing the
+ * rows. It then discards each retry for that view. So if the target table has no row of the block,
+ * this class runs the view's SELECT over the block's rows in the source table.
  *
- * <p>That is safe for a target that is keyed by the block: if the rows arrive meanwhile, they are
- * equal, and one copy remains.
+ * <p>That is safe if the target table is keyed by the block: rows that arrive concurrently are
+ * identical, and replace each other.
  */
 public final class ViewRepair implements DependentViews {
   private static final Logger LOG = LoggerFactory.getLogger(ViewRepair.class);
 
-  /** A restore verifies many blocks, and needs the views' definitions once. */
+  /** How long view definitions are cached, because a restore verifies many blocks. */
   private static final Duration MAX_AGE = Duration.ofSeconds(5);
 
   private final ServerConnection server;
@@ -39,28 +39,29 @@ public final class ViewRepair implements DependentViews {
 
   private long viewsReadAt;
 
-  /** Repairs the views behind {@code table}. */
+  /** Creates a repair for the views that depend on {@code table}. */
   public ViewRepair(ServerConnection server, TargetTable table) {
     this.server = server;
     this.table = table;
   }
 
   @Override
-  public void complete(SealedBlock block, long rows)
+  public void repair(SealedBlock block, long rows)
       throws QueryFailedException, InterruptedException {
     readViews();
     for (ViewInfo view : views) {
-      boolean lacksBlock =
+      boolean missing =
           switch (view.form()) {
             case KEYED_BY_BLOCK -> !hasRows(view, block);
-            // The insert that has just succeeded wrote its rows: no window can have dropped them.
+            // The insert that just succeeded wrote the rows: this table does not deduplicate.
             case REPLACED_BY_VERSION -> false;
-            // Nothing tells whether the block is counted, and a second time would be wrong.
+            // There is no way to tell whether the block was counted, and it must not count twice.
             case ADDITIVE -> false;
           };
-      if (lacksBlock) {
-        LOG.warn("{} is in {} and not in {}: filling the view", block, table, view.name());
-        server.query(fill(view, block, rows));
+      if (missing) {
+        LOG.warn(
+            "{} is in {} but missing from {}: backfilling the view", block, table, view.name());
+        server.query(backfillSql(view, block, rows));
       }
     }
   }
@@ -70,7 +71,7 @@ public final class ViewRepair implements DependentViews {
     if (views == null || now - viewsReadAt > MAX_AGE.toNanos()) {
       SystemTables systemTables = new SystemTables(server);
       TableName name = new TableName(table.database(), table.table());
-      views = systemTables.viewsBehind(systemTables.table(name));
+      views = systemTables.dependentViews(systemTables.table(name));
       viewsReadAt = now;
     }
   }
@@ -84,13 +85,13 @@ public final class ViewRepair implements DependentViews {
   }
 
   /**
-   * Runs the view's SELECT with a filter for the block on each table that it may read. FINAL, which
-   * reads the whole table, is used only if the block is there twice.
+   * Builds an INSERT that runs the view's SELECT, with each source table filtered by the block.
+   * FINAL reads the whole table, so it is used only if the block is stored twice.
    *
-   * <p>The result goes in as one block, so as a whole or not at all: after a part of it the view
-   * would seem complete. The settings stand before the SELECT, which may have its own.
+   * <p>The result is inserted as one block, and so atomically: after a partial insert the view
+   * would look complete. The settings precede the SELECT, which may have its own.
    */
-  private String fill(ViewInfo view, SealedBlock block, long rows) {
+  private String backfillSql(ViewInfo view, SealedBlock block, long rows) {
     String filters =
         Stream.concat(
                 Stream.of(table.toString()),

@@ -5,14 +5,14 @@ import dev.hookline.sink.clickhouse.TableSchema;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Finds what prevents a view from counting each block once, and how to fix it. */
+/** Validates that a materialized view counts each block once. Each error says how to fix it. */
 final class ViewRules {
   private final ViewInfo view;
   private final TableInfo table;
   private final DeliveryMode mode;
 
   /**
-   * Rules for one view.
+   * Creates the rules for one view.
    *
    * @param table the sink's table
    */
@@ -24,7 +24,8 @@ final class ViewRules {
 
   List<String> problems() {
     if (view.engine().isEmpty()) {
-      return List.of("the user may not see view " + view.name() + ": GRANT SHOW ON it");
+      return List.of(
+          "the user has no permission to see view " + view.name() + ": GRANT SHOW ON it");
     }
     if (!view.engine().equals("MaterializedView")) {
       return List.of(
@@ -37,7 +38,9 @@ final class ViewRules {
     }
     List<String> problems = new ArrayList<>();
     if (!target.exists()) {
-      problems.add("it does not exist, or the user may not see it: GRANT SHOW ON " + target.name());
+      problems.add(
+          "it does not exist, or the user has no permission to see it: GRANT SHOW ON "
+              + target.name());
     } else if (!target.isMergeTree()) {
       problems.add(
           "its engine is "
@@ -63,8 +66,8 @@ final class ViewRules {
       case REPLACED_BY_VERSION -> {
         if (exactlyOnce && target.splitsEqualKeys()) {
           problems.add(
-              ("its partition key '%s' can differ between rows of equal ORDER BY (%s), which no merge"
-                      + " joins then: create it with no PARTITION BY")
+              ("its partition key '%s' can differ between rows of equal ORDER BY (%s),"
+                      + " so they would never be merged: create it with no PARTITION BY")
                   .formatted(target.partitionKey(), target.sortingKey()));
         }
       }
@@ -78,9 +81,9 @@ final class ViewRules {
   }
 
   private String whyAdditive(TableInfo target) {
-    if (view.writesObjects()) {
-      return ("%1$s is %2$d, so a killed server can remember a block without its rows, and drop it"
-              + " when it comes again: ALTER TABLE %3$s MODIFY SETTING %1$s = 0")
+    if (view.writesVersionedRows()) {
+      return ("%1$s is %2$d, so a killed server can keep a block's token without its rows,"
+              + " and discard the retry: ALTER TABLE %3$s MODIFY SETTING %1$s = 0")
           .formatted(target.windowSetting(), target.window(), target.name());
     }
     if (!view.combiningSteps().isEmpty()) {
@@ -94,12 +97,13 @@ final class ViewRules {
             : "the view does not select " + TableSchema.INGEST_BLOCK);
   }
 
-  /** The target must remember each block, as one entry in its deduplication window. */
+  /** Checks that each block takes exactly one entry in the target table's deduplication window. */
   private void checkDeduplication(TableInfo target, List<String> problems) {
     TableRules.checkWindow(target).ifPresent(problems::add);
     if (!target.partitionKey().isEmpty() && !target.partitionKey().equals(table.partitionKey())) {
       problems.add(
-          ("its partition key is '%s', which splits a block into several parts, each with an entry in"
+          ("its partition key is '%s', which splits a block into several parts, each with"
+                  + " an entry in"
                   + " the deduplication window: create it with %s")
               .formatted(
                   target.partitionKey(),

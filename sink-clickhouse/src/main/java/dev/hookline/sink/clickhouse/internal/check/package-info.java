@@ -1,5 +1,5 @@
 /**
- * Checks before the first row that server, table and materialized views support the delivery mode,
- * and completes views after a crash of the server.
+ * Validates on startup that server, table and materialized views support the delivery mode, and
+ * repairs views after a server crash.
  */
 package dev.hookline.sink.clickhouse.internal.check;

@@ -12,50 +12,50 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Inserts blocks, with retries. Each retry sends the same bytes under the same token, which the
- * server drops if it has them.
+ * Inserts blocks, with retries. Each retry sends the same bytes with the same token, so the server
+ * can discard a duplicate.
  */
 public final class BlockInserter implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(BlockInserter.class);
 
   private final InsertAttempt attempts;
   private final TargetTable target;
-  private final Supplier<Retries> retries;
-  private final RefusedBlocks refusedBlocks;
+  private final Supplier<RetryBudget> retries;
+  private final RejectedBlockStore rejectedBlocks;
   private final InsertMetrics metrics;
 
   /**
-   * An inserter that owns {@code attempts}.
+   * Creates an inserter that owns {@code attempts}.
    *
-   * @param target for messages
-   * @param retries gives a new budget each time
+   * @param target used in messages
+   * @param retries returns a new budget on each call
    */
   public BlockInserter(
       InsertAttempt attempts,
       TargetTable target,
-      Supplier<Retries> retries,
-      RefusedBlocks refusedBlocks,
+      Supplier<RetryBudget> retries,
+      RejectedBlockStore rejectedBlocks,
       InsertMetrics metrics) {
     this.attempts = attempts;
     this.target = target;
     this.retries = retries;
-    this.refusedBlocks = refusedBlocks;
+    this.rejectedBlocks = rejectedBlocks;
     this.metrics = metrics;
   }
 
-  /** A new budget, for one or several blocks. */
-  public Retries newRetries() {
+  /** Returns a new retry budget, for one or several blocks. */
+  public RetryBudget newRetryBudget() {
     return retries.get();
   }
 
   /**
-   * Returns when the block is in the table.
+   * Inserts a block, and returns when it is in the table.
    *
-   * @param budget shared with the blocks before this one
-   * @throws BlockNotWrittenException if the server refuses the block or the budget is spent
+   * @param budget shared with the preceding blocks
+   * @throws BlockNotWrittenException if the server rejects the block or the budget is exhausted
    * @throws InterruptedException if Flink cancels the task
    */
-  public void insert(SealedBlock block, Retries budget)
+  public void insert(SealedBlock block, RetryBudget budget)
       throws BlockNotWrittenException, InterruptedException {
     budget.nextRequest();
     while (true) {
@@ -65,7 +65,7 @@ public final class BlockInserter implements AutoCloseable {
         return;
       }
       if (!failed.kind().isRetried()) {
-        throw refused(block, failed);
+        throw rejected(block, failed);
       }
       LOG.warn(
           "{} into {}: attempt {} failed ({}, code {}): {}",
@@ -76,21 +76,21 @@ public final class BlockInserter implements AutoCloseable {
           failed.code(),
           failed.cause().toString());
       metrics.retried(failed.kind());
-      if (!budget.waitForNext()) {
-        throw budgetSpent(block, failed, budget);
+      if (!budget.backOffIfAllowed()) {
+        throw budgetExhausted(block, failed, budget);
       }
       metrics.resent();
     }
   }
 
-  private BlockNotWrittenException refused(SealedBlock block, Failed failed) {
+  private BlockNotWrittenException rejected(SealedBlock block, Failed failed) {
     String fix =
-        failed.kind() == FailureKind.REFUSED_DATA
+        failed.kind() == FailureKind.DATA_REJECTED
             ? "the rows match the sink's schema, so check the table and its views; "
-                + refusedBlocks.save(block, target, failed)
-            : "fix the table, the user's rights or the sink's settings, then restart the job";
+                + rejectedBlocks.save(block, target, failed)
+            : "fix the table, the user's grants or the sink's settings, then restart the" + " job";
     return new BlockNotWrittenException(
-        "%s, sealed at %s with content hash %s, was refused by %s (%s, code %d): %s; %s"
+        "%s, sealed at %s with content hash %s, was rejected by %s (%s, code %d): %s; %s"
             .formatted(
                 block,
                 Instant.ofEpochMilli(block.sealedAtMillis()),
@@ -104,17 +104,19 @@ public final class BlockInserter implements AutoCloseable {
         failed.cause());
   }
 
-  private BlockNotWrittenException budgetSpent(SealedBlock block, Failed failed, Retries budget) {
+  private BlockNotWrittenException budgetExhausted(
+      SealedBlock block, Failed failed, RetryBudget budget) {
     return new BlockNotWrittenException(
-        "%s was not written into %s: retryBudget is spent after %d ms and %d attempts; the last one failed with %s, code %d: %s"
-            .formatted(
-                block,
-                target,
-                budget.spent().toMillis(),
-                budget.failedAttempts(),
-                failed.kind(),
-                failed.code(),
-                failed.cause().getMessage()),
+        "%s was not written into %s: retryBudget is exhausted after %d ms and %d"
+            + " attempts; the last one failed with %s, code %d: %s"
+                .formatted(
+                    block,
+                    target,
+                    budget.spent().toMillis(),
+                    budget.failedAttempts(),
+                    failed.kind(),
+                    failed.code(),
+                    failed.cause().getMessage()),
         failed.code(),
         failed.cause());
   }

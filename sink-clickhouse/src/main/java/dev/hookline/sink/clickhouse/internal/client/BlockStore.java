@@ -2,20 +2,16 @@ package dev.hookline.sink.clickhouse.internal.client;
 
 import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
 
-/** The table as {@link VerifiedBlocks} needs it. */
+/** The operations on the target table that {@link VerifyingInserter} needs. */
 public interface BlockStore {
 
   /**
-   * Tries once to insert a block, within a time limit.
+   * Makes one attempt to insert a block, with a timeout.
    *
-   * @param deduplicationToken the server drops a block whose token it remembers
+   * @param deduplicationToken the server discards a block with a known token
    */
   InsertOutcome insert(SealedBlock block, String deduplicationToken) throws InterruptedException;
 
-  /**
-   * Counts the rows of a block in the table, by their column {@code ingest_block}.
-   *
-   * @throws QueryFailedException if the server does not answer the query
-   */
+  /** Counts the rows of a block in the table, by their column {@code ingest_block}. */
   long countRows(SealedBlock block) throws QueryFailedException, InterruptedException;
 }

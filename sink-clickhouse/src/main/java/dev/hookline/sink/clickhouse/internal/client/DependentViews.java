@@ -7,11 +7,10 @@ import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
 public interface DependentViews {
 
   /**
-   * Adds the rows of a block to each view that lacks them.
+   * Adds the rows of a block to each view that is missing them.
    *
-   * @param block is in the table
-   * @param rows rows of the block in the table; more than the block has if it is there twice
-   * @throws QueryFailedException if the server does not answer a query
+   * @param block must be in the table
+   * @param rows the block's rows in the table; more than the block has if it is stored twice
    */
-  void complete(SealedBlock block, long rows) throws QueryFailedException, InterruptedException;
+  void repair(SealedBlock block, long rows) throws QueryFailedException, InterruptedException;
 }

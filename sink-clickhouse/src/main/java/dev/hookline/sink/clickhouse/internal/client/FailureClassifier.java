@@ -45,7 +45,7 @@ final class FailureClassifier {
           319, // UNKNOWN_STATUS_OF_INSERT
           999); // KEEPER_EXCEPTION
 
-  private static final Set<Integer> REFUSED_DATA =
+  private static final Set<Integer> DATA_REJECTED =
       Set.of(
           6, // CANNOT_PARSE_TEXT
           26, // CANNOT_PARSE_QUOTED_STRING
@@ -122,7 +122,7 @@ final class FailureClassifier {
         default -> FailureKind.OUTCOME_UNKNOWN;
       };
     }
-    // The server may have thrown an unlisted code during the write.
+    // An unlisted error may have occurred during the write.
     return BY_CODE.getOrDefault(server.getCode(), FailureKind.OUTCOME_UNKNOWN);
   }
 
@@ -130,7 +130,7 @@ final class FailureClassifier {
     Map<Integer, FailureKind> kinds = new TreeMap<>();
     RETRYABLE.forEach(code -> kinds.put(code, FailureKind.RETRYABLE));
     UNKNOWN.forEach(code -> kinds.put(code, FailureKind.OUTCOME_UNKNOWN));
-    REFUSED_DATA.forEach(code -> kinds.put(code, FailureKind.REFUSED_DATA));
+    DATA_REJECTED.forEach(code -> kinds.put(code, FailureKind.DATA_REJECTED));
     MISCONFIGURED.forEach(code -> kinds.put(code, FailureKind.MISCONFIGURED));
     return Map.copyOf(kinds);
   }

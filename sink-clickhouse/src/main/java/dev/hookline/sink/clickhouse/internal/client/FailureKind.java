@@ -7,8 +7,8 @@ public enum FailureKind {
   /** The server may or may not have written the block: retry with the same bytes and token. */
   OUTCOME_UNKNOWN(true),
   /** The server does not accept these bytes: fail the job. */
-  REFUSED_DATA(false),
-  /** The table, the user's rights, a setting or the address is wrong: fail the job. */
+  DATA_REJECTED(false),
+  /** The table, the user's grants, a setting or the address is wrong: fail the job. */
   MISCONFIGURED(false);
 
   private final boolean retried;

@@ -6,7 +6,7 @@ import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
 @FunctionalInterface
 public interface InsertAttempt extends AutoCloseable {
 
-  /** Returns within a time limit. The same block may be inserted again. */
+  /** Makes the attempt, with a timeout. The same block may be inserted again. */
   InsertOutcome insert(SealedBlock block) throws InterruptedException;
 
   /** Aborts a running attempt. Another thread may call it. */

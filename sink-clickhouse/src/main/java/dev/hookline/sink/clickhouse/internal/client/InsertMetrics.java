@@ -46,12 +46,12 @@ public final class InsertMetrics {
     return lastLatencyMillis;
   }
 
-  /** Counts a block that is in the table; {@code took} is the duration of the last attempt. */
-  synchronized void written(SealedBlock block, Duration took) {
+  /** Counts a block that is in the table; {@code elapsed} is the duration of the last attempt. */
+  synchronized void written(SealedBlock block, Duration elapsed) {
     rows.inc(block.rows());
     bytes.inc(block.rawBytes());
     blocks.inc();
-    lastLatencyMillis = took.toMillis();
+    lastLatencyMillis = elapsed.toMillis();
     latency.update(lastLatencyMillis);
   }
 

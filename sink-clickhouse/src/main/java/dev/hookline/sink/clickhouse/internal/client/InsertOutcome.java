@@ -16,7 +16,7 @@ public sealed interface InsertOutcome {
    * @param cause the client's exception
    */
   record Failed(FailureKind kind, int code, Throwable cause) implements InsertOutcome {
-    /** Refuses null. */
+    /** Rejects null. */
     public Failed {
       Objects.requireNonNull(kind, "kind");
       Objects.requireNonNull(cause, "cause");

@@ -3,7 +3,7 @@ package dev.hookline.sink.clickhouse.internal.client;
 import dev.hookline.sink.clickhouse.internal.client.InsertOutcome.Failed;
 import java.io.IOException;
 
-/** The server did not answer a query. */
+/** Thrown if a query fails or times out. */
 public final class QueryFailedException extends IOException {
   private static final long serialVersionUID = 1L;
 
@@ -16,7 +16,7 @@ public final class QueryFailedException extends IOException {
     this.code = failed.code();
   }
 
-  /** The same failure as the outcome of an insert. */
+  /** Converts this failure to the outcome of an insert. */
   Failed asOutcome() {
     return new Failed(kind, code, this);
   }

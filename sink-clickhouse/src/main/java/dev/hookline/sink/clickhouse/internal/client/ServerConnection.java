@@ -32,20 +32,20 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * A connection of one task to the server, through client-v2. Each request ends within {@code
+ * A task's connection to the server, through client-v2. Each request ends within {@code
  * requestTimeout}.
  *
  * <p>The client uses blocking sockets. Neither an interrupt nor a read timeout ends a write to a
- * server that reads nothing, such as a paused process. So each request runs in a thread of its own,
+ * server that reads nothing, such as a paused process. So each request runs in a separate thread,
  * and the task waits for it. On a timeout or an interrupt the task closes the client, which closes
- * its sockets and thereby ends the thread.
+ * its sockets and ends the thread.
  *
  * <p>Requests come from one thread at a time. Another thread may call {@link #close()}.
  */
 public final class ServerConnection implements BlockStore, AutoCloseable {
   /**
-   * Room for one request, and for aborted ones that have not ended yet. If all threads hang, for
-   * example in a name lookup, the next attempt fails at once.
+   * One thread for the current request, the others for aborted requests that have not ended yet. If
+   * all threads hang, for example in a DNS lookup, the next attempt fails immediately.
    */
   static final int MAX_THREADS = 4;
 
@@ -69,7 +69,7 @@ public final class ServerConnection implements BlockStore, AutoCloseable {
   private Client client;
   private boolean closed;
 
-  /** A connection for inserts into {@code target}. The first request opens it. */
+  /** Creates a connection for inserts into {@code target}. It connects on the first request. */
   public ServerConnection(ConnectionSettings settings, TargetTable target) {
     this.settings = settings;
     this.target = target;
@@ -81,7 +81,8 @@ public final class ServerConnection implements BlockStore, AutoCloseable {
   }
 
   /**
-   * Sends {@link ReservedSettings#DEDUPLICATE_INSERT} with each insert; only if the server has it.
+   * Sets whether each insert sends {@link ReservedSettings#DEDUPLICATE_INSERT}, which older servers
+   * reject.
    */
   public void sendDeduplicateInsert(boolean send) {
     this.sendDeduplicateInsert = send;
@@ -90,7 +91,7 @@ public final class ServerConnection implements BlockStore, AutoCloseable {
   /**
    * Runs a statement and returns its rows.
    *
-   * @throws QueryFailedException if the server refuses it or does not answer
+   * @throws QueryFailedException if the server rejects it or does not respond
    */
   public List<GenericRecord> query(String sql) throws QueryFailedException, InterruptedException {
     try {
@@ -139,8 +140,8 @@ public final class ServerConnection implements BlockStore, AutoCloseable {
   }
 
   /**
-   * Writes the whole block at each call. If the client repeated a request with a stream that is at
-   * its end, the server would get an empty body under the block's token.
+   * Writes the whole block on each call. If the client repeated a request with an exhausted stream,
+   * the server would get an empty body with the block's token.
    */
   private static DataStreamWriter bytesOf(SealedBlock block) {
     return new DataStreamWriter() {
@@ -161,13 +162,13 @@ public final class ServerConnection implements BlockStore, AutoCloseable {
     InsertSettings insert = new InsertSettings();
     settings.serverSettings().forEach(insert::serverSetting);
     ReservedSettings.sent().forEach(insert::serverSetting);
-    if (ColumnTypes.holdsJson(target.schema())) {
+    if (ColumnTypes.containsJson(target.schema())) {
       insert.serverSetting(ReservedSettings.JSON_AS_TEXT, "1");
     }
     if (sendDeduplicateInsert) {
       insert.serverSetting(ReservedSettings.DEDUPLICATE_INSERT, "enable");
     }
-    // A new id for each attempt: the server refuses the id of a query that still runs.
+    // A new id for each attempt: the server rejects the id of a query that still runs.
     return insert
         .setQueryId(block.token() + "_" + UUID.randomUUID())
         .setDeduplicationToken(deduplicationToken)
@@ -176,10 +177,10 @@ public final class ServerConnection implements BlockStore, AutoCloseable {
 
   private <R> R await(Callable<R> request)
       throws ExecutionException, TimeoutException, InterruptedException {
-    Future<R> answer = requests.submit(request);
+    Future<R> response = requests.submit(request);
     boolean ended = false;
     try {
-      R result = answer.get(settings.requestTimeout().toMillis(), TimeUnit.MILLISECONDS);
+      R result = response.get(settings.requestTimeout().toMillis(), TimeUnit.MILLISECONDS);
       ended = true;
       return result;
     } catch (ExecutionException e) {
@@ -187,18 +188,18 @@ public final class ServerConnection implements BlockStore, AutoCloseable {
       throw e;
     } catch (TimeoutException e) {
       TimeoutException named =
-          new TimeoutException("no answer within requestTimeout " + settings.requestTimeout());
+          new TimeoutException("no response within requestTimeout " + settings.requestTimeout());
       named.initCause(e);
       throw named;
     } finally {
       if (!ended) {
-        abort(answer);
+        abort(response);
       }
     }
   }
 
-  private synchronized void abort(Future<?> answer) {
-    answer.cancel(true);
+  private synchronized void abort(Future<?> response) {
+    response.cancel(true);
     closeClient();
   }
 
@@ -220,7 +221,7 @@ public final class ServerConnection implements BlockStore, AutoCloseable {
               .setConnectionRequestTimeout(connectTimeout, ChronoUnit.MILLIS)
               .setSocketTimeout(requestTimeout, ChronoUnit.MILLIS)
               .setExecutionTimeout(requestTimeout, ChronoUnit.MILLIS)
-              // The client's own retries have no back-off.
+              // The client's own retries have no backoff.
               .setMaxRetries(0)
               .retryOnFailures(ClientFaultCause.None)
               .compressClientRequest(false)

@@ -18,9 +18,9 @@ import org.apache.flink.api.connector.sink2.CommitterInitContext;
  * committed long ago. They are sent again with the same bytes and tokens.
  *
  * <p>{@link #commit} returns when all blocks are in the table. Otherwise it throws, which fails the
- * job and leaves the blocks in the checkpoint. It waits for an unavailable server itself. Flink's
- * own answers are not used: {@code signalFailedWith…} drops the block silently, and {@code
- * retryLater} retries ten times within milliseconds.
+ * job and leaves the blocks in the checkpoint. It retries by itself and does not use the signals of
+ * {@code CommitRequest}: {@code signalFailedWith…} drops the block silently, and {@code retryLater}
+ * retries ten times within milliseconds.
  */
 public final class BlockCommitter implements Committer<SealedBlock> {
   /** How far the clock of another TaskManager, which sealed a block, may be ahead. */
@@ -32,9 +32,9 @@ public final class BlockCommitter implements Committer<SealedBlock> {
   private final long restoredAtMillis;
 
   /**
-   * A committer that owns {@code inserter} and {@code uncommitted}.
+   * Creates a committer that owns {@code inserter} and {@code uncommitted}.
    *
-   * @param restoredAtMillis when the task was restored, in ms since 1970; 0 if it was not
+   * @param restoredAtMillis when the task was restored, in epoch millis; 0 if it was not
    */
   BlockCommitter(
       ParallelInserter inserter,
@@ -48,9 +48,9 @@ public final class BlockCommitter implements Committer<SealedBlock> {
   }
 
   /**
-   * The committer of one subtask. It connects when there is a block to send.
+   * Creates the committer of one subtask. It connects when there is a block to send.
    *
-   * @param sinkId tells the sinks of a job apart
+   * @param sinkId distinguishes the sinks of a job
    */
   public static BlockCommitter create(
       SinkSettings settings, UUID sinkId, CommitterInitContext context) {

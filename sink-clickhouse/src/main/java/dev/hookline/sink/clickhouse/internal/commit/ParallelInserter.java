@@ -2,7 +2,7 @@ package dev.hookline.sink.clickhouse.internal.commit;
 
 import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
 import dev.hookline.sink.clickhouse.internal.client.BlockInserter;
-import dev.hookline.sink.clickhouse.internal.client.Retries;
+import dev.hookline.sink.clickhouse.internal.client.RetryBudget;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -26,23 +26,23 @@ final class ParallelInserter implements AutoCloseable {
 
   /** Opens a connection. */
   @FunctionalInterface
-  interface Opening {
+  interface Opener {
     BlockInserter open() throws IOException, InterruptedException;
   }
 
-  private final Opening opening;
+  private final Opener opener;
   private final int connections;
   private final List<BlockInserter> inserters = new ArrayList<>();
   private ExecutorService threads;
 
-  /** An inserter that opens its connections at the first block. */
-  ParallelInserter(Opening opening, int connections) {
-    this.opening = opening;
+  /** Creates an inserter that opens its connections on first use. */
+  ParallelInserter(Opener opener, int connections) {
+    this.opener = opener;
     this.connections = connections;
   }
 
   /**
-   * Returns when all blocks are in the table.
+   * Inserts the blocks, and returns when all are in the table.
    *
    * @param written called after each block, by several threads
    * @throws IOException the first failure, with the others suppressed; some blocks may be in the
@@ -52,12 +52,12 @@ final class ParallelInserter implements AutoCloseable {
       throws IOException, InterruptedException {
     int needed = Math.max(1, Math.min(connections, blocks.size()));
     while (inserters.size() < needed) {
-      inserters.add(opening.open());
+      inserters.add(opener.open());
     }
-    Queue<SealedBlock> waiting = new ConcurrentLinkedQueue<>(blocks);
+    Queue<SealedBlock> pending = new ConcurrentLinkedQueue<>(blocks);
     AtomicBoolean failed = new AtomicBoolean();
     if (needed == 1) {
-      insertAll(inserters.get(0), waiting, failed, written);
+      insertAll(inserters.get(0), pending, failed, written);
       return;
     }
     if (threads == null) {
@@ -68,7 +68,7 @@ final class ParallelInserter implements AutoCloseable {
       running.add(
           threads.submit(
               () -> {
-                insertAll(inserter, waiting, failed, written);
+                insertAll(inserter, pending, failed, written);
                 return null;
               }));
     }
@@ -81,18 +81,20 @@ final class ParallelInserter implements AutoCloseable {
     return thread;
   }
 
-  /** One retry budget for all blocks of a connection. The connections spend theirs in parallel. */
+  /**
+   * Inserts blocks from the queue over one connection. Each connection has its own retry budget.
+   */
   private static void insertAll(
       BlockInserter inserter,
-      Queue<SealedBlock> waiting,
+      Queue<SealedBlock> pending,
       AtomicBoolean failed,
       Consumer<SealedBlock> written)
       throws IOException, InterruptedException {
-    Retries retries = inserter.newRetries();
+    RetryBudget retries = inserter.newRetryBudget();
     boolean done = false;
     try {
       while (!failed.get()) {
-        SealedBlock block = waiting.poll();
+        SealedBlock block = pending.poll();
         if (block == null) {
           break;
         }
@@ -114,7 +116,7 @@ final class ParallelInserter implements AutoCloseable {
         try {
           one.get();
         } catch (ExecutionException e) {
-          first = joined(first, e.getCause());
+          first = combine(first, e.getCause());
         }
       }
     } finally {
@@ -126,7 +128,7 @@ final class ParallelInserter implements AutoCloseable {
     }
   }
 
-  private static IOException joined(IOException first, Throwable next) {
+  private static IOException combine(IOException first, Throwable next) {
     if (next instanceof Error error) {
       throw error;
     }

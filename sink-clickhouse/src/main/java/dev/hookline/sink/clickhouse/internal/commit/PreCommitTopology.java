@@ -13,18 +13,19 @@ import org.apache.flink.streaming.runtime.streamrecord.StreamRecord;
  * either encode rows or send blocks.
  *
  * <p>The blocks of a checkpoint reach the committer before the checkpoint's barrier. The committer
- * accepts them after it has sent those of the checkpoint before, so it sends the blocks of one
- * checkpoint at a time.
+ * accepts them after it has sent those of the previous checkpoint, so it sends one checkpoint at a
+ * time.
  */
 public final class PreCommitTopology {
   private PreCommitTopology() {}
 
-  /** The same stream, with an exchange between writer and committer. */
+  /** Returns the same stream, with an exchange between writer and committer. */
   public static DataStream<CommittableMessage<SealedBlock>> separateTasks(
       DataStream<CommittableMessage<SealedBlock>> blocks) {
     return new DataStream<>(
         blocks.getExecutionEnvironment(),
-        new PartitionTransformation<>(blocks.getTransformation(), new OneReceiver<>()));
+        new PartitionTransformation<>(
+            blocks.getTransformation(), new SingleChannelPartitioner<>()));
   }
 
   /**
@@ -36,7 +37,7 @@ public final class PreCommitTopology {
    * the writer. That can happen: an autoscaler, an override or batch mode sets the parallelism of
    * each.
    */
-  private static final class OneReceiver<T> extends RescalePartitioner<T> {
+  private static final class SingleChannelPartitioner<T> extends RescalePartitioner<T> {
     private static final long serialVersionUID = 1L;
 
     @Override

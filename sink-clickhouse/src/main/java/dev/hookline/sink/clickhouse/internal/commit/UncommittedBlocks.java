@@ -12,13 +12,12 @@ import org.apache.flink.api.common.JobID;
 import org.apache.flink.api.connector.sink2.InitContext;
 
 /**
- * The blocks of one subtask that are sealed and not committed yet. The writer uses their size to
- * slow down the stream, and both tasks use them for metrics. Which blocks are sent depends on
- * Flink's state alone.
+ * Tracks the blocks of one subtask that are sealed but not committed yet. It serves only throttling
+ * and metrics: Flink's state alone decides which blocks are sent.
  *
- * <p>Flink does not tell a writer when its blocks are committed. But writer and committer of a
- * subtask usually run in the same JVM, and there they share this object. If the committer runs
- * elsewhere, blocks are removed when they are handed over.
+ * <p>Flink does not notify a writer when its blocks are committed. But writer and committer of a
+ * subtask usually run in the same JVM, where they share this object. If the committer runs
+ * elsewhere, blocks are removed when the writer emits them.
  *
  * <p>Thread-safe.
  */
@@ -34,7 +33,7 @@ public final class UncommittedBlocks {
    */
   public record Key(UUID sinkId, JobID job, int subtask, int subtasks, int attempt) {
 
-    /** The key of the task with that context. */
+    /** Returns the key of the task with this context. */
     public static Key of(UUID sinkId, InitContext context) {
       return new Key(
           sinkId,
@@ -50,14 +49,17 @@ public final class UncommittedBlocks {
   private final Key key;
   private final Map<BlockToken, Entry> blocks = new LinkedHashMap<>();
   private long bytes;
-  private int owners;
+  private int references;
   private boolean hasCommitter;
 
   private UncommittedBlocks(Key key) {
     this.key = key;
   }
 
-  /** For a writer, which must {@linkplain #release() release} it. Starts without blocks. */
+  /**
+   * Acquires the writer's instance, initially empty. The writer must {@linkplain #release()
+   * release} it.
+   */
   public static UncommittedBlocks ofWriter(Key key) {
     UncommittedBlocks shared = acquire(key, false);
     // After a JobManager failover attempts are numbered from 0 again, so an old attempt that is
@@ -66,7 +68,7 @@ public final class UncommittedBlocks {
     return shared;
   }
 
-  /** For a committer, which must {@linkplain #release() release} it. */
+  /** Acquires the committer's instance. The committer must {@linkplain #release() release} it. */
   public static UncommittedBlocks ofCommitter(Key key) {
     return acquire(key, true);
   }
@@ -74,7 +76,7 @@ public final class UncommittedBlocks {
   private static UncommittedBlocks acquire(Key key, boolean committer) {
     synchronized (SHARED) {
       UncommittedBlocks shared = SHARED.computeIfAbsent(key, UncommittedBlocks::new);
-      shared.owners++;
+      shared.references++;
       synchronized (shared) {
         shared.hasCommitter |= committer;
       }
@@ -82,11 +84,11 @@ public final class UncommittedBlocks {
     }
   }
 
-  /** Ends the use by a writer or committer. After the last one the object is removed. */
+  /** Releases one reference. The last release unregisters the instance. */
   public void release() {
     synchronized (SHARED) {
-      owners--;
-      if (owners == 0) {
+      references--;
+      if (references == 0) {
         SHARED.remove(key, this);
       }
     }
@@ -98,8 +100,8 @@ public final class UncommittedBlocks {
     bytes += block.frame().length;
   }
 
-  /** The writer has handed over all blocks to the committer. */
-  public synchronized void handedOver() {
+  /** Records that the writer has emitted all blocks to the committer. */
+  public synchronized void emitted() {
     if (!hasCommitter) {
       clear();
     }

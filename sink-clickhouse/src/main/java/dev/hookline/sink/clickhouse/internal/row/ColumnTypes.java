@@ -17,7 +17,8 @@ public final class ColumnTypes {
   private static final String SUPPORTED =
       "Int8 to Int256, UInt8 to UInt256, Float32, Float64, Decimal(p, s), Bool, String,"
           + " FixedString(n), Date, Date32, DateTime, DateTime64(p, 'zone'), Enum8('a' = 1, …),"
-          + " Enum16(…), UUID, IPv4, IPv6, JSON, LowCardinality(T), Nullable(T), Array(T), Map(K, V),"
+          + " Enum16(…), UUID, IPv4, IPv6, JSON, LowCardinality(T), Nullable(T), Array(T),"
+          + " Map(K, V),"
           + " Tuple(…), Nested(…)";
   private static final Pattern INTEGER = Pattern.compile("(U?)Int(8|16|32|64|128|256)");
   private static final Pattern SIZED_DECIMAL = Pattern.compile("Decimal(32|64|128|256)");
@@ -32,100 +33,100 @@ public final class ColumnTypes {
   private ColumnTypes() {}
 
   /**
-   * A type in the server's spelling.
+   * Returns a type in the server's notation.
    *
    * @throws IllegalArgumentException if the type is malformed or not supported
    */
   public static String canonical(String type) {
-    String text = spelled(type);
-    codec(text, new RowBuffer());
-    return text;
+    String canonical = normalized(type);
+    codec(canonical, new RowBuffer());
+    return canonical;
   }
 
   /** Whether a column has the type JSON or contains it. */
-  public static boolean holdsJson(TableSchema schema) {
-    return schema.columns().stream().anyMatch(column -> holdsJson(column.type()));
+  public static boolean containsJson(TableSchema schema) {
+    return schema.columns().stream().anyMatch(column -> containsJson(column.type()));
   }
 
-  private static boolean holdsJson(String type) {
-    ParsedType text = ParsedType.parse(type);
-    if (text.name().equals("JSON")) {
+  private static boolean containsJson(String type) {
+    ParsedType parsed = ParsedType.parse(type);
+    if (parsed.name().equals("JSON")) {
       return true;
     }
-    return switch (text.name()) {
-      case "Array", "Map" -> text.arguments().stream().anyMatch(ColumnTypes::holdsJson);
+    return switch (parsed.name()) {
+      case "Array", "Map" -> parsed.arguments().stream().anyMatch(ColumnTypes::containsJson);
       case "Tuple", "Nested" ->
-          text.arguments().stream()
-              .anyMatch(argument -> holdsJson(ParsedType.element(argument).type()));
+          parsed.arguments().stream()
+              .anyMatch(argument -> containsJson(ParsedType.element(argument).type()));
       default -> false;
     };
   }
 
-  /** A type in the server's spelling, without a check that it is supported. */
-  static String spelled(String type) {
-    ParsedType text = ParsedType.parse(type);
-    Matcher sized = SIZED_DECIMAL.matcher(text.name());
-    if (sized.matches() && text.arguments().size() == 1) {
-      return "Decimal(%d, %s)".formatted(DIGITS.get(sized.group(1)), text.arguments().get(0));
+  /** Returns a type in the server's notation, without checking that it is supported. */
+  static String normalized(String type) {
+    ParsedType parsed = ParsedType.parse(type);
+    Matcher sized = SIZED_DECIMAL.matcher(parsed.name());
+    if (sized.matches() && parsed.arguments().size() == 1) {
+      return "Decimal(%d, %s)".formatted(DIGITS.get(sized.group(1)), parsed.arguments().get(0));
     }
-    if (text.name().equals("Decimal") && text.arguments().size() == 1) {
-      return "Decimal(%s, 0)".formatted(text.arguments().get(0));
+    if (parsed.name().equals("Decimal") && parsed.arguments().size() == 1) {
+      return "Decimal(%s, 0)".formatted(parsed.arguments().get(0));
     }
-    if (ENUMS.contains(text.name())) {
-      return sorted(text);
+    if (ENUMS.contains(parsed.name())) {
+      return sorted(parsed);
     }
-    return text.canonical();
+    return parsed.canonical();
   }
 
   /** The server sorts an enum's values by their numbers. */
-  private static String sorted(ParsedType text) {
-    List<String> values = ParsedType.parse(text.canonical()).arguments();
+  private static String sorted(ParsedType parsed) {
+    List<String> values = ParsedType.parse(parsed.canonical()).arguments();
     if (!values.stream().allMatch(value -> ENUM_VALUE.matcher(value).matches())) {
-      return text.canonical();
+      return parsed.canonical();
     }
     return values.stream()
         .sorted(Comparator.comparingLong(ColumnTypes::enumNumber))
-        .collect(Collectors.joining(", ", text.name() + "(", ")"));
+        .collect(Collectors.joining(", ", parsed.name() + "(", ")"));
   }
 
   private static long enumNumber(String value) {
     return Long.parseLong(value.substring(value.lastIndexOf(' ') + 1));
   }
 
-  /** The codec of a type, for a serialiser that writes to {@code row}. */
+  /** Returns the codec of a type, for a serializer that writes to {@code row}. */
   static ValueCodec codec(String type, RowBuffer row) {
-    ParsedType text = ParsedType.parse(type);
-    return switch (text.name()) {
-      case "Nullable" -> nullable(text, row);
+    ParsedType parsed = ParsedType.parse(type);
+    return switch (parsed.name()) {
+      case "Nullable" -> nullable(parsed, row);
       // LowCardinality changes the storage, not the format.
-      case "LowCardinality" -> lowCardinality(text, row);
-      case "Array" -> new CompositeCodecs.ArrayCodec(codec(argument(text, 0, 1), row), row);
-      case "Map" -> map(text, row);
-      case "Tuple" -> tuple(text, row);
+      case "LowCardinality" -> lowCardinality(parsed, row);
+      case "Array" -> new CompositeCodecs.ArrayCodec(codec(argument(parsed, 0, 1), row), row);
+      case "Map" -> map(parsed, row);
+      case "Tuple" -> tuple(parsed, row);
       // An array of tuples. With flatten_nested = 1 the table has other columns instead.
-      case "Nested" -> new CompositeCodecs.ArrayCodec(tuple(text, row), row);
-      default -> text.arguments().isEmpty() ? plain(text, row) : withArguments(text, row);
+      case "Nested" -> new CompositeCodecs.ArrayCodec(tuple(parsed, row), row);
+      default -> parsed.arguments().isEmpty() ? plain(parsed, row) : withArguments(parsed, row);
     };
   }
 
-  private static ValueCodec nullable(ParsedType text, RowBuffer row) {
-    String inner = argument(text, 0, 1);
-    refuseInside(
-        text,
+  private static ValueCodec nullable(ParsedType parsed, RowBuffer row) {
+    String inner = argument(parsed, 0, 1);
+    rejectNested(
+        parsed,
         inner,
         List.of("Nullable", "Array", "Map", "Tuple", "Nested", "LowCardinality", "JSON"));
     return new CompositeCodecs.NullableCodec(codec(inner, row));
   }
 
-  private static ValueCodec lowCardinality(ParsedType text, RowBuffer row) {
-    String inner = argument(text, 0, 1);
-    ParsedType innerText = ParsedType.parse(inner);
+  private static ValueCodec lowCardinality(ParsedType parsed, RowBuffer row) {
+    String inner = argument(parsed, 0, 1);
+    ParsedType innerType = ParsedType.parse(inner);
     String bare =
-        innerText.name().equals("Nullable") && innerText.arguments().size() == 1
-            ? innerText.arguments().get(0)
+        innerType.name().equals("Nullable") && innerType.arguments().size() == 1
+            ? innerType.arguments().get(0)
             : inner;
-    refuseInside(
-        text,
+    rejectNested(
+        parsed,
         bare,
         List.of(
             "LowCardinality",
@@ -141,31 +142,31 @@ public final class ColumnTypes {
     return codec(inner, row);
   }
 
-  private static ValueCodec map(ParsedType text, RowBuffer row) {
-    String key = argument(text, 0, 2);
-    refuseInside(text, key, List.of("Nullable"));
-    return new CompositeCodecs.MapCodec(codec(key, row), codec(argument(text, 1, 2), row), row);
+  private static ValueCodec map(ParsedType parsed, RowBuffer row) {
+    String key = argument(parsed, 0, 2);
+    rejectNested(parsed, key, List.of("Nullable"));
+    return new CompositeCodecs.MapCodec(codec(key, row), codec(argument(parsed, 1, 2), row), row);
   }
 
-  private static ValueCodec tuple(ParsedType text, RowBuffer row) {
-    if (text.arguments().isEmpty()) {
-      throw new IllegalArgumentException("type " + text.name() + " needs at least one element");
+  private static ValueCodec tuple(ParsedType parsed, RowBuffer row) {
+    if (parsed.arguments().isEmpty()) {
+      throw new IllegalArgumentException("type " + parsed.name() + " needs at least one element");
     }
     return new CompositeCodecs.TupleCodec(
-        text.arguments().stream()
+        parsed.arguments().stream()
             .map(argument -> codec(ParsedType.element(argument).type(), row))
             .toList());
   }
 
-  private static void refuseInside(ParsedType outer, String inner, List<String> names) {
+  private static void rejectNested(ParsedType outer, String inner, List<String> names) {
     if (names.contains(ParsedType.parse(inner).name())) {
       throw new IllegalArgumentException(
           "type " + outer.canonical() + ": ClickHouse has no " + outer.name() + " of " + inner);
     }
   }
 
-  private static ValueCodec plain(ParsedType text, RowBuffer row) {
-    Matcher integer = INTEGER.matcher(text.name());
+  private static ValueCodec plain(ParsedType parsed, RowBuffer row) {
+    Matcher integer = INTEGER.matcher(parsed.name());
     if (integer.matches()) {
       int bits = Integer.parseInt(integer.group(2));
       boolean signed = integer.group(1).isEmpty();
@@ -173,7 +174,7 @@ public final class ColumnTypes {
           ? new NumberCodecs.WideIntegerCodec(bits, signed)
           : new IntegerCodec(row, bits, signed);
     }
-    return switch (text.name()) {
+    return switch (parsed.name()) {
       case "String" -> new TextCodecs.StringCodec(row);
       case "Float32" -> new NumberCodecs.Float32Codec();
       case "Float64" -> new NumberCodecs.Float64Codec();
@@ -185,54 +186,54 @@ public final class ColumnTypes {
       case "IPv4" -> new AddressCodecs.Ipv4Codec();
       case "IPv6" -> new AddressCodecs.Ipv6Codec();
       case "JSON" -> new TextCodecs.JsonCodec();
-      default -> throw unsupported(text);
+      default -> throw unsupported(parsed);
     };
   }
 
-  private static ValueCodec withArguments(ParsedType text, RowBuffer row) {
-    return switch (text.name()) {
-      case "FixedString" -> fixedString(text);
-      case "Decimal" -> decimal(text);
-      case "DateTime" -> dateTime(text);
-      case "DateTime64" -> dateTime64(text, row);
-      case "Enum8" -> enumeration(text, false);
-      case "Enum16" -> enumeration(text, true);
-      case "JSON" -> json(text);
-      default -> throw unsupported(text);
+  private static ValueCodec withArguments(ParsedType parsed, RowBuffer row) {
+    return switch (parsed.name()) {
+      case "FixedString" -> fixedString(parsed);
+      case "Decimal" -> decimal(parsed);
+      case "DateTime" -> dateTime(parsed);
+      case "DateTime64" -> dateTime64(parsed, row);
+      case "Enum8" -> enumeration(parsed, false);
+      case "Enum16" -> enumeration(parsed, true);
+      case "JSON" -> json(parsed);
+      default -> throw unsupported(parsed);
     };
   }
 
-  private static ValueCodec fixedString(ParsedType text) {
-    int length = number(text, argument(text, 0, 1), 1, MAX_FIXED_STRING, "a number of bytes");
+  private static ValueCodec fixedString(ParsedType parsed) {
+    int length = number(parsed, argument(parsed, 0, 1), 1, MAX_FIXED_STRING, "a number of bytes");
     return new TextCodecs.FixedStringCodec(length);
   }
 
-  private static ValueCodec decimal(ParsedType text) {
-    int precision = number(text, argument(text, 0, 2), 1, 76, "a precision");
-    int scale = number(text, argument(text, 1, 2), 0, precision, "a scale");
+  private static ValueCodec decimal(ParsedType parsed) {
+    int precision = number(parsed, argument(parsed, 0, 2), 1, 76, "a precision");
+    int scale = number(parsed, argument(parsed, 1, 2), 0, precision, "a scale");
     return new NumberCodecs.DecimalCodec(precision, scale);
   }
 
-  private static ValueCodec dateTime(ParsedType text) {
-    zone(text, argument(text, 0, 1));
+  private static ValueCodec dateTime(ParsedType parsed) {
+    zone(parsed, argument(parsed, 0, 1));
     return new TimeCodecs.DateTimeCodec();
   }
 
-  private static ValueCodec dateTime64(ParsedType text, RowBuffer row) {
-    List<String> arguments = text.arguments();
+  private static ValueCodec dateTime64(ParsedType parsed, RowBuffer row) {
+    List<String> arguments = parsed.arguments();
     if (arguments.size() > 2) {
       throw new IllegalArgumentException(
-          "type " + text.canonical() + ": DateTime64 takes a precision and a time zone");
+          "type " + parsed.canonical() + ": DateTime64 takes a precision and a time zone");
     }
-    int precision = number(text, arguments.get(0), 0, 9, "a precision");
+    int precision = number(parsed, arguments.get(0), 0, 9, "a precision");
     if (arguments.size() == 2) {
-      zone(text, arguments.get(1));
+      zone(parsed, arguments.get(1));
     }
     return new DateTime64Codec(row, precision);
   }
 
-  /** Checks a time zone, because the server would refuse an unknown one. */
-  private static void zone(ParsedType text, String quoted) {
+  /** Checks a time zone, because the server would reject an unknown one. */
+  private static void zone(ParsedType parsed, String quoted) {
     try {
       if (quoted.length() > 2 && quoted.startsWith("'") && quoted.endsWith("'")) {
         ZoneId.of(quoted.substring(1, quoted.length() - 1));
@@ -240,18 +241,18 @@ public final class ColumnTypes {
       }
     } catch (DateTimeException e) {
       throw new IllegalArgumentException(
-          "type " + text.canonical() + ": " + quoted + " is not a time zone", e);
+          "type " + parsed.canonical() + ": " + quoted + " is not a time zone", e);
     }
     throw new IllegalArgumentException(
-        "type " + text.canonical() + ": quote its time zone, such as 'UTC'");
+        "type " + parsed.canonical() + ": quote its time zone, such as 'UTC'");
   }
 
-  private static ValueCodec json(ParsedType text) {
-    for (String argument : ParsedType.parse(text.canonical()).arguments()) {
+  private static ValueCodec json(ParsedType parsed) {
+    for (String argument : ParsedType.parse(parsed.canonical()).arguments()) {
       if (!JSON_LIMIT.matcher(argument).matches()) {
         throw new IllegalArgumentException(
             "type "
-                + text.canonical()
+                + parsed.canonical()
                 + ": the sink does not support '"
                 + argument
                 + "', only max_dynamic_paths and max_dynamic_types");
@@ -260,25 +261,25 @@ public final class ColumnTypes {
     return new TextCodecs.JsonCodec();
   }
 
-  private static ValueCodec enumeration(ParsedType text, boolean wide) {
+  private static ValueCodec enumeration(ParsedType parsed, boolean wide) {
     Map<String, Integer> numbers = new LinkedHashMap<>();
-    for (String argument : ParsedType.parse(text.canonical()).arguments()) {
+    for (String argument : ParsedType.parse(parsed.canonical()).arguments()) {
       Matcher value = ENUM_VALUE.matcher(argument);
       if (!value.matches()) {
         throw new IllegalArgumentException(
-            "type " + text.canonical() + ": write each value as 'name' = number");
+            "type " + parsed.canonical() + ": write each value as 'name' = number");
       }
       int number = Integer.parseInt(value.group(2));
       if (number != (wide ? (short) number : (byte) number)) {
         throw new IllegalArgumentException(
-            "type " + text.canonical() + ": " + number + " does not fit " + text.name());
+            "type " + parsed.canonical() + ": " + number + " does not fit " + parsed.name());
       }
       numbers.put(value.group(1).replaceAll("\\\\(.)", "$1"), number);
     }
     return new ScalarCodecs.EnumCodec(numbers, wide);
   }
 
-  private static int number(ParsedType text, String argument, int min, int max, String what) {
+  private static int number(ParsedType parsed, String argument, int min, int max, String what) {
     if (argument.matches("[0-9]{1,9}")) {
       int number = Integer.parseInt(argument);
       if (number >= min && number <= max) {
@@ -287,19 +288,19 @@ public final class ColumnTypes {
     }
     throw new IllegalArgumentException(
         "type %s: %s needs %s of %d to %d"
-            .formatted(text.canonical(), text.name(), what, min, max));
+            .formatted(parsed.canonical(), parsed.name(), what, min, max));
   }
 
-  private static String argument(ParsedType text, int index, int count) {
-    if (text.arguments().size() != count) {
+  private static String argument(ParsedType parsed, int index, int count) {
+    if (parsed.arguments().size() != count) {
       throw new IllegalArgumentException(
-          "type " + text.canonical() + ": " + text.name() + " takes " + count + " argument(s)");
+          "type " + parsed.canonical() + ": " + parsed.name() + " takes " + count + " argument(s)");
     }
-    return text.arguments().get(index);
+    return parsed.arguments().get(index);
   }
 
-  private static IllegalArgumentException unsupported(ParsedType text) {
+  private static IllegalArgumentException unsupported(ParsedType parsed) {
     return new IllegalArgumentException(
-        "type " + text.canonical() + " is not supported; supported types: " + SUPPORTED);
+        "type " + parsed.canonical() + " is not supported; supported types: " + SUPPORTED);
   }
 }

@@ -1,6 +1,9 @@
 package dev.hookline.sink.clickhouse.internal.row;
 
-/** A value that its column's type cannot hold. The row encoder adds column, value and row. */
+/**
+ * Thrown for a value that is invalid for its column's type. The row encoder adds column, value and
+ * row.
+ */
 final class InvalidValueException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

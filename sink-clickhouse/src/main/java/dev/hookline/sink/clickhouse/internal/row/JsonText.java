@@ -11,7 +11,7 @@ import java.math.BigInteger;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Checks that the server will accept a text as a value of the type JSON. */
+/** Validates that the server will accept a string as a value of type JSON. */
 final class JsonText {
   private static final int MAX_DEPTH = 200;
 
@@ -32,9 +32,9 @@ final class JsonText {
   private JsonText() {}
 
   /**
-   * Checks a text.
+   * Validates a JSON string.
    *
-   * @throws InvalidValueException if the server would refuse it
+   * @throws InvalidValueException if the server would reject it
    */
   static void check(String text) {
     try (JsonParser parser = JSON.createParser(text)) {
@@ -102,7 +102,7 @@ final class JsonText {
           && Character.isLowSurrogate(text.charAt(i + 1))) {
         i++;
       } else if (Character.isSurrogate(c)) {
-        throw new InvalidValueException("it has a text with half a surrogate pair");
+        throw new InvalidValueException("it has a string with an unpaired surrogate");
       }
     }
     return text;

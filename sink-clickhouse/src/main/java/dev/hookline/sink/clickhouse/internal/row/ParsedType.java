@@ -36,7 +36,7 @@ record ParsedType(String name, List<String> arguments) {
     return new ParsedType(trimmed.substring(0, open).strip(), split(inside, trimmed));
   }
 
-  /** The type in the server's spelling. */
+  /** The type in the server's notation. */
   String canonical() {
     if (arguments.isEmpty()) {
       return name;
@@ -53,7 +53,7 @@ record ParsedType(String name, List<String> arguments) {
     if (limit.matches()) {
       return limit.group(1) + "=" + limit.group(2);
     }
-    return isLiteral(argument) ? literal(argument) : ColumnTypes.spelled(argument);
+    return isLiteral(argument) ? literal(argument) : ColumnTypes.normalized(argument);
   }
 
   /** Parses an argument of Tuple or Nested: a type with an optional name. */
@@ -71,8 +71,8 @@ record ParsedType(String name, List<String> arguments) {
    */
   record Element(String name, String type) {
     private String canonical() {
-      String spelled = ColumnTypes.spelled(type);
-      return name.isEmpty() ? spelled : name + " " + spelled;
+      String normalized = ColumnTypes.normalized(type);
+      return name.isEmpty() ? normalized : name + " " + normalized;
     }
   }
 

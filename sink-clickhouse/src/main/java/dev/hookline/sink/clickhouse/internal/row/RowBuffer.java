@@ -7,10 +7,10 @@ import java.util.Objects;
 /** The bytes of one row. The buffer is reused for the next one. */
 public final class RowBuffer extends OutputStream {
   /** After a larger row the buffer shrinks to this size. */
-  private static final int KEPT_CAPACITY = 1 << 20;
+  private static final int MAX_RETAINED_BYTES = 1 << 20;
 
-  /** The longest text whose length fits into one byte. */
-  private static final int SHORT_TEXT = 127;
+  /** The maximum length of a string whose length prefix is one byte. */
+  private static final int MAX_SHORT_STRING = 127;
 
   private byte[] bytes = new byte[4096];
   private int size;
@@ -27,28 +27,28 @@ public final class RowBuffer extends OutputStream {
 
   void clear() {
     size = 0;
-    if (bytes.length > KEPT_CAPACITY) {
-      bytes = new byte[KEPT_CAPACITY];
+    if (bytes.length > MAX_RETAINED_BYTES) {
+      bytes = new byte[MAX_RETAINED_BYTES];
     }
   }
 
   @Override
   public void write(int b) {
-    ensure(1);
+    ensureCapacity(1);
     bytes[size++] = (byte) b;
   }
 
   @Override
   public void write(byte[] source, int offset, int length) {
     Objects.checkFromIndexSize(offset, length, source.length);
-    ensure(length);
+    ensureCapacity(length);
     System.arraycopy(source, offset, bytes, size, length);
     size += length;
   }
 
   /** Writes the lowest {@code width} bytes of a number in little-endian order. */
   void writeLittleEndian(long value, int width) {
-    ensure(width);
+    ensureCapacity(width);
     for (int i = 0; i < width; i++) {
       bytes[size + i] = (byte) (value >>> (8 * i));
     }
@@ -56,16 +56,16 @@ public final class RowBuffer extends OutputStream {
   }
 
   /**
-   * Writes a short ASCII text as a String, without a temporary array.
+   * Writes a short ASCII string without a temporary array.
    *
-   * @return false, with nothing written, if the text is long or not ASCII
+   * @return false, with nothing written, if the string is long or not ASCII
    */
   boolean writeShortAscii(String text) {
     int length = text.length();
-    if (length > SHORT_TEXT) {
+    if (length > MAX_SHORT_STRING) {
       return false;
     }
-    ensure(1 + length);
+    ensureCapacity(1 + length);
     int at = size + 1;
     for (int i = 0; i < length; i++) {
       char c = text.charAt(i);
@@ -79,7 +79,7 @@ public final class RowBuffer extends OutputStream {
     return true;
   }
 
-  private void ensure(int more) {
+  private void ensureCapacity(int more) {
     int needed = Math.addExact(size, more);
     if (needed > bytes.length) {
       bytes = Arrays.copyOf(bytes, Math.max(needed, (int) Math.min(2L * bytes.length, 1 << 30)));

@@ -28,11 +28,11 @@ public final class RowEncoder<T> {
   private final RowMapper<T> mapper;
   private final RowBuffer buffer = new RowBuffer();
   private final RowBinaryFormatSerializer out = new RowBinaryFormatSerializer(buffer);
-  private final Cells cells = new Cells();
+  private final Writer writer = new Writer();
   private Object current;
   private int next;
 
-  /** An encoder for a schema. */
+  /** Creates an encoder for a schema. */
   public RowEncoder(TableSchema schema, RowMapper<T> mapper) {
     this.columns = schema.columns();
     this.codecs =
@@ -53,7 +53,7 @@ public final class RowEncoder<T> {
     next = 0;
     current = value;
     try {
-      mapper.map(value, cells);
+      mapper.map(value, writer);
     } finally {
       current = null;
     }
@@ -70,7 +70,7 @@ public final class RowEncoder<T> {
     return buffer;
   }
 
-  private ValueCodec take(String column) {
+  private ValueCodec nextCodec(String column) {
     if (next >= codecs.length) {
       throw new IllegalStateException(
           "the row mapper set column '" + column + "' after the last one of the schema");
@@ -83,17 +83,18 @@ public final class RowEncoder<T> {
     return codecs[next++];
   }
 
-  private InvalidRowException refused(Object value, InvalidValueException why) {
+  private InvalidRowException invalid(Object value, InvalidValueException failure) {
     Column column = columns.get(next - 1);
-    return new InvalidRowException(column.name(), column.type(), value, why.getMessage(), current);
+    return new InvalidRowException(
+        column.name(), column.type(), value, failure.getMessage(), current);
   }
 
-  private static UncheckedIOException impossible(IOException e) {
+  private static UncheckedIOException unexpected(IOException e) {
     return new UncheckedIOException("a write to memory failed", e);
   }
 
   /** The row that the mapper fills. */
-  private final class Cells implements RowWriter {
+  private final class Writer implements RowWriter {
     @Override
     public RowWriter string(String column, String value) {
       return value(column, value);
@@ -101,26 +102,26 @@ public final class RowEncoder<T> {
 
     @Override
     public RowWriter integer(String column, long value) {
-      ValueCodec codec = take(column);
+      ValueCodec codec = nextCodec(column);
       try {
         codec.writeLong(out, value);
       } catch (InvalidValueException e) {
-        throw refused(value, e);
+        throw invalid(value, e);
       } catch (IOException e) {
-        throw impossible(e);
+        throw unexpected(e);
       }
       return this;
     }
 
     @Override
     public RowWriter float64(String column, double value) {
-      ValueCodec codec = take(column);
+      ValueCodec codec = nextCodec(column);
       try {
         codec.writeDouble(out, value);
       } catch (InvalidValueException e) {
-        throw refused(value, e);
+        throw invalid(value, e);
       } catch (IOException e) {
-        throw impossible(e);
+        throw unexpected(e);
       }
       return this;
     }
@@ -147,26 +148,26 @@ public final class RowEncoder<T> {
 
     @Override
     public RowWriter bool(String column, boolean value) {
-      ValueCodec codec = take(column);
+      ValueCodec codec = nextCodec(column);
       try {
         codec.writeBoolean(out, value);
       } catch (InvalidValueException e) {
-        throw refused(value, e);
+        throw invalid(value, e);
       } catch (IOException e) {
-        throw impossible(e);
+        throw unexpected(e);
       }
       return this;
     }
 
     @Override
     public RowWriter timestampMillis(String column, long epochMillis) {
-      ValueCodec codec = take(column);
+      ValueCodec codec = nextCodec(column);
       try {
         codec.writeEpochMillis(out, epochMillis);
       } catch (InvalidValueException e) {
-        throw refused(epochMillis, e);
+        throw invalid(epochMillis, e);
       } catch (IOException e) {
-        throw impossible(e);
+        throw unexpected(e);
       }
       return this;
     }
@@ -198,13 +199,13 @@ public final class RowEncoder<T> {
 
     @Override
     public RowWriter value(String column, Object value) {
-      ValueCodec codec = take(column);
+      ValueCodec codec = nextCodec(column);
       try {
         codec.write(out, value);
       } catch (InvalidValueException e) {
-        throw refused(value, e);
+        throw invalid(value, e);
       } catch (IOException e) {
-        throw impossible(e);
+        throw unexpected(e);
       }
       return this;
     }

@@ -11,8 +11,8 @@ import org.apache.flink.util.Collector;
 import org.apache.flink.util.OutputTag;
 
 /**
- * Sends rows that the table cannot hold to a side output. It uses the sink's encoder, so both
- * decide alike. The decision depends on the value alone, so it is the same after a restart.
+ * Sends invalid rows to a side output. It uses the sink's encoder, so both agree on what is valid.
+ * The result depends on the value alone, so it is the same after a restart.
  *
  * @param <T> the stream's type
  */
@@ -26,7 +26,7 @@ public final class RowValidation<T> extends ProcessFunction<T, T> {
   private transient RowEncoder<T> encoder;
 
   /**
-   * A validation for one sink.
+   * Creates the validation for one sink.
    *
    * @param maxRowBytes the largest row that fits into a block
    */

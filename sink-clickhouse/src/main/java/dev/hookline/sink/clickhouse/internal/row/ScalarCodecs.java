@@ -12,8 +12,8 @@ final class ScalarCodecs {
   static final class BoolCodec extends ValueCodec {
     @Override
     void write(RowBinaryFormatSerializer out, Object value) throws IOException {
-      if (value instanceof Boolean truth) {
-        out.writeBool(truth);
+      if (value instanceof Boolean bool) {
+        out.writeBool(bool);
       } else {
         throw InvalidValueException.wrongType("true or false", value);
       }

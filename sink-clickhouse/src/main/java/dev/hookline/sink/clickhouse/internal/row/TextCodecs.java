@@ -56,8 +56,8 @@ final class TextCodecs {
   }
 
   /**
-   * Writes a JSON object as text, which the server parses. The text is checked before, because the
-   * server would refuse the whole block.
+   * Writes a JSON object as a string, which the server parses. It is validated first, because the
+   * server would reject the whole block.
    */
   static final class JsonCodec extends ValueCodec {
     @Override

@@ -17,30 +17,29 @@ public record BlockLimits(int maxRows, int maxBytes, int maxOpenPartitions, long
   public static final BlockLimits DEFAULT = of(50_000, 8_000_000);
 
   /**
-   * A block also ends when it has this size in memory, so rows that do not compress stay in small
-   * blocks.
+   * A block is also sealed at this compressed size, so that incompressible rows make small blocks.
    */
-  public static final int COMPRESSED_BYTES = 8_000_000;
+  public static final int MAX_COMPRESSED_BYTES = 8_000_000;
 
-  private static final int OPEN_PARTITIONS = 16;
+  private static final int MAX_OPEN_PARTITIONS = 16;
 
   /** ClickHouse splits an insert of more rows into several blocks. */
-  private static final int SERVER_ROWS = 1_048_449;
+  private static final int SERVER_MAX_ROWS = 1_048_449;
 
   /** ClickHouse splits an insert of more bytes into several blocks. */
-  private static final int SERVER_BYTES = 268_402_944;
+  private static final int SERVER_MAX_BYTES = 268_402_944;
 
-  /** Refuses a block that ClickHouse would split, because its retry would not be exact. */
+  /** Rejects a block that ClickHouse would split, because its retry would not be exact. */
   public BlockLimits {
-    requireBetween("maxBlockRows", maxRows, 1, SERVER_ROWS);
-    requireBetween("maxBlockBytes", maxBytes, 1024, SERVER_BYTES);
+    requireBetween("maxBlockRows", maxRows, 1, SERVER_MAX_ROWS);
+    requireBetween("maxBlockBytes", maxBytes, 1024, SERVER_MAX_BYTES);
     requireBetween("maxOpenPartitions", maxOpenPartitions, 1, 1000);
     requireBetween("maxOpenBytes", maxOpenBytes, maxBytes, Long.MAX_VALUE);
   }
 
-  /** Limits of a block; all open blocks together may hold the bytes of two full ones. */
+  /** Returns limits under which all open blocks together may hold the bytes of two full ones. */
   public static BlockLimits of(int maxRows, int maxBytes) {
-    return new BlockLimits(maxRows, maxBytes, OPEN_PARTITIONS, 2L * maxBytes);
+    return new BlockLimits(maxRows, maxBytes, MAX_OPEN_PARTITIONS, 2L * maxBytes);
   }
 
   private static void requireBetween(String name, long value, long min, long max) {

@@ -8,15 +8,13 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * How to reach the server.
+ * How to connect to the server.
  *
  * @param endpoint http or https, host and port
- * @param user the user that inserts
- * @param password the user's password
- * @param requestTimeout for one request as a whole: connection, body and answer
- * @param serverSettings sent with every insert, beside the sink's own
- * @param caCertificate path of a PEM file with the only certificate to trust; empty to trust those
- *     of the Java platform
+ * @param requestTimeout for a whole request: connect, send and response
+ * @param serverSettings sent with every insert, in addition to the reserved ones
+ * @param caCertificate path of a PEM file with the only certificate to trust; empty to use the
+ *     JVM's trust store
  */
 public record ConnectionSettings(
     URI endpoint,
@@ -27,7 +25,7 @@ public record ConnectionSettings(
     String caCertificate)
     implements Serializable {
 
-  /** Refuses values that cannot work, and server settings that would break the guarantee. */
+  /** Rejects values that cannot work, and server settings that would break the guarantee. */
   public ConnectionSettings {
     Objects.requireNonNull(endpoint, "endpoint is missing: such as http://127.0.0.1:8123");
     Objects.requireNonNull(user, "user is missing");

@@ -10,7 +10,7 @@ import java.util.Objects;
  */
 public record HiddenPassword(String reveal) implements Serializable {
 
-  /** Refuses null. */
+  /** Rejects null. */
   public HiddenPassword {
     Objects.requireNonNull(reveal, "password");
   }

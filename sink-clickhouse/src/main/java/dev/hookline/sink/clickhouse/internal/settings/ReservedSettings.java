@@ -3,9 +3,9 @@ package dev.hookline.sink.clickhouse.internal.settings;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The ClickHouse settings on which the guarantee rests. A user of the sink cannot change them. */
+/** The ClickHouse settings that the delivery guarantee depends on. Users cannot override them. */
 public final class ReservedSettings {
-  /** Sent with an insert if the server has it, which is since 26.2. Older servers refuse it. */
+  /** Sent with an insert if the server has it, which is since 26.2. Older servers reject it. */
   public static final String DEDUPLICATE_INSERT = "deduplicate_insert";
 
   /** Sent if the table has a JSON column, whose values the sink writes as text. */
@@ -15,8 +15,8 @@ public final class ReservedSettings {
       "without it the server does not drop a block that is sent twice";
   private static final String ONE_BLOCK =
       "an insert that is split into several blocks cannot be retried exactly";
-  private static final String COMPLETE = "it could drop rows or columns silently";
-  private static final String ANSWER = "success must mean that the rows are in the table";
+  private static final String NO_SILENT_LOSS = "it could drop rows or columns silently";
+  private static final String SYNCHRONOUS = "success must mean that the rows are in the table";
 
   private static final Map<String, String> SENT =
       Map.ofEntries(
@@ -53,10 +53,10 @@ public final class ReservedSettings {
           Map.entry(DEDUPLICATE_INSERT, DEDUPLICATION),
           Map.entry("deduplicate_blocks_in_dependent_materialized_views", DEDUPLICATION),
           Map.entry("async_insert_deduplicate", DEDUPLICATION),
-          Map.entry("async_insert", ANSWER),
-          Map.entry("wait_for_async_insert", ANSWER),
-          Map.entry("wait_end_of_query", ANSWER),
-          Map.entry("materialized_views_ignore_errors", ANSWER),
+          Map.entry("async_insert", SYNCHRONOUS),
+          Map.entry("wait_for_async_insert", SYNCHRONOUS),
+          Map.entry("wait_end_of_query", SYNCHRONOUS),
+          Map.entry("materialized_views_ignore_errors", SYNCHRONOUS),
           Map.entry("optimize_on_insert", "merging rows inside an insert hides duplicates"),
           Map.entry("max_insert_block_size", ONE_BLOCK),
           Map.entry("max_insert_block_size_rows", ONE_BLOCK),
@@ -67,17 +67,17 @@ public final class ReservedSettings {
           Map.entry("min_insert_block_size_bytes_for_materialized_views", ONE_BLOCK),
           Map.entry("input_format_max_block_size_bytes", ONE_BLOCK),
           Map.entry("use_strict_insert_block_limits", ONE_BLOCK),
-          Map.entry("input_format_skip_unknown_fields", COMPLETE),
-          Map.entry("input_format_with_names_use_header", COMPLETE),
-          Map.entry("input_format_with_types_use_header", COMPLETE),
-          Map.entry("input_format_binary_decode_types_in_binary_format", COMPLETE),
-          Map.entry(JSON_AS_TEXT, COMPLETE),
-          Map.entry("type_json_skip_duplicated_paths", COMPLETE),
-          Map.entry("insert_null_as_default", COMPLETE),
-          Map.entry("timeout_overflow_mode", COMPLETE),
-          Map.entry("group_by_overflow_mode", COMPLETE),
-          Map.entry("input_format_allow_errors_num", COMPLETE),
-          Map.entry("input_format_allow_errors_ratio", COMPLETE),
+          Map.entry("input_format_skip_unknown_fields", NO_SILENT_LOSS),
+          Map.entry("input_format_with_names_use_header", NO_SILENT_LOSS),
+          Map.entry("input_format_with_types_use_header", NO_SILENT_LOSS),
+          Map.entry("input_format_binary_decode_types_in_binary_format", NO_SILENT_LOSS),
+          Map.entry(JSON_AS_TEXT, NO_SILENT_LOSS),
+          Map.entry("type_json_skip_duplicated_paths", NO_SILENT_LOSS),
+          Map.entry("insert_null_as_default", NO_SILENT_LOSS),
+          Map.entry("timeout_overflow_mode", NO_SILENT_LOSS),
+          Map.entry("group_by_overflow_mode", NO_SILENT_LOSS),
+          Map.entry("input_format_allow_errors_num", NO_SILENT_LOSS),
+          Map.entry("input_format_allow_errors_ratio", NO_SILENT_LOSS),
           Map.entry("query", "the sink writes the statement"),
           Map.entry("query_id", "the sink gives each attempt an id"),
           Map.entry("database", "use database()"),
@@ -95,7 +95,7 @@ public final class ReservedSettings {
     return SENT;
   }
 
-  /** Those of {@link #sent()} that keep an insert in one block. */
+  /** The subset of {@link #sent()} that keeps an insert in one block. */
   public static Map<String, String> oneBlock() {
     Map<String, String> settings = new TreeMap<>(SENT);
     settings.keySet().removeIf(name -> !ONE_BLOCK.equals(REASONS.get(name)));
@@ -113,7 +113,7 @@ public final class ReservedSettings {
   }
 
   /**
-   * Checks the settings of a sink's user.
+   * Validates the server settings that a user has configured.
    *
    * @throws IllegalArgumentException naming the first reserved one
    */

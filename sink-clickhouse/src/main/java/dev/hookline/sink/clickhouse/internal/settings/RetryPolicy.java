@@ -7,33 +7,33 @@ import java.util.Objects;
 /**
  * How long and how often to retry.
  *
- * @param budget time that failures may take before the job fails
- * @param firstBackOff the wait before the first retry; doubled before each further one
- * @param maxBackOff the longest wait between two attempts
+ * @param budget total time for retries before the job fails
+ * @param initialBackoff the wait before the first retry; doubles with each retry
+ * @param maxBackoff the maximum wait between two attempts
  */
-public record RetryPolicy(Duration budget, Duration firstBackOff, Duration maxBackOff)
+public record RetryPolicy(Duration budget, Duration initialBackoff, Duration maxBackoff)
     implements Serializable {
 
-  /** A budget of 60 s, and waits from 100 ms to 3 s. */
+  /** A budget of 60 s, and a backoff from 100 ms to 3 s. */
   public static final RetryPolicy DEFAULT =
       new RetryPolicy(Duration.ofSeconds(60), Duration.ofMillis(100), Duration.ofSeconds(3));
 
-  /** Refuses a negative budget and a first wait above the longest. */
+  /** Rejects a negative budget and an initial backoff above the maximum. */
   public RetryPolicy {
     Objects.requireNonNull(budget, "retryBudget");
-    Objects.requireNonNull(firstBackOff, "firstBackOff");
-    Objects.requireNonNull(maxBackOff, "maxBackOff");
+    Objects.requireNonNull(initialBackoff, "initialBackoff");
+    Objects.requireNonNull(maxBackoff, "maxBackoff");
     if (budget.isNegative()) {
       throw new IllegalArgumentException("retryBudget is " + budget + " and must not be negative");
     }
-    if (firstBackOff.toMillis() < 1 || firstBackOff.compareTo(maxBackOff) > 0) {
+    if (initialBackoff.toMillis() < 1 || initialBackoff.compareTo(maxBackoff) > 0) {
       throw new IllegalArgumentException(
-          "firstBackOff is " + firstBackOff + " and must be between 1 ms and " + maxBackOff);
+          "initialBackoff is " + initialBackoff + " and must be between 1 ms and " + maxBackoff);
     }
   }
 
-  /** The default waits with another budget. */
+  /** Returns a policy with this budget and the default backoff. */
   public static RetryPolicy withBudget(Duration budget) {
-    return new RetryPolicy(budget, DEFAULT.firstBackOff(), DEFAULT.maxBackOff());
+    return new RetryPolicy(budget, DEFAULT.initialBackoff(), DEFAULT.maxBackoff());
   }
 }

@@ -6,18 +6,9 @@ import java.time.Duration;
 import java.util.Objects;
 
 /**
- * All settings of a sink, without its functions.
+ * All settings of a sink except its functions. {@code ClickHouseSinkBuilder} describes them.
  *
- * @param connection how to reach the server
- * @param target the table
- * @param deliveryMode the guarantee
- * @param blocks limits of the blocks
- * @param retries how long a block is retried
- * @param flushInterval {@code AT_LEAST_ONCE}: the longest time that a row waits in an open block
- * @param maxUncommittedBytes {@code EXACTLY_ONCE}: compressed bytes of a subtask that are not
- *     committed, before it slows down the stream
- * @param parallelInserts {@code EXACTLY_ONCE}: connections over which a subtask commits
- * @param refusedBlocksFolder where refused blocks are saved; empty to save none
+ * @param rejectedBlocksDirectory empty if rejected blocks are not saved
  */
 public record SinkSettings(
     ConnectionSettings connection,
@@ -28,13 +19,13 @@ public record SinkSettings(
     Duration flushInterval,
     long maxUncommittedBytes,
     int parallelInserts,
-    String refusedBlocksFolder)
+    String rejectedBlocksDirectory)
     implements Serializable {
 
   /** Each parallel insert holds a block in memory, and the server gains nothing from more. */
   private static final int MAX_PARALLEL_INSERTS = 8;
 
-  /** Refuses a missing value and a number out of range. */
+  /** Rejects a missing value and a number out of range. */
   public SinkSettings {
     Objects.requireNonNull(connection, "connection");
     Objects.requireNonNull(target, "target");
@@ -42,8 +33,8 @@ public record SinkSettings(
     Objects.requireNonNull(blocks, "blocks");
     Objects.requireNonNull(retries, "retries");
     Objects.requireNonNull(flushInterval, "flushInterval");
-    Objects.requireNonNull(refusedBlocksFolder, "refusedBlocksFolder");
-    int oneBlock = Math.min(blocks.maxBytes(), BlockLimits.COMPRESSED_BYTES);
+    Objects.requireNonNull(rejectedBlocksDirectory, "rejectedBlocksDirectory");
+    int oneBlock = Math.min(blocks.maxBytes(), BlockLimits.MAX_COMPRESSED_BYTES);
     if (deliveryMode == DeliveryMode.EXACTLY_ONCE && maxUncommittedBytes < oneBlock) {
       throw new IllegalArgumentException(
           "maxUncommittedBytes is %d and must hold one compressed block of %d bytes"

@@ -7,8 +7,6 @@ import java.util.Objects;
 /**
  * The table that the sink writes.
  *
- * @param database its database
- * @param table its name
  * @param schema the columns that the sink writes
  * @param partitionExpression the table's PARTITION BY; empty if it has none
  */
@@ -16,7 +14,7 @@ public record TargetTable(
     String database, String table, TableSchema schema, String partitionExpression)
     implements Serializable {
 
-  /** Refuses a missing value and a name that cannot be quoted. */
+  /** Rejects a missing value and a name that cannot be quoted. */
   public TargetTable {
     requireName("database", database);
     requireName("table", table);

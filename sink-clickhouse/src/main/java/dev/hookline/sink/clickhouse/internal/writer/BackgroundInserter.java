@@ -9,7 +9,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /**
- * Inserts one block at a time in a thread of its own, while the task fills the next. Blocks keep
+ * Inserts one block at a time in a background thread, while the task fills the next. Blocks keep
  * their order.
  *
  * <p>If an insert fails, every later call throws its exception. So blocks are in the table only
@@ -28,7 +28,7 @@ final class BackgroundInserter implements AutoCloseable {
           });
   private Future<?> running;
 
-  /** Owns {@code inserter}. */
+  /** Takes ownership of {@code inserter}. */
   BackgroundInserter(BlockInserter inserter) {
     this.inserter = inserter;
   }
@@ -43,7 +43,7 @@ final class BackgroundInserter implements AutoCloseable {
     running =
         thread.submit(
             () -> {
-              inserter.insert(block, inserter.newRetries());
+              inserter.insert(block, inserter.newRetryBudget());
               return null;
             });
   }

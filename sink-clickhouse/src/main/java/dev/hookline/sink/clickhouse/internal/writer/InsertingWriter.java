@@ -10,28 +10,28 @@ import org.apache.flink.api.common.operators.ProcessingTimeService;
 import org.apache.flink.api.connector.sink2.SinkWriter;
 
 /**
- * Inserts blocks at least once. Before a checkpoint all rows are in the table, so the writer has no
+ * Inserts blocks at least once. All rows are flushed before a checkpoint, so the writer has no
  * state.
  *
- * <p>A full block is inserted in the background, one at a time. While it is, the next one is
- * filled; then the task waits, and so the stream. That bounds the memory. Checkpoints and the flush
+ * <p>One full block is inserted in the background while the next one is filled. If that one is full
+ * too, the task blocks, which causes backpressure and bounds memory. Checkpoints and the flush
  * timer wait until all rows are in the table.
  *
  * @param <T> the stream's type
  */
 final class InsertingWriter<T> implements SinkWriter<T> {
-  private final RowBlocks<T> rows;
+  private final RowBatcher<T> rows;
   private final BackgroundInserter inserter;
   private final WriterMetrics metrics;
   private final ProcessingTimeService timers;
   private final Duration flushInterval;
 
-  /** The flush timer of the waiting rows; null if no row waits. */
+  /** The flush timer; null if no row is buffered. */
   private ScheduledFuture<?> timer;
 
-  /** A writer that owns {@code inserter}. */
+  /** Takes ownership of {@code inserter}. */
   InsertingWriter(
-      RowBlocks<T> rows,
+      RowBatcher<T> rows,
       BlockInserter inserter,
       WriterMetrics metrics,
       ProcessingTimeService timers,

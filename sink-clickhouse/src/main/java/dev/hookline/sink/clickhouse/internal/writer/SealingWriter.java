@@ -8,24 +8,24 @@ import java.util.List;
 import org.apache.flink.api.connector.sink2.CommittingSinkWriter;
 
 /**
- * Seals blocks and hands them over to the committer at each checkpoint.
+ * Seals blocks and emits them to the committer at each checkpoint.
  *
- * <p>The writer has no state. If the task fails, the blocks since the last checkpoint are lost, and
- * their rows are read again and sealed under new tokens.
+ * <p>The writer has no state. If the task fails, the blocks since the last checkpoint are
+ * discarded. Their rows are read again and sealed with new tokens.
  *
  * @param <T> the stream's type
  */
 final class SealingWriter<T> implements CommittingSinkWriter<T, SealedBlock> {
-  private final RowBlocks<T> rows;
+  private final RowBatcher<T> rows;
   private final UncommittedBlocks uncommitted;
   private final Throttle throttle;
   private final WriterMetrics metrics;
   private List<SealedBlock> sealed = new ArrayList<>();
   private boolean closed;
 
-  /** A writer that owns {@code uncommitted}. */
+  /** Takes ownership of {@code uncommitted}. */
   SealingWriter(
-      RowBlocks<T> rows, UncommittedBlocks uncommitted, Throttle throttle, WriterMetrics metrics) {
+      RowBatcher<T> rows, UncommittedBlocks uncommitted, Throttle throttle, WriterMetrics metrics) {
     this.rows = rows;
     this.uncommitted = uncommitted;
     this.throttle = throttle;
@@ -35,7 +35,7 @@ final class SealingWriter<T> implements CommittingSinkWriter<T, SealedBlock> {
   @Override
   public void write(T value, Context context) throws InterruptedException {
     long openBefore = rows.openBytes();
-    long newlySealed = keep(rows.add(value));
+    long newlySealed = buffer(rows.add(value));
     long open = rows.openBytes();
     throttle.pace(Math.max(0, newlySealed + open - openBefore), uncommitted.bytes() + open);
   }
@@ -46,16 +46,16 @@ final class SealingWriter<T> implements CommittingSinkWriter<T, SealedBlock> {
 
   @Override
   public Collection<SealedBlock> prepareCommit() {
-    keep(rows.sealAll());
-    List<SealedBlock> handedOver = sealed;
+    buffer(rows.sealAll());
+    List<SealedBlock> emitted = sealed;
     sealed = new ArrayList<>();
-    uncommitted.handedOver();
+    uncommitted.emitted();
     throttle.checkpoint();
-    return handedOver;
+    return emitted;
   }
 
-  /** Returns the compressed size of the blocks. */
-  private long keep(List<SealedBlock> blocks) {
+  /** Buffers the blocks until the next checkpoint, and returns their compressed size. */
+  private long buffer(List<SealedBlock> blocks) {
     long bytes = 0;
     for (SealedBlock block : blocks) {
       uncommitted.sealed(block);

@@ -1,23 +1,23 @@
 package dev.hookline.sink.clickhouse.internal.writer;
 
-import dev.hookline.sink.clickhouse.internal.client.Time;
+import dev.hookline.sink.clickhouse.internal.client.TimeSource;
 import java.time.Duration;
 import java.util.function.LongConsumer;
 
 /**
- * Slows down the stream while much is uncommitted. It cannot stop the stream until a commit: the
- * commit needs the next barrier, which comes behind the rows.
+ * Slows down the stream as uncommitted bytes approach their limit. It cannot block until a commit,
+ * because the commit needs the next barrier, which is queued behind the rows.
  *
- * <p>The first half of the limit costs no time. Beyond it each row waits for its share of a
- * checkpoint interval, so that the second half lasts one interval, and each further half four times
- * as long as the one before. So a checkpoint holds about the limit. If checkpoints are aborted or
- * commits wait for the server, more and more slowly is added.
+ * <p>Below half the limit there is no delay. Above it each row is delayed in proportion to its
+ * size, so that the second half takes one checkpoint interval to fill. Each further half takes four
+ * times as long as the previous one. So a checkpoint holds about the limit, and the size grows ever
+ * more slowly if checkpoints are aborted or commits are stuck.
  */
 final class Throttle {
-  /** Used until two checkpoints have shown the interval. */
+  /** Used until the interval has been measured between two checkpoints. */
   static final Duration ASSUMED_INTERVAL = Duration.ofSeconds(5);
 
-  /** Checkpoints and savepoints may follow each other at once. */
+  /** A savepoint may follow a checkpoint immediately. */
   static final Duration MIN_INTERVAL = Duration.ofMillis(100);
 
   static final Duration MAX_INTERVAL = Duration.ofSeconds(60);
@@ -26,25 +26,25 @@ final class Throttle {
   private static final int MAX_DOUBLINGS = 10;
   private static final int DOUBLINGS_PER_HALF = 2;
 
-  /** A slow stream may save up this part of an interval, at most. */
-  private static final long SAVED_PART = 20;
+  /** A slow stream may build up a credit of at most the interval divided by this. */
+  private static final long MAX_CREDIT_DIVISOR = 20;
 
   private final long half;
-  private final Time time;
+  private final TimeSource time;
   private final LongConsumer waitedMillis;
   private long intervalNanos = ASSUMED_INTERVAL.toNanos();
   private long lastCheckpoint;
   private boolean sawCheckpoint;
   private long lastCall;
-  private long owedNanos;
+  private long delayNanos;
 
   /**
-   * A throttle for one writer.
+   * Creates a throttle for one writer.
    *
    * @param limit compressed bytes
    * @param waitedMillis called after each wait
    */
-  Throttle(long limit, Time time, LongConsumer waitedMillis) {
+  Throttle(long limit, TimeSource time, LongConsumer waitedMillis) {
     this.half = Math.max(1, limit / 2);
     this.time = time;
     this.waitedMillis = waitedMillis;
@@ -71,19 +71,19 @@ final class Throttle {
   void pace(long added, long uncommitted) throws InterruptedException {
     long now = time.nanoTime();
     // Time since the last row counts as waited.
-    owedNanos = Math.max(-intervalNanos / SAVED_PART, owedNanos - (now - lastCall));
+    delayNanos = Math.max(-intervalNanos / MAX_CREDIT_DIVISOR, delayNanos - (now - lastCall));
     lastCall = now;
     if (uncommitted <= half) {
-      owedNanos = 0;
+      delayNanos = 0;
       return;
     }
     long doublings = DOUBLINGS_PER_HALF * ((uncommitted - half) / half);
-    owedNanos += (added * intervalNanos / half) << Math.min(MAX_DOUBLINGS, doublings);
-    if (owedNanos >= MIN_WAIT_NANOS) {
-      time.sleep(Duration.ofNanos(Math.min(owedNanos, intervalNanos)));
+    delayNanos += (added * intervalNanos / half) << Math.min(MAX_DOUBLINGS, doublings);
+    if (delayNanos >= MIN_WAIT_NANOS) {
+      time.sleep(Duration.ofNanos(Math.min(delayNanos, intervalNanos)));
       long after = time.nanoTime();
       waitedMillis.accept(Duration.ofNanos(after - now).toMillis());
-      owedNanos = 0;
+      delayNanos = 0;
       lastCall = after;
     }
   }

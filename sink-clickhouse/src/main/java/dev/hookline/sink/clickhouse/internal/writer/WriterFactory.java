@@ -9,7 +9,7 @@ import dev.hookline.sink.clickhouse.internal.block.BlockToken;
 import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
 import dev.hookline.sink.clickhouse.internal.check.CheckedConnection;
 import dev.hookline.sink.clickhouse.internal.client.InsertMetrics;
-import dev.hookline.sink.clickhouse.internal.client.Time;
+import dev.hookline.sink.clickhouse.internal.client.TimeSource;
 import dev.hookline.sink.clickhouse.internal.commit.UncommittedBlocks;
 import dev.hookline.sink.clickhouse.internal.row.BlockHeader;
 import dev.hookline.sink.clickhouse.internal.row.RowEncoder;
@@ -40,43 +40,43 @@ public record WriterFactory<T>(
     implements Serializable {
 
   /**
-   * A writer that inserts blocks.
+   * Creates the at-least-once writer, which inserts blocks.
    *
    * @throws IOException if the check fails
    */
-  public SinkWriter<T> inserting(WriterInitContext context) throws IOException {
+  public SinkWriter<T> createInsertingWriter(WriterInitContext context) throws IOException {
     InsertMetrics inserts = new InsertMetrics(context.metricGroup());
     context.metricGroup().setCurrentSendTimeGauge(inserts::lastLatencyMillis);
     return new InsertingWriter<>(
-        rowBlocks(),
-        uninterrupted(() -> CheckedConnection.openInserter(settings, 0, inserts)),
+        rowBatcher(),
+        wrapInterrupt(() -> CheckedConnection.openInserter(settings, 0, inserts)),
         new WriterMetrics(context.metricGroup()),
         context.getProcessingTimeService(),
         settings.flushInterval());
   }
 
   /**
-   * A writer that seals blocks for the committer.
+   * Creates the exactly-once writer, which seals blocks for the committer.
    *
-   * @param sinkId tells the sinks of a job apart
+   * @param sinkId distinguishes the sinks of a job
    * @throws IOException if the check fails
    */
-  public CommittingSinkWriter<T, SealedBlock> sealing(UUID sinkId, WriterInitContext context)
-      throws IOException {
-    uninterrupted(() -> CheckedConnection.open(settings, 0)).close();
+  public CommittingSinkWriter<T, SealedBlock> createSealingWriter(
+      UUID sinkId, WriterInitContext context) throws IOException {
+    wrapInterrupt(() -> CheckedConnection.open(settings, 0)).close();
     WriterMetrics metrics = new WriterMetrics(context.metricGroup());
     UncommittedBlocks uncommitted =
         UncommittedBlocks.ofWriter(UncommittedBlocks.Key.of(sinkId, context));
     WriterMetrics.register(uncommitted, context.metricGroup());
     return new SealingWriter<>(
-        rowBlocks(),
+        rowBatcher(),
         uncommitted,
-        new Throttle(settings.maxUncommittedBytes(), Time.SYSTEM, metrics::backPressure),
+        new Throttle(settings.maxUncommittedBytes(), TimeSource.SYSTEM, metrics::backPressure),
         metrics);
   }
 
   /**
-   * The function that sends invalid rows to the side output.
+   * Creates the function that sends invalid rows to the side output.
    *
    * @throws IllegalStateException if there is no side output
    */
@@ -89,8 +89,8 @@ public record WriterFactory<T>(
         settings.target().schema(), rowMapper, assembler().maxRowBytes(), invalidRows);
   }
 
-  private RowBlocks<T> rowBlocks() {
-    return new RowBlocks<>(
+  private RowBatcher<T> rowBatcher() {
+    return new RowBatcher<>(
         new RowEncoder<>(settings.target().schema(), rowMapper),
         partitionKey,
         assembler(),
@@ -103,14 +103,14 @@ public record WriterFactory<T>(
         BlockHeader.of(schema), settings.blocks(), BlockToken.source(), Clock.systemUTC());
   }
 
-  private interface Opening<C> {
+  private interface Opener<C> {
     C open() throws IOException, InterruptedException;
   }
 
-  /** Flink lets a writer's creation throw no InterruptedException. */
-  private static <C> C uninterrupted(Opening<C> opening) throws IOException {
+  /** Wraps an InterruptedException, which Flink's {@code createWriter} cannot throw. */
+  private static <C> C wrapInterrupt(Opener<C> opener) throws IOException {
     try {
-      return opening.open();
+      return opener.open();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("the task was cancelled while it checked the table", e);

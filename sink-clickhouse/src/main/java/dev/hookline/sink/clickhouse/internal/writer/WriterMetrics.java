@@ -36,7 +36,7 @@ final class WriterMetrics {
     blocks.inc();
   }
 
-  /** Adds time for which the sink stopped the stream. */
+  /** Adds time for which the sink blocked the stream. */
   void backPressure(long millis) {
     backPressure.inc(millis);
   }

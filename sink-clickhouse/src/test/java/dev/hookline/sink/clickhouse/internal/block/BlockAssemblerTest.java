@@ -28,8 +28,8 @@ import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
 
 /**
- * Rows here are eight bytes or longer: the number of the row, the number of its partition, padding;
- * so a block's bytes tell which rows it holds.
+ * Each row consists of its row number, its partition number and padding. So a block's bytes show
+ * which rows it contains.
  */
 class BlockAssemblerTest {
   private static final byte[] HEADER =
@@ -59,7 +59,7 @@ class BlockAssemblerTest {
     Set<BlockToken> tokens = new HashSet<>();
     List<Integer> rows = new ArrayList<>();
     for (SealedBlock block : sealed) {
-      assertThat(tokens.add(block.token())).as("a token of its own").isTrue();
+      assertThat(tokens.add(block.token())).as("a unique token").isTrue();
       assertThat(block.rows()).isBetween(1, maxRows);
       assertThat(block.rawBytes()).isLessThanOrEqualTo(maxBytes);
       List<Integer> ofBlock = rowsOf(block);
@@ -84,7 +84,7 @@ class BlockAssemblerTest {
   }
 
   @Example
-  void refusesARowThatIsLargerThanABlock() {
+  void rejectsARowThatIsLargerThanABlock() {
     BlockAssembler assembler = assembler(new BlockLimits(100, 1024, 2, 1024));
 
     assertThatThrownBy(() -> assembler.add("p", new byte[1024], 1024))
@@ -139,7 +139,7 @@ class BlockAssemblerTest {
   }
 
   @Test
-  void onlyRowsThatCompressMakeALargeBlock() {
+  void incompressibleRowsMakeSmallerBlocks() {
     BlockAssembler large =
         new BlockAssembler(
             new byte[1],

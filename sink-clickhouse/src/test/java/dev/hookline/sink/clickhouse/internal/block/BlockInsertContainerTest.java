@@ -5,7 +5,7 @@ import dev.hookline.devstack.clickhouse.ClickHouseServer;
 import dev.hookline.devstack.container.ContainerExtension;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Sealed blocks in a server on the official image. */
+/** Runs the insert tests against the official ClickHouse image. */
 class BlockInsertContainerTest extends BlockInsertContract {
 
   @RegisterExtension

@@ -15,7 +15,7 @@ import dev.hookline.sink.clickhouse.internal.client.InsertOutcome;
 import dev.hookline.sink.clickhouse.internal.client.InsertOutcome.Failed;
 import dev.hookline.sink.clickhouse.internal.client.InsertOutcome.Written;
 import dev.hookline.sink.clickhouse.internal.client.ServerConnection;
-import dev.hookline.sink.clickhouse.internal.client.VerifiedBlocks;
+import dev.hookline.sink.clickhouse.internal.client.VerifyingInserter;
 import dev.hookline.sink.clickhouse.internal.settings.BlockLimits;
 import dev.hookline.sink.clickhouse.internal.settings.TargetTable;
 import java.util.Collections;
@@ -26,8 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
 /**
- * Sealed blocks in a server: a block counts once, is one part, and outlives what is altered; and
- * one that a server remembers and does not have is brought in all the same.
+ * Inserts sealed blocks into a real server. A block counts once, becomes one part, and survives an
+ * added column. It is also written if the server knows its token but has lost its rows.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class BlockInsertContract {
@@ -37,7 +37,7 @@ abstract class BlockInsertContract {
   private TestServer server;
   private TestTables tables;
 
-  /** The server that the class runs on. */
+  /** Returns the server to test against. */
   protected abstract ClickHouseServer clickHouse();
 
   @BeforeAll
@@ -69,7 +69,7 @@ abstract class BlockInsertContract {
     assertThat(server.number("SELECT sum(c) FROM $db.twice_counts")).isEqualTo(1000);
   }
 
-  /** Equal rows in two blocks are two deliveries of the stream, and not one that came twice. */
+  /** Equal rows in two blocks are separate records of the stream, not duplicates. */
   @Test
   void keepsEqualRowsUnderTwoTokens() throws Exception {
     TargetTable target = tables.create("two_tokens", NUMBERED);
@@ -145,8 +145,8 @@ abstract class BlockInsertContract {
   }
 
   /**
-   * What a server leaves behind that is killed between its deduplication log and the part: the
-   * token without the rows. (A mutation that deletes the rows leaves the same.)
+   * A server that is killed between writing its deduplication log and the part keeps the token
+   * without the rows. The test simulates that with a mutation that deletes the rows.
    */
   @Test
   void writesABlockWhoseTokenIsRememberedWithoutItsRows() throws Exception {
@@ -156,25 +156,25 @@ abstract class BlockInsertContract {
     server.run("ALTER TABLE $db.remembered DELETE WHERE 1 SETTINGS mutations_sync = 1");
     tables.insert(target, block);
     assertThat(server.number("SELECT count() FROM $db.remembered"))
-        .as("answered with success, and dropped")
+        .as("reported as success, but discarded")
         .isZero();
 
     try (ServerConnection connection = server.connection(target)) {
-      VerifiedBlocks blocks =
-          new VerifiedBlocks(connection, (seen, rows) -> {}, block.sealedAtMillis() + 1);
+      VerifyingInserter blocks =
+          new VerifyingInserter(connection, (seen, rows) -> {}, block.sealedAtMillis() + 1);
       assertThat(blocks.insert(block)).isInstanceOf(Failed.class);
       assertThat(blocks.insert(block)).isEqualTo(new Written());
     }
 
     assertThat(server.number("SELECT count() FROM $db.remembered")).isEqualTo(40);
     assertThat(server.text("SELECT toString(any(ingest_block)) FROM $db.remembered"))
-        .as("the rows keep the block's own name")
+        .as("the rows keep the block's original token")
         .isEqualTo(block.token().toString());
   }
 
-  /** The same in a view: what it made of the block is remembered and gone. */
+  /** The same for a view: its target table knows the token but has lost the rows. */
   @Test
-  void fillsAViewThatRemembersABlockWithoutItsRows() throws Exception {
+  void repairsAViewThatRemembersABlockWithoutItsRows() throws Exception {
     TargetTable target = tables.create("half", NUMBERED, "ReplacingMergeTree ORDER BY n");
     String keyed =
         "CREATE TABLE $db.%s (parity UInt8, ingest_block UUID, c UInt64) ENGINE ="
@@ -198,12 +198,12 @@ abstract class BlockInsertContract {
     }
     tables.insert(target, block);
     assertThat(server.number("SELECT count() FROM $db.half_counts" + ofBlock))
-        .as("answered with success, and dropped")
+        .as("reported as success, but discarded")
         .isZero();
 
     try (ServerConnection connection = server.connection(target)) {
-      VerifiedBlocks blocks =
-          new VerifiedBlocks(
+      VerifyingInserter blocks =
+          new VerifyingInserter(
               connection, new ViewRepair(connection, target), block.sealedAtMillis() + 1);
       assertThat(blocks.insert(block)).isEqualTo(new Written());
     }
@@ -212,16 +212,17 @@ abstract class BlockInsertContract {
     assertThat(server.number("SELECT sum(c) FROM $db.half_odd FINAL" + ofBlock)).isEqualTo(20);
     assertThat(server.number("SELECT sum(c) FROM $db.half_counts FINAL")).isEqualTo(48);
     assertThat(server.number("SELECT count() FROM $db.half" + ofBlock))
-        .as("the table is left alone")
+        .as("the table is unchanged")
         .isEqualTo(41);
   }
 
-  /** Such a table has no window, so each insert of a block writes its rows. */
+  /** Such a table has no deduplication window, so each insert of a block writes its rows. */
   @Test
-  void fillsATableOfObjectsThatLacksABlock() throws Exception {
+  void repairsATableOfObjectsThatLacksABlock() throws Exception {
     TargetTable target = tables.create("events", NUMBERED, "ReplacingMergeTree ORDER BY n");
     String versioned =
-        "CREATE TABLE $db.%s (n UInt32, version UInt8) ENGINE = ReplacingMergeTree(version) ORDER BY"
+        "CREATE TABLE $db.%s (n UInt32, version UInt8) ENGINE ="
+            + " ReplacingMergeTree(version) ORDER BY"
             + " n SETTINGS non_replicated_deduplication_window = 0";
     server.run(versioned.formatted("objects"));
     server.run(versioned.formatted("odd_objects"));
@@ -238,8 +239,8 @@ abstract class BlockInsertContract {
     }
 
     try (ServerConnection connection = server.connection(target)) {
-      VerifiedBlocks blocks =
-          new VerifiedBlocks(
+      VerifyingInserter blocks =
+          new VerifyingInserter(
               connection, new ViewRepair(connection, target), block.sealedAtMillis() + 1);
       assertThat(blocks.insert(block)).isEqualTo(new Written());
     }
@@ -253,11 +254,11 @@ abstract class BlockInsertContract {
   }
 
   /**
-   * In pieces it could be cut in its middle, and of a view that has a piece nobody would fill the
-   * rest. The view's own settings are for its SELECT.
+   * An insert of several blocks could fail halfway, and a partly filled view is never repaired. The
+   * view's own settings apply only to its SELECT.
    */
   @Test
-  void fillsAViewWithOneBlockDespiteItsOwnSettings() throws Exception {
+  void repairsAViewWithOneBlockDespiteItsOwnSettings() throws Exception {
     TargetTable target = tables.create("wide", NUMBERED, "ReplacingMergeTree ORDER BY n");
     server.run(
         "CREATE TABLE $db.wide_rows (n UInt32, k UInt8, ingest_block UUID) ENGINE ="
@@ -273,7 +274,7 @@ abstract class BlockInsertContract {
             + " max_insert_threads = 4");
 
     try (ServerConnection connection = server.connection(target)) {
-      new ViewRepair(connection, target).complete(block, block.rows());
+      new ViewRepair(connection, target).repair(block, block.rows());
     }
 
     assertThat(server.number("SELECT uniqExact(n, k) FROM $db.wide_rows")).isEqualTo(15_000);

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Sealed blocks in the engine: the values come out as they went in. */
+/** Values round-trip through a sealed block and the real engine. */
 class BlockValuesTest {
   @RegisterExtension static final DevStackExtension STACK = DevStackExtension.with(Part.CLICKHOUSE);
 
@@ -97,9 +97,9 @@ class BlockValuesTest {
 
   private record Case(String type, Object value, String text) {}
 
-  /** One row a column, read back as text: what the server holds, not what a client makes of it. */
+  /** Reads each column back as a string, so that the client's type mapping cannot hide an error. */
   @Test
-  void everyTypeIsReadBackAtItsLimits() throws Exception {
+  void everyTypeRoundTripsAtItsLimits() throws Exception {
     Column[] columns =
         IntStream.range(0, CASES.size())
             .mapToObj(i -> Column.of("c" + i, CASES.get(i).type()))
@@ -184,7 +184,7 @@ class BlockValuesTest {
     }
   }
 
-  /** Up to 40 characters of any plane, the surrogates left out: alone they are no text. */
+  /** Returns up to 40 random code points. Excludes surrogates, which are invalid when unpaired. */
   private static String text(Random random) {
     StringBuilder text = new StringBuilder();
     for (int i = random.nextInt(40); i > 0; i--) {

@@ -18,7 +18,7 @@ class SealedBlockSerializerTest {
 
   private final SealedBlockSerializer serializer = new SealedBlockSerializer();
 
-  /** A block that some earlier release wrote must be read for ever, so these bytes never change. */
+  /** Blocks from every earlier release must stay readable, so these bytes never change. */
   @Example
   void readsAndWritesTheGoldenBytesOfVersion1() throws IOException {
     SealedBlock block =
@@ -36,7 +36,7 @@ class SealedBlockSerializerTest {
   }
 
   @Property(seed = "1", tries = 100)
-  void readsWhatItWrote(
+  void roundTripsAnyBlock(
       @ForAll long sealedAt, @ForAll @Positive int rows, @ForAll int rawBytes, @ForAll byte[] frame)
       throws IOException {
     SealedBlock block =
@@ -49,18 +49,18 @@ class SealedBlockSerializerTest {
   }
 
   @Example
-  void refusesAChangedByteOfTheFrame() throws IOException {
+  void rejectsAChangedByteOfTheFrame() throws IOException {
     byte[] changed = golden();
     changed[changed.length - 1] ^= 1;
 
     assertThatThrownBy(() -> serializer.deserialize(1, changed))
         .isInstanceOf(IOException.class)
-        .hasMessageContaining("damaged block")
+        .hasMessageContaining("corrupt block")
         .hasMessageContaining(TOKEN.toString());
   }
 
   @Example
-  void refusesAnIncompleteBlock() throws IOException {
+  void rejectsAnIncompleteBlock() throws IOException {
     byte[] golden = golden();
     for (int length = 0; length < golden.length; length++) {
       byte[] cut = Arrays.copyOf(golden, length);
@@ -71,7 +71,7 @@ class SealedBlockSerializerTest {
   }
 
   @Example
-  void refusesAnUnknownVersionAndNamesTheFix() throws IOException {
+  void rejectsAnUnknownVersionAndNamesTheFix() throws IOException {
     byte[] golden = golden();
 
     assertThatThrownBy(() -> serializer.deserialize(2, golden))
@@ -81,7 +81,7 @@ class SealedBlockSerializerTest {
   }
 
   @Example
-  void refusesATokenWithoutATime() {
+  void rejectsATokenWithoutATime() {
     assertThatThrownBy(() -> new BlockToken(new UUID(0, 0))).hasMessageContaining("version 7");
   }
 

@@ -14,7 +14,7 @@ import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Makes sealed blocks, and inserts them without retries. */
+/** Creates sealed blocks, and inserts them without retries. */
 public final class TestBlocks {
   private TestBlocks() {}
 

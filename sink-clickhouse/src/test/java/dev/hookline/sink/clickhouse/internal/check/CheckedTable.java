@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.hookline.sink.clickhouse.DeliveryMode;
-import dev.hookline.sink.clickhouse.TargetRefusedException;
+import dev.hookline.sink.clickhouse.TargetValidationException;
 import dev.hookline.sink.clickhouse.TestServer;
 import dev.hookline.sink.clickhouse.internal.client.ServerConnection;
 import dev.hookline.sink.clickhouse.internal.settings.RetryPolicy;
@@ -28,13 +28,13 @@ record CheckedTable(TestServer server, TargetTable target, DeliveryMode mode) {
 
   /** The problems that the check finds; at least one. */
   List<String> problems() {
-    TargetRefusedException refused =
-        catchThrowableOfType(TargetRefusedException.class, this::check);
-    assertThat(refused).as("the check refuses %s", target).isNotNull();
-    return refused.problems();
+    TargetValidationException rejected =
+        catchThrowableOfType(TargetValidationException.class, this::check);
+    assertThat(rejected).as("the check rejects %s", target).isNotNull();
+    return rejected.problems();
   }
 
-  /** Runs the statement at the end of a problem. */
+  /** Runs the ALTER statement that the error message suggests. */
   static void fix(TestServer server, String problem) {
     assertThat(problem).contains("ALTER TABLE ");
     server.run(problem.substring(problem.indexOf("ALTER TABLE ")));

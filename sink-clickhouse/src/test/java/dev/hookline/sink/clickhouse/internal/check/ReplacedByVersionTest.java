@@ -27,13 +27,14 @@ class ReplacedByVersionTest {
           + " version UInt64) ENGINE = ReplacingMergeTree(version) ";
   private static final String KEY = "ORDER BY (created_at, id)";
 
-  /** As the tables of objects are filled: the payload is parsed once, in a subquery. */
+  /** Like Hookline's views for objects, this one parses the payload once, in a subquery. */
   private static final String VIEW =
       "CREATE MATERIALIZED VIEW $db.fill TO $db.objects AS WITH (text ->"
           + " parseDateTimeBestEffortOrZero(text, 'UTC')) AS time_of SELECT o.id AS id,"
           + " time_of(o.created) AS created_at, time_of(o.updated) AS updated_at,"
           + " toUInt64(updated_at) AS version FROM (SELECT arrayJoin(JSONExtract(payload,"
-          + " 'Array(Tuple(id UInt64, created String, updated String))')) AS o FROM $db.base WHERE id"
+          + " 'Array(Tuple(id UInt64, created String, updated String))')) AS o FROM"
+          + " $db.base WHERE id"
           + " <> '') WHERE o.id > 0";
 
   private TestServer server;
@@ -52,7 +53,7 @@ class ReplacedByVersionTest {
   }
 
   @Test
-  void acceptsAViewThatWritesEachRowByItself() throws Exception {
+  void acceptsARowByRowView() throws Exception {
     server.run(OBJECTS + KEY);
     server.run(VIEW);
 
@@ -76,7 +77,7 @@ class ReplacedByVersionTest {
         "Join | SELECT id, 1 AS version FROM $db.base AS b JOIN $db.other AS o ON o.id = b.id",
         "CreatingSets | SELECT id, 1 AS version FROM $db.base WHERE id IN (SELECT id FROM $db.other)"
       })
-  void refusesAViewThatCombinesRows(String step, String select) {
+  void rejectsAViewThatCombinesRows(String step, String select) {
     server.run("CREATE TABLE $db.other (id String) ENGINE = MergeTree ORDER BY id");
     server.run(
         "CREATE TABLE $db.objects (id String, version UInt64) ENGINE = ReplacingMergeTree(version)"
@@ -93,7 +94,7 @@ class ReplacedByVersionTest {
   }
 
   @Test
-  void refusesATargetWithoutAVersionColumn() {
+  void rejectsATargetWithoutAVersionColumn() {
     server.run(OBJECTS.replace("(version) ", " ") + KEY);
     server.run(VIEW);
 
@@ -105,7 +106,7 @@ class ReplacedByVersionTest {
   }
 
   @Test
-  void refusesATargetWithADeduplicationWindowAndSaysHowToRemoveIt() throws Exception {
+  void rejectsATargetWithADeduplicationWindowAndExplainsHowToRemoveIt() throws Exception {
     server.run(OBJECTS + KEY + " SETTINGS non_replicated_deduplication_window = 100");
     server.run(VIEW);
     check(DeliveryMode.AT_LEAST_ONCE).check();
@@ -114,10 +115,10 @@ class ReplacedByVersionTest {
 
     assertThat(problems)
         .containsExactly(
-            ("target %1$s.objects of view %1$s.fill: non_replicated_deduplication_window is 100, so a"
-                    + " killed server can remember a block without its rows, and drop it when it comes"
-                    + " again: ALTER TABLE %1$s.objects MODIFY SETTING"
-                    + " non_replicated_deduplication_window = 0")
+            ("target %1$s.objects of view %1$s.fill:"
+                    + " non_replicated_deduplication_window is 100, so a killed server can keep"
+                    + " a block's token without its rows, and discard the retry: ALTER TABLE"
+                    + " %1$s.objects MODIFY SETTING non_replicated_deduplication_window = 0")
                 .formatted(server.database()));
     CheckedTable.fix(server, problems.get(0));
     check(DeliveryMode.EXACTLY_ONCE).check();

@@ -34,7 +34,8 @@ class ReplaySafetyTest {
           + " ReplacingMergeTree PARTITION BY toYYYYMM(at) ORDER BY (at, ingest_block)"
           + WINDOW;
   private static final String SAFE_VIEW =
-      "CREATE MATERIALIZED VIEW $db.%s TO $db.hours AS SELECT toStartOfHour(at) AS at, count() AS n,"
+      "CREATE MATERIALIZED VIEW $db.%s TO $db.hours AS SELECT toStartOfHour(at) AS at,"
+          + " count() AS n,"
           + " ingest_block FROM $db.base GROUP BY at, ingest_block";
 
   private TestServer server;
@@ -70,7 +71,7 @@ class ReplaySafetyTest {
   }
 
   @Test
-  void refusesATableThatKeepsDuplicatesInExactlyOnceMode() throws Exception {
+  void rejectsATableThatKeepsDuplicatesInExactlyOnceMode() throws Exception {
     server.run(BASE + "MergeTree PARTITION BY toYYYYMM(at) ORDER BY (id, at)" + WINDOW);
     atLeastOnce().check();
 
@@ -82,7 +83,7 @@ class ReplaySafetyTest {
   }
 
   @Test
-  void refusesATableWithoutASortingKeyInExactlyOnceMode() {
+  void rejectsATableWithoutASortingKeyInExactlyOnceMode() {
     server.run(BASE + "ReplacingMergeTree PARTITION BY toYYYYMM(at) ORDER BY tuple()" + WINDOW);
 
     assertThat(exactlyOnce().problems())
@@ -93,10 +94,11 @@ class ReplaySafetyTest {
 
   /** Such a view counts a block twice that is inserted twice. */
   @Test
-  void refusesANaiveViewAndSaysHowToWriteIt() throws Exception {
+  void rejectsANaiveViewAndExplainsHowToWriteIt() throws Exception {
     server.run(SAFE_BASE);
     server.run(
-        "CREATE TABLE $db.hours (at DateTime('UTC'), n UInt64) ENGINE = SummingMergeTree ORDER BY at"
+        "CREATE TABLE $db.hours (at DateTime('UTC'), n UInt64) ENGINE = SummingMergeTree"
+            + " ORDER BY at"
             + WINDOW);
     server.run(
         "CREATE MATERIALIZED VIEW $db.to_hours TO $db.hours AS SELECT toStartOfHour(at) AS at,"
@@ -122,7 +124,7 @@ class ReplaySafetyTest {
   }
 
   @Test
-  void refusesATargetThatIsNotKeyedByTheBlockOrKeepsDuplicates() {
+  void rejectsATargetThatIsNotKeyedByTheBlockOrKeepsDuplicates() {
     server.run(SAFE_BASE);
     server.run(SAFE_TARGET.replace("ORDER BY (at, ingest_block)", "ORDER BY at"));
     server.run(SAFE_VIEW.formatted("to_hours"));
@@ -155,7 +157,8 @@ class ReplaySafetyTest {
 
     assertThat(problems)
         .containsExactly(
-            ("target %1$s.`odd na\\`me` of view %1$s.`to odd`: non_replicated_deduplication_window is"
+            ("target %1$s.`odd na\\`me` of view %1$s.`to odd`:"
+                    + " non_replicated_deduplication_window is"
                     + " 0, so the server does not drop a block that is sent twice: ALTER TABLE"
                     + " %1$s.`odd na\\`me` MODIFY SETTING non_replicated_deduplication_window ="
                     + " 10000")
@@ -165,7 +168,7 @@ class ReplaySafetyTest {
   }
 
   @Test
-  void refusesATargetOfTheViewsOwnWithoutAWindowInEitherMode() throws Exception {
+  void rejectsAnInnerTargetTableWithoutAWindowInEitherMode() throws Exception {
     server.run(SAFE_BASE);
     server.run(
         "CREATE MATERIALIZED VIEW $db.hours ENGINE = SummingMergeTree ORDER BY at AS SELECT"
@@ -182,7 +185,7 @@ class ReplaySafetyTest {
   }
 
   @Test
-  void refusesATargetWithAnotherPartitionKey() {
+  void rejectsATargetWithAnotherPartitionKey() {
     server.run(SAFE_BASE);
     server.run(SAFE_TARGET.replace("toYYYYMM(at)", "toYYYYMMDD(at)"));
     server.run(SAFE_VIEW.formatted("to_hours"));
@@ -195,11 +198,12 @@ class ReplaySafetyTest {
   }
 
   @Test
-  void refusesATargetWithoutAWindowButFollowsANullTable() {
+  void rejectsATargetWithoutAWindowButFollowsANullTable() {
     server.run(SAFE_BASE);
     server.run("CREATE TABLE $db.memory (id String, ingest_block UUID) ENGINE = Memory");
     server.run(
-        "CREATE TABLE $db.nothing (id String, at DateTime('UTC'), ingest_block UUID) ENGINE = Null");
+        "CREATE TABLE $db.nothing (id String, at DateTime('UTC'), ingest_block UUID)"
+            + " ENGINE = Null");
     server.run("CREATE MATERIALIZED VIEW $db.a TO $db.nothing AS SELECT * FROM $db.base");
     server.run(
         "CREATE MATERIALIZED VIEW $db.b TO $db.memory AS SELECT id, ingest_block FROM $db.nothing");
@@ -222,7 +226,7 @@ class ReplaySafetyTest {
     try (ServerConnection connection = server.connection(exactlyOnce().target())) {
       SystemTables systemTables = new SystemTables(connection);
       TableInfo base = systemTables.table(new TableName(server.database(), "base"));
-      assertThat(systemTables.viewsBehind(base))
+      assertThat(systemTables.dependentViews(base))
           .extracting(view -> view.name().table())
           .containsExactly("one", "two", "three");
     }

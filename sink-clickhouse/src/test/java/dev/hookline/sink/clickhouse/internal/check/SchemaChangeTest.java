@@ -7,7 +7,7 @@ import dev.hookline.devstack.junit.DevStackExtension;
 import dev.hookline.sink.clickhouse.Column;
 import dev.hookline.sink.clickhouse.DeliveryMode;
 import dev.hookline.sink.clickhouse.TableSchema;
-import dev.hookline.sink.clickhouse.TargetRefusedException;
+import dev.hookline.sink.clickhouse.TargetValidationException;
 import dev.hookline.sink.clickhouse.TestServer;
 import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
 import dev.hookline.sink.clickhouse.internal.block.TestBlocks;
@@ -64,7 +64,7 @@ class SchemaChangeTest {
   }
 
   @Test
-  void namesADroppedColumnAndWritesTheBlockOnceItIsBack() throws Exception {
+  void reportsADroppedColumnAndWritesTheBlockOnceItIsBack() throws Exception {
     SealedBlock sealedBefore = block("sealed before");
     server.run("ALTER TABLE $db.t DROP COLUMN size");
 
@@ -82,7 +82,7 @@ class SchemaChangeTest {
   }
 
   @Test
-  void namesBothTypesOfAChangedColumnAndWritesTheBlockOnceItIsRestored() throws Exception {
+  void reportsBothTypesOfAChangedColumnAndWritesTheBlockOnceItIsRestored() throws Exception {
     SealedBlock sealedBefore = block("sealed before");
     server.run("ALTER TABLE $db.t MODIFY COLUMN size String");
 
@@ -98,7 +98,7 @@ class SchemaChangeTest {
   }
 
   @Test
-  void namesADroppedTable() throws Exception {
+  void reportsADroppedTable() throws Exception {
     server.run("DROP TABLE $db.t SYNC");
 
     assertThat(problems(insert(block("x"))))
@@ -109,9 +109,10 @@ class SchemaChangeTest {
 
   /** The table has the block already when its view throws. */
   @Test
-  void namesAThrowingViewAndFillsItOnceItIsFixed() throws Exception {
+  void reportsAThrowingViewAndFillsItOnceItIsFixed() throws Exception {
     server.run(
-        "CREATE TABLE $db.sizes (size UInt8, ingest_block UUID) ENGINE = ReplacingMergeTree ORDER BY"
+        "CREATE TABLE $db.sizes (size UInt8, ingest_block UUID) ENGINE ="
+            + " ReplacingMergeTree ORDER BY"
             + " ingest_block SETTINGS non_replicated_deduplication_window = 100");
     server.run(
         "CREATE MATERIALIZED VIEW $db.v TO $db.sizes AS SELECT throwIf(size = 7) + size AS size,"
@@ -121,7 +122,7 @@ class SchemaChangeTest {
     InsertOutcome outcome = insert(block);
 
     assertThat(outcome).isInstanceOf(Failed.class);
-    assertThat(((Failed) outcome).kind()).isEqualTo(FailureKind.REFUSED_DATA);
+    assertThat(((Failed) outcome).kind()).isEqualTo(FailureKind.DATA_REJECTED);
     assertThat(((Failed) outcome).cause()).hasMessageContaining(server.database() + ".v");
     server.run("ALTER TABLE $db.v MODIFY QUERY SELECT size, ingest_block FROM $db.t");
     assertThat(insert(block)).isEqualTo(new Written());
@@ -129,7 +130,7 @@ class SchemaChangeTest {
     assertThat(server.number("SELECT count() FROM $db.sizes")).isEqualTo(1);
   }
 
-  /** One attempt, with the check after a refusal, as {@link CheckedConnection} does it. */
+  /** Makes one attempt and runs the check after a rejection, like {@link CheckedConnection}. */
   private InsertOutcome insert(SealedBlock block) throws InterruptedException {
     InsertOutcome outcome = TestBlocks.insert(connection, block);
     return outcome instanceof Failed failed ? table.check(connection).explain(failed) : outcome;
@@ -139,9 +140,9 @@ class SchemaChangeTest {
     assertThat(outcome).isInstanceOf(Failed.class);
     Failed failed = (Failed) outcome;
     assertThat(failed.kind().isRetried()).isFalse();
-    assertThat(failed.cause()).isInstanceOf(TargetRefusedException.class);
+    assertThat(failed.cause()).isInstanceOf(TargetValidationException.class);
     assertThat(failed.cause().getCause()).as("the server's exception").isNotNull();
-    return ((TargetRefusedException) failed.cause()).problems();
+    return ((TargetValidationException) failed.cause()).problems();
   }
 
   private String ids() {

@@ -9,7 +9,7 @@ import dev.hookline.devstack.junit.DevStackExtension;
 import dev.hookline.sink.clickhouse.Column;
 import dev.hookline.sink.clickhouse.DeliveryMode;
 import dev.hookline.sink.clickhouse.TableSchema;
-import dev.hookline.sink.clickhouse.TargetRefusedException;
+import dev.hookline.sink.clickhouse.TargetValidationException;
 import dev.hookline.sink.clickhouse.TestServer;
 import dev.hookline.sink.clickhouse.internal.check.ServerInfo.Setting;
 import dev.hookline.sink.clickhouse.internal.client.ServerConnection;
@@ -31,13 +31,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Each problem of a table or a user's profile, and the ALTER in its message. */
+/** Each validation error of a table or a user's profile, and the ALTER in its message. */
 class TargetCheckTest {
   @RegisterExtension static final DevStackExtension STACK = DevStackExtension.with(Part.CLICKHOUSE);
 
   private static final TableSchema SCHEMA =
       TableSchema.of(Column.of("id", "String"), Column.of("at", "DateTime64(3,'UTC')"));
-  private static final Duration LIMIT = Duration.ofMinutes(5);
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
   private static final AtomicInteger TABLES = new AtomicInteger();
 
   private static TestServer server;
@@ -66,7 +66,7 @@ class TargetCheckTest {
   }
 
   @Test
-  void refusesAMissingTable() {
+  void rejectsAMissingTable() {
     assertThat(problems(SCHEMA, ""))
         .singleElement()
         .asString()
@@ -74,7 +74,7 @@ class TargetCheckTest {
   }
 
   @Test
-  void refusesATableWithoutIngestBlock() {
+  void rejectsATableWithoutIngestBlock() {
     create("id String, at DateTime64(3, 'UTC')", "", 5);
 
     assertThat(fixed(SCHEMA, ""))
@@ -85,7 +85,7 @@ class TargetCheckTest {
   }
 
   @Test
-  void refusesAColumnThatIsMissing() {
+  void rejectsAColumnThatIsMissing() {
     create("id String, ingest_block UUID", "", 5);
 
     assertThat(fixed(SCHEMA, ""))
@@ -96,7 +96,7 @@ class TargetCheckTest {
   }
 
   @Test
-  void refusesAColumnOfAnotherType() {
+  void rejectsAColumnOfAnotherType() {
     create("id String, at DateTime64(6, 'UTC'), ingest_block UUID", "", 5);
 
     assertThat(fixed(SCHEMA, ""))
@@ -108,7 +108,7 @@ class TargetCheckTest {
   }
 
   @Test
-  void refusesAColumnThatCannotBeInserted() {
+  void rejectsAColumnThatCannotBeInserted() {
     create("id String, at DateTime64(3, 'UTC') MATERIALIZED now64(3), ingest_block UUID", "", 5);
 
     assertThat(problems(SCHEMA, ""))
@@ -118,7 +118,7 @@ class TargetCheckTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"Memory", "Log", "Null"})
-  void refusesAnEngineWithoutADeduplicationWindow(String engine) {
+  void rejectsAnEngineWithoutADeduplicationWindow(String engine) {
     server.run(
         "CREATE TABLE "
             + name()
@@ -133,7 +133,7 @@ class TargetCheckTest {
   }
 
   @Test
-  void refusesATableWithoutADeduplicationWindow() {
+  void rejectsATableWithoutADeduplicationWindow() {
     create("id String, at DateTime64(3, 'UTC'), ingest_block UUID", "", 0);
 
     assertThat(fixed(SCHEMA, ""))
@@ -145,7 +145,7 @@ class TargetCheckTest {
   }
 
   @Test
-  void refusesAnotherPartitionKeyAndNamesTheRightOne() {
+  void rejectsAnotherPartitionKeyAndReportsTheRightOne() {
     create("id String, at DateTime64(3, 'UTC'), ingest_block UUID", "toYYYYMM(at)", 5);
 
     assertThat(problems(SCHEMA, ""))
@@ -159,7 +159,7 @@ class TargetCheckTest {
   }
 
   @Test
-  void refusesAPartitionKeyForAnUnpartitionedTable() {
+  void rejectsAPartitionKeyForAnUnpartitionedTable() {
     create("id String, at DateTime64(3, 'UTC'), ingest_block UUID", "", 5);
 
     assertThat(problems(SCHEMA, "toYYYYMM(at)"))
@@ -178,23 +178,23 @@ class TargetCheckTest {
         "(toYYYYMM(at), id)    | tuple(toYYYYMM(at), id)",
         "tuple()               | ''"
       })
-  void acceptsAnySpellingOfThePartitionKey(String declared, String told) throws Exception {
+  void acceptsAnyNotationOfThePartitionKey(String declared, String configured) throws Exception {
     create("id String, at DateTime64(3, 'UTC'), ingest_block UUID", declared, 5);
 
-    assertThat(check(SCHEMA, told).version()).isNotEmpty();
+    assertThat(check(SCHEMA, configured).version()).isNotEmpty();
   }
 
   @Test
-  void namesEverythingThatIsWrongAtOnce() {
+  void reportsAllErrorsTogether() {
     create("id UInt8", "", 0);
 
     assertThat(problems(SCHEMA, "id")).hasSize(5);
     assertThatThrownBy(() -> check(SCHEMA, "id"))
-        .hasMessageStartingWith("the sink cannot write table " + name() + ": column 'id'");
+        .hasMessageStartingWith("the sink cannot write to table " + name() + ": column 'id'");
   }
 
   @Test
-  void refusesAnOldServer() {
+  void rejectsAnOldServer() {
     assertThat(problems("25.7.9.1", Map.of()))
         .containsExactly("the server's version is 25.7.9.1: upgrade it to 25.8 or later");
     assertThat(problems("24.12.1.1", Map.of())).hasSize(1);
@@ -204,9 +204,9 @@ class TargetCheckTest {
         .containsExactly("the server's version 'head' is not recognised");
   }
 
-  /** The embedded engine has only a read-only profile, so these are made up. */
+  /** The profiles are constructed by hand, not read from a server. */
   @Test
-  void refusesAProfileThatRestrictsAReservedSetting() {
+  void rejectsAProfileThatRestrictsAReservedSetting() {
     assertThat(problems("26.1.1.1", Map.of("async_insert", new Setting("1", true, "", ""))))
         .containsExactly(
             "the user's profile does not let the sink set 'async_insert' to 0: ALTER SETTINGS"
@@ -235,20 +235,20 @@ class TargetCheckTest {
   }
 
   @Test
-  void refusesAReadOnlyUser() {
+  void rejectsAReadOnlyUser() {
     create("id String, at DateTime64(3, 'UTC'), ingest_block UUID", "", 5);
     ConnectionSettings analyst =
         connection(
             "hookline_analyst", STACK.clickHouse().analystPassword(), STACK.clickHouse().port());
 
     assertThatThrownBy(() -> check(SCHEMA, "", analyst))
-        .isInstanceOf(TargetRefusedException.class)
+        .isInstanceOf(TargetValidationException.class)
         .hasMessageContaining("the user's profile does not let the sink set 'async_insert' to 0")
         .hasMessageContaining("SETTINGS async_insert WRITABLE");
   }
 
   @Test
-  void namesAWrongPasswordAtOnce() {
+  void failsFastOnAWrongPassword() {
     ConnectionSettings wrong = connection("hookline_writer", "wrong", STACK.clickHouse().port());
 
     assertThatThrownBy(() -> check(SCHEMA, "", wrong))
@@ -259,13 +259,13 @@ class TargetCheckTest {
   @Test
   void waitsForAnUnavailableServerWithinTheBudget() {
     ConnectionSettings unavailable = connection("hookline_writer", "x", 1);
-    long begun = System.nanoTime();
+    long started = System.nanoTime();
 
     assertThatThrownBy(() -> check(SCHEMA, "", unavailable, Duration.ofMillis(300)))
         .isInstanceOf(IOException.class)
         .hasMessageContaining(name() + " could not be checked within a retryBudget of 300 ms");
 
-    assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(LIMIT);
+    assertThat(Duration.ofNanos(System.nanoTime() - started)).isLessThan(TIMEOUT);
   }
 
   private String name() {
@@ -285,14 +285,14 @@ class TargetCheckTest {
   }
 
   private List<String> problems(TableSchema schema, String partition) {
-    TargetRefusedException refused =
-        catchThrowableOfType(TargetRefusedException.class, () -> check(schema, partition));
-    assertThat(refused).as("the check refuses").isNotNull();
-    assertThat(refused).hasMessageContaining("table " + name());
-    return refused.problems();
+    TargetValidationException rejected =
+        catchThrowableOfType(TargetValidationException.class, () -> check(schema, partition));
+    assertThat(rejected).as("the check rejects").isNotNull();
+    assertThat(rejected).hasMessageContaining("table " + name());
+    return rejected.problems();
   }
 
-  /** The only problem, after its ALTER has fixed it. */
+  /** Asserts that there is one error and that its ALTER fixes it. Returns the error. */
   private String fixed(TableSchema schema, String partition) {
     List<String> problems = problems(schema, partition);
     assertThat(problems).hasSize(1);
@@ -317,7 +317,7 @@ class TargetCheckTest {
 
   private ServerInfo check(TableSchema schema, String partition, ConnectionSettings connection)
       throws IOException, InterruptedException {
-    return check(schema, partition, connection, LIMIT);
+    return check(schema, partition, connection, TIMEOUT);
   }
 
   private ServerInfo check(

@@ -21,22 +21,22 @@ class FailureClassifierTest {
   @ParameterizedTest
   @ValueSource(
       ints = {3, 107, 159, 164, 202, 203, 209, 210, 236, 241, 242, 252, 285, 319, 425, 999})
-  void retriesWhatMaySucceedLater(int code) {
+  void retriesTransientErrors(int code) {
     assertThat(kind(server(code, 500)).isRetried()).isTrue();
   }
 
   @ParameterizedTest
   @ValueSource(ints = {6, 27, 33, 38, 41, 60, 62, 72, 81, 117, 497})
-  void doesNotRetryWhatCannotSucceed(int code) {
+  void doesNotRetryPermanentErrors(int code) {
     assertThat(kind(server(code, 500)).isRetried()).isFalse();
   }
 
   @Test
   void distinguishesDataFromConfiguration() {
-    assertThat(kind(server(117, 400))).isEqualTo(FailureKind.REFUSED_DATA);
+    assertThat(kind(server(117, 400))).isEqualTo(FailureKind.DATA_REJECTED);
     assertThat(kind(server(60, 404))).isEqualTo(FailureKind.MISCONFIGURED);
     assertThat(kind(server(516, 403))).isEqualTo(FailureKind.MISCONFIGURED);
-    assertThat(kind(new ClientMisconfigurationException("no")))
+    assertThat(kind(new ClientMisconfigurationException("misconfigured")))
         .isEqualTo(FailureKind.MISCONFIGURED);
   }
 
@@ -55,9 +55,9 @@ class FailureClassifierTest {
         .isEqualTo(FailureKind.RETRYABLE);
   }
 
-  /** The client reports a missing answer as a connection that could not be made. */
+  /** The client reports a missing response as a failure to connect. */
   @Test
-  void aMissingAnswerIsAnUnknownOutcome() {
+  void aMissingResponseIsAnUnknownOutcome() {
     assertThat(kind(new ConnectionInitiationException("x", new NoHttpResponseException("gone"))))
         .isEqualTo(FailureKind.OUTCOME_UNKNOWN);
     assertThat(kind(new DataTransferException("x", new SocketTimeoutException("silence"))))

@@ -30,11 +30,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What an attempt sends, how it reads the answer, and that it ends in time. */
+/** What an attempt sends, how it handles the response, and that it times out. */
 class ServerConnectionTest {
   private static final TargetTable TARGET =
       new TargetTable("db", "events", TableSchema.of(Column.of("id", "String")), "");
-  private static final Duration GENEROUS = Duration.ofMinutes(5);
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   private final StubServer server = new StubServer();
   private final SealedBlock block = block(100);
@@ -101,12 +101,12 @@ class ServerConnectionTest {
         .then(StubServer.failure(500, 252))
         .then(StubServer.failure(200, 241))
         // Twice, because the client's HTTP library repeats a request once after a 503.
-        .then(StubServer.answer(503, 0, "busy"))
-        .then(StubServer.answer(503, 0, "busy"))
-        .then(StubServer.cut())
+        .then(StubServer.response(503, 0, "busy"))
+        .then(StubServer.response(503, 0, "busy"))
+        .then(StubServer.closeConnection())
         .then(StubServer.success());
 
-    inserter(Duration.ofMinutes(10), Time.SYSTEM).insert(block);
+    inserter(Duration.ofMinutes(10), TimeSource.SYSTEM).insert(block);
 
     assertThat(server.requests()).hasSize(6);
     assertThat(server.requests())
@@ -137,41 +137,41 @@ class ServerConnectionTest {
   }
 
   @Test
-  void aConnectionCutBeforeTheAnswerIsAnUnknownOutcome() throws Exception {
-    server.then(StubServer.cut());
+  void aConnectionCutBeforeTheResponseIsAnUnknownOutcome() throws Exception {
+    server.then(StubServer.closeConnection());
 
     assertFailed(insert(block), FailureKind.OUTCOME_UNKNOWN, 0);
   }
 
   @Test
-  void aRefusedConnectionIsRetryable() throws Exception {
+  void connectionRefusedIsRetryable() throws Exception {
     server.close();
 
     assertFailed(insert(block), FailureKind.RETRYABLE, 0);
   }
 
   @Test
-  void abortsARequestWithoutAnAnswer() throws Exception {
+  void abortsARequestWithoutAResponse() throws Exception {
     connection = connection(Duration.ofMillis(200));
-    server.then(StubServer.silence());
-    long begun = System.nanoTime();
+    server.then(StubServer.noResponse());
+    long started = System.nanoTime();
 
     assertFailed(insert(block), FailureKind.OUTCOME_UNKNOWN, 0);
 
-    assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(GENEROUS);
+    assertThat(Duration.ofNanos(System.nanoTime() - started)).isLessThan(TIMEOUT);
   }
 
   @Test
-  void abortsAnAnswerThatNeverEnds() throws Exception {
+  void abortsAResponseThatNeverEnds() throws Exception {
     connection = connection(Duration.ofMillis(400));
-    server.then(StubServer.drip());
-    long begun = System.nanoTime();
+    server.then(StubServer.endlessResponse());
+    long started = System.nanoTime();
 
     InsertOutcome outcome = insert(block);
 
     assertFailed(outcome, FailureKind.OUTCOME_UNKNOWN, 0);
     assertThat(((Failed) outcome).cause()).hasMessageContaining("requestTimeout PT0.4S");
-    assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(GENEROUS);
+    assertThat(Duration.ofNanos(System.nanoTime() - started)).isLessThan(TIMEOUT);
   }
 
   /** No read timeout ends such a request: the client writes until the socket's buffers are full. */
@@ -181,19 +181,19 @@ class ServerConnectionTest {
         new SealedBlock(BlockToken.source().get(), 0, 1, 1, new byte[32], new byte[14_000_000]);
     connection = connection(Duration.ofMillis(400));
     server.readNothing();
-    long begun = System.nanoTime();
+    long started = System.nanoTime();
 
     // One more than there are threads, so each attempt must free its thread.
     for (int attempt = 0; attempt < ServerConnection.MAX_THREADS + 1; attempt++) {
       assertFailed(insert(large), FailureKind.OUTCOME_UNKNOWN, 0);
     }
 
-    assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(GENEROUS);
+    assertThat(Duration.ofNanos(System.nanoTime() - started)).isLessThan(TIMEOUT);
   }
 
   @Test
   void aCancelledTaskAbortsTheAttempt() throws Exception {
-    server.then(StubServer.silence());
+    server.then(StubServer.noResponse());
     AtomicReference<Throwable> seen = new AtomicReference<>();
     Thread task =
         new Thread(
@@ -205,26 +205,26 @@ class ServerConnectionTest {
               }
             });
     task.start();
-    await("the request").atMost(GENEROUS).until(() -> !server.requests().isEmpty());
+    await("the request").atMost(TIMEOUT).until(() -> !server.requests().isEmpty());
 
     task.interrupt();
-    task.join(GENEROUS.toMillis());
+    task.join(TIMEOUT.toMillis());
 
     assertThat(seen.get()).isInstanceOf(InterruptedException.class);
   }
 
   @Test
-  void namesBlockTableAndLastFailureWhenTheBudgetIsSpent() {
+  void reportsBlockTableAndLastFailureWhenTheBudgetIsExhausted() {
     for (int i = 0; i < 200; i++) {
       server.then(StubServer.failure(500, 252));
     }
-    FakeTime time = new FakeTime();
+    FakeTimeSource time = new FakeTimeSource();
 
     assertThatThrownBy(() -> inserter(Duration.ofMillis(600), time).insert(block))
         .isInstanceOf(BlockNotWrittenException.class)
         .hasMessageContaining(block.token().toString())
         .hasMessageContaining("was not written into db.events")
-        .hasMessageContaining("retryBudget is spent")
+        .hasMessageContaining("retryBudget is exhausted")
         .hasMessageContaining("RETRYABLE, code 252");
 
     assertThat(time.waited()).isBetween(Duration.ofMillis(500), Duration.ofMillis(600));
@@ -234,21 +234,21 @@ class ServerConnectionTest {
   }
 
   @Test
-  void throwsAtOnceWhenTheServerRefusesTheData() {
+  void failsFastWhenTheServerRejectsTheData() {
     server.then(StubServer.failure(400, 117));
 
-    assertThatThrownBy(() -> inserter(Duration.ofMinutes(10), Time.SYSTEM).insert(block))
+    assertThatThrownBy(() -> inserter(Duration.ofMinutes(10), TimeSource.SYSTEM).insert(block))
         .isInstanceOf(BlockNotWrittenException.class)
-        .hasMessageContaining("REFUSED_DATA, code 117")
+        .hasMessageContaining("DATA_REJECTED, code 117")
         .hasMessageContaining("check the table and its views");
     assertThat(server.requests()).hasSize(1);
   }
 
   @Test
-  void throwsAtOnceWhenSomethingIsMisconfigured() {
+  void failsFastOnAMisconfiguration() {
     server.then(StubServer.failure(404, 60));
 
-    assertThatThrownBy(() -> inserter(Duration.ofMinutes(10), Time.SYSTEM).insert(block))
+    assertThatThrownBy(() -> inserter(Duration.ofMinutes(10), TimeSource.SYSTEM).insert(block))
         .isInstanceOf(BlockNotWrittenException.class)
         .hasMessageContaining("MISCONFIGURED, code 60")
         .hasMessageContaining("fix the table");
@@ -271,16 +271,16 @@ class ServerConnectionTest {
     void insert(SealedBlock toInsert) throws Exception;
   }
 
-  private Inserting inserter(Duration budget, Time time) {
+  private Inserting inserter(Duration budget, TimeSource time) {
     RetryPolicy policy = new RetryPolicy(budget, Duration.ofMillis(20), Duration.ofMillis(100));
     BlockInserter inserter =
         new BlockInserter(
             this::insert,
             TARGET,
-            () -> new Retries(policy, time, () -> 0.5),
-            new RefusedBlocks(""),
+            () -> new RetryBudget(policy, time, () -> 0.5),
+            new RejectedBlockStore(""),
             metrics.inserts());
-    return toInsert -> inserter.insert(toInsert, inserter.newRetries());
+    return toInsert -> inserter.insert(toInsert, inserter.newRetryBudget());
   }
 
   private ServerConnection connection(Duration requestTimeout) {

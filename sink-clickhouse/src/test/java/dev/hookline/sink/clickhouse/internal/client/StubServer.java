@@ -22,30 +22,30 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * Speaks just enough HTTP to give the answers that a sound ClickHouse cannot be made to give: too
- * many parts, 200 with an exception header, silence, a cut. Everything else is tested on the
- * engine.
+ * A minimal HTTP server for responses that a healthy ClickHouse cannot be made to give: too many
+ * parts, 200 with an exception header, no response, a closed connection. Everything else is tested
+ * against the real engine.
  */
 public final class StubServer implements AutoCloseable {
 
-  /** A request as it came: its parameters, its headers in lower case, its body without chunks. */
+  /** A received request, with lower-case header names and a de-chunked body. */
   public record Request(Map<String, String> parameters, Map<String, String> headers, byte[] body) {}
 
-  /** What the server does once it has read head and body. */
-  public interface Answer {
-    void give(Socket socket) throws IOException;
+  /** What the server does after it has read a request. */
+  public interface Response {
+    void send(Socket socket) throws IOException;
   }
 
-  private final ServerSocket listening;
-  private final Queue<Answer> answers = new ConcurrentLinkedQueue<>();
+  private final ServerSocket serverSocket;
+  private final Queue<Response> responses = new ConcurrentLinkedQueue<>();
   private final List<Request> requests = new CopyOnWriteArrayList<>();
   private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
   private volatile boolean readsNothing;
 
-  /** Listens at once. */
+  /** Starts listening on a free port. */
   public StubServer() {
     try {
-      listening = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+      serverSocket = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -54,32 +54,32 @@ public final class StubServer implements AutoCloseable {
 
   /** Such as {@code http://127.0.0.1:18123}. */
   public String endpoint() {
-    return "http://127.0.0.1:" + listening.getLocalPort();
+    return "http://127.0.0.1:" + serverSocket.getLocalPort();
   }
 
-  /** Queues an answer; once all are used up, every request succeeds. */
-  public StubServer then(Answer answer) {
-    answers.add(answer);
+  /** Queues a response. When the queue is empty, every request succeeds. */
+  public StubServer then(Response response) {
+    responses.add(response);
     return this;
   }
 
-  /** From now on connections are accepted and not one byte is read, as by a paused process. */
+  /** Accepts further connections without reading from them, like a paused process. */
   void readNothing() {
     readsNothing = true;
   }
 
-  /** Those that came whole. */
+  /** Returns the requests that were received completely. */
   public List<Request> requests() {
     return requests;
   }
 
   /** 200 without a body. */
-  public static Answer success() {
-    return answer(200, 0, "");
+  public static Response success() {
+    return response(200, 0, "");
   }
 
-  /** An answer word by word; the code goes into the header unless it is 0. */
-  public static Answer answer(int status, int exceptionCode, String body) {
+  /** Returns a response with this status and body. A non-zero code is sent as exception header. */
+  public static Response response(int status, int exceptionCode, String body) {
     return socket -> {
       byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
       StringBuilder head = new StringBuilder("HTTP/1.1 " + status + " Reason\r\n");
@@ -94,23 +94,23 @@ public final class StubServer implements AutoCloseable {
     };
   }
 
-  /** The server's own way to say it. */
-  public static Answer failure(int status, int code) {
-    return answer(status, code, "Code: " + code + ". DB::Exception: as scripted (version 26.7)");
+  /** Returns an error response in ClickHouse's format. */
+  public static Response failure(int status, int code) {
+    return response(status, code, "Code: " + code + ". DB::Exception: as scripted (version 26.7)");
   }
 
-  /** Says nothing and keeps the connection. */
-  static Answer silence() {
+  /** Keeps the connection open without responding. */
+  static Response noResponse() {
     return socket -> {};
   }
 
-  /** Closes the connection without an answer. */
-  static Answer cut() {
+  /** Closes the connection without responding. */
+  static Response closeConnection() {
     return Socket::close;
   }
 
-  /** Sends a byte of the answer every 50 ms, for ever: no silence, and no end either. */
-  static Answer drip() {
+  /** Sends one byte every 50 ms forever, so that no read timeout fires. */
+  static Response endlessResponse() {
     return socket -> {
       OutputStream out = socket.getOutputStream();
       out.write(
@@ -130,9 +130,9 @@ public final class StubServer implements AutoCloseable {
   }
 
   private void accept() {
-    while (!listening.isClosed()) {
+    while (!serverSocket.isClosed()) {
       try {
-        Socket socket = listening.accept();
+        Socket socket = serverSocket.accept();
         sockets.add(socket);
         if (!readsNothing) {
           daemon(() -> serve(socket));
@@ -149,11 +149,11 @@ public final class StubServer implements AutoCloseable {
       String line;
       while ((line = line(in)) != null && !line.isEmpty()) {
         requests.add(read(line, in));
-        Answer answer = answers.poll();
-        (answer == null ? success() : answer).give(socket);
+        Response response = responses.poll();
+        (response == null ? success() : response).send(socket);
       }
     } catch (IOException e) {
-      // The client went away, as some tests have it.
+      // Some tests close the client's connection on purpose.
     }
   }
 
@@ -211,7 +211,7 @@ public final class StubServer implements AutoCloseable {
   @Override
   public void close() {
     try {
-      listening.close();
+      serverSocket.close();
       for (Socket socket : sockets) {
         socket.close();
       }

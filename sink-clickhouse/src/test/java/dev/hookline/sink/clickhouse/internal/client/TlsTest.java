@@ -27,16 +27,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Inserts over TLS, through a forwarder that decrypts for the real engine. */
+/** Inserts over TLS, through a proxy that terminates TLS in front of the real engine. */
 class TlsTest {
   @RegisterExtension static final DevStackExtension STACK = DevStackExtension.with(Part.CLICKHOUSE);
 
   private static final TableSchema SCHEMA = TableSchema.of(Column.of("id", "String"));
 
-  @TempDir static Path folder;
+  @TempDir static Path directory;
 
   private static TestServer server;
-  private static FaultyProxy forwarder;
+  private static FaultyProxy proxy;
   private static ServerCertificate certificate;
   private static ServerCertificate otherName;
 
@@ -46,14 +46,14 @@ class TlsTest {
     server.run(
         "CREATE TABLE $db.t (id String, ingest_block UUID) ENGINE = MergeTree ORDER BY id SETTINGS"
             + " non_replicated_deduplication_window = 10");
-    certificate = ServerCertificate.make(folder, "ip:127.0.0.1");
-    otherName = ServerCertificate.make(folder, "dns:elsewhere.example");
-    forwarder = certificate.proxyTo(STACK.clickHouse().port());
+    certificate = ServerCertificate.make(directory, "ip:127.0.0.1");
+    otherName = ServerCertificate.make(directory, "dns:elsewhere.example");
+    proxy = certificate.proxyTo(STACK.clickHouse().port());
   }
 
   @AfterAll
   static void stop() {
-    forwarder.close();
+    proxy.close();
     server.close();
   }
 
@@ -65,27 +65,27 @@ class TlsTest {
   }
 
   @Test
-  void refusesAnUntrustedServer() throws Exception {
+  void rejectsAnUntrustedServer() throws Exception {
     assertMisconfigured("");
     assertMisconfigured(otherName.certificate().toString());
   }
 
   @Test
-  void refusesACertificateForAnotherName() throws Exception {
+  void rejectsACertificateForAnotherName() throws Exception {
     try (FaultyProxy other = otherName.proxyTo(STACK.clickHouse().port())) {
       assertMisconfigured(otherName.certificate().toString(), other.port());
     }
   }
 
   @Test
-  void namesAMissingCertificateFile() throws Exception {
+  void reportsAMissingCertificateFile() throws Exception {
     QueryFailedException failed = assertMisconfigured("/no/such.pem");
 
     assertThat(failed).hasStackTraceContaining("/no/such.pem");
   }
 
   private static QueryFailedException assertMisconfigured(String caCertificate) throws Exception {
-    return assertMisconfigured(caCertificate, forwarder.port());
+    return assertMisconfigured(caCertificate, proxy.port());
   }
 
   private static QueryFailedException assertMisconfigured(String caCertificate, int port)
@@ -100,7 +100,7 @@ class TlsTest {
   }
 
   private static InsertOutcome insert(String id, String caCertificate) throws Exception {
-    try (ServerConnection connection = connection(caCertificate, forwarder.port())) {
+    try (ServerConnection connection = connection(caCertificate, proxy.port())) {
       return TestBlocks.insert(
           connection, TestBlocks.of(SCHEMA, List.of(id), (value, row) -> row.string("id", value)));
     }

@@ -10,13 +10,13 @@ import dev.hookline.sink.clickhouse.internal.block.BlockToken;
 import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
 import dev.hookline.sink.clickhouse.internal.block.TestBlocks;
 import dev.hookline.sink.clickhouse.internal.client.BlockInserter;
-import dev.hookline.sink.clickhouse.internal.client.FakeTime;
+import dev.hookline.sink.clickhouse.internal.client.FakeTimeSource;
 import dev.hookline.sink.clickhouse.internal.client.RecordedMetrics;
-import dev.hookline.sink.clickhouse.internal.client.RefusedBlocks;
-import dev.hookline.sink.clickhouse.internal.client.Retries;
+import dev.hookline.sink.clickhouse.internal.client.RejectedBlockStore;
+import dev.hookline.sink.clickhouse.internal.client.RetryBudget;
 import dev.hookline.sink.clickhouse.internal.client.ServerConnection;
 import dev.hookline.sink.clickhouse.internal.client.StubServer;
-import dev.hookline.sink.clickhouse.internal.client.Time;
+import dev.hookline.sink.clickhouse.internal.client.TimeSource;
 import dev.hookline.sink.clickhouse.internal.settings.ConnectionSettings;
 import dev.hookline.sink.clickhouse.internal.settings.HiddenPassword;
 import dev.hookline.sink.clickhouse.internal.settings.RetryPolicy;
@@ -33,7 +33,7 @@ import org.apache.flink.api.connector.sink2.Committer.CommitRequest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** The committer's reaction to answers that a healthy server does not give. */
+/** The committer's reaction to responses that a healthy server does not give. */
 class BlockCommitterTest {
   private static final Supplier<BlockToken> TOKENS = BlockToken.source();
   private static final TargetTable TARGET =
@@ -82,11 +82,11 @@ class BlockCommitterTest {
   }
 
   @Test
-  void waitsWithinTheBudgetForAServerThatRefusesForMinutes() throws Exception {
+  void waitsWithinTheBudgetForAServerThatRejectsForMinutes() throws Exception {
     for (int i = 0; i < 120; i++) {
       server.then(StubServer.failure(500, 252));
     }
-    FakeTime time = new FakeTime();
+    FakeTimeSource time = new FakeTimeSource();
     SealedBlock block = block(0);
 
     committer(
@@ -102,7 +102,7 @@ class BlockCommitterTest {
 
   @Test
   void treatsSuccessWithAnExceptionHeaderAsAFailure() throws Exception {
-    server.then(StubServer.answer(200, 319, "Code: 319. DB::Exception: unknown status"));
+    server.then(StubServer.response(200, 319, "Code: 319. DB::Exception: unknown status"));
 
     committer(0).commit(requests(block(0)));
 
@@ -111,7 +111,7 @@ class BlockCommitterTest {
   }
 
   @Test
-  void sendsBlocksInOrderAndStopsAtARefusedOne() {
+  void sendsBlocksInOrderAndStopsAtARejectedOne() {
     SealedBlock first = block(0);
     SealedBlock second = block(0);
     server.then(StubServer.success()).then(StubServer.failure(404, 60));
@@ -139,9 +139,10 @@ class BlockCommitterTest {
       blocks[i] = block(0);
     }
 
-    assertThatThrownBy(() -> committer(fourHundred, new FakeTime(), 0).commit(requests(blocks)))
+    assertThatThrownBy(
+            () -> committer(fourHundred, new FakeTimeSource(), 0).commit(requests(blocks)))
         .isInstanceOf(BlockNotWrittenException.class)
-        .hasMessageContaining("retryBudget is spent");
+        .hasMessageContaining("retryBudget is exhausted");
     assertThat(server.requests()).as("8 waits of 50 ms, and one too many").hasSize(17);
   }
 
@@ -177,17 +178,17 @@ class BlockCommitterTest {
   private BlockCommitter committer(long restoredAt) {
     return committer(
         new RetryPolicy(Duration.ofMinutes(10), Duration.ofMillis(50), Duration.ofMillis(100)),
-        Time.SYSTEM,
+        TimeSource.SYSTEM,
         restoredAt);
   }
 
-  private BlockCommitter committer(RetryPolicy policy, Time time, long restoredAt) {
+  private BlockCommitter committer(RetryPolicy policy, TimeSource time, long restoredAt) {
     BlockInserter inserter =
         new BlockInserter(
             block -> TestBlocks.insert(connection, block),
             TARGET,
-            () -> new Retries(policy, time, () -> 0),
-            new RefusedBlocks(""),
+            () -> new RetryBudget(policy, time, () -> 0),
+            new RejectedBlockStore(""),
             metrics.inserts());
     return new BlockCommitter(
         new ParallelInserter(() -> inserter, 1), metrics.inserts(), uncommitted, restoredAt);

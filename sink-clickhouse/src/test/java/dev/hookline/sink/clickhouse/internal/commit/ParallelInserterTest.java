@@ -14,8 +14,8 @@ import dev.hookline.sink.clickhouse.internal.client.InsertAttempt;
 import dev.hookline.sink.clickhouse.internal.client.InsertOutcome.Failed;
 import dev.hookline.sink.clickhouse.internal.client.InsertOutcome.Written;
 import dev.hookline.sink.clickhouse.internal.client.RecordedMetrics;
-import dev.hookline.sink.clickhouse.internal.client.RefusedBlocks;
-import dev.hookline.sink.clickhouse.internal.client.Retries;
+import dev.hookline.sink.clickhouse.internal.client.RejectedBlockStore;
+import dev.hookline.sink.clickhouse.internal.client.RetryBudget;
 import dev.hookline.sink.clickhouse.internal.settings.RetryPolicy;
 import dev.hookline.sink.clickhouse.internal.settings.TargetTable;
 import java.io.IOException;
@@ -38,7 +38,7 @@ class ParallelInserterTest {
   private static final Supplier<BlockToken> TOKENS = BlockToken.source();
   private static final TargetTable TARGET =
       new TargetTable("db", "t", TableSchema.of(Column.of("n", "UInt8")), "");
-  private static final long LIMIT_SECONDS = 300;
+  private static final long TIMEOUT_SECONDS = 300;
 
   private final List<SealedBlock> attempted = new CopyOnWriteArrayList<>();
   private final List<SealedBlock> written = new CopyOnWriteArrayList<>();
@@ -51,14 +51,14 @@ class ParallelInserterTest {
 
   @Test
   void insertsTwoBlocksAtTheSameTimeAndEachOnce() throws Exception {
-    CyclicBarrier bothUnderWay = new CyclicBarrier(2);
+    CyclicBarrier bothInFlight = new CyclicBarrier(2);
     List<SealedBlock> blocks = blocks(10);
 
     inserter(
             2,
             block -> {
-              // One block alone would wait for the second until the limit.
-              meet(bothUnderWay);
+              // Times out unless two blocks are inserted concurrently.
+              awaitBarrier(bothInFlight);
               return new Written();
             })
         .insert(blocks, written::add);
@@ -77,9 +77,9 @@ class ParallelInserterTest {
   }
 
   @Test
-  void aRefusedBlockStopsTheOthers() {
+  void aRejectedBlockStopsTheOthers() {
     List<SealedBlock> blocks = blocks(50);
-    AtomicReference<Thread> refuser = new AtomicReference<>();
+    AtomicReference<Thread> rejectingThread = new AtomicReference<>();
 
     assertThatThrownBy(
             () ->
@@ -88,11 +88,11 @@ class ParallelInserterTest {
                         block -> {
                           if (block.token().equals(blocks.get(0).token())) {
                             awaitAttempts(2);
-                            refuser.set(Thread.currentThread());
+                            rejectingThread.set(Thread.currentThread());
                             return new Failed(
                                 FailureKind.MISCONFIGURED, 60, new IOException("as scripted"));
                           }
-                          awaitIdle(refuser);
+                          awaitIdle(rejectingThread);
                           return new Written();
                         })
                     .insert(blocks, written::add))
@@ -149,8 +149,8 @@ class ParallelInserterTest {
           return target.insert(block);
         },
         TARGET,
-        () -> new Retries(RetryPolicy.DEFAULT),
-        new RefusedBlocks(""),
+        () -> new RetryBudget(RetryPolicy.DEFAULT),
+        new RejectedBlockStore(""),
         new RecordedMetrics().inserts());
   }
 
@@ -162,9 +162,9 @@ class ParallelInserterTest {
     return blocks;
   }
 
-  private static void meet(CyclicBarrier barrier) throws InterruptedException {
+  private static void awaitBarrier(CyclicBarrier barrier) throws InterruptedException {
     try {
-      barrier.await(LIMIT_SECONDS, TimeUnit.SECONDS);
+      barrier.await(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (BrokenBarrierException | TimeoutException e) {
       throw new AssertionError("no other block was inserted at the same time", e);
     }
@@ -172,18 +172,18 @@ class ParallelInserterTest {
 
   private void awaitAttempts(int blocks) {
     Awaitility.await(blocks + " attempts")
-        .atMost(Duration.ofSeconds(LIMIT_SECONDS))
+        .atMost(Duration.ofSeconds(TIMEOUT_SECONDS))
         .until(() -> attempted.size() >= blocks);
   }
 
-  /** Waits until the thread of the refused block has ended its work. */
+  /** Waits until the thread of the rejected block has ended its work. */
   private static void awaitIdle(AtomicReference<Thread> thread) {
-    Awaitility.await("the end of the refused insert")
-        .atMost(Duration.ofSeconds(LIMIT_SECONDS))
+    Awaitility.await("the end of the rejected insert")
+        .atMost(Duration.ofSeconds(TIMEOUT_SECONDS))
         .until(() -> thread.get() != null && thread.get().getState() == Thread.State.WAITING);
   }
 
   private static void await(CountDownLatch latch) throws InterruptedException {
-    assertThat(latch.await(LIMIT_SECONDS, TimeUnit.SECONDS)).isTrue();
+    assertThat(latch.await(TIMEOUT_SECONDS, TimeUnit.SECONDS)).isTrue();
   }
 }

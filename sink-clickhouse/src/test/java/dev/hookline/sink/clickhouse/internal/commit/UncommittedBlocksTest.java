@@ -22,9 +22,9 @@ class UncommittedBlocksTest {
     SealedBlock first = block(10, 1000);
     SealedBlock second = block(20, 2000);
     writer.sealed(first);
-    writer.handedOver();
+    writer.emitted();
     writer.sealed(second);
-    writer.handedOver();
+    writer.emitted();
     assertThat(writer.bytes()).as("the first checkpoint was aborted").isEqualTo(30);
     assertThat(writer.oldestSealedAtMillis()).hasValue(1000);
 
@@ -46,7 +46,7 @@ class UncommittedBlocksTest {
     writer.sealed(block(10, 1000));
     assertThat(writer.bytes()).isEqualTo(10);
 
-    writer.handedOver();
+    writer.emitted();
 
     assertThat(writer.bytes()).isZero();
     writer.release();
@@ -89,7 +89,7 @@ class UncommittedBlocksTest {
         UncommittedBlocks.ofCommitter(new UncommittedBlocks.Key(key.sinkId(), key.job(), 1, 2, 0));
     writer.sealed(block(10, 1000));
 
-    writer.handedOver();
+    writer.emitted();
 
     assertThat(writer.bytes()).isZero();
     writer.release();

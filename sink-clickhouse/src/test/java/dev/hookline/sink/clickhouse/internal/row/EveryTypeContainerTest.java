@@ -10,22 +10,22 @@ import net.jqwik.api.lifecycle.BeforeContainer;
 import net.jqwik.api.lifecycle.LifecycleContext;
 import net.jqwik.api.lifecycle.SkipExecutionHook;
 
-/** Every type on the official image. */
-@AddLifecycleHook(EveryTypeContainerTest.NeedsTheContainer.class)
+/** Runs the type tests against the official ClickHouse image. */
+@AddLifecycleHook(EveryTypeContainerTest.RequiresContainer.class)
 class EveryTypeContainerTest extends EveryTypeContract {
 
   @BeforeContainer
   static void start() {
-    writeTo((ClickHouseServer) Containers.get(Part.CLICKHOUSE));
+    connect((ClickHouseServer) Containers.get(Part.CLICKHOUSE));
   }
 
   @AfterContainer
   static void stop() {
-    writeToNone();
+    disconnect();
   }
 
-  /** As the extension for JUnit's own tests, which jqwik does not run. */
-  static final class NeedsTheContainer implements SkipExecutionHook {
+  /** Skips the tests if no container is available. jqwik does not run JUnit extensions. */
+  static final class RequiresContainer implements SkipExecutionHook {
     @Override
     public SkipResult shouldBeSkipped(LifecycleContext context) {
       Optional<String> reason = Containers.whyNot(Part.CLICKHOUSE);

@@ -41,69 +41,68 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.Tuple;
 
-/** Every type that the sink writes, through a real server and back as the server's own text. */
+/**
+ * Writes every supported type to a real server, and compares the server's string for each value.
+ */
 abstract class EveryTypeContract {
   private static TestServer server;
   private static int tables;
 
-  /** The server of the class that begins. */
-  static void writeTo(ClickHouseServer clickHouse) {
+  /** Connects to the server; call before the first test. */
+  static void connect(ClickHouseServer clickHouse) {
     server = new TestServer(clickHouse);
   }
 
-  /** The class has ended. */
-  static void writeToNone() {
+  /** Disconnects; call after the last test. */
+  static void disconnect() {
     server.close();
     server = null;
   }
 
-  /**
-   * @param kinds of the table's columns
-   * @param rows each with a value for every column
-   */
-  record Table(List<Kind> kinds, List<List<Object>> rows) {}
+  /** Column types, and rows with a value for each column. */
+  record Table(List<TypeSpec> specs, List<List<Object>> rows) {}
 
   @Property(seed = "1", tries = 40, shrinking = ShrinkingMode.OFF)
   void everyValueIsReadBackUnchanged(@ForAll("tables") Table table) throws Exception {
-    List<String> types = table.kinds().stream().map(Kind::type).toList();
+    List<String> types = table.specs().stream().map(TypeSpec::type).toList();
     String name = write(types, table.rows());
 
     List<GenericRecord> found = read(name, types.size());
     assertThat(found).hasSameSizeAs(table.rows());
     for (int row = 0; row < found.size(); row++) {
       for (int column = 0; column < types.size(); column++) {
-        Kind kind = table.kinds().get(column);
+        TypeSpec spec = table.specs().get(column);
         Object value = table.rows().get(row).get(column);
         assertThat(found.get(row).getString("c" + column))
-            .as("%s of type %s", value, kind.type())
-            .isEqualTo(kind.hexOf(value));
+            .as("%s of type %s", value, spec.type())
+            .isEqualTo(spec.hexOf(value));
       }
     }
   }
 
   @Provide
   Arbitrary<Table> tables() {
-    return Kind.any(2)
+    return TypeSpec.any(2)
         .list()
         .ofMinSize(4)
         .ofMaxSize(12)
         .flatMap(
-            kinds -> {
+            specs -> {
               List<Arbitrary<Object>> cells = new ArrayList<>();
-              kinds.forEach(kind -> cells.add(kind.values().asGeneric()));
+              specs.forEach(spec -> cells.add(spec.values().asGeneric()));
               return Combinators.combine(cells)
                   .as(values -> values)
                   .list()
                   .ofMinSize(1)
                   .ofMaxSize(20)
-                  .map(rows -> new Table(kinds, rows));
+                  .map(rows -> new Table(specs, rows));
             });
   }
 
   private record Case(String type, Object value, String text) {}
 
   @Example
-  void everyTypeHoldsItsLimits() throws Exception {
+  void everyTypeRoundTripsAtItsLimits() throws Exception {
     BigInteger two = BigInteger.TWO;
     BigInteger one = BigInteger.ONE;
     List<Case> cases =
@@ -141,11 +140,11 @@ abstract class EveryTypeContract {
                 "DateTime64(6, 'America/St_Johns')",
                 Instant.parse("2024-07-01T12:00:00.000001999Z"),
                 "2024-07-01 09:30:00.000001"),
-            new Case("IPv4", Kind.address(new byte[] {-1, 0, 0, 1}), "255.0.0.1"),
-            new Case("IPv6", Kind.address(new byte[16]), "::"),
-            new Case("IPv6", Kind.address(new byte[] {127, 0, 0, 1}), "::ffff:127.0.0.1"),
+            new Case("IPv4", TypeSpec.address(new byte[] {-1, 0, 0, 1}), "255.0.0.1"),
+            new Case("IPv6", TypeSpec.address(new byte[16]), "::"),
+            new Case("IPv6", TypeSpec.address(new byte[] {127, 0, 0, 1}), "::ffff:127.0.0.1"),
             new Case("LowCardinality(Nullable(FixedString(2)))", null, null),
-            new Case("LowCardinality(IPv4)", Kind.address(new byte[4]), "0.0.0.0"),
+            new Case("LowCardinality(IPv4)", TypeSpec.address(new byte[4]), "0.0.0.0"),
             new Case("Enum8('b' = 2, 'a' = 1)", "b", "b"),
             new Case("Tuple(UInt8, Tuple(x String))", List.of(1, List.of("y")), "(1,('y'))"),
             new Case(
@@ -170,7 +169,7 @@ abstract class EveryTypeContract {
     }
   }
 
-  /** What the server takes of JSON is more than this; what passes here, it takes. */
+  /** The validation may be stricter than the server, but never more lenient. */
   @Property(seed = "1", tries = 20, shrinking = ShrinkingMode.OFF)
   void theServerAcceptsEveryJsonThatPassesTheCheck(@ForAll("documents") List<String> documents)
       throws Exception {
@@ -234,32 +233,34 @@ abstract class EveryTypeContract {
   }
 
   @Example
-  void refusesValuesThatATypeCannotHold() {
-    refuses("Int128", BigInteger.TWO.pow(127), "out of range -17014");
-    refuses("UInt256", -1, "out of range 0 to 11579");
-    refuses("Float32", 1e39, "out of range -3.4028235E38");
-    refuses("Float32", 1, "floating point");
-    refuses("Decimal(9, 2)", new BigDecimal("1.001"), "more than 2 digits after the point");
-    refuses("Decimal(9, 2)", new BigDecimal("12345678"), "more than 7 digits before the point");
-    refuses("Decimal(9, 2)", new BigDecimal("1E+2000000000"), "digits before the point");
-    refuses("Decimal(9, 2)", 1.5, "BigDecimals and integers, not Double");
-    refuses("FixedString(3)", "äü", "it has 4 bytes, more than 3");
-    refuses("Date32", LocalDate.of(1899, 12, 31), "out of range 1900-01-01 to 2299-12-31");
-    refuses("DateTime", Instant.ofEpochSecond(-1), "out of range 1970-01-01T00:00:00Z");
-    refuses("DateTime", Instant.ofEpochSecond(0x1_0000_0000L), "to 2106-02-07T06:28:15Z");
-    refuses("IPv4", Kind.address(new byte[16]), "IPv4 addresses");
-    refuses("IPv6", "::1", "IP addresses (InetAddress), not String");
-    refuses("Tuple(UInt8, UInt8)", List.of(1), "it has 1 elements instead of 2");
-    refuses("Tuple(a UInt8)", List.of(256), "out of range 0 to 255");
-    refuses("Nested(a UInt8)", Arrays.asList((Object) null), "only Nullable columns hold null");
-    refuses("JSON", "[1]", "it is not a JSON object");
-    refuses("JSON", "{\"a\":1", "it is not JSON: ");
-    refuses("JSON", "{} {}", "more text after");
-    refuses("JSON", "{\"a.b\":1,\"a\":{\"b\":2}}", "the path 'a.b' twice");
-    refuses("JSON", null, "only Nullable columns hold null");
+  void rejectsInvalidValues() {
+    assertRejected("Int128", BigInteger.TWO.pow(127), "out of range -17014");
+    assertRejected("UInt256", -1, "out of range 0 to 11579");
+    assertRejected("Float32", 1e39, "out of range -3.4028235E38");
+    assertRejected("Float32", 1, "floating point");
+    assertRejected("Decimal(9, 2)", new BigDecimal("1.001"), "more than 2 digits after the point");
+    assertRejected(
+        "Decimal(9, 2)", new BigDecimal("12345678"), "more than 7 digits before the point");
+    assertRejected("Decimal(9, 2)", new BigDecimal("1E+2000000000"), "digits before the point");
+    assertRejected("Decimal(9, 2)", 1.5, "BigDecimals and integers, not Double");
+    assertRejected("FixedString(3)", "äü", "it has 4 bytes, more than 3");
+    assertRejected("Date32", LocalDate.of(1899, 12, 31), "out of range 1900-01-01 to 2299-12-31");
+    assertRejected("DateTime", Instant.ofEpochSecond(-1), "out of range 1970-01-01T00:00:00Z");
+    assertRejected("DateTime", Instant.ofEpochSecond(0x1_0000_0000L), "to 2106-02-07T06:28:15Z");
+    assertRejected("IPv4", TypeSpec.address(new byte[16]), "IPv4 addresses");
+    assertRejected("IPv6", "::1", "IP addresses (InetAddress), not String");
+    assertRejected("Tuple(UInt8, UInt8)", List.of(1), "it has 1 elements instead of 2");
+    assertRejected("Tuple(a UInt8)", List.of(256), "out of range 0 to 255");
+    assertRejected(
+        "Nested(a UInt8)", Arrays.asList((Object) null), "only Nullable columns hold null");
+    assertRejected("JSON", "[1]", "it is not a JSON object");
+    assertRejected("JSON", "{\"a\":1", "it is not JSON: ");
+    assertRejected("JSON", "{} {}", "more text after");
+    assertRejected("JSON", "{\"a.b\":1,\"a\":{\"b\":2}}", "the path 'a.b' twice");
+    assertRejected("JSON", null, "only Nullable columns hold null");
   }
 
-  private static void refuses(String type, Object value, String reason) {
+  private static void assertRejected(String type, Object value, String reason) {
     RowEncoder<Object> encoder =
         new RowEncoder<>(TableSchema.of(Column.of("c", type)), (v, row) -> row.value("c", v));
     assertThatThrownBy(() -> encoder.encode(value))
@@ -269,7 +270,10 @@ abstract class EveryTypeContract {
         .hasMessageContaining(reason);
   }
 
-  /** One block into a table of its own, whose name is returned; n numbers the rows. */
+  /**
+   * Inserts the rows as one block into a new table, and returns its name. Column n numbers the
+   * rows.
+   */
   private static String write(List<String> types, List<List<Object>> rows) throws Exception {
     String name = "t" + ++tables;
     List<Column> columns = new ArrayList<>();

@@ -10,14 +10,14 @@ class EveryTypeTest extends EveryTypeContract {
 
   @BeforeContainer
   static void start() {
-    Path folder = Path.of("target", "every-type-" + ProcessHandle.current().pid());
-    engine = EmbeddedClickHouse.start(folder, 0);
-    writeTo(engine);
+    Path directory = Path.of("target", "every-type-" + ProcessHandle.current().pid());
+    engine = EmbeddedClickHouse.start(directory, 0);
+    connect(engine);
   }
 
   @AfterContainer
   static void stop() {
-    writeToNone();
+    disconnect();
     engine.close();
   }
 }

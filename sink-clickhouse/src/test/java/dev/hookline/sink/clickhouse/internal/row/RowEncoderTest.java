@@ -35,9 +35,10 @@ class RowEncoderTest {
   void acceptsIntegersUpToTheirLimits(String type, String min, String max) {
     assertThat(encoded(type, new BigInteger(min))).isNotEmpty();
     assertThat(encoded(type, new BigInteger(max))).isNotEmpty();
-    refuses(
+    assertRejected(
         type, new BigInteger(min).subtract(BigInteger.ONE), "out of range " + min + " to " + max);
-    refuses(type, new BigInteger(max).add(BigInteger.ONE), "out of range " + min + " to " + max);
+    assertRejected(
+        type, new BigInteger(max).add(BigInteger.ONE), "out of range " + min + " to " + max);
   }
 
   @Test
@@ -57,25 +58,25 @@ class RowEncoderTest {
   }
 
   @Test
-  void refusesValuesThatTheTypeCannotHold() {
-    refuses("String", null, "only Nullable columns hold null");
-    refuses("String", 5, "it accepts text or bytes, not Integer");
-    refuses("LowCardinality(String)", null, "only Nullable columns hold null");
-    refuses("Bool", 1L, "true or false");
-    refuses("Float64", 1L, "floating point");
-    refuses("UUID", "x", "UUIDs");
-    refuses("Date", LocalDate.of(1969, 12, 31), "out of range 1970-01-01 to 2149-06-06");
-    refuses("Date", LocalDate.of(2149, 6, 7), "out of range");
-    refuses("DateTime64(3, 'UTC')", Instant.parse("2300-01-01T00:00:00Z"), "out of range");
-    refuses("DateTime64(3, 'UTC')", Instant.parse("1899-12-31T23:59:59Z"), "out of range");
-    refuses("DateTime64(9, 'UTC')", Instant.parse("2262-04-12T00:00:00Z"), "out of range");
-    refuses("Enum8('a' = 1, 'b' = 2)", "c", "its values are [a, b]");
-    refuses("Array(Nullable(UInt8))", Arrays.asList(1, null, 256), "out of range 0 to 255");
-    refuses("Array(UInt8)", Arrays.asList(1, null), "only Nullable columns hold null");
-    refuses("Map(String, Int64)", Map.of("a", "b"), "integers");
+  void rejectsInvalidValues() {
+    assertRejected("String", null, "only Nullable columns hold null");
+    assertRejected("String", 5, "it accepts text or bytes, not Integer");
+    assertRejected("LowCardinality(String)", null, "only Nullable columns hold null");
+    assertRejected("Bool", 1L, "true or false");
+    assertRejected("Float64", 1L, "floating point");
+    assertRejected("UUID", "x", "UUIDs");
+    assertRejected("Date", LocalDate.of(1969, 12, 31), "out of range 1970-01-01 to 2149-06-06");
+    assertRejected("Date", LocalDate.of(2149, 6, 7), "out of range");
+    assertRejected("DateTime64(3, 'UTC')", Instant.parse("2300-01-01T00:00:00Z"), "out of range");
+    assertRejected("DateTime64(3, 'UTC')", Instant.parse("1899-12-31T23:59:59Z"), "out of range");
+    assertRejected("DateTime64(9, 'UTC')", Instant.parse("2262-04-12T00:00:00Z"), "out of range");
+    assertRejected("Enum8('a' = 1, 'b' = 2)", "c", "its values are [a, b]");
+    assertRejected("Array(Nullable(UInt8))", Arrays.asList(1, null, 256), "out of range 0 to 255");
+    assertRejected("Array(UInt8)", Arrays.asList(1, null), "only Nullable columns hold null");
+    assertRejected("Map(String, Int64)", Map.of("a", "b"), "integers");
     Map<String, Long> nullKey = new HashMap<>();
     nullKey.put(null, 1L);
-    refuses("Map(String, Int64)", nullKey, "only Nullable columns hold null");
+    assertRejected("Map(String, Int64)", nullKey, "only Nullable columns hold null");
   }
 
   @Test
@@ -95,7 +96,7 @@ class RowEncoderTest {
   }
 
   @Test
-  void refusesAMapperThatSkipsRepeatsOrSwapsAColumn() {
+  void rejectsAMapperThatSkipsRepeatsOrSwapsAColumn() {
     TableSchema schema = TableSchema.of(Column.of("a", "UInt8"), Column.of("b", "UInt8"));
 
     assertThatThrownBy(
@@ -113,7 +114,7 @@ class RowEncoderTest {
   }
 
   @Test
-  void aRefusedRowDoesNotChangeTheNext() {
+  void aRejectedRowDoesNotChangeTheNext() {
     RowEncoder<Integer> encoder =
         new RowEncoder<>(
             TableSchema.of(Column.of("a", "String"), Column.of("b", "UInt8")),
@@ -150,8 +151,8 @@ class RowEncoderTest {
         "LowCardinality( Nullable(String))   | LowCardinality(Nullable(String))"
       },
       quoteCharacter = '"')
-  void spellsATypeAsTheServerDoes(String written, String spelled) {
-    assertThat(ColumnTypes.canonical(written)).isEqualTo(spelled);
+  void normalizesATypeAsTheServerDoes(String written, String normalized) {
+    assertThat(ColumnTypes.canonical(written)).isEqualTo(normalized);
   }
 
   @ParameterizedTest
@@ -180,7 +181,7 @@ class RowEncoderTest {
         "Map(String,, Int64)       | is malformed"
       },
       quoteCharacter = '"')
-  void refusesAnUnsupportedTypeWithTheReason(String type, String reason) {
+  void rejectsAnUnsupportedTypeWithTheReason(String type, String reason) {
     assertThatThrownBy(() -> Column.of("c", type))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageStartingWith("column 'c': ")
@@ -233,7 +234,7 @@ class RowEncoderTest {
   }
 
   @Test
-  void writesAShortTextLikeItsBytes() {
+  void writesAShortStringLikeItsBytes() {
     for (String character : List.of("x", "\u0000", "\u007F", "\u0080", "é", "€", "\uD83D\uDE00")) {
       for (int before : new int[] {0, 1, 63, 126, 127, 128, 4095, 4096, 20_000}) {
         for (int after : new int[] {0, 1, 64}) {
@@ -252,7 +253,7 @@ class RowEncoderTest {
     return bytes(encoder.encode(value));
   }
 
-  private static void refuses(String type, Object value, String reason) {
+  private static void assertRejected(String type, Object value, String reason) {
     assertThatThrownBy(() -> encoded(type, value))
         .as("%s into %s", value, type)
         .isInstanceOf(InvalidRowException.class)

@@ -18,8 +18,8 @@ import dev.hookline.sink.clickhouse.internal.client.InsertMetrics;
 import dev.hookline.sink.clickhouse.internal.client.InsertOutcome;
 import dev.hookline.sink.clickhouse.internal.client.InsertOutcome.Failed;
 import dev.hookline.sink.clickhouse.internal.client.InsertOutcome.Written;
-import dev.hookline.sink.clickhouse.internal.client.RefusedBlocks;
-import dev.hookline.sink.clickhouse.internal.client.Retries;
+import dev.hookline.sink.clickhouse.internal.client.RejectedBlockStore;
+import dev.hookline.sink.clickhouse.internal.client.RetryBudget;
 import dev.hookline.sink.clickhouse.internal.row.BlockHeader;
 import dev.hookline.sink.clickhouse.internal.row.RowEncoder;
 import dev.hookline.sink.clickhouse.internal.settings.BlockLimits;
@@ -48,7 +48,7 @@ class InsertingWriterTest {
   private static final TargetTable TARGET = new TargetTable("db", "t", SCHEMA, "");
   private static final BlockLimits LIMITS = new BlockLimits(10, 1024, 2, 2048);
   private static final long INTERVAL = 1000;
-  private static final Duration LIMIT = Duration.ofMinutes(5);
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   private final TestProcessingTimeService timers = new TestProcessingTimeService();
   private final List<SealedBlock> sent = new CopyOnWriteArrayList<>();
@@ -90,7 +90,7 @@ class InsertingWriterTest {
   }
 
   @Test
-  void insertsAFullBlockAtOnce() throws Exception {
+  void insertsAFullBlockImmediately() throws Exception {
     write(25);
 
     await("both full blocks", () -> sent.size() >= 2);
@@ -99,8 +99,8 @@ class InsertingWriterTest {
 
   @Test
   void fillsOneBlockWhileAnotherIsInsertedAndThenWaits() throws Exception {
-    CountDownLatch answer = new CountDownLatch(1);
-    held = answer;
+    CountDownLatch response = new CountDownLatch(1);
+    held = response;
     write(19);
     await("the insert of the first block", () -> sent.size() == 1);
 
@@ -108,8 +108,8 @@ class InsertingWriterTest {
     task.start();
     await("the task to wait", () -> task.getState() == Thread.State.WAITING);
     assertThat(sent).as("one at a time").hasSize(1);
-    answer.countDown();
-    task.join(LIMIT.toMillis());
+    response.countDown();
+    task.join(TIMEOUT.toMillis());
     writer.flush(false);
 
     assertThat(sent).extracting(SealedBlock::rows).containsExactly(10, 10);
@@ -117,7 +117,7 @@ class InsertingWriterTest {
 
   @Test
   void failsEveryCallAfterAFailedInsert() throws Exception {
-    outcomes.add(failed(FailureKind.REFUSED_DATA));
+    outcomes.add(failed(FailureKind.DATA_REJECTED));
     write(10);
 
     assertThatThrownBy(() -> writer.flush(false)).isInstanceOf(BlockNotWrittenException.class);
@@ -154,7 +154,7 @@ class InsertingWriterTest {
   @Test
   void failsTheCheckpointWhenABlockCannotBeInserted() throws Exception {
     write(1);
-    outcomes.add(failed(FailureKind.REFUSED_DATA));
+    outcomes.add(failed(FailureKind.DATA_REJECTED));
 
     assertThatThrownBy(() -> writer.flush(false)).isInstanceOf(BlockNotWrittenException.class);
   }
@@ -184,7 +184,7 @@ class InsertingWriterTest {
   }
 
   @Test
-  void refusesARowBeforeItIsPartOfABlock() throws Exception {
+  void rejectsARowBeforeItIsPartOfABlock() throws Exception {
     write(2);
 
     assertThatThrownBy(() -> writer.write(256, null))
@@ -196,11 +196,11 @@ class InsertingWriterTest {
   }
 
   @Test
-  void refusesARowThatIsLargerThanABlock() throws Exception {
+  void rejectsARowThatIsLargerThanABlock() throws Exception {
     TableSchema text = TableSchema.of(Column.of("s", "String"));
     InsertingWriter<String> texts =
         new InsertingWriter<>(
-            new RowBlocks<>(
+            new RowBatcher<>(
                 new RowEncoder<>(text, (value, row) -> row.string("s", value)),
                 value -> "",
                 new BlockAssembler(
@@ -229,7 +229,7 @@ class InsertingWriterTest {
   }
 
   @Test
-  void saysThatTheStreamWasNotValidated() {
+  void reportsThatTheStreamWasNotValidated() {
     assertThatThrownBy(() -> writer(true).write(256, null))
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining("the stream was not validated")
@@ -237,7 +237,7 @@ class InsertingWriterTest {
   }
 
   private static void await(String what, Callable<Boolean> condition) {
-    Awaitility.await(what).atMost(LIMIT).until(condition);
+    Awaitility.await(what).atMost(TIMEOUT).until(condition);
   }
 
   private void write(int rows) throws IOException, InterruptedException {
@@ -252,7 +252,7 @@ class InsertingWriterTest {
 
   private InsertingWriter<Integer> writer(boolean validated) {
     return new InsertingWriter<>(
-        new RowBlocks<>(
+        new RowBatcher<>(
             new RowEncoder<>(SCHEMA, (value, row) -> row.integer("n", value)),
             value -> "",
             new BlockAssembler(
@@ -283,8 +283,8 @@ class InsertingWriterTest {
           }
         },
         TARGET,
-        () -> new Retries(policy),
-        new RefusedBlocks(""),
+        () -> new RetryBudget(policy),
+        new RejectedBlockStore(""),
         new InsertMetrics(metrics));
   }
 }

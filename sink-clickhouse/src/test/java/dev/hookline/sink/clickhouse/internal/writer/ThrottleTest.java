@@ -2,7 +2,7 @@ package dev.hookline.sink.clickhouse.internal.writer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.sink.clickhouse.internal.client.FakeTime;
+import dev.hookline.sink.clickhouse.internal.client.FakeTimeSource;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -10,7 +10,7 @@ class ThrottleTest {
   private static final long LIMIT = 16_000_000;
   private static final Duration INTERVAL = Duration.ofSeconds(5);
 
-  private final FakeTime time = new FakeTime();
+  private final FakeTimeSource time = new FakeTimeSource();
   private Duration restarted = Duration.ZERO;
   private long waited;
   private final Throttle throttle = new Throttle(LIMIT, time, millis -> waited += millis);

@@ -8,28 +8,28 @@ import org.apache.flink.api.connector.source.util.ratelimit.RateLimiter;
 import org.apache.flink.api.connector.source.util.ratelimit.RateLimiterStrategy;
 
 /**
- * Slows down the input of the last started job until {@link #release()}. The first rows come at
- * once, so that the test soon has some in the table. The rest comes slowly, so that the input does
- * not end before the test has done its part, however slow the machine is.
+ * Rate-limits the input of the most recently started job until {@link #release()}. The first rows
+ * are not limited, so that the table soon has some. The rest is slow, so that the input outlasts
+ * the test's steps on any machine.
  */
-final class Pace {
-  /** Rows of each subtask that come at once. */
+final class InputRate {
+  /** Rows per subtask that are not rate-limited. */
   private static final int FIRST_ROWS = 500;
 
-  /** Of each subtask, after the first rows. */
+  /** Per subtask, after the first rows. */
   private static final double ROWS_PER_SECOND = 10;
 
   private static volatile boolean released;
 
-  private Pace() {}
+  private InputRate() {}
 
-  /** For the source of the next job. */
+  /** Returns the rate limiter for the source of the next job. */
   static <S extends SourceSplit> RateLimiterStrategy<S> slow() {
     released = false;
     return parallelism -> new Limiter<>(new GuavaRateLimiter<>(ROWS_PER_SECOND));
   }
 
-  /** Lets all remaining rows come at once. */
+  /** Removes the rate limit. */
   static void release() {
     released = true;
   }

@@ -9,19 +9,19 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.DoubleRange;
 
-class RetriesTest {
+class RetryBudgetTest {
   private static final RetryPolicy POLICY =
       new RetryPolicy(Duration.ofSeconds(60), Duration.ofMillis(100), Duration.ofSeconds(3));
 
-  private final FakeTime time = new FakeTime();
+  private final FakeTimeSource time = new FakeTimeSource();
 
   @Property(seed = "1", tries = 50)
-  void eachWaitIsBetweenHalfAndAllOfItsStep(@ForAll @DoubleRange(max = 0.99) double random)
+  void eachBackoffIsBetweenHalfAndAllOfItsStep(@ForAll @DoubleRange(max = 0.99) double random)
       throws InterruptedException {
-    FakeTime fake = new FakeTime();
-    Retries retries = new Retries(POLICY, fake, () -> random);
+    FakeTimeSource fake = new FakeTimeSource();
+    RetryBudget retries = new RetryBudget(POLICY, fake, () -> random);
 
-    while (retries.waitForNext()) {
+    while (retries.backOffIfAllowed()) {
       int attempt = fake.waits().size();
       long step = Math.min(3000, 100L << (attempt - 1));
       assertThat(fake.waits().get(attempt - 1).toMillis()).isBetween(step / 2, step);
@@ -29,10 +29,10 @@ class RetriesTest {
   }
 
   @Example
-  void waitsUntilTheBudgetIsSpent() throws InterruptedException {
-    Retries retries = new Retries(POLICY, time, () -> 0);
+  void waitsUntilTheBudgetIsExhausted() throws InterruptedException {
+    RetryBudget retries = new RetryBudget(POLICY, time, () -> 0);
 
-    while (retries.waitForNext()) {
+    while (retries.backOffIfAllowed()) {
       assertThat(retries.spent()).isLessThanOrEqualTo(POLICY.budget());
     }
 
@@ -43,7 +43,7 @@ class RetriesTest {
 
   @Example
   void aRequestWithoutAFailureSpendsNothing() throws InterruptedException {
-    Retries retries = new Retries(POLICY, time, () -> 0);
+    RetryBudget retries = new RetryBudget(POLICY, time, () -> 0);
     time.sleep(Duration.ofMinutes(5));
 
     retries.nextRequest();

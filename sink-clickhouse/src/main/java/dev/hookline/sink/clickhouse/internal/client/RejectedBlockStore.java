@@ -16,56 +16,57 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Saves blocks that the server refuses as data, for inspection: {@code <token>.rowbinary.lz4} with
- * the bytes as sent, and {@code <token>.txt} with a description.
+ * Saves blocks whose data the server rejects, for inspection. {@code <token>.rowbinary.lz4} has the
+ * bytes as sent, and {@code <token>.txt} a description.
  */
-public final class RefusedBlocks {
-  /** Blocks of one table. The job fails at the first, so there are few. */
+public final class RejectedBlockStore {
+  /** Per table. The first rejected block fails the job, so there are usually few. */
   static final int MAX_BLOCKS = 100;
 
-  private static final Logger LOG = LoggerFactory.getLogger(RefusedBlocks.class);
+  private static final Logger LOG = LoggerFactory.getLogger(RejectedBlockStore.class);
 
-  private final String folder;
+  private final String directory;
 
   /**
-   * Saves blocks in a subfolder for each table.
+   * Saves blocks in a subdirectory for each table.
    *
-   * @param folder path or URI of a file system that Flink supports; empty to save none
+   * @param directory path or URI of a file system that Flink supports; empty to save none
    */
-  public RefusedBlocks(String folder) {
-    this.folder = folder;
+  public RejectedBlockStore(String directory) {
+    this.directory = directory;
   }
 
   /**
-   * Saves a block. A failure to do so is logged and returned, not thrown, because the refusal
-   * itself is the error to report.
+   * Saves a block. An I/O error is logged and returned, not thrown, so that it does not hide the
+   * rejection.
    *
    * @return where the block is, or why it was not saved; part of an error message
    */
-  String save(SealedBlock block, TargetTable target, Failed why) {
-    if (folder.isEmpty()) {
-      return "to save such blocks for inspection, set refusedBlocksFolder()";
+  String save(SealedBlock block, TargetTable target, Failed failure) {
+    if (directory.isEmpty()) {
+      return "to save such blocks for inspection, set rejectedBlocksDirectory()";
     }
-    Path tableFolder = new Path(folder, target.toString());
-    Path file = new Path(tableFolder, block.token() + ".rowbinary.lz4");
+    Path tableDirectory = new Path(directory, target.toString());
+    Path file = new Path(tableDirectory, block.token() + ".rowbinary.lz4");
     try {
-      FileSystem files = tableFolder.getFileSystem();
-      files.mkdirs(tableFolder);
-      FileStatus[] existing = files.listStatus(tableFolder);
+      FileSystem files = tableDirectory.getFileSystem();
+      files.mkdirs(tableDirectory);
+      FileStatus[] existing = files.listStatus(tableDirectory);
       if (existing != null && existing.length >= 2 * MAX_BLOCKS && !files.exists(file)) {
         return "the block was not saved, because %s has %d blocks already: delete some"
-            .formatted(tableFolder, MAX_BLOCKS);
+            .formatted(tableDirectory, MAX_BLOCKS);
       }
       write(files, file, block.frame());
       write(
           files,
-          new Path(tableFolder, block.token() + ".txt"),
-          description(block, target, why).getBytes(StandardCharsets.UTF_8));
-      LOG.error("{} was refused by {} and saved as {}", block, target, file);
+          new Path(tableDirectory, block.token() + ".txt"),
+          description(block, target, failure).getBytes(StandardCharsets.UTF_8));
+      LOG.error("{} was rejected by {} and saved as {}", block, target, file);
       return "the block was saved as " + file;
     } catch (IOException | RuntimeException e) {
-      LOG.error("{} was refused by {} and could not be saved in {}", block, target, tableFolder, e);
-      return "the block could not be saved in %s: %s".formatted(tableFolder, e);
+      LOG.error(
+          "{} was rejected by {} and could not be saved in {}", block, target, tableDirectory, e);
+      return "the block could not be saved in %s: %s".formatted(tableDirectory, e);
     }
   }
 
@@ -75,7 +76,7 @@ public final class RefusedBlocks {
     }
   }
 
-  private static String description(SealedBlock block, TargetTable target, Failed why) {
+  private static String description(SealedBlock block, TargetTable target, Failed failure) {
     return """
         block: %s
         table: %s
@@ -83,7 +84,7 @@ public final class RefusedBlocks {
         bytes before compression: %d
         sealed at: %s
         SHA-256 of the file: %s
-        refused with: %s, code %d
+        rejected with: %s, code %d
         %s
 
         To read it: lz4 -dc %s.rowbinary.lz4 \
@@ -96,9 +97,9 @@ public final class RefusedBlocks {
             block.rawBytes(),
             Instant.ofEpochMilli(block.sealedAtMillis()),
             HexFormat.of().formatHex(block.contentHash()),
-            why.kind(),
-            why.code(),
-            why.cause().getMessage(),
+            failure.kind(),
+            failure.code(),
+            failure.cause().getMessage(),
             block.token());
   }
 }

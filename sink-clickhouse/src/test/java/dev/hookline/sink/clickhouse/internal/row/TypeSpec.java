@@ -22,34 +22,33 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.Tuple;
 
 /**
- * A column type, values for it, and what the server must say of them: its own text by {@code
- * toString}, told here a second time and from the documentation, not from the sink.
+ * A column type with a generator of values and the server's expected {@code toString} of each. The
+ * expectation follows ClickHouse's documentation and is independent of the sink.
  *
- * @param type ClickHouse's type text
- * @param values among them those at the type's limits
- * @param text the server's text of a value
- * @param quoted whether the text stands in quotes inside another value
+ * @param values includes the type's minimum and maximum
+ * @param text the server's string for a value
+ * @param quoted whether the string is quoted inside a composite value
  */
-record Kind(String type, Arbitrary<?> values, Function<Object, String> text, boolean quoted) {
+record TypeSpec(String type, Arbitrary<?> values, Function<Object, String> text, boolean quoted) {
 
-  /** Any type that the sink writes, with others inside it down to {@code depth}. */
-  static Arbitrary<Kind> any(int depth) {
-    Arbitrary<Kind> scalar = Arbitraries.of(scalars());
+  /** Generates any supported type, nested up to {@code depth}. */
+  static Arbitrary<TypeSpec> any(int depth) {
+    Arbitrary<TypeSpec> scalar = Arbitraries.of(scalars());
     if (depth == 0) {
       return scalar;
     }
     return Arbitraries.frequencyOf(
         Tuple.of(3, scalar),
-        Tuple.of(1, scalar.map(Kind::nullable)),
-        Tuple.of(1, Arbitraries.of(dictionaries()).map(Kind::lowCardinality)),
-        Tuple.of(1, any(depth - 1).map(Kind::array)),
+        Tuple.of(1, scalar.map(TypeSpec::nullable)),
+        Tuple.of(1, Arbitraries.of(keyTypes()).map(TypeSpec::lowCardinality)),
+        Tuple.of(1, any(depth - 1).map(TypeSpec::array)),
         Tuple.of(
-            1, Combinators.combine(Arbitraries.of(dictionaries()), any(depth - 1)).as(Kind::map)),
-        Tuple.of(1, Combinators.combine(any(depth - 1), any(depth - 1)).as(Kind::tuple)),
-        Tuple.of(1, Combinators.combine(any(depth - 1), any(depth - 1)).as(Kind::nested)));
+            1, Combinators.combine(Arbitraries.of(keyTypes()), any(depth - 1)).as(TypeSpec::map)),
+        Tuple.of(1, Combinators.combine(any(depth - 1), any(depth - 1)).as(TypeSpec::tuple)),
+        Tuple.of(1, Combinators.combine(any(depth - 1), any(depth - 1)).as(TypeSpec::nested)));
   }
 
-  private static List<Kind> scalars() {
+  private static List<TypeSpec> scalars() {
     return List.of(
         integer("Int8", 8, true),
         integer("Int16", 16, true),
@@ -78,7 +77,7 @@ record Kind(String type, Arbitrary<?> values, Function<Object, String> text, boo
             Object::toString),
         plain("Bool", Arbitraries.of(true, false), Object::toString),
         string(),
-        quoted("FixedString(5)", texts().map(Kind::fiveBytes), Object::toString),
+        quoted("FixedString(5)", texts().map(TypeSpec::fiveBytes), Object::toString),
         quoted("UUID", Arbitraries.create(UUID::randomUUID), Object::toString),
         days("Date", LocalDate.EPOCH, LocalDate.of(2149, 6, 6)),
         days("Date32", LocalDate.of(1900, 1, 1), LocalDate.of(2299, 12, 31)),
@@ -93,29 +92,29 @@ record Kind(String type, Arbitrary<?> values, Function<Object, String> text, boo
             Object::toString),
         quoted("Enum16('a' = -32768, 'z' = 32767)", Arbitraries.of("a", "z"), Object::toString),
         quoted("IPv4", addresses(4), value -> ((InetAddress) value).getHostAddress()),
-        quoted("IPv6", addresses(16), Kind::ipv6));
+        quoted("IPv6", addresses(16), TypeSpec::ipv6));
   }
 
-  /** Those that LowCardinality and the key of a Map take. */
-  private static List<Kind> dictionaries() {
+  /** Types that are valid in LowCardinality and as the key of a Map. */
+  private static List<TypeSpec> keyTypes() {
     return List.of(
         string(),
-        quoted("FixedString(5)", texts().map(Kind::fiveBytes), Object::toString),
+        quoted("FixedString(5)", texts().map(TypeSpec::fiveBytes), Object::toString),
         days("Date", LocalDate.EPOCH, LocalDate.of(2149, 6, 6)),
         integer("UInt64", 64, false),
         integer("Int16", 16, true),
         quoted("UUID", Arbitraries.create(UUID::randomUUID), Object::toString));
   }
 
-  private static Kind plain(String type, Arbitrary<?> values, Function<Object, String> text) {
-    return new Kind(type, values, text, false);
+  private static TypeSpec plain(String type, Arbitrary<?> values, Function<Object, String> text) {
+    return new TypeSpec(type, values, text, false);
   }
 
-  private static Kind quoted(String type, Arbitrary<?> values, Function<Object, String> text) {
-    return new Kind(type, values, text, true);
+  private static TypeSpec quoted(String type, Arbitrary<?> values, Function<Object, String> text) {
+    return new TypeSpec(type, values, text, true);
   }
 
-  private static Kind integer(String type, int bits, boolean signed) {
+  private static TypeSpec integer(String type, int bits, boolean signed) {
     BigInteger span = BigInteger.ONE.shiftLeft(signed ? bits - 1 : bits);
     BigInteger min = signed ? span.negate() : BigInteger.ZERO;
     BigInteger max = span.subtract(BigInteger.ONE);
@@ -125,7 +124,7 @@ record Kind(String type, Arbitrary<?> values, Function<Object, String> text, boo
         Object::toString);
   }
 
-  private static Kind decimal(int precision, int scale) {
+  private static TypeSpec decimal(int precision, int scale) {
     BigInteger max = BigInteger.TEN.pow(precision).subtract(BigInteger.ONE);
     return plain(
         "Decimal(" + precision + ", " + scale + ")",
@@ -133,16 +132,16 @@ record Kind(String type, Arbitrary<?> values, Function<Object, String> text, boo
                 Arbitraries.of(max, max.negate(), BigInteger.ZERO),
                 Arbitraries.bigIntegers().between(max.negate(), max))
             .map(unscaled -> new BigDecimal(unscaled, scale)),
-        Kind::trimmed);
+        TypeSpec::trimmed);
   }
 
-  /** The server leaves out the zeros at the end of a fraction. */
+  /** The server omits trailing zeros of a fraction. */
   private static String trimmed(Object value) {
     BigDecimal number = (BigDecimal) value;
     return number.signum() == 0 ? "0" : number.stripTrailingZeros().toPlainString();
   }
 
-  private static Kind string() {
+  private static TypeSpec string() {
     return quoted("String", texts(), Object::toString);
   }
 
@@ -162,7 +161,7 @@ record Kind(String type, Arbitrary<?> values, Function<Object, String> text, boo
     return (ascii + "abcde").substring(0, 5);
   }
 
-  private static Kind days(String type, LocalDate first, LocalDate last) {
+  private static TypeSpec days(String type, LocalDate first, LocalDate last) {
     return quoted(
         type,
         Arbitraries.oneOf(
@@ -173,7 +172,7 @@ record Kind(String type, Arbitrary<?> values, Function<Object, String> text, boo
         Object::toString);
   }
 
-  private static Kind dateTime(String type, String zone, int digits, long lastSecond) {
+  private static TypeSpec dateTime(String type, String zone, int digits, long lastSecond) {
     DateTimeFormatter format =
         DateTimeFormatter.ofPattern(
                 "yyyy-MM-dd HH:mm:ss" + (digits == 0 ? "" : "." + "S".repeat(digits)))
@@ -195,7 +194,8 @@ record Kind(String type, Arbitrary<?> values, Function<Object, String> text, boo
         .ofSize(length)
         .map(
             bytes -> {
-              // A mapped address would become an IPv4 one; the limits are tested by themselves.
+              // Avoids IPv4-mapped addresses, which Java turns into IPv4. Another test covers
+              // them.
               bytes[0] |= (byte) (length == 16 ? 0x20 : 0);
               return address(bytes);
             });
@@ -209,7 +209,7 @@ record Kind(String type, Arbitrary<?> values, Function<Object, String> text, boo
     }
   }
 
-  /** As RFC 5952 wants it: the first longest run of two zero groups or more is left out. */
+  /** Formats by RFC 5952: omits the first longest run of two or more zero groups. */
   private static String ipv6(Object value) {
     byte[] bytes = ((InetAddress) value).getAddress();
     int[] groups = new int[8];
@@ -242,26 +242,26 @@ record Kind(String type, Arbitrary<?> values, Function<Object, String> text, boo
         .collect(Collectors.joining(":"));
   }
 
-  private Kind nullable() {
-    return new Kind(
+  private TypeSpec nullable() {
+    return new TypeSpec(
         "Nullable(" + type + ")",
         values.injectNull(0.3),
         value -> value == null ? "NULL" : text.apply(value),
         quoted);
   }
 
-  private Kind lowCardinality() {
-    return new Kind("LowCardinality(" + type + ")", values, text, quoted);
+  private TypeSpec lowCardinality() {
+    return new TypeSpec("LowCardinality(" + type + ")", values, text, quoted);
   }
 
-  private Kind array() {
+  private TypeSpec array() {
     return plain(
         "Array(" + type + ")",
         values.list().ofMaxSize(4),
-        value -> ((List<?>) value).stream().map(this::inside).collect(joined("[", "]")));
+        value -> ((List<?>) value).stream().map(this::asElement).collect(joined("[", "]")));
   }
 
-  private static Kind map(Kind key, Kind element) {
+  private static TypeSpec map(TypeSpec key, TypeSpec element) {
     return plain(
         "Map(" + key.type + ", " + element.type + ")",
         Arbitraries.maps(key.values, element.values).ofMaxSize(1),
@@ -270,18 +270,20 @@ record Kind(String type, Arbitrary<?> values, Function<Object, String> text, boo
                 .entrySet().stream()
                     .map(
                         entry ->
-                            key.inside(entry.getKey()) + ":" + element.inside(entry.getValue()))
+                            key.asElement(entry.getKey())
+                                + ":"
+                                + element.asElement(entry.getValue()))
                     .collect(joined("{", "}")));
   }
 
-  private static Kind tuple(Kind first, Kind second) {
+  private static TypeSpec tuple(TypeSpec first, TypeSpec second) {
     return plain(
         "Tuple(`first one` " + first.type + ", b " + second.type + ")",
         Combinators.combine(first.values, second.values).as(Arrays::<Object>asList),
         value -> first.pair(second, value));
   }
 
-  private static Kind nested(Kind first, Kind second) {
+  private static TypeSpec nested(TypeSpec first, TypeSpec second) {
     return plain(
         "Nested(a " + first.type + ", b " + second.type + ")",
         Combinators.combine(first.values, second.values)
@@ -293,17 +295,17 @@ record Kind(String type, Arbitrary<?> values, Function<Object, String> text, boo
                 .stream().map(row -> first.pair(second, row)).collect(joined("[", "]")));
   }
 
-  private String pair(Kind second, Object value) {
+  private String pair(TypeSpec second, Object value) {
     List<?> both = (List<?>) value;
-    return "(" + inside(both.get(0)) + "," + second.inside(both.get(1)) + ")";
+    return "(" + asElement(both.get(0)) + "," + second.asElement(both.get(1)) + ")";
   }
 
   private static Collector<CharSequence, ?, String> joined(String open, String close) {
     return Collectors.joining(",", open, close);
   }
 
-  /** The text as it stands inside another value. */
-  private String inside(Object value) {
+  /** Formats a value as an element of a composite value. */
+  private String asElement(Object value) {
     String plain = text.apply(value);
     if (!quoted || value == null) {
       return plain;
@@ -326,7 +328,7 @@ record Kind(String type, Arbitrary<?> values, Function<Object, String> text, boo
     return escaped.append("'").toString();
   }
 
-  /** The server's text of a value, as the bytes in which it comes. */
+  /** Returns the server's string for a value, in hex. */
   String hexOf(Object value) {
     StringBuilder hex = new StringBuilder();
     for (byte b : text.apply(value).getBytes(StandardCharsets.UTF_8)) {

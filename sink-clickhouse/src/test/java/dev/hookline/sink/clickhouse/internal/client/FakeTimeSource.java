@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A clock that moves only by {@link #sleep}, and at once. */
-public final class FakeTime implements Time {
+/** A fake clock. Only {@link #sleep} advances it, without blocking. */
+public final class FakeTimeSource implements TimeSource {
   private final List<Duration> waits = new ArrayList<>();
   private Duration now = Duration.ZERO;
 

@@ -8,26 +8,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reports a block as written only if that is certain. After an attempt with an unknown outcome it
- * looks for the block's rows in the table.
+ * Inserts blocks, and verifies that their rows exist after an attempt with an unknown outcome.
  *
- * <p>The reason: ClickHouse logs a deduplication token before it publishes the part. A server that
- * is killed in between remembers the token and lacks the rows. It then drops the retry as a
- * duplicate and answers with success. A block is inserted as a whole, so one row proves that it is
- * there. If two queries find none, the same bytes are sent under another token.
+ * <p>ClickHouse logs a deduplication token before it publishes the part. A server that is killed in
+ * between knows the token but has no rows. It then discards the retry as a duplicate and reports
+ * success. A block is inserted atomically, so one row proves that it is there. If two queries find
+ * none, the same bytes are sent with a new token.
  *
- * <p>The same can happen in the target of a materialized view. So the views are completed when the
- * block is found in the table.
+ * <p>The same can happen in the target table of a materialized view. So the views are repaired once
+ * the block is found in the table.
  *
  * <p>A merge may have removed all rows of a written block, because newer versions replaced them.
  * The block is then sent again, and the newer versions still win.
  *
  * <p>Not thread-safe. A block must be written before the next one is sent.
  */
-public final class VerifiedBlocks {
-  private static final Logger LOG = LoggerFactory.getLogger(VerifiedBlocks.class);
+public final class VerifyingInserter {
+  private static final Logger LOG = LoggerFactory.getLogger(VerifyingInserter.class);
 
-  /** Queries without a row, before the block is sent under another token. */
+  /** After this many queries that find no row, the block is sent with a new token. */
   private static final int MAX_MISSES = 2;
 
   private final BlockStore table;
@@ -36,28 +35,28 @@ public final class VerifiedBlocks {
   private String currentToken = "";
   private boolean verify;
   private int misses;
-  private int otherTokens;
+  private int tokenSuffix;
 
   /**
-   * Inserts into {@code table} and completes {@code views}.
+   * Creates an inserter that writes {@code table} and repairs {@code views}.
    *
-   * @param unverifiedBeforeMillis an earlier run of the task may have sent blocks that were sealed
-   *     before this time (ms since 1970); 0 if there was none
+   * @param unverifiedBeforeMillis blocks sealed before this time (epoch millis) are always
+   *     verified, because an earlier attempt of the task may have sent them; 0 if there was none
    */
-  public VerifiedBlocks(BlockStore table, DependentViews views, long unverifiedBeforeMillis) {
+  public VerifyingInserter(BlockStore table, DependentViews views, long unverifiedBeforeMillis) {
     this.table = table;
     this.views = views;
     this.unverifiedBeforeMillis = unverifiedBeforeMillis;
   }
 
-  /** Tries once to insert a block; at most twice, if it needs another token. */
+  /** Makes one attempt to insert a block, and a second one if it needs a new token. */
   public InsertOutcome insert(SealedBlock block) throws InterruptedException {
     String token = block.token().toString();
     if (!token.equals(currentToken)) {
       currentToken = token;
       verify = block.sealedAtMillis() < unverifiedBeforeMillis;
       misses = 0;
-      otherTokens = 0;
+      tokenSuffix = 0;
     }
     return send(block);
   }
@@ -72,14 +71,14 @@ public final class VerifiedBlocks {
   }
 
   private String deduplicationToken(SealedBlock block) {
-    return otherTokens == 0 ? block.token().toString() : block.token() + "-" + otherTokens;
+    return tokenSuffix == 0 ? block.token().toString() : block.token() + "-" + tokenSuffix;
   }
 
   private InsertOutcome verify(SealedBlock block) throws InterruptedException {
     try {
       long rows = table.countRows(block);
       if (rows > 0) {
-        views.complete(block, rows);
+        views.repair(block, rows);
         return new Written();
       }
     } catch (QueryFailedException e) {
@@ -91,12 +90,14 @@ public final class VerifiedBlocks {
       return new Failed(
           FailureKind.OUTCOME_UNKNOWN,
           0,
-          new IOException("the server dropped " + block + " as a duplicate and lacks its rows"));
+          new IOException(
+              "the server dropped " + block + " as a duplicate, but its rows are missing"));
     }
     misses = 0;
-    otherTokens++;
+    tokenSuffix++;
     LOG.warn(
-        "the server dropped {} as a duplicate and lacks its rows: sending it as {}",
+        "the server dropped {} as a duplicate, but its rows are missing: resending it"
+            + " with token {}",
         block,
         deduplicationToken(block));
     // Success is verified again: an earlier run of the task may have used this token as well.

@@ -16,22 +16,22 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class RefusedBlocksTest {
+class RejectedBlockStoreTest {
   private static final Supplier<BlockToken> TOKENS = BlockToken.source();
   private static final TargetTable TARGET =
       new TargetTable("db", "t", TableSchema.of(Column.of("n", "UInt8")), "");
-  private static final Failed WHY =
-      new Failed(FailureKind.REFUSED_DATA, 117, new IOException("as scripted"));
+  private static final Failed FAILURE =
+      new Failed(FailureKind.DATA_REJECTED, 117, new IOException("as scripted"));
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @Test
-  void aBlockThatIsRefusedAgainOverwritesItsOwnFiles() throws IOException {
-    RefusedBlocks refused = new RefusedBlocks(folder.toString());
+  void aBlockThatIsRejectedAgainOverwritesItsOwnFiles() throws IOException {
+    RejectedBlockStore rejected = new RejectedBlockStore(directory.toString());
     SealedBlock block = block();
 
-    String first = refused.save(block, TARGET, WHY);
-    String second = refused.save(block, TARGET, WHY);
+    String first = rejected.save(block, TARGET, FAILURE);
+    String second = rejected.save(block, TARGET, FAILURE);
 
     assertThat(second).isEqualTo(first).contains(block.token() + ".rowbinary.lz4");
     assertThat(files()).isEqualTo(2);
@@ -39,25 +39,27 @@ class RefusedBlocksTest {
 
   @Test
   void savesALimitedNumberOfBlocks() throws IOException {
-    RefusedBlocks refused = new RefusedBlocks(folder.toString());
-    for (int i = 0; i < RefusedBlocks.MAX_BLOCKS; i++) {
-      refused.save(block(), TARGET, WHY);
+    RejectedBlockStore rejected = new RejectedBlockStore(directory.toString());
+    for (int i = 0; i < RejectedBlockStore.MAX_BLOCKS; i++) {
+      rejected.save(block(), TARGET, FAILURE);
     }
 
-    assertThat(refused.save(block(), TARGET, WHY)).contains("not saved").contains("has 100 blocks");
-    assertThat(files()).isEqualTo(2 * RefusedBlocks.MAX_BLOCKS);
+    assertThat(rejected.save(block(), TARGET, FAILURE))
+        .contains("not saved")
+        .contains("has 100 blocks");
+    assertThat(files()).isEqualTo(2 * RejectedBlockStore.MAX_BLOCKS);
   }
 
   @Test
-  void aFolderThatCannotBeWrittenDoesNotHideTheRefusal() throws IOException {
-    Path file = Files.writeString(folder.resolve("a-file"), "");
+  void anUnwritableDirectoryDoesNotHideTheRejection() throws IOException {
+    Path file = Files.writeString(directory.resolve("a-file"), "");
 
-    assertThat(new RefusedBlocks(file.toString()).save(block(), TARGET, WHY))
+    assertThat(new RejectedBlockStore(file.toString()).save(block(), TARGET, FAILURE))
         .contains("could not be saved");
   }
 
   private long files() throws IOException {
-    try (Stream<Path> files = Files.list(folder.resolve("db.t"))) {
+    try (Stream<Path> files = Files.list(directory.resolve("db.t"))) {
       return files.filter(file -> !file.getFileName().toString().startsWith(".")).count();
     }
   }

@@ -13,18 +13,18 @@ import java.util.List;
  *
  * @param <T> the stream's type
  */
-final class RowBlocks<T> {
+final class RowBatcher<T> {
   private final RowEncoder<T> encoder;
   private final PartitionKey<T> partitionKey;
   private final BlockAssembler assembler;
   private final boolean validated;
 
   /**
-   * Blocks without rows.
+   * Creates an empty batcher.
    *
    * @param validated whether {@code validation()} should have removed invalid rows
    */
-  RowBlocks(
+  RowBatcher(
       RowEncoder<T> encoder,
       PartitionKey<T> partitionKey,
       BlockAssembler assembler,
@@ -39,8 +39,8 @@ final class RowBlocks<T> {
    * Adds a row.
    *
    * @return the blocks that were sealed, usually none
-   * @throws InvalidRowException if the table cannot hold the row
-   * @throws IllegalStateException the same, if the stream should have been validated
+   * @throws InvalidRowException if the row is invalid
+   * @throws IllegalStateException if the row is invalid and the stream should have been validated
    */
   List<SealedBlock> add(T value) {
     RowBuffer row;

@@ -3,12 +3,12 @@ package dev.hookline.sink.clickhouse.internal.client;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** A clock that can wait. Tests replace it, so that they do not wait. */
-public interface Time {
+/** A monotonic clock that can sleep. Tests replace it with a fake. */
+public interface TimeSource {
 
   /** The system's clock. */
-  Time SYSTEM =
-      new Time() {
+  TimeSource SYSTEM =
+      new TimeSource() {
         @Override
         public long nanoTime() {
           return System.nanoTime();
@@ -20,13 +20,13 @@ public interface Time {
         }
       };
 
-  /** As {@link System#nanoTime()}. */
+  /** See {@link System#nanoTime()}. */
   long nanoTime();
 
   /**
-   * Waits.
+   * Sleeps.
    *
-   * @throws InterruptedException at once, if Flink cancels the task
+   * @throws InterruptedException immediately, if Flink cancels the task
    */
   void sleep(Duration duration) throws InterruptedException;
 }

@@ -12,13 +12,13 @@ import java.util.Deque;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class VerifiedBlocksTest {
+class VerifyingInserterTest {
   private static final DependentViews NO_VIEWS = (block, rows) -> {};
-  private static final Failed NO_ANSWER =
-      new Failed(FailureKind.OUTCOME_UNKNOWN, 0, new IOException("no answer"));
+  private static final Failed NO_RESPONSE =
+      new Failed(FailureKind.OUTCOME_UNKNOWN, 0, new IOException("no response"));
 
   private final FakeTable table = new FakeTable();
-  private final VerifiedBlocks blocks = new VerifiedBlocks(table, NO_VIEWS, 0);
+  private final VerifyingInserter blocks = new VerifyingInserter(table, NO_VIEWS, 0);
   private final SealedBlock block = ServerConnectionTest.block(3);
   private final String token = block.token().toString();
 
@@ -31,10 +31,10 @@ class VerifiedBlocksTest {
 
   @Test
   void reportsSuccessAfterAnUnknownOutcomeOnceRowsAreFound() throws Exception {
-    table.answers.add(NO_ANSWER);
+    table.outcomes.add(NO_RESPONSE);
     table.rows.add(3L);
 
-    assertThat(blocks.insert(block)).isEqualTo(NO_ANSWER);
+    assertThat(blocks.insert(block)).isEqualTo(NO_RESPONSE);
     assertThat(blocks.insert(block)).isEqualTo(new Written());
 
     assertThat(table.tokens).containsExactly(token, token);
@@ -43,7 +43,7 @@ class VerifiedBlocksTest {
 
   @Test
   void keepsTheTokenIfTheSecondQueryFindsRows() throws Exception {
-    table.answers.add(NO_ANSWER);
+    table.outcomes.add(NO_RESPONSE);
     table.rows.addAll(List.of(0L, 3L));
 
     blocks.insert(block);
@@ -55,7 +55,7 @@ class VerifiedBlocksTest {
 
   @Test
   void sendsABlockUnderAnotherTokenIfTheServerLacksItsRows() throws Exception {
-    table.answers.add(NO_ANSWER);
+    table.outcomes.add(NO_RESPONSE);
     table.rows.addAll(List.of(0L, 0L));
 
     blocks.insert(block);
@@ -67,12 +67,12 @@ class VerifiedBlocksTest {
 
   @Test
   void verifiesAfterAnUnknownOutcomeUnderTheOtherToken() throws Exception {
-    table.answers.addAll(List.of(NO_ANSWER, new Written(), new Written(), NO_ANSWER));
+    table.outcomes.addAll(List.of(NO_RESPONSE, new Written(), new Written(), NO_RESPONSE));
     table.rows.addAll(List.of(0L, 0L, 0L, 0L));
 
     blocks.insert(block);
     blocks.insert(block);
-    assertThat(blocks.insert(block)).isEqualTo(NO_ANSWER);
+    assertThat(blocks.insert(block)).isEqualTo(NO_RESPONSE);
     blocks.insert(block);
     assertThat(blocks.insert(block)).isEqualTo(new Written());
 
@@ -83,7 +83,7 @@ class VerifiedBlocksTest {
 
   @Test
   void verifiesTheOtherTokenAsWell() throws Exception {
-    VerifiedBlocks restored = new VerifiedBlocks(table, NO_VIEWS, block.sealedAtMillis() + 1);
+    VerifyingInserter restored = new VerifyingInserter(table, NO_VIEWS, block.sealedAtMillis() + 1);
     table.rows.addAll(List.of(0L, 0L, 0L, 0L));
 
     restored.insert(block);
@@ -95,7 +95,7 @@ class VerifiedBlocksTest {
 
   @Test
   void verifiesAgainAfterAFailedQuery() throws Exception {
-    table.answers.add(NO_ANSWER);
+    table.outcomes.add(NO_RESPONSE);
     table.rows.addAll(List.of(-1L, 3L));
 
     blocks.insert(block);
@@ -105,7 +105,7 @@ class VerifiedBlocksTest {
 
   @Test
   void doesNotVerifyTheNextBlock() throws Exception {
-    table.answers.add(NO_ANSWER);
+    table.outcomes.add(NO_RESPONSE);
     blocks.insert(block);
 
     assertThat(blocks.insert(ServerConnectionTest.block(2))).isEqualTo(new Written());
@@ -114,7 +114,7 @@ class VerifiedBlocksTest {
 
   @Test
   void verifiesABlockFromBeforeARestore() throws Exception {
-    VerifiedBlocks restored = new VerifiedBlocks(table, NO_VIEWS, block.sealedAtMillis() + 1);
+    VerifyingInserter restored = new VerifyingInserter(table, NO_VIEWS, block.sealedAtMillis() + 1);
     table.rows.add(3L);
 
     assertThat(restored.insert(block)).isEqualTo(new Written());
@@ -122,9 +122,9 @@ class VerifiedBlocksTest {
     assertThat(table.queries).isEqualTo(1);
   }
 
-  /** Gives the scripted answers, then success and all rows. */
+  /** Returns the scripted outcomes, then success and all rows. */
   private static final class FakeTable implements BlockStore {
-    private final Deque<InsertOutcome> answers = new ArrayDeque<>();
+    private final Deque<InsertOutcome> outcomes = new ArrayDeque<>();
     private final Deque<Long> rows = new ArrayDeque<>();
     private final List<String> tokens = new ArrayList<>();
     private int queries;
@@ -132,17 +132,17 @@ class VerifiedBlocksTest {
     @Override
     public InsertOutcome insert(SealedBlock block, String deduplicationToken) {
       tokens.add(deduplicationToken);
-      return answers.isEmpty() ? new Written() : answers.remove();
+      return outcomes.isEmpty() ? new Written() : outcomes.remove();
     }
 
     @Override
     public long countRows(SealedBlock block) throws QueryFailedException {
       queries++;
-      long answer = rows.isEmpty() ? block.rows() : rows.remove();
-      if (answer < 0) {
-        throw new QueryFailedException(NO_ANSWER);
+      long count = rows.isEmpty() ? block.rows() : rows.remove();
+      if (count < 0) {
+        throw new QueryFailedException(NO_RESPONSE);
       }
-      return answer;
+      return count;
     }
   }
 }

@@ -1,0 +1,30 @@
+package dev.hookline.sink.clickhouse;
+
+import java.io.IOException;
+import java.util.List;
+
+/**
+ * Thrown if the target table, its views, the server or the user does not support the sink's {@link
+ * DeliveryMode}.
+ */
+public final class TargetValidationException extends IOException {
+  private static final long serialVersionUID = 1L;
+
+  private final List<String> problems;
+
+  /**
+   * Creates the exception.
+   *
+   * @param table database and name
+   * @param problems at least one, each with its fix
+   */
+  public TargetValidationException(String table, List<String> problems) {
+    super("the sink cannot write to table " + table + ": " + String.join("; ", problems));
+    this.problems = List.copyOf(problems);
+  }
+
+  /** All validation errors, each with its fix. */
+  public List<String> problems() {
+    return problems;
+  }
+}
