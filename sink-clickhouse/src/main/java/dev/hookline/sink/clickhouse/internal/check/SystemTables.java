@@ -40,8 +40,9 @@ final class SystemTables {
   /** Matches a view's CREATE statement up to its target table. */
   private static final Pattern TO =
       Pattern.compile(
-          "CREATE MATERIALIZED VIEW (?:IF NOT EXISTS )?%1$s\\.%1$s(?: UUID '[^']*')?(?: ON"
-              + " CLUSTER \\S+)? TO (?:%1$s\\.)?%1$s(?= |$)".formatted(IDENTIFIER));
+          ("CREATE MATERIALIZED VIEW (?:IF NOT EXISTS )?%1$s\\.%1$s(?: UUID '[^']*')?(?: ON"
+                  + " CLUSTER \\S+)? TO (?:%1$s\\.)?%1$s(?= |$)")
+              .formatted(IDENTIFIER));
 
   /**
    * Matches an engine with a version column. It follows the ZooKeeper path and replica name, if

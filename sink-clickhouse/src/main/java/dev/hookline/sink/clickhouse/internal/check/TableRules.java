@@ -62,9 +62,9 @@ final class TableRules {
     return table.window() > 0
         ? Optional.empty()
         : Optional.of(
-            "%1$s is 0, so the server does not drop a block that is sent twice: ALTER TABLE"
-                + " %2$s MODIFY SETTING %1$s = %3$d"
-                    .formatted(table.windowSetting(), table.name(), RECOMMENDED_WINDOW));
+            ("%1$s is 0, so the server does not drop a block that is sent twice: ALTER TABLE"
+                    + " %2$s MODIFY SETTING %1$s = %3$d")
+                .formatted(table.windowSetting(), table.name(), RECOMMENDED_WINDOW));
   }
 
   private void checkColumns() {
@@ -80,9 +80,9 @@ final class TableRules {
       problems.add(missingColumn(name, type));
     } else if (!found.type().equals(type)) {
       problems.add(
-          "column '%s' is %s and the sink writes %s: change the sink's schema, or ALTER TABLE"
-              + " %s MODIFY COLUMN `%s` %s"
-                  .formatted(name, found.type(), type, table.name(), name, type));
+          ("column '%s' is %s and the sink writes %s: change the sink's schema, or ALTER TABLE"
+                  + " %s MODIFY COLUMN `%s` %s")
+              .formatted(name, found.type(), type, table.name(), name, type));
     } else if (NOT_INSERTABLE.contains(found.defaultKind())) {
       problems.add(
           "column '%s' is %s and cannot be inserted: remove it from the sink's schema"

@@ -107,16 +107,16 @@ public final class BlockInserter implements AutoCloseable {
   private BlockNotWrittenException budgetExhausted(
       SealedBlock block, Failed failed, RetryBudget budget) {
     return new BlockNotWrittenException(
-        "%s was not written into %s: retryBudget is exhausted after %d ms and %d"
-            + " attempts; the last one failed with %s, code %d: %s"
-                .formatted(
-                    block,
-                    target,
-                    budget.spent().toMillis(),
-                    budget.failedAttempts(),
-                    failed.kind(),
-                    failed.code(),
-                    failed.cause().getMessage()),
+        ("%s was not written into %s: retryBudget is exhausted after %d ms and %d"
+                + " attempts; the last one failed with %s, code %d: %s")
+            .formatted(
+                block,
+                target,
+                budget.spent().toMillis(),
+                budget.failedAttempts(),
+                failed.kind(),
+                failed.code(),
+                failed.cause().getMessage()),
         failed.code(),
         failed.cause());
   }
