@@ -1,17 +1,17 @@
-# The gateway's settings as the demo uses them: on loopback only, and with public secrets unless the
-# environment has others. Copy this file for organisations of your own.
+# The gateway's settings for the demo. It listens on loopback only. Its secrets are public unless the
+# environment overrides them. Copy this file to add your own organisations.
 listen: "${HOOKLINE_LISTEN_HOST:-127.0.0.1}:${HOOKLINE_GATEWAY_PORT:-8080}"
 admin: "${HOOKLINE_LISTEN_HOST:-127.0.0.1}:${HOOKLINE_ADMIN_PORT:-8081}"
 kafka:
   bootstrapServers: "${HOOKLINE_KAFKA:-127.0.0.1:9092}"
-  # how the brokers let the gateway in: a file of Kafka's own client properties
+  # a Kafka client properties file with the SASL and TLS settings
   clientProperties: "${HOOKLINE_KAFKA_PROPERTIES:-}"
-# kafka-or-outbox: PostgreSQL takes the events that Kafka does not confirm
+# kafka-or-outbox: PostgreSQL stores the events that Kafka does not confirm
 durability: "${HOOKLINE_DURABILITY:-kafka}"
 outbox:
   url: "${HOOKLINE_OUTBOX:-}"
   password: "${HOOKLINE_OUTBOX_PASSWORD:-demo-outbox-password}"
-# Without this section claims are kept in memory, and only one gateway may run.
+# Without this section, claims (idempotency keys) are kept in memory, and only one gateway may run.
 redis:
   url: "${HOOKLINE_REDIS:-redis://127.0.0.1:6379}"
   user: "${HOOKLINE_REDIS_USER:-}"

@@ -9,7 +9,7 @@
   </parent>
 
   <artifactId>event-contract</artifactId>
-  <description>The record as it travels through Kafka.</description>
+  <description>The wire format of the records in Kafka.</description>
 
   <dependencies>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>

@@ -9,7 +9,7 @@
   </parent>
 
   <artifactId>ingest-gateway</artifactId>
-  <description>Takes webhooks and answers 2xx when they are stored.</description>
+  <description>Receives webhooks and responds with 2xx once they are stored.</description>
 
   <properties>
     <!-- Most tests wait for a deadline, and the next module waits for them. -->

@@ -9,7 +9,7 @@
   </parent>
 
   <artifactId>providers</artifactId>
-  <description>What each webhook provider does in its own way: signature, identity, meaning of the payload.</description>
+  <description>Verifies, identifies and normalizes the webhooks of each provider.</description>
 
   <dependencies>
     <dependency><groupId>dev.hookline</groupId><artifactId>event-contract</artifactId></dependency>

@@ -4,31 +4,22 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** SHA-256 (FIPS 180-4) in lower-case hex: what the project calls a content hash. */
+/** Computes content hashes: SHA-256 (FIPS 180-4) as 64 lower-case hex digits. */
 public final class ContentHash {
 
-  /** Characters in a hash. */
+  /** The length of a hash, in characters. */
   public static final int LENGTH = 64;
 
   private ContentHash() {}
 
-  /**
-   * The content hash of a body.
-   *
-   * @param body the bytes as received, not null
-   * @return 64 lower-case hex digits
-   */
+  /** Hashes a body as it was received. */
   public static String of(byte[] body) {
     return HexFormat.of().formatHex(sha256().digest(body));
   }
 
   /**
-   * The event id of a delivery whose provider gives none: a hash of the event type and the body.
-   * The type is ended by a NUL, which no type holds, so that no two pairs run together.
-   *
-   * @param eventType the event's type, not null
-   * @param body the bytes as received, not null
-   * @return 64 lower-case hex digits
+   * Derives an event id from the type and the body, for providers that send none. A NUL separates
+   * the two, so different pairs never give the same input.
    */
   public static String ofEvent(String eventType, byte[] body) {
     MessageDigest digest = sha256();
@@ -37,12 +28,6 @@ public final class ContentHash {
     return HexFormat.of().formatHex(digest.digest(body));
   }
 
-  /**
-   * A fresh SHA-256 digest.
-   *
-   * @return never null
-   * @throws IllegalStateException where the Java runtime lacks SHA-256, which every one must have
-   */
   static MessageDigest sha256() {
     try {
       return MessageDigest.getInstance("SHA-256");

@@ -2,7 +2,7 @@ package dev.hookline.contract;
 
 import java.util.Optional;
 
-/** How a body carries its JSON. */
+/** The supported media types of a webhook body. */
 public enum ContentType {
   /** The body is the JSON. */
   JSON("application/json"),
@@ -15,21 +15,17 @@ public enum ContentType {
     this.wireName = wireName;
   }
 
-  /**
-   * The media type without parameters.
-   *
-   * @return never null
-   */
+  /** Returns the media type without parameters. */
   public String wireName() {
     return wireName;
   }
 
   /**
-   * Reads a Content-Type header (RFC 9110, section 8.3): the type compares without case, parameters
-   * such as charset are ignored.
+   * Parses a Content-Type header (RFC 9110, section 8.3). Ignores case and parameters such as
+   * charset.
    *
    * @param header may be null
-   * @return the type, or empty when it is neither of the two
+   * @return empty if the type is not supported
    */
   public static Optional<ContentType> ofHeader(String header) {
     if (header == null) {

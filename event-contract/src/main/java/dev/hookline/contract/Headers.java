@@ -1,6 +1,6 @@
 package dev.hookline.contract;
 
-/** The names of a record's headers, written once. Values are UTF-8 text. */
+/** The names of a record's Kafka headers. Values are UTF-8 text. */
 public final class Headers {
 
   /** Version of this contract, decimal. */
@@ -12,10 +12,10 @@ public final class Headers {
   /** The provider: {@link EventIdentity#source()}. */
   public static final String SOURCE = "hookline-source";
 
-  /** The provider's id of the hook that sent the delivery; empty where it gives none. */
+  /** The provider's id of the webhook; empty if it sends none. */
   public static final String HOOK_ID = "hookline-hook-id";
 
-  /** The provider's id of the delivery; empty where it gives none. */
+  /** The provider's id of the delivery; empty if it sends none. */
   public static final String DELIVERY_ID = "hookline-delivery-id";
 
   /** The provider's event type, such as {@code pull_request} or {@code jira:issue_created}. */
@@ -33,7 +33,7 @@ public final class Headers {
   /** Only in the dead-letter topic: {@link RejectReason#wireName()}. */
   public static final String REJECT_REASON = "hookline-reject-reason";
 
-  /** Only in the dead-letter topic: what was wrong, for a person. */
+  /** Only in the dead-letter topic: a human-readable error. */
   public static final String REJECT_DETAIL = "hookline-reject-detail";
 
   /** Only in the dead-letter topic: {@code topic/partition/offset} of the original. */

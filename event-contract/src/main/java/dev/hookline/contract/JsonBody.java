@@ -12,18 +12,17 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 
 /**
- * The JSON inside a body: the one place that knows how a form carries it and how deep and long it
- * may be. The gateway checks that it is well-formed, the job reads it; both by the same rules, so
- * what passes the one cannot fail the other.
+ * Extracts and validates the JSON of a body. The gateway and the job use the same limits, so the
+ * job can parse every body that the gateway accepts.
  */
 public final class JsonBody {
 
-  /** The deepest nesting of objects and arrays that is accepted. */
+  /** The maximum nesting depth of objects and arrays. */
   public static final int MAX_DEPTH = 512;
 
   /**
-   * The longest name of a field, in characters. A parser builds every name, wanted or not, so a
-   * name of the body's size would cost ten times that in memory.
+   * The maximum length of a field name, in characters. The parser allocates every name, even of
+   * skipped fields. A name as large as the body would need ten times its size in memory.
    */
   public static final int MAX_NAME_LENGTH = 50_000;
 
@@ -31,8 +30,7 @@ public final class JsonBody {
 
   private static final JsonFactory FACTORY =
       new JsonFactoryBuilder()
-          // RFC 8259: JSON between systems is UTF-8; a guess at UTF-16 would store unreadable
-          // payloads.
+          // RFC 8259 requires UTF-8. Detecting UTF-16 would store unreadable payloads.
           .disable(JsonFactory.Feature.CHARSET_DETECTION)
           // Two million different names take 0.3 s to read, and 5 s when each is interned.
           .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
@@ -48,14 +46,10 @@ public final class JsonBody {
   private JsonBody() {}
 
   /**
-   * A streaming parser with this contract's limits.
+   * Creates a streaming parser with these limits. The caller closes it.
    *
-   * @param contentType how the body carries its JSON
-   * @param body the bytes as received
-   * @return a parser at the start of the JSON, to be closed by the caller
-   * @throws MalformedBodyException when a form has no field {@code payload}, or its
-   *     percent-encoding is broken
-   * @throws IOException as the parser says
+   * @throws MalformedBodyException if a form has no field {@code payload} or invalid
+   *     percent-encoding
    */
   public static JsonParser parser(ContentType contentType, byte[] body) throws IOException {
     return FACTORY.createParser(
@@ -65,11 +59,8 @@ public final class JsonBody {
   }
 
   /**
-   * The JSON's bytes: the body itself, or the decoded field {@code payload} of a form.
+   * Returns the body itself, not a copy, or the decoded field {@code payload} of a form.
    *
-   * @param contentType how the body carries its JSON
-   * @param body the bytes as received
-   * @return the body's own array for JSON, a new one for a form
    * @throws MalformedBodyException as {@link #parser}
    */
   public static byte[] json(ContentType contentType, byte[] body) throws MalformedBodyException {
@@ -77,11 +68,9 @@ public final class JsonBody {
   }
 
   /**
-   * Checks that a body holds one well-formed JSON object and nothing after it.
+   * Validates that a body holds exactly one well-formed JSON object.
    *
-   * @param contentType how the body carries its JSON
-   * @param body the bytes as received
-   * @throws MalformedBodyException naming what is wrong and where
+   * @throws MalformedBodyException with the error and its position
    */
   public static void validate(ContentType contentType, byte[] body) throws MalformedBodyException {
     if (body.length == 0) {
@@ -95,12 +84,12 @@ public final class JsonBody {
       while (depth > 0) {
         JsonToken token = parser.nextToken();
         if (token == null) {
-          throw new MalformedBodyException("the JSON ends before its object does");
+          throw new MalformedBodyException("unexpected end of the JSON object");
         }
         depth += token.isStructStart() ? 1 : token.isStructEnd() ? -1 : 0;
       }
       if (parser.nextToken() != null) {
-        throw new MalformedBodyException("something follows the JSON object");
+        throw new MalformedBodyException("unexpected content after the JSON object");
       }
     } catch (MalformedBodyException e) {
       throw e;
@@ -132,7 +121,7 @@ public final class JsonBody {
         int high = i + 2 < end ? Character.digit(body[i + 1], 16) : -1;
         int low = i + 2 < end ? Character.digit(body[i + 2], 16) : -1;
         if (high < 0 || low < 0) {
-          throw new MalformedBodyException("broken percent-encoding in the form at byte " + i);
+          throw new MalformedBodyException("invalid percent-encoding in the form at byte " + i);
         }
         out.write(high << 4 | low);
         i += 2;
@@ -143,9 +132,9 @@ public final class JsonBody {
     return out.toByteArray();
   }
 
-  private static int indexOf(byte[] bytes, byte wanted, int from) {
+  private static int indexOf(byte[] bytes, byte value, int from) {
     for (int i = from; i < bytes.length; i++) {
-      if (bytes[i] == wanted) {
+      if (bytes[i] == value) {
         return i;
       }
     }

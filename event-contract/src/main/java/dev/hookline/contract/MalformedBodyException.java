@@ -2,15 +2,11 @@ package dev.hookline.contract;
 
 import java.io.IOException;
 
-/** A body that holds no well-formed JSON object; the message says what is wrong, for the sender. */
+/** Thrown if a body is not a well-formed JSON object. The message is returned to the sender. */
 public final class MalformedBodyException extends IOException {
   private static final long serialVersionUID = 1L;
 
-  /**
-   * Makes one.
-   *
-   * @param message what is wrong and where, without any of the body's content
-   */
+  /** Creates an exception. The message must not quote the body. */
   public MalformedBodyException(String message) {
     super(message);
   }

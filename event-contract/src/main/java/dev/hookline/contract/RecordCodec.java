@@ -11,9 +11,11 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Record ⇄ bytes, version 1. Key: {@link EventIdentity#toString()}. Value: the body as received.
- * Everything else is in the {@link Headers}. The golden files of version 1 are test resources:
- * changing what this class writes breaks them, and would break every record in the log.
+ * Encodes and decodes records in version 1 of the wire format. The key is {@link
+ * EventIdentity#toString()}, the value is the body as received, and the rest is in the {@link
+ * Headers}.
+ *
+ * <p>Golden files in the tests pin the format, because a change would break the records in Kafka.
  */
 public final class RecordCodec {
 
@@ -22,12 +24,7 @@ public final class RecordCodec {
 
   private RecordCodec() {}
 
-  /**
-   * Writes a record.
-   *
-   * @param record not null
-   * @return its bytes; the value is the record's own body array, not a copy
-   */
+  /** Encodes a record. The value shares the record's body array. */
   public static WireRecord encode(WebhookRecord record) {
     Map<String, byte[]> headers = new LinkedHashMap<>();
     put(headers, Headers.SCHEMA_VERSION, Integer.toString(VERSION));
@@ -43,24 +40,21 @@ public final class RecordCodec {
   }
 
   /**
-   * Reads a record. The content hash is computed again from the bytes read, so a body that was
+   * Decodes a record; never throws for invalid input. Recomputes the content hash, so a body that
    * changed in transit is rejected.
-   *
-   * @param wire not null; its parts may be null
-   * @return the record, or the reason why it is none; never throws for bad input
    */
   public static DecodeResult decode(WireRecord wire) {
     try {
       return new DecodeResult.Decoded(read(wire));
-    } catch (Refusal refusal) {
-      return new DecodeResult.Rejected(refusal.reason, refusal.getMessage(), wire);
+    } catch (InvalidRecordException e) {
+      return new DecodeResult.Rejected(e.reason, e.getMessage(), wire);
     }
   }
 
-  private static WebhookRecord read(WireRecord wire) throws Refusal {
+  private static WebhookRecord read(WireRecord wire) throws InvalidRecordException {
     String version = header(wire, Headers.SCHEMA_VERSION);
     if (!version.equals(Integer.toString(VERSION))) {
-      throw new Refusal(
+      throw new InvalidRecordException(
           RejectReason.UNSUPPORTED_VERSION,
           Headers.SCHEMA_VERSION + " must be " + VERSION + "; got '" + version + "'");
     }
@@ -71,12 +65,12 @@ public final class RecordCodec {
             .orElseThrow(() -> invalid(Headers.CONTENT_TYPE, contentTypeName));
     Instant receivedAt = receivedAt(header(wire, Headers.RECEIVED_AT));
     if (wire.value() == null) {
-      throw new Refusal(RejectReason.MALFORMED_BODY, "the record has no value");
+      throw new InvalidRecordException(RejectReason.MALFORMED_BODY, "the record has no value");
     }
     String claimedHash = header(wire, Headers.CONTENT_HASH);
     String actualHash = ContentHash.of(wire.value());
     if (!claimedHash.equals(actualHash)) {
-      throw new Refusal(
+      throw new InvalidRecordException(
           RejectReason.CONTENT_HASH_MISMATCH,
           "the body's SHA-256 is " + actualHash + ", the header says '" + claimedHash + "'");
     }
@@ -91,11 +85,11 @@ public final class RecordCodec {
           actualHash,
           wire.value());
     } catch (IllegalArgumentException e) {
-      throw new Refusal(RejectReason.INVALID_HEADER, e.getMessage());
+      throw new InvalidRecordException(RejectReason.INVALID_HEADER, e.getMessage());
     }
   }
 
-  private static EventIdentity identity(WireRecord wire) throws Refusal {
+  private static EventIdentity identity(WireRecord wire) throws InvalidRecordException {
     String org = header(wire, Headers.ORG);
     String source = header(wire, Headers.SOURCE);
     if (!EventIdentity.isSource(source)) {
@@ -104,17 +98,17 @@ public final class RecordCodec {
     String key = wire.key() == null ? "" : text("key", wire.key());
     String prefix = org + ":" + source + ":";
     if (!key.startsWith(prefix)) {
-      throw new Refusal(
+      throw new InvalidRecordException(
           RejectReason.KEY_MISMATCH, "the key must start with '" + prefix + "'; got '" + key + "'");
     }
     try {
       return new EventIdentity(org, source, key.substring(prefix.length()));
     } catch (IllegalArgumentException e) {
-      throw new Refusal(RejectReason.INVALID_HEADER, e.getMessage());
+      throw new InvalidRecordException(RejectReason.INVALID_HEADER, e.getMessage());
     }
   }
 
-  private static Instant receivedAt(String millis) throws Refusal {
+  private static Instant receivedAt(String millis) throws InvalidRecordException {
     try {
       return Instant.ofEpochMilli(Long.parseLong(millis));
     } catch (NumberFormatException | DateTimeException e) {
@@ -122,15 +116,16 @@ public final class RecordCodec {
     }
   }
 
-  private static String header(WireRecord wire, String name) throws Refusal {
+  private static String header(WireRecord wire, String name) throws InvalidRecordException {
     byte[] value = wire.headers().get(name);
     if (value == null) {
-      throw new Refusal(RejectReason.MISSING_HEADER, "header " + name + " is missing");
+      throw new InvalidRecordException(
+          RejectReason.MISSING_HEADER, "header " + name + " is missing");
     }
     return text(name, value);
   }
 
-  private static String text(String name, byte[] bytes) throws Refusal {
+  private static String text(String name, byte[] bytes) throws InvalidRecordException {
     try {
       return UTF_8
           .newDecoder()
@@ -138,25 +133,25 @@ public final class RecordCodec {
           .decode(ByteBuffer.wrap(bytes))
           .toString();
     } catch (CharacterCodingException e) {
-      throw new Refusal(RejectReason.INVALID_HEADER, name + " is not UTF-8");
+      throw new InvalidRecordException(RejectReason.INVALID_HEADER, name + " is not UTF-8");
     }
   }
 
-  private static Refusal invalid(String name, String value) {
-    return new Refusal(
-        RejectReason.INVALID_HEADER, name + " has the value '" + value + "', which it cannot have");
+  private static InvalidRecordException invalid(String name, String value) {
+    return new InvalidRecordException(
+        RejectReason.INVALID_HEADER, name + " has the invalid value '" + value + "'");
   }
 
   private static void put(Map<String, byte[]> headers, String name, String value) {
     headers.put(name, value.getBytes(UTF_8));
   }
 
-  /** Carries a reject out of the nested readers; never leaves this class. */
-  private static final class Refusal extends Exception {
+  /** Aborts decoding. Never leaves this class. */
+  private static final class InvalidRecordException extends Exception {
     private static final long serialVersionUID = 1L;
     private final RejectReason reason;
 
-    Refusal(RejectReason reason, String detail) {
+    InvalidRecordException(RejectReason reason, String detail) {
       super(detail, null, false, false);
       this.reason = reason;
     }

@@ -1,24 +1,24 @@
 package dev.hookline.contract;
 
-/** Why a record cannot become a row. The names are part of the contract: they are stored. */
+/** Why a record was rejected. The wire names are stored and must not change. */
 public enum RejectReason {
-  /** A header that every record has is missing. */
+  /** A required header is missing. */
   MISSING_HEADER("missing_header"),
-  /** A header's value is not what its name promises. */
+  /** A header has an invalid value. */
   INVALID_HEADER("invalid_header"),
-  /** The record was written under a version of the contract that this code does not know. */
+  /** The record has an unknown version of the wire format. */
   UNSUPPORTED_VERSION("unsupported_version"),
-  /** The record's key is not the identity that its headers give. */
+  /** The record's key does not match its headers. */
   KEY_MISMATCH("key_mismatch"),
-  /** The body is not the one that was hashed at the gateway. */
+  /** The body does not match the hash that the gateway computed. */
   CONTENT_HASH_MISMATCH("content_hash_mismatch"),
-  /** The body holds no well-formed JSON object. */
+  /** The body is not a well-formed JSON object. */
   MALFORMED_BODY("malformed_body"),
-  /** The JSON is well-formed, but a field that a row needs cannot be read from it. */
+  /** The JSON is well-formed, but a required field cannot be read. */
   UNREADABLE_PAYLOAD("unreadable_payload"),
-  /** Another body came under the same identity from the same hook; the first one counts. */
+  /** The same webhook sent a different body with the same identity. The first one counts. */
   IDENTITY_CONFLICT("identity_conflict"),
-  /** The event is a row, but its hour's window was gone though it was not late: a fault of ours. */
+  /** The event is stored and was not late, but its hourly window had expired. This is a bug. */
   WINDOW_EXPIRED("window_expired");
 
   private final String wireName;
@@ -27,11 +27,7 @@ public enum RejectReason {
     this.wireName = wireName;
   }
 
-  /**
-   * The name as stored.
-   *
-   * @return lower-case ASCII with underscores
-   */
+  /** Returns the stored name. */
   public String wireName() {
     return wireName;
   }

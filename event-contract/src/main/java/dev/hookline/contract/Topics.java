@@ -1,26 +1,26 @@
 package dev.hookline.contract;
 
-/** The Kafka topics and the limits that go with them. */
+/** The Kafka topics and their limits. */
 public final class Topics {
 
   /** Every accepted delivery. */
   public static final String WEBHOOK_EVENTS = "webhook-events";
 
-  /** Every record that could not become a row, with its reason. */
+  /** The dead-letter topic: every rejected record, with its reason. */
   public static final String WEBHOOK_EVENTS_DLQ = "webhook-events.dlq";
 
-  /** Partitions of each topic unless configured. */
+  /** The default number of partitions of each topic. */
   public static final int DEFAULT_PARTITIONS = 6;
 
-  /** The largest webhook body that is accepted: GitHub sends nothing over 25 MB. In bytes. */
+  /** The maximum size of a webhook body. GitHub sends at most 25 MB. */
   public static final int MAX_BODY_BYTES = 25 * 1024 * 1024;
 
   /** {@code max.message.bytes} of the main topic, and the producer's limit. In bytes. */
   public static final int MAX_RECORD_BYTES = 28 * 1024 * 1024;
 
   /**
-   * The same of the dead-letter topic: a reject is the record plus its reason, so it is larger. In
-   * bytes.
+   * {@code max.message.bytes} of the dead-letter topic. It is larger, because a reject includes its
+   * reason.
    */
   public static final int MAX_DLQ_RECORD_BYTES = 30 * 1024 * 1024;
 

@@ -7,17 +7,16 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 
 /**
- * One accepted delivery as it travels. Nothing of it is parsed away: the body is the bytes that
- * were received, so that it can be verified, normalized again and replayed.
+ * An accepted delivery, as stored in Kafka. The body is kept as received, so that it can be
+ * verified, normalized again and replayed.
  *
- * @param identity what makes two deliveries the same event; the record's key
- * @param hookId the provider's id of the hook, empty where it gives none
- * @param deliveryId the provider's id of the delivery, empty where it gives none
+ * @param identity the record's key
+ * @param hookId the provider's id of the webhook; empty if it sends none
+ * @param deliveryId the provider's id of the delivery; empty if it sends none
  * @param eventType the provider's event type, 1 to 255 characters
- * @param contentType how the body carries its JSON
- * @param receivedAt when the gateway received it, whole milliseconds; decides lateness
- * @param contentHash {@link ContentHash#of} of the body as the gateway computed it
- * @param body the bytes as received; owned by this record, not to be changed
+ * @param receivedAt when the gateway received it, in whole milliseconds; decides lateness
+ * @param contentHash {@link ContentHash#of} the body, computed by the gateway
+ * @param body the bytes as received; must not be modified
  */
 public record WebhookRecord(
     EventIdentity identity,
@@ -29,25 +28,24 @@ public record WebhookRecord(
     String contentHash,
     byte[] body) {
 
-  /** The longest event type, hook id and delivery id, in characters. */
+  /** The maximum length of the event type, hook id and delivery id, in characters. */
   public static final int MAX_LABEL_LENGTH = 255;
 
   private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
 
   /**
-   * Checks each part.
+   * Validates the fields.
    *
-   * @throws IllegalArgumentException naming the part and its limit
-   * @throws NullPointerException when a part is null
+   * @throws IllegalArgumentException with the field and its limit
    */
   public WebhookRecord {
     Objects.requireNonNull(identity, "identity");
     Objects.requireNonNull(contentType, "contentType");
     Objects.requireNonNull(receivedAt, "receivedAt");
     Objects.requireNonNull(body, "body");
-    checkLabel("hook id", hookId, 0);
-    checkLabel("delivery id", deliveryId, 0);
-    checkLabel("event type", eventType, 1);
+    validateLabel("hook id", hookId, 0);
+    validateLabel("delivery id", deliveryId, 0);
+    validateLabel("event type", eventType, 1);
     if (contentHash == null || !HASH.matcher(contentHash).matches()) {
       throw new IllegalArgumentException("content hash must be 64 lower-case hex digits");
     }
@@ -56,13 +54,13 @@ public record WebhookRecord(
     }
   }
 
-  private static void checkLabel(String name, String value, int least) {
+  private static void validateLabel(String name, String value, int minLength) {
     Objects.requireNonNull(value, name);
-    if (value.length() < least || value.length() > MAX_LABEL_LENGTH) {
+    if (value.length() < minLength || value.length() > MAX_LABEL_LENGTH) {
       throw new IllegalArgumentException(
           name
               + " must have "
-              + least
+              + minLength
               + " to "
               + MAX_LABEL_LENGTH
               + " characters; got "
@@ -88,7 +86,7 @@ public record WebhookRecord(
     return Objects.hash(identity, receivedAt, contentHash);
   }
 
-  /** Without the body: a payload has no place in a log. */
+  /** Omits the body, because payloads must not be logged. */
   @Override
   public String toString() {
     return "WebhookRecord["

@@ -4,12 +4,12 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * A record as bytes: what a Kafka record is made of, without Kafka. Headers whose key repeats count
- * with their last value.
+ * A Kafka record's key, headers and value, without a dependency on Kafka. If a header repeats, its
+ * last value counts.
  *
- * @param key the key's bytes; null where a record has none
- * @param headers header name to value, in order; a value may be null
- * @param value the value's bytes; null where a record has none
+ * @param key null if the record has none
+ * @param headers in order; a value may be null
+ * @param value null if the record has none
  */
 public record WireRecord(byte[] key, Map<String, byte[]> headers, byte[] value) {
 

@@ -1,5 +1,5 @@
 /**
- * The record as it travels: its identity, its headers, its bytes, the topics that carry it and the
- * reasons for which it may be refused. Knows neither Kafka, nor Flink, nor HTTP.
+ * The wire format between the gateway and the job: identity, headers, encoding, topics and reject
+ * reasons. Does not depend on Kafka, Flink or HTTP.
  */
 package dev.hookline.contract;

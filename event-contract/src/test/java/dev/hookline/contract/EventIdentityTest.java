@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EventIdentityTest {
 
   @Property(seed = "1")
-  void anIdentityReadsBackFromItsTextWhateverTheEventIdHolds(
+  void roundTripsThroughTextForAnyEventId(
       @ForAll @CharRange(from = '!', to = '~') @StringLength(min = 1, max = 255) String eventId) {
     EventIdentity identity = new EventIdentity("acme", "jira", eventId);
 
@@ -29,7 +29,7 @@ class EventIdentityTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "Acme", "a b", "-a", "a:b", "ä"})
-  void anOrganisationNameThatCannotBeIsRefusedWithItsLimit(String org) {
+  void rejectsAnInvalidOrganisationName(String org) {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new EventIdentity(org, "github", "e"))
         .withMessageContaining("1 to 64");
@@ -37,7 +37,7 @@ class EventIdentityTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "GitHub", "a:b", "a_b", "-a", "a23456789012345678901234567890123"})
-  void aSourceNameThatCannotBeIsRefusedWithItsLimit(String source) {
+  void rejectsAnInvalidSourceName(String source) {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new EventIdentity("acme", source, "e"))
         .withMessageContaining("1 to 32");
@@ -45,7 +45,7 @@ class EventIdentityTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "a b", "a\n", "ü"})
-  void anEventIdThatCannotBeIsRefusedWithItsLimit(String eventId) {
+  void rejectsAnInvalidEventId(String eventId) {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> new EventIdentity("acme", "github", eventId))
         .withMessageContaining("1 to 255");
@@ -53,7 +53,7 @@ class EventIdentityTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "acme", "acme:github", "acme:SVN:1"})
-  void aTextThatIsNoIdentityIsRefused(String text) {
+  void parseRejectsAnInvalidIdentity(String text) {
     assertThatIllegalArgumentException().isThrownBy(() -> EventIdentity.parse(text));
   }
 }

@@ -14,8 +14,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The bytes of version 1, held fast: a record that was written by the first release must be read by
- * every later one, and written the same as long as the version is 1.
+ * Pins the bytes of version 1. Every release must read them, and must write the same bytes while
+ * the version is 1.
  */
 class GoldenBytesTest {
 

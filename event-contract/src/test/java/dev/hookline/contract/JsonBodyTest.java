@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class JsonBodyTest {
 
   @Property(seed = "1")
-  void theJsonOfAFormIsWhatWasEncoded(@ForAll String text) throws Exception {
+  void decodesThePayloadOfAForm(@ForAll String text) throws Exception {
     String encoded = URLEncoder.encode(text, UTF_8);
     byte[] form = ("first=1&payload=" + encoded + "&payload=second").getBytes(UTF_8);
 
@@ -23,7 +23,7 @@ class JsonBodyTest {
   }
 
   @Property(seed = "1", tries = 500)
-  void anyBytesAreCheckedWithoutAnotherException(@ForAll byte[] body) {
+  void validateThrowsOnlyMalformedBodyException(@ForAll byte[] body) {
     for (ContentType type : ContentType.values()) {
       try {
         JsonBody.validate(type, body);
@@ -65,7 +65,7 @@ class JsonBodyTest {
         "{\"a\":NaN}",
         "{/* c */}"
       })
-  void everythingElseIsRefusedWithACause(String body) {
+  void rejectsAnythingElseWithAMessage(String body) {
     assertThatThrownBy(() -> JsonBody.validate(ContentType.JSON, body.getBytes(UTF_8)))
         .isInstanceOf(MalformedBodyException.class)
         .message()
@@ -73,7 +73,7 @@ class JsonBodyTest {
   }
 
   @Test
-  void bytesThatAreNotUtf8AreRefused() {
+  void bytesThatAreNotUtf8AreRejected() {
     byte[] latin = {'{', '"', 'a', '"', ':', '"', (byte) 0xe4, '"', '}'};
     byte[] utf16 = "{\"a\":1}".getBytes(java.nio.charset.StandardCharsets.UTF_16LE);
 
@@ -93,14 +93,14 @@ class JsonBodyTest {
   }
 
   @Test
-  void aStringAsLongAsABodyMayBePasses() {
+  void acceptsAStringOf21MiB() {
     byte[] body = ("{\"a\":\"" + "x".repeat(21 * 1024 * 1024) + "\"}").getBytes(UTF_8);
 
     assertThatCode(() -> JsonBody.validate(ContentType.JSON, body)).doesNotThrowAnyException();
   }
 
   @Test
-  void aFormWithoutPayloadOrWithBrokenEncodingIsRefused() {
+  void aFormWithoutPayloadOrWithBrokenEncodingIsRejected() {
     assertThatThrownBy(() -> JsonBody.validate(ContentType.FORM, "a=1&b=2".getBytes(UTF_8)))
         .hasMessageContaining("payload");
     assertThatThrownBy(() -> JsonBody.validate(ContentType.FORM, "payload=%7".getBytes(UTF_8)))
@@ -116,7 +116,7 @@ class JsonBodyTest {
   }
 
   @Test
-  void contentTypesAreReadWithoutCaseAndParameters() {
+  void contentTypesIgnoreCaseAndParameters() {
     assertThat(ContentType.ofHeader("Application/JSON; charset=utf-8")).contains(ContentType.JSON);
     assertThat(ContentType.ofHeader("application/x-www-form-urlencoded"))
         .contains(ContentType.FORM);

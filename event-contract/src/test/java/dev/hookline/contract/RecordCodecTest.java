@@ -21,7 +21,7 @@ class RecordCodecTest {
   private static final byte[] BODY = "{\"a\":1}".getBytes(UTF_8);
 
   @Property(seed = "1", tries = 300)
-  void everyRecordReadsBackAsItWasWritten(@ForAll("records") WebhookRecord record) {
+  void everyRecordRoundTrips(@ForAll("records") WebhookRecord record) {
     assertThat(RecordCodec.decode(RecordCodec.encode(record)))
         .isEqualTo(new DecodeResult.Decoded(record));
   }
@@ -62,7 +62,7 @@ class RecordCodecTest {
   }
 
   @Test
-  void aVersionFromTheFutureIsRejectedAndNotGuessed() {
+  void rejectsAnUnknownVersion() {
     assertRejected(
         h -> put(h, Headers.SCHEMA_VERSION, "2"), RejectReason.UNSUPPORTED_VERSION, "'2'");
   }
@@ -73,7 +73,7 @@ class RecordCodecTest {
   }
 
   @Test
-  void aBodyThatChangedOnItsWayIsRejectedAndKept() {
+  void aBodyThatChangedInTransitIsRejectedAndKept() {
     WireRecord wire = sample();
     byte[] changed = BODY.clone();
     changed[1] ^= 1;
@@ -100,7 +100,7 @@ class RecordCodecTest {
   }
 
   @Test
-  void aLongDetailIsShortened() {
+  void truncatesALongDetail() {
     var rejected =
         new DecodeResult.Rejected(RejectReason.MALFORMED_BODY, "x".repeat(5_000), sample());
 
@@ -108,7 +108,7 @@ class RecordCodecTest {
   }
 
   @Test
-  void aRecordNeedsAHashOfTheRightShapeAndWholeMilliseconds() {
+  void aRecordRequiresAValidHashAndWholeMilliseconds() {
     EventIdentity identity = new EventIdentity("acme", "github", "e1");
     assertThatThrownBy(
             () ->

@@ -28,13 +28,13 @@ public final class Gateway implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Gateway.class);
 
-  private static final Duration FIRST_ANSWER = Duration.ofSeconds(3);
+  private static final Duration WARM_UP_TIMEOUT = Duration.ofSeconds(3);
 
   /** How long closing waits for the publisher to send its records. */
-  private static final Duration FLUSH = Duration.ofSeconds(3);
+  private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(3);
 
   private final GatewayConfig config;
-  private final Deque<AutoCloseable> parts = new ArrayDeque<>();
+  private final Deque<AutoCloseable> components = new ArrayDeque<>();
   private GatewayServer server;
   private OutboxPublisher outbox;
   private volatile int port;
@@ -46,12 +46,9 @@ public final class Gateway implements AutoCloseable {
   }
 
   /**
-   * Starts a gateway. If neither Kafka nor an outbox is available, the gateway is not ready. If
-   * Redis is unavailable, it accepts deliveries without claims.
+   * Starts a gateway and returns when it listens. If neither Kafka nor an outbox is available, the
+   * gateway is not ready. If Redis is unavailable, it accepts deliveries without claims.
    *
-   * @param config the settings
-   * @param clock gives the time at which a delivery is received
-   * @return a gateway that listens
    * @throws StartException if a port cannot be bound or Kafka's client rejects its settings
    */
   public static Gateway start(GatewayConfig config, Clock clock) throws StartException {
@@ -59,16 +56,16 @@ public final class Gateway implements AutoCloseable {
   }
 
   /**
-   * Starts a gateway that follows changes of its settings.
+   * Starts a gateway that reloads its settings.
    *
-   * @param file loads the settings, now and then every second; a failure of the first load is
+   * @param loader loads the settings, now and then every second; a failure of the first load is
    *     thrown
    * @throws StartException if a port cannot be bound or Kafka's client rejects its settings
    */
-  public static Gateway start(Supplier<GatewayConfig> file, Clock clock) throws StartException {
-    Gateway gateway = new Gateway(file.get());
+  public static Gateway start(Supplier<GatewayConfig> loader, Clock clock) throws StartException {
+    Gateway gateway = new Gateway(loader.get());
     try {
-      gateway.assemble(file, clock);
+      gateway.assemble(loader, clock);
       return gateway;
     } catch (StartException | RuntimeException e) {
       gateway.close();
@@ -76,39 +73,39 @@ public final class Gateway implements AutoCloseable {
     }
   }
 
-  private void assemble(Supplier<GatewayConfig> file, Clock clock) throws StartException {
+  private void assemble(Supplier<GatewayConfig> loader, Clock clock) throws StartException {
     PublicSecrets.warn(config);
     GatewayMetrics metrics = new GatewayMetrics();
-    TopicMonitor topic = part("kafka.bootstrapServers", () -> new TopicMonitor(config.kafka()));
+    TopicMonitor topic = register("kafka.bootstrapServers", () -> new TopicMonitor(config.kafka()));
     KafkaEventPublisher kafka =
         new KafkaEventPublisher(
             config.kafka(), PublishTimeouts.within(config.limits().requestTimeout()));
     if (config.durability() == GatewayConfig.Durability.KAFKA_OR_OUTBOX) {
       outbox = new OutboxPublisher(config.outbox());
-      metrics.watchOutbox(outbox::isReachable, () -> topic.error().isEmpty());
+      metrics.registerStores(outbox::isReachable, () -> topic.error().isEmpty());
     }
     EventPublisher publisher =
         outbox == null
             ? kafka
             : new OutboxFallbackPublisher(kafka, () -> topic.error().isPresent(), outbox);
-    parts.push(() -> publisher.close(FLUSH));
+    components.push(() -> publisher.close(FLUSH_TIMEOUT));
     IdempotencyStore store = store(clock);
-    parts.push(store);
+    components.push(store);
     server =
         new GatewayServer(config, new Claims(store, topic::topicId), publisher, clock, metrics);
     SettingsReloader settings =
-        new SettingsReloader(config, file, server.organisations(), clock, metrics);
-    parts.push(settings);
+        new SettingsReloader(config, loader, server.organisations(), clock, metrics);
+    components.push(settings);
     AdminServer admin =
-        new AdminServer(config.admin(), () -> trouble(topic), settings::describe, metrics);
-    parts.push(admin);
-    parts.push(server);
+        new AdminServer(config.admin(), () -> readinessError(topic), settings::describe, metrics);
+    components.push(admin);
+    components.push(server);
     settings.start();
     adminPort = StartException.bind("admin", config.admin(), admin::start);
-    topic.awaitFirst(FIRST_ANSWER);
+    topic.awaitFirstCheck(WARM_UP_TIMEOUT);
     if (topic.error().isEmpty()) {
       // If this fails, the first deliveries wait for the metadata.
-      kafka.warmUp(FIRST_ANSWER);
+      kafka.warmUp(WARM_UP_TIMEOUT);
     }
     port = StartException.bind("listen", config.listen(), server::start);
     LOG.info(
@@ -120,13 +117,14 @@ public final class Gateway implements AutoCloseable {
         adminPort);
   }
 
-  private <T extends AutoCloseable> T part(String field, Supplier<T> maker) throws StartException {
+  private <T extends AutoCloseable> T register(String setting, Supplier<T> factory)
+      throws StartException {
     try {
-      T part = maker.get();
-      parts.push(part);
-      return part;
+      T component = factory.get();
+      components.push(component);
+      return component;
     } catch (org.apache.kafka.common.KafkaException e) {
-      throw StartException.of(field, e);
+      throw StartException.of(setting, e);
     }
   }
 
@@ -139,33 +137,25 @@ public final class Gateway implements AutoCloseable {
     }
     RedisIdempotencyStore store =
         new RedisIdempotencyStore(config.redis().get(), ClaimTtls.DEFAULT);
-    if (!store.warmUp(FIRST_ANSWER)) {
-      LOG.warn("{} does not answer; deliveries are accepted without claims", config.redis().get());
+    if (!store.warmUp(WARM_UP_TIMEOUT)) {
+      LOG.warn("{} is unreachable; deliveries are accepted without claims", config.redis().get());
     }
     return store;
   }
 
-  private Optional<String> trouble(TopicMonitor topic) {
+  private Optional<String> readinessError(TopicMonitor topic) {
     if (draining || port == 0) {
       return Optional.of("the gateway is " + (draining ? "stopping" : "starting"));
     }
     return outbox != null && outbox.isReachable() ? Optional.empty() : topic.error();
   }
 
-  /**
-   * Returns the port for webhooks.
-   *
-   * @return the port
-   */
+  /** Returns the port for webhooks. */
   public int port() {
     return port;
   }
 
-  /**
-   * Returns the port for health and metrics.
-   *
-   * @return the port
-   */
+  /** Returns the port for health and metrics. */
   public int adminPort() {
     return adminPort;
   }
@@ -180,12 +170,12 @@ public final class Gateway implements AutoCloseable {
     if (server != null && port != 0) {
       LOG.info("stopping; {} requests in flight", server.inFlight());
       if (!server.drain(config.limits().requestTimeout().plusSeconds(1))) {
-        LOG.warn("{} requests were not answered in time", server.inFlight());
+        LOG.warn("{} requests did not finish in time", server.inFlight());
       }
     }
-    while (!parts.isEmpty()) {
+    while (!components.isEmpty()) {
       try {
-        parts.pop().close();
+        components.pop().close();
       } catch (Exception e) {
         LOG.warn("a component could not be closed", e);
       }

@@ -22,14 +22,12 @@ import java.util.Set;
 /**
  * The gateway's settings, described in docs/configuration.md.
  *
- * @param listen address for webhooks; port 0 is any free one
- * @param admin address for health and metrics
- * @param durability where an event must be before it is answered with 202
- * @param outbox used with the durability kafka-or-outbox
- * @param kafka the cluster that stores accepted deliveries
- * @param redis the server that keeps claims; empty: they are kept in memory
- * @param limits of one gateway
- * @param organisations by name; other senders are refused
+ * @param listen the address for webhooks; port 0 picks a free port
+ * @param admin the address for health and metrics
+ * @param durability where an event must be stored before the gateway responds with 202
+ * @param outbox used if the durability is kafka-or-outbox
+ * @param redis stores the claims; if it is empty, they are kept in memory
+ * @param organisations by name; deliveries for other names are rejected
  */
 public record GatewayConfig(
     @Setting("127.0.0.1:8080") InetSocketAddress listen,
@@ -41,11 +39,7 @@ public record GatewayConfig(
     Limits limits,
     @Setting(min = "1") Map<String, Organisation> organisations) {
 
-  /**
-   * Checks the ports and the organisations' names.
-   *
-   * @throws SettingException naming the setting
-   */
+  /** Validates the ports, the outbox and the organisations' names. */
   public GatewayConfig {
     if (listen.getPort() != 0 && listen.getPort() == admin.getPort()) {
       throw new SettingException("admin", "has the same port as 'listen'; choose another one");
@@ -62,7 +56,7 @@ public record GatewayConfig(
     }
   }
 
-  /** What may store an event. */
+  /** The stores that can make an event durable. */
   public enum Durability {
     KAFKA,
     KAFKA_OR_OUTBOX;
@@ -77,8 +71,7 @@ public record GatewayConfig(
    * The Kafka cluster.
    *
    * @param bootstrapServers {@code host:port}, separated by commas
-   * @param buffer memory for records that Kafka has not confirmed; beyond it, 503
-   * @param clientProperties access settings of the Kafka client
+   * @param buffer memory for unacknowledged records; if it is full, the response is 503
    */
   public record Kafka(
       @Setting(example = "kafka-1:9092,kafka-2:9092") String bootstrapServers,
@@ -89,9 +82,8 @@ public record GatewayConfig(
    * The Redis server.
    *
    * @param url {@code redis://} or {@code rediss://}, with the port
-   * @param timeout how long a request waits for one answer
-   * @param user empty: Redis's default user
-   * @param password of that user
+   * @param timeout how long a request waits for one Redis command
+   * @param user empty for Redis's default user
    */
   public record Redis(
       @Setting(example = "redis://redis:6379") URI url,
@@ -101,11 +93,7 @@ public record GatewayConfig(
 
     private static final Set<String> SCHEMES = Set.of("redis", "rediss");
 
-    /**
-     * Checks the URL, and that a user has a password.
-     *
-     * @throws SettingException naming the setting
-     */
+    /** Validates the URL, and that a user has a password. */
     public Redis {
       if (!SCHEMES.contains(url.getScheme()) || url.getPort() < 0) {
         throw new SettingException("url", "must be redis://host:port or rediss://host:port");
@@ -121,11 +109,10 @@ public record GatewayConfig(
   }
 
   /**
-   * The limits of one gateway.
+   * The limits of one gateway. A request that exceeds a maximum gets 503.
    *
-   * @param maxInFlightBytes memory for the bodies of all requests; beyond it, 503
-   * @param maxInFlightRequests at once; beyond it, 503
-   * @param requestTimeout of one request, from its headers to its answer
+   * @param maxInFlightBytes memory for the bodies of all concurrent requests
+   * @param requestTimeout the time from a request's headers to its response
    */
   public record Limits(
       @Setting(value = "128MiB", min = "64MiB", max = "16GiB") Size maxInFlightBytes,
@@ -143,17 +130,13 @@ public record GatewayConfig(
 
     private static final int MAX_SECRETS = 10;
 
-    /**
-     * Checks the sources and their secrets.
-     *
-     * @throws SettingException naming the setting
-     */
+    /** Validates the sources and their secrets. */
     public Organisation {
-      secrets.forEach(Organisation::check);
+      secrets.forEach(Organisation::validate);
     }
 
-    private static void check(String source, List<WebhookSecret> secrets) {
-      // In {github:secret}, without a blank, the secret is part of the key.
+    private static void validate(String source, List<WebhookSecret> secrets) {
+      // In {github:secret}, without a space, YAML makes the secret part of the key.
       String setting = "secrets." + source.replaceFirst("(?s)[^\\w-].*", "…");
       Provider provider =
           Providers.find(source)
@@ -165,9 +148,9 @@ public record GatewayConfig(
       Set<String> names = new HashSet<>();
       for (int i = 0; i < secrets.size(); i++) {
         WebhookSecret secret = secrets.get(i);
-        Optional<String> fault = provider.validateSecret(secret.value());
-        if (fault.isPresent()) {
-          throw new SettingException(setting + "[" + i + "]", fault.get());
+        Optional<String> error = provider.validateSecret(secret.value());
+        if (error.isPresent()) {
+          throw new SettingException(setting + "[" + i + "]", error.get());
         }
         if (secret.name().isPresent() && !names.add(secret.name().get())) {
           throw new SettingException(setting + "[" + i + "].name", "is used twice; change one");
@@ -176,11 +159,8 @@ public record GatewayConfig(
     }
 
     /**
-     * Returns the secrets with which a source may sign its deliveries.
-     *
-     * @param source the provider's name
-     * @param time secrets that have ended by then are left out
-     * @return empty if the organisation does not accept the source
+     * Returns a source's secrets that have not expired at that time; empty for an unconfigured
+     * source.
      */
     public List<Secret> secrets(String source, Instant time) {
       return secrets.getOrDefault(source, List.of()).stream()
@@ -193,8 +173,8 @@ public record GatewayConfig(
   /**
    * A rate limit, applied as a token bucket.
    *
-   * @param perSecond average number of deliveries per second
-   * @param burst deliveries at once
+   * @param perSecond the average number of deliveries per second
+   * @param burst the bucket's capacity
    */
   public record RateLimit(
       @Setting(min = "0.001", max = "1000000") double perSecond,

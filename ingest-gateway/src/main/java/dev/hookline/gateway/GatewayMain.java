@@ -10,8 +10,8 @@ import java.util.List;
 public final class GatewayMain {
 
   private static final Path DEFAULT_CONFIG = Path.of("conf", "demo.yaml");
-  private static final int CANNOT_START = 1;
-  private static final int BAD_CONFIGURATION = 2;
+  private static final int EXIT_START_FAILED = 1;
+  private static final int EXIT_INVALID_CONFIG = 2;
 
   private GatewayMain() {}
 
@@ -28,9 +28,9 @@ public final class GatewayMain {
               () -> Settings.load(file, GatewayConfig.class, System.getenv()), Clock.systemUTC());
       Runtime.getRuntime().addShutdownHook(new Thread(gateway::close, "drain"));
     } catch (SettingException e) {
-      exit(e, BAD_CONFIGURATION);
+      exit(e, EXIT_INVALID_CONFIG);
     } catch (StartException e) {
-      exit(e, CANNOT_START);
+      exit(e, EXIT_START_FAILED);
     }
   }
 

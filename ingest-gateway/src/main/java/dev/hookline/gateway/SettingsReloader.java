@@ -28,37 +28,38 @@ final class SettingsReloader implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(SettingsReloader.class);
 
-  /** The result of one load: the settings, or why they are refused. The other one is null. */
-  private record Loaded(GatewayConfig config, String refusal) {}
+  /** The result of one load. Exactly one of the two fields is null. */
+  private record LoadResult(GatewayConfig config, String error) {}
 
-  private record State(Instant loadedAt, List<String> needsRestart, Optional<String> refusal) {}
+  private record State(Instant loadedAt, List<String> needsRestart, Optional<String> error) {}
 
   private final ScheduledExecutorService timer =
       Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "settings"));
-  private final GatewayConfig atStart;
-  private final Supplier<GatewayConfig> file;
+  private final GatewayConfig initialConfig;
+  private final Supplier<GatewayConfig> loader;
   private final Organisations organisations;
   private final Clock clock;
   private final Instant startedAt;
-  private Loaded previous;
-  private Loaded handled;
+  private LoadResult previous;
+  private LoadResult handled;
   private volatile State state;
 
   SettingsReloader(
-      GatewayConfig atStart,
-      Supplier<GatewayConfig> file,
+      GatewayConfig initialConfig,
+      Supplier<GatewayConfig> loader,
       Organisations organisations,
       Clock clock,
       GatewayMetrics metrics) {
-    this.atStart = atStart;
-    this.file = file;
+    this.initialConfig = initialConfig;
+    this.loader = loader;
     this.organisations = organisations;
     this.clock = clock;
     startedAt = now();
-    previous = new Loaded(atStart, null);
+    previous = new LoadResult(initialConfig, null);
     handled = previous;
     state = new State(startedAt, List.of(), Optional.empty());
-    metrics.watchSettings(() -> state.refusal().isPresent(), () -> !state.needsRestart().isEmpty());
+    metrics.registerSettings(
+        () -> state.error().isPresent(), () -> !state.needsRestart().isEmpty());
   }
 
   /** Checks the settings every second from now on. */
@@ -68,28 +69,28 @@ final class SettingsReloader implements AutoCloseable {
 
   /** A change must be seen twice in a row, because a half-written file can be valid. */
   void check() {
-    Loaded loaded = load();
+    LoadResult loaded = load();
     if (loaded.equals(previous) && !loaded.equals(handled)) {
       handled = loaded;
-      state = loaded.config() == null ? refuse(loaded.refusal()) : apply(loaded.config());
+      state = loaded.config() == null ? reject(loaded.error()) : apply(loaded.config());
     }
     previous = loaded;
   }
 
-  private Loaded load() {
+  private LoadResult load() {
     try {
-      return new Loaded(file.get(), null);
+      return new LoadResult(loader.get(), null);
     } catch (SettingException e) {
-      return new Loaded(null, e.getMessage());
+      return new LoadResult(null, e.getMessage());
     } catch (RuntimeException e) {
       // An exception would end the schedule. Its message may quote a secret.
-      return new Loaded(
+      return new LoadResult(
           null, "loading failed with " + e.getClass().getName() + "; undo the change");
     }
   }
 
-  private State refuse(String reason) {
-    LOG.error("the new settings are refused, and the old ones stay: {}", reason);
+  private State reject(String reason) {
+    LOG.error("rejected the new settings and kept the old ones: {}", reason);
     return new State(state.loadedAt(), state.needsRestart(), Optional.of(reason));
   }
 
@@ -97,8 +98,8 @@ final class SettingsReloader implements AutoCloseable {
     organisations.replace(config.organisations());
     LOG.info("reloaded the settings of {} organisations", config.organisations().size());
     PublicSecrets.warn(config);
-    Map<String, Object> running = fixedSections(atStart);
-    Map<String, Object> changed = new TreeMap<>(fixedSections(config));
+    Map<String, Object> running = nonReloadableSections(initialConfig);
+    Map<String, Object> changed = new TreeMap<>(nonReloadableSections(config));
     running.forEach(changed::remove);
     if (!changed.isEmpty()) {
       LOG.warn("restart the gateway to apply the changes of {}", changed.keySet());
@@ -106,7 +107,7 @@ final class SettingsReloader implements AutoCloseable {
     return new State(now(), List.copyOf(changed.keySet()), Optional.empty());
   }
 
-  private static Map<String, Object> fixedSections(GatewayConfig config) {
+  private static Map<String, Object> nonReloadableSections(GatewayConfig config) {
     return Map.of(
         "listen",
         config.listen(),
@@ -128,7 +129,7 @@ final class SettingsReloader implements AutoCloseable {
     return clock.instant().truncatedTo(ChronoUnit.SECONDS);
   }
 
-  /** The answer of {@code /settings}. */
+  /** Returns the response body of {@code /settings}. */
   JsonNode describe() {
     State current = state;
     ObjectNode json =
@@ -136,7 +137,7 @@ final class SettingsReloader implements AutoCloseable {
             .objectNode()
             .put("started_at", startedAt.toString())
             .put("loaded_at", current.loadedAt().toString())
-            .put("rejected", current.refusal().orElse(null));
+            .put("rejected", current.error().orElse(null));
     current.needsRestart().forEach(json.putArray("needs_restart")::add);
     return json.set("secrets", organisations.describeSecrets(clock.instant()));
   }

@@ -12,12 +12,12 @@ public final class StartException extends Exception {
     super(message.replaceAll("\\s*\\R\\s*", " "), cause);
   }
 
-  static StartException of(String field, Exception cause) {
+  static StartException of(String setting, Exception cause) {
     Throwable root = cause;
     while (root.getCause() != null) {
       root = root.getCause();
     }
-    return new StartException(field + ": " + root.getMessage(), cause);
+    return new StartException(setting + ": " + root.getMessage(), cause);
   }
 
   /** Starts a server and returns its port. If that fails, the exception names the setting. */

@@ -12,20 +12,16 @@ import java.util.stream.Stream;
 /**
  * A secret with which a source may sign its deliveries.
  *
- * @param value the secret
- * @param name shown in metrics and status; empty: its position in the list is shown
- * @param until deliveries received at this time or later do not match; empty: no end
+ * @param name shown in metrics and status; defaults to the position in the list
+ * @param until the expiry: deliveries received at or after it do not match; empty if it never
+ *     expires
  */
 public record WebhookSecret(
     @Setting(shorthand = true) Secret value, Optional<String> name, Optional<Instant> until) {
 
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9._-]{1,32}");
 
-  /**
-   * Checks the name.
-   *
-   * @throws SettingException naming the setting
-   */
+  /** Validates the name. */
   public WebhookSecret {
     if (name.isPresent() && !NAME.matcher(name.get()).matches()) {
       throw new SettingException("name", "must be 1 to 32 letters, digits, '.', '_' and '-'");
@@ -35,14 +31,14 @@ public record WebhookSecret(
     }
   }
 
-  /** Returns secrets without names and ends. */
+  /** Creates secrets without name and expiry. */
   public static List<WebhookSecret> listOf(Secret... values) {
     return Stream.of(values)
         .map(value -> new WebhookSecret(value, Optional.empty(), Optional.empty()))
         .toList();
   }
 
-  /** Returns whether the secret has not ended at that time. */
+  /** Returns whether the secret has not expired at that time. */
   public boolean isValidAt(Instant time) {
     return until.map(time::isBefore).orElse(true);
   }

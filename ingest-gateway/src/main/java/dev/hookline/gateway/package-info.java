@@ -1,6 +1,6 @@
 /**
- * Accepts webhooks and answers 2xx after Kafka, or the outbox, has confirmed them. {@link
- * dev.hookline.gateway.Gateway} assembles the parts, {@link dev.hookline.gateway.GatewayConfig}
- * describes the settings.
+ * Accepts webhooks and responds with 2xx after Kafka or the outbox has stored them. {@link
+ * dev.hookline.gateway.Gateway} assembles the components, and {@link
+ * dev.hookline.gateway.GatewayConfig} describes the settings.
  */
 package dev.hookline.gateway;

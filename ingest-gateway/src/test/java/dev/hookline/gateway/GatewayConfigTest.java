@@ -28,10 +28,10 @@ class GatewayConfigTest {
   private static final String KAFKA = "kafka: {bootstrapServers: k:9092}\n";
   private static final String ORGS = "organisations: {acme: {secrets: {github: [s3cr3t]}}}\n";
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private GatewayConfig load(String yaml) throws IOException {
-    Path file = Files.writeString(folder.resolve("gateway.yaml"), yaml);
+    Path file = Files.writeString(directory.resolve("gateway.yaml"), yaml);
     return Settings.load(file, GatewayConfig.class, Map.of());
   }
 
@@ -94,11 +94,11 @@ class GatewayConfigTest {
           organisations: {acme: {secrets: {github: []}}}   | organisations.acme.secrets.github: must hold 1 to 10
           organisations: {acme: {secrets: {github: ['']}}} | organisations.acme.secrets.github[0]: is missing
           """)
-  void whatDoesNotFitTogetherIsRefusedWithItsPathAndTheFix(String line, String message) {
+  void rejectsInvalidSettingsWithTheirPathAndAFix(String line, String message) {
     String yaml = line + "\n" + KAFKA + (line.startsWith("organisations") ? "" : ORGS);
     assertThatThrownBy(() -> load(yaml))
         .isInstanceOf(SettingException.class)
-        .hasMessageStartingWith(folder.resolve("gateway.yaml") + ": " + message)
+        .hasMessageStartingWith(directory.resolve("gateway.yaml") + ": " + message)
         .hasMessageNotContaining("s3cr3t");
   }
 
@@ -113,14 +113,14 @@ class GatewayConfigTest {
           github: [{s3cr3t}]                                 | github[0]: must be one value in quotes
           github:s3cr3t                                      | github…: is unknown
           """)
-  void aWrongSecretIsRefusedWithoutShowingIt(String secrets, String message) {
+  void rejectsAnInvalidSecretWithoutShowingIt(String secrets, String message) {
     assertThatThrownBy(() -> load(KAFKA + ORGS.replace("github: [s3cr3t]", secrets)))
         .hasMessageContaining(message)
         .hasMessageNotContaining("s3cr3t");
   }
 
   @Test
-  void theDemosFileIsReadAsItIs() {
+  void loadsTheDemoFile() {
     GatewayConfig config =
         Settings.load(
             Path.of(System.getProperty("hookline.root"), "conf", "demo.yaml"),

@@ -14,7 +14,7 @@ import dev.hookline.gateway.testing.Configs;
 import dev.hookline.gateway.testing.EventsTopic;
 import dev.hookline.gateway.testing.GatewayUnderTest;
 import dev.hookline.gateway.testing.ProviderClient;
-import dev.hookline.gateway.testing.ProviderClient.Answer;
+import dev.hookline.gateway.testing.ProviderClient.Response;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -38,7 +38,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The gateway as its users start it: a process with a file, a heap and signals. */
+/** Runs the gateway as a separate process, with a settings file, a heap limit and signals. */
 class GatewayProcessTest {
 
   @RegisterExtension static final DevStackExtension STACK = DevStackExtension.with(Part.KAFKA);
@@ -46,24 +46,26 @@ class GatewayProcessTest {
   private static final List<String> SMALL_HEAP = List.of("-Xmx512m");
   private static final List<String> QUICK_START =
       List.of("-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
-  private static final Duration LIMIT = Duration.ofMinutes(3);
-  private static final Duration WHILE_IN_FLIGHT = Duration.ofSeconds(15);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
+  private static final Duration IN_FLIGHT_TIMEOUT = Duration.ofSeconds(15);
 
-  /** Of what must fit into one delivery's deadline, however slow the machine is. */
-  private static final int MOST_ATTEMPTS = 3;
+  /**
+   * Attempts at a scenario that must fit into one request timeout, which a slow machine can miss.
+   */
+  private static final int MAX_ATTEMPTS = 3;
 
-  private static Path folder;
+  private static Path directory;
 
   @BeforeAll
   static void prepare() throws IOException {
-    folder = Path.of(System.getProperty("java.io.tmpdir"), "gateway-process");
-    Files.createDirectories(folder);
+    directory = Path.of(System.getProperty("java.io.tmpdir"), "gateway-process");
+    Files.createDirectories(directory);
     new EventsTopic(STACK.kafka().bootstrapServers()).create();
   }
 
   private static Path config(String name, String... more) throws IOException {
-    Path file = folder.resolve(name + ".yaml");
-    Files.deleteIfExists(folder.resolve(name + ".log"));
+    Path file = directory.resolve(name + ".yaml");
+    Files.deleteIfExists(directory.resolve(name + ".log"));
     return Files.writeString(
         file,
         """
@@ -81,7 +83,7 @@ class GatewayProcessTest {
 
   private static GatewayUnderTest launch(String name, Path config, List<String> jvm) {
     return GatewayUnderTest.launch(
-        folder,
+        directory,
         name,
         jvm,
         List.of("--config", config.toString()),
@@ -95,17 +97,17 @@ class GatewayProcessTest {
   }
 
   /**
-   * Set-up: 512 MB of heap, and 20 bodies of 25 MiB at once that hardly compress, some of them
-   * forms, which are decoded into more memory. Proves: each is answered, with 202 or with 503 and a
-   * time; the process lives; what was refused is taken when it is sent again.
+   * Sends 20 nearly incompressible bodies of 25 MiB at once to a 512 MB heap. Some are forms, which
+   * need extra memory for decoding. Each gets 202, 408, or 503 with Retry-After. The process
+   * survives and accepts the rejected bodies when they are sent again.
    *
-   * <p>A refused body is read on for a little while only. Who has not sent all by then finds the
-   * connection closed, and the client reads no answer: that there was one, the gateway tells.
+   * <p>The gateway discards a rejected body only briefly, then closes the connection. A client that
+   * is still sending reads no response, so the test also checks the gateway's metrics.
    */
   @Test
   void twentyBodiesOf25MiBAtOnceDoNotExhaustAHeapOf512MB() throws Exception {
-    byte[] json = noise("{\"a\":\"", "\"}");
-    byte[] form = noise("payload=%7B%22a%22%3A%22", "%22%7D");
+    byte[] json = randomBody("{\"a\":\"", "\"}");
+    byte[] form = randomBody("payload=%7B%22a%22%3A%22", "%22%7D");
     try (GatewayUnderTest gateway =
         launch("large-bodies", config("large-bodies", "limits: {requestTimeout: 19s}"), SMALL_HEAP)
             .awaitListening()) {
@@ -120,46 +122,46 @@ class GatewayProcessTest {
                     .header("Content-Type", "application/x-www-form-urlencoded")
                 : i % 4 == 2 ? sender.github("push", json).chunked() : sender.github("push", json));
       }
-      List<CompletableFuture<Answer>> pending =
+      List<CompletableFuture<Response>> pending =
           requests.stream().map(ProviderClient.Request::sendAsync).toList();
-      List<Optional<Answer>> answers =
-          pending.stream().map(GatewayProcessTest::answerOrClosed).toList();
-      List<Answer> read = answers.stream().flatMap(Optional::stream).toList();
+      List<Optional<Response>> responses =
+          pending.stream().map(GatewayProcessTest::responseOrClosed).toList();
+      List<Response> read = responses.stream().flatMap(Optional::stream).toList();
       assertThat(read).isNotEmpty().allSatisfy(a -> assertThat(a.status()).isIn(202, 503, 408));
       assertThat(read)
           .filteredOn(a -> a.status() == 503)
           .allSatisfy(a -> assertThat(a.retryAfter()).isNotEmpty());
       System.out.println(
-          "answers to 20 bodies at once: "
-              + read.stream().map(Answer::status).sorted().toList()
+          "responses to 20 bodies at once: "
+              + read.stream().map(Response::status).sorted().toList()
               + ", closed before one could be read: "
-              + (answers.size() - read.size()));
-      List<ProviderClient.Request> refused =
+              + (responses.size() - read.size()));
+      List<ProviderClient.Request> rejected =
           IntStream.range(0, requests.size())
-              .filter(i -> answers.get(i).filter(a -> a.status() == 202).isEmpty())
+              .filter(i -> responses.get(i).filter(a -> a.status() == 202).isEmpty())
               .mapToObj(requests::get)
               .toList();
-      assertThat(answered(admin, 503) + answered(admin, 408))
-          .as("refusals that the gateway gave")
-          .isGreaterThanOrEqualTo(refused.size());
-      for (ProviderClient.Request request : refused.stream().limit(4).toList()) {
-        Answer again =
-            await("a refused body to be taken when it comes alone")
-                .atMost(LIMIT)
+      assertThat(responseCount(admin, 503) + responseCount(admin, 408))
+          .as("rejections in the gateway's metrics")
+          .isGreaterThanOrEqualTo(rejected.size());
+      for (ProviderClient.Request request : rejected.stream().limit(4).toList()) {
+        Response again =
+            await("a rejected body to be accepted when sent alone")
+                .atMost(TIMEOUT)
                 .ignoreExceptionsMatching(e -> e.getCause() instanceof IOException)
                 .until(request::send, a -> a.status() == 202 || a.status() == 200);
         assertThat(again.identity()).contains(request.get("X-GitHub-Delivery"));
       }
       assertThat(gateway.process().isAlive()).isTrue();
       assertThat(gateway.log()).doesNotContain("OutOfMemoryError").doesNotContain("ERROR");
-      await("all memory to be given back")
-          .atMost(LIMIT)
+      await("all memory to be released")
+          .atMost(TIMEOUT)
           .until(() -> admin.metric("hookline_gateway_in_flight_bytes", "") == 0);
     }
   }
 
-  /** Empty when the connection was closed; one that hangs is an error. */
-  private static Optional<Answer> answerOrClosed(CompletableFuture<Answer> pending) {
+  /** Returns empty if the connection was closed. Fails on a timeout. */
+  private static Optional<Response> responseOrClosed(CompletableFuture<Response> pending) {
     try {
       return Optional.of(pending.orTimeout(150, TimeUnit.SECONDS).join());
     } catch (CompletionException e) {
@@ -170,11 +172,11 @@ class GatewayProcessTest {
     }
   }
 
-  private static double answered(Admin admin, int status) {
+  private static double responseCount(Admin admin, int status) {
     return admin.metric("hookline_gateway_responses_seconds_count", "status=\"" + status + "\"");
   }
 
-  private static byte[] noise(String start, String end) {
+  private static byte[] randomBody(String start, String end) {
     byte[] body = new byte[Topics.MAX_BODY_BYTES];
     new Random(42).nextBytes(body);
     for (int i = 0; i < body.length; i++) {
@@ -189,23 +191,24 @@ class GatewayProcessTest {
   }
 
   /**
-   * Timeline: the broker is frozen, a delivery is in flight, SIGTERM, readiness is red and no new
-   * connection is taken, the broker goes on. Proves: the delivery is answered 202 and stored, then
-   * the process ends. The deadline is the longest, so that all this is over before it. Of its 17 s
-   * for Kafka any one step may need nearly all; together they may not, and that is asserted. On a
-   * slow machine they sometimes do, so the whole is tried again with another gateway and delivery.
+   * Pauses the broker, sends a delivery and then SIGTERM. The gateway must become unready and
+   * refuse new connections. After the broker resumes, the delivery must get 202 and the process
+   * must exit.
+   *
+   * <p>All steps together must fit into the producer's 17 s. A slow machine can miss that, so the
+   * scenario is retried with a new gateway and delivery.
    */
   @Test
-  void sigtermFinishesWhatIsInFlightAndTakesNothingNew() throws Exception {
+  void sigtermFinishesInFlightRequestsAndAcceptsNoNewOnes() throws Exception {
     for (int attempt = 1; ; attempt++) {
       try {
         drain("drain-" + attempt);
         return;
       } catch (AssertionError | ConditionTimeoutException | CompletionException e) {
-        if (attempt == MOST_ATTEMPTS) {
+        if (attempt == MAX_ATTEMPTS) {
           throw e;
         }
-        System.out.println("SIGTERM is tried again after " + e);
+        System.out.println("retrying the SIGTERM scenario after " + e);
       }
     }
   }
@@ -216,29 +219,29 @@ class GatewayProcessTest {
         launch(name, config(name, "limits: {requestTimeout: 19s}")).awaitListening()) {
       ProviderClient sender = new ProviderClient(gateway.port());
       Admin admin = new Admin(gateway.adminPort());
-      await("a first delivery").atMost(LIMIT).until(() -> accepted(sender));
-      CompletableFuture<Answer> inFlight;
+      await("a first delivery").atMost(TIMEOUT).until(() -> accepted(sender));
+      CompletableFuture<Response> inFlight;
       STACK.kafka().pause();
       try {
         inFlight = sender.github("push", "{\"n\":2}").sendAsync();
         await("the delivery to be in flight")
-            .atMost(WHILE_IN_FLIGHT)
+            .atMost(IN_FLIGHT_TIMEOUT)
             .until(() -> admin.metric("hookline_gateway_in_flight_requests", "") == 1);
         gateway.process().signal(Signal.TERM);
-        await("readiness to be red")
-            .atMost(WHILE_IN_FLIGHT)
+        await("the gateway to be unready")
+            .atMost(IN_FLIGHT_TIMEOUT)
             .until(() -> admin.get("/readyz").body().contains("stopping"));
         await("new connections to be refused")
-            .atMost(WHILE_IN_FLIGHT)
-            .until(() -> refuses(gateway.port()));
+            .atMost(IN_FLIGHT_TIMEOUT)
+            .until(() -> refusesConnections(gateway.port()));
         assertThat(inFlight).as("still in flight after all of that").isNotDone();
       } finally {
         STACK.kafka().resume();
       }
-      Answer answer = inFlight.orTimeout(150, TimeUnit.SECONDS).join();
-      assertThat(answer.status()).isEqualTo(202);
-      assertThat(gateway.process().awaitExit(LIMIT)).isTrue();
-      assertThat(topic.records(answer.identity())).hasSize(1);
+      Response response = inFlight.orTimeout(150, TimeUnit.SECONDS).join();
+      assertThat(response.status()).isEqualTo(202);
+      assertThat(gateway.process().awaitExit(TIMEOUT)).isTrue();
+      assertThat(topic.records(response.identity())).hasSize(1);
       assertThat(gateway.log()).contains("1 requests in flight").endsWith("stopped\n");
     }
   }
@@ -247,7 +250,7 @@ class GatewayProcessTest {
     return sender.github("push", "{\"n\":1}").send().status() == 202;
   }
 
-  private static boolean refuses(int port) throws IOException {
+  private static boolean refusesConnections(int port) throws IOException {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
       return !socket.isConnected();
     } catch (ConnectException e) {
@@ -256,7 +259,7 @@ class GatewayProcessTest {
   }
 
   @Test
-  void aPortInUseIsOneClearLineAndAnExitCode() throws Exception {
+  void aPortInUsePrintsOneLineAndExitsWith1() throws Exception {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       Path file = config("port-in-use");
       Files.writeString(
@@ -264,7 +267,7 @@ class GatewayProcessTest {
           Files.readString(file)
               .replace("listen: 127.0.0.1:0", "listen: 127.0.0.1:" + taken.getLocalPort()));
       try (GatewayUnderTest gateway = launch("port-in-use", file)) {
-        assertThat(gateway.process().awaitExit(LIMIT)).isTrue();
+        assertThat(gateway.process().awaitExit(TIMEOUT)).isTrue();
         assertThat(gateway.process().exitCode()).isEqualTo(1);
         assertThat(gateway.log().lines().filter(line -> line.startsWith("hookline gateway: ")))
             .singleElement()
@@ -276,24 +279,24 @@ class GatewayProcessTest {
   }
 
   @Test
-  void aWrongKeyIsOneClearLineAndExitCode2() throws Exception {
+  void anUnknownSettingPrintsOneLineAndExitsWith2() throws Exception {
     try (GatewayUnderTest gateway =
-        launch("wrong-key", config("wrong-key", "limits: {deadlin: 8s}"))) {
-      assertThat(gateway.process().awaitExit(LIMIT)).isTrue();
+        launch("wrong-key", config("wrong-key", "limits: {requestTimout: 8s}"))) {
+      assertThat(gateway.process().awaitExit(TIMEOUT)).isTrue();
       assertThat(gateway.process().exitCode()).isEqualTo(2);
       assertThat(gateway.log().replaceFirst("^Picked up JAVA_TOOL_OPTIONS.*", "").strip())
           .startsWith("hookline gateway: ")
-          .contains(".yaml: limits.deadlin: is unknown; did you mean deadline?")
+          .contains(".yaml: limits.requestTimout: is unknown; did you mean requestTimeout?")
           .doesNotContain("\n");
     }
   }
 
   @Test
-  void withoutConfigTheDemosFileIsUsedAndItsPublicSecretsAreWarnedOf() throws Exception {
-    Files.deleteIfExists(folder.resolve("demo.log"));
+  void defaultsToTheDemoFileAndWarnsAboutItsPublicSecrets() throws Exception {
+    Files.deleteIfExists(directory.resolve("demo.log"));
     try (GatewayUnderTest gateway =
         GatewayUnderTest.launch(
-                folder,
+                directory,
                 "demo",
                 QUICK_START,
                 List.of(),
@@ -309,8 +312,8 @@ class GatewayProcessTest {
           .doesNotContain("demo-github-secret")
           .doesNotContain("demo-jira-secret");
       ProviderClient sender = new ProviderClient(gateway.port());
-      await("a delivery to be taken without Redis")
-          .atMost(LIMIT)
+      await("a delivery to be accepted without Redis")
+          .atMost(TIMEOUT)
           .until(
               () ->
                   sender
@@ -323,11 +326,11 @@ class GatewayProcessTest {
   }
 
   @Test
-  void aKafkaAddressThatIsNoneIsOneClearLine() throws Exception {
+  void anInvalidKafkaAddressPrintsOneLineAndExitsWith1() throws Exception {
     Path file = config("no-address");
     Files.writeString(file, Files.readString(file).replace("${KAFKA}", "no port"));
     try (GatewayUnderTest gateway = launch("no-address", file)) {
-      assertThat(gateway.process().awaitExit(LIMIT)).isTrue();
+      assertThat(gateway.process().awaitExit(TIMEOUT)).isTrue();
       assertThat(gateway.process().exitCode()).isEqualTo(1);
       assertThat(gateway.log()).contains("hookline gateway: kafka.bootstrapServers: ");
     }

@@ -36,10 +36,10 @@ class SettingsReloaderTest {
   private static final Clock CLOCK =
       Clock.fixed(Instant.parse("2026-03-01T10:00:00Z"), ZoneOffset.UTC);
 
-  /** The bodies are no JSON, so a delivery with a good signature needs no Kafka. */
+  /** The bodies are not JSON, so a valid signature gives 400 and the tests need no Kafka. */
   private static final int SIGNED = 400;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
   private KafkaEventPublisher publisher;
   private GatewayServer server;
   private AdminServer adminServer;
@@ -73,7 +73,7 @@ class SettingsReloaderTest {
   }
 
   @Test
-  void aRotationShowsWhichSecretMatchedAndEndsTheOldOne() throws IOException {
+  void aRotationShowsWhichSecretMatchedAndExpiresTheOldOne() throws IOException {
     assertThat(send("s3cr3t-a")).isEqualTo(SIGNED);
     String both =
         "{acme: {secrets: {github: [s3cr3t-b, {value: s3cr3t-a, name: old, until: '%s'}]}}}";
@@ -95,16 +95,17 @@ class SettingsReloaderTest {
   }
 
   @Test
-  void invalidSettingsAreRefusedAndTheOldOnesStayUntilTheSecretFileIsComplete() throws IOException {
+  void invalidSettingsAreRejectedAndTheOldOnesStayUntilTheSecretFileIsComplete()
+      throws IOException {
     reload("{acme: {secrets: {github: ['${file:token}']}}}");
     assertThat(admin.get("/settings").body()).contains("github[0]", "token does not exist");
     assertThat(admin.metric("hookline_gateway_settings_rejected", "")).isOne();
 
-    Files.writeString(folder.resolve("token"), "s3c");
+    Files.writeString(directory.resolve("token"), "s3c");
     reloader.check();
     assertThat(send("s3cr3t-a")).isEqualTo(SIGNED);
 
-    Files.writeString(folder.resolve("token"), "s3cr3t-${B}");
+    Files.writeString(directory.resolve("token"), "s3cr3t-${B}");
     reloader.check();
     reloader.check();
     assertThat(List.of(send("s3cr3t-a"), send("s3cr3t-${B}"))).containsExactly(401, SIGNED);
@@ -125,7 +126,7 @@ class SettingsReloaderTest {
 
   private Path write(String organisations) throws IOException {
     return Files.writeString(
-        folder.resolve("gateway.yaml"),
+        directory.resolve("gateway.yaml"),
         """
         listen: 127.0.0.1:0
         admin: 127.0.0.1:0

@@ -3,22 +3,20 @@ package dev.hookline.provider;
 import java.util.Objects;
 
 /**
- * An account as a payload names it.
+ * The account that caused an event.
  *
- * @param id the provider's lasting id: GitHub's numeric id, Jira's accountId, key or name; empty
- *     where there is none
- * @param login the name as a label, which may change; empty where there is none
- * @param kind what kind of account
+ * @param id the provider's stable id: GitHub's numeric id, or Jira's accountId, key or name; may be
+ *     empty
+ * @param login the display name, which can change; may be empty
  */
 public record Actor(String id, String login, ActorKind kind) {
 
-  /** Nobody: the event names no account. */
+  /** The event names no account. */
   public static final Actor NONE = new Actor("", "", ActorKind.NONE);
 
   /** A deleted user without id and name. */
   public static final Actor GHOST = new Actor("", "", ActorKind.GHOST);
 
-  /** Checks that nothing is null. */
   public Actor {
     Objects.requireNonNull(id, "id");
     Objects.requireNonNull(login, "login");
@@ -26,9 +24,8 @@ public record Actor(String id, String login, ActorKind kind) {
   }
 
   /**
-   * Whether the account can have a row of its own.
-   *
-   * @return true for a human with an id
+   * Returns whether this is a human with an id. Only those get their own rows in the hourly
+   * metrics.
    */
   public boolean isPerson() {
     return kind == ActorKind.HUMAN && !id.isEmpty();

@@ -1,12 +1,12 @@
 package dev.hookline.provider;
 
-/** What kind of account did it. */
+/** The kind of account that caused an event. */
 public enum ActorKind {
-  /** A person, or an account that nothing marks as anything else. */
+  /** A person, or any account that is not marked as a bot or deleted. */
   HUMAN("human"),
-  /** An app or automation: by its account type, or a login that ends in {@code [bot]}. */
+  /** An app or automation, detected by its account type or a login that ends in {@code [bot]}. */
   BOT("bot"),
-  /** A user that was deleted: the payload has null in its place, or the provider's stand-in. */
+  /** A deleted user: the payload has null or the provider's placeholder account. */
   GHOST("ghost"),
   /** The event names no account. */
   NONE("none");
@@ -17,11 +17,7 @@ public enum ActorKind {
     this.wireName = wireName;
   }
 
-  /**
-   * The name as stored.
-   *
-   * @return lower-case ASCII
-   */
+  /** Returns the stored name. */
   public String wireName() {
     return wireName;
   }

@@ -4,18 +4,16 @@ import java.time.Instant;
 import java.util.Objects;
 
 /**
- * One webhook request, read whole and not yet believed.
+ * A webhook request that has been read but not yet verified.
  *
- * @param org the configured organisation that it was sent to
- * @param source the name of the provider that it was sent as
- * @param headers as received
- * @param body the bytes as received; not to be changed
- * @param receivedAt when its headers came, whole milliseconds
+ * @param org the organisation in the URL
+ * @param source the provider's name in the URL
+ * @param body the bytes as received; must not be modified
+ * @param receivedAt when its headers arrived, in whole milliseconds
  */
 public record Delivery(
     String org, String source, RequestHeaders headers, byte[] body, Instant receivedAt) {
 
-  /** Checks that nothing is null. */
   public Delivery {
     Objects.requireNonNull(org, "org");
     Objects.requireNonNull(source, "source");

@@ -3,27 +3,18 @@ package dev.hookline.provider;
 import java.util.List;
 
 /**
- * One line of the entity table: what an event is about.
+ * Maps an event type to the entity that it concerns.
  *
- * @param eventType the provider's event type
- * @param kind the entity's kind, the part of its id before the colon
- * @param paths where its id may be, in order
+ * @param kind the prefix of the entity id, before the colon
+ * @param paths the fields that may hold the id, in order of preference
  */
 public record EntityRule(String eventType, String kind, List<String> paths) {
 
-  /** Copies the list. */
   public EntityRule {
     paths = List.copyOf(paths);
   }
 
-  /**
-   * A line.
-   *
-   * @param eventType the provider's event type
-   * @param kind the entity's kind
-   * @param paths where its id may be, in order
-   * @return never null
-   */
+  /** Creates a rule. */
   public static EntityRule entity(String eventType, String kind, String... paths) {
     return new EntityRule(eventType, kind, List.of(paths));
   }

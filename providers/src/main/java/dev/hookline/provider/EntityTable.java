@@ -5,54 +5,38 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What each event type is about: docs/event-fields.md has the same lines. */
+/** Finds the entity that an event concerns. docs/event-fields.md lists the same rules. */
 public final class EntityTable {
 
   private final List<EntityRule> rules;
   private final Map<String, EntityRule> byType = new LinkedHashMap<>();
 
   /**
-   * A table.
+   * Creates a table.
    *
-   * @param rules the lines, one for each event type that is about something with an id
-   * @throws IllegalArgumentException when two lines are for the same type
+   * @throws IllegalArgumentException if two rules have the same event type
    */
   public EntityTable(List<EntityRule> rules) {
     this.rules = List.copyOf(rules);
     for (EntityRule rule : rules) {
       if (byType.put(rule.eventType(), rule) != null) {
-        throw new IllegalArgumentException("two lines for " + rule.eventType());
+        throw new IllegalArgumentException("duplicate rule for " + rule.eventType());
       }
     }
   }
 
-  /**
-   * The lines.
-   *
-   * @return in the order they were given
-   */
+  /** Returns the rules in their original order. */
   public List<EntityRule> rules() {
     return rules;
   }
 
-  /**
-   * Every path that may hold the entity's id.
-   *
-   * @param eventType known or not
-   * @return in order
-   */
+  /** Returns the fields that may hold the entity's id, in order of preference. */
   public List<String> paths(String eventType) {
     EntityRule rule = byType.get(eventType);
     return rule == null ? List.of() : rule.paths();
   }
 
-  /**
-   * What an event is about.
-   *
-   * @param eventType known or not
-   * @param fields what was read of the body
-   * @return kind, colon, id; empty when there is no numeric id
-   */
+  /** Returns the entity id as {@code kind:id}; empty if the payload has no numeric id. */
   public String read(String eventType, Fields fields) {
     for (String path : paths(eventType)) {
       if (fields.number(path).isPresent()) {

@@ -8,35 +8,27 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Puts an event into its hour and says whether it came too late for it: a function of the payload's
- * time and the time of receipt alone.
- *
- * @param lateness decides about too late
+ * Assigns the event time and the late flag. Uses only the payload's time and the time of receipt.
  */
 public record EventTimeAssigner(Lateness lateness) implements Serializable {
 
-  /** How far ahead of the receipt a payload's time may be before it is a fault of some clock. */
-  public static final Duration MAX_AHEAD = Duration.ofDays(1);
+  /** A payload time further than this after the receipt counts as a clock error. */
+  public static final Duration MAX_CLOCK_SKEW = Duration.ofDays(1);
 
-  /** Checks that nothing is null. */
   public EventTimeAssigner {
     Objects.requireNonNull(lateness, "lateness");
   }
 
-  /**
-   * Labels an event.
-   *
-   * @param payloadTime the payload's own time, or empty
-   * @param receivedAt when the gateway received it
-   * @return never null
-   */
+  /** Assigns the time. Without a payload time, it uses the time of receipt. */
   public EventTime assign(Optional<Instant> payloadTime, Instant receivedAt) {
     if (payloadTime.isEmpty()) {
       return new EventTime(Instant.EPOCH, receivedAt, EventTimeSource.RECEIVED, false);
     }
     Instant time = payloadTime.get();
     EventTimeSource source =
-        time.isAfter(receivedAt.plus(MAX_AHEAD)) ? EventTimeSource.FUTURE : EventTimeSource.PAYLOAD;
+        time.isAfter(receivedAt.plus(MAX_CLOCK_SKEW))
+            ? EventTimeSource.FUTURE
+            : EventTimeSource.PAYLOAD;
     return new EventTime(time, time, source, lateness.isLate(time, receivedAt));
   }
 }

@@ -3,30 +3,22 @@ package dev.hookline.provider;
 import java.util.List;
 
 /**
- * One line of the event-time table: where an event says when it happened.
+ * Maps an event type and action to the fields that hold the event time.
  *
  * @param eventType the provider's event type, or {@link #ANY}
- * @param when the action or condition, or {@link #ANY} for all that have no line of their own
- * @param paths where to look, in order; empty when the event does not say
+ * @param when the action or condition, or {@link #ANY}
+ * @param paths the fields, in order of preference; empty if the payload has no time
  */
 public record EventTimeRule(String eventType, String when, List<String> paths) {
 
-  /** Every type, or every action, that has no line of its own. */
+  /** Matches every type or action that has no rule of its own. */
   public static final String ANY = "any";
 
-  /** Copies the list. */
   public EventTimeRule {
     paths = List.copyOf(paths);
   }
 
-  /**
-   * A line.
-   *
-   * @param eventType the provider's event type, or {@link #ANY}
-   * @param when the action or condition, or {@link #ANY}
-   * @param paths where to look, in order
-   * @return never null
-   */
+  /** Creates a rule. */
   public static EventTimeRule rule(String eventType, String when, String... paths) {
     return new EventTimeRule(eventType, when, List.of(paths));
   }

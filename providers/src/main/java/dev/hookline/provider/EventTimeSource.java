@@ -2,11 +2,11 @@ package dev.hookline.provider;
 
 /** Where an event's time comes from. */
 public enum EventTimeSource {
-  /** The payload says when it happened. */
+  /** The time is from the payload. */
   PAYLOAD("payload"),
-  /** The payload does not say; the time of receipt stands in, and the event feeds no metric. */
+  /** The payload has no time, so the time of receipt is used. The event counts for no metric. */
   RECEIVED("received"),
-  /** The payload's time is more than a day after the receipt; the event feeds no metric. */
+  /** The payload's time is more than a day after the receipt. The event counts for no metric. */
   FUTURE("future");
 
   private final String wireName;
@@ -15,11 +15,7 @@ public enum EventTimeSource {
     this.wireName = wireName;
   }
 
-  /**
-   * The name as stored.
-   *
-   * @return lower-case ASCII
-   */
+  /** Returns the stored name. */
   public String wireName() {
     return wireName;
   }

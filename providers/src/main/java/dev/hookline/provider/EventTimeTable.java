@@ -11,73 +11,61 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Where each event says when it happened: docs/event-fields.md has the same lines. */
+/** Finds the event time in a payload. docs/event-fields.md lists the same rules. */
 public final class EventTimeTable {
 
   private final List<EventTimeRule> rules;
   private final Map<String, Map<String, List<String>>> byType = new HashMap<>();
-  private final ChronoUnit integers;
+  private final ChronoUnit epochUnit;
 
   /**
-   * A table.
+   * Creates a table.
    *
-   * @param integers what an integer counts that stands in place of a time
-   * @param rules the lines
-   * @throws IllegalArgumentException when two lines are for the same type and condition
+   * @param epochUnit the unit of numeric timestamps
+   * @throws IllegalArgumentException if two rules have the same event type and condition
    */
-  public EventTimeTable(ChronoUnit integers, List<EventTimeRule> rules) {
-    this.integers = integers;
+  public EventTimeTable(ChronoUnit epochUnit, List<EventTimeRule> rules) {
+    this.epochUnit = epochUnit;
     this.rules = List.copyOf(rules);
     for (EventTimeRule rule : rules) {
-      List<String> before =
+      List<String> previous =
           byType
               .computeIfAbsent(rule.eventType(), type -> new HashMap<>())
               .put(rule.when(), rule.paths());
-      if (before != null) {
+      if (previous != null) {
         throw new IllegalArgumentException(
-            "two lines for " + rule.eventType() + ", " + rule.when());
+            "duplicate rule for " + rule.eventType() + ", " + rule.when());
       }
     }
   }
 
-  /**
-   * The lines.
-   *
-   * @return in the order they were given
-   */
+  /** Returns the rules in their original order. */
   public List<EventTimeRule> rules() {
     return rules;
   }
 
-  /**
-   * Every path that may hold an event's time.
-   *
-   * @param eventType the provider's event type
-   * @return in no order
-   */
+  /** Returns all fields that may hold the time of this event type. */
   public Set<String> paths(String eventType) {
     Set<String> paths = new LinkedHashSet<>();
-    linesOf(eventType).values().forEach(paths::addAll);
+    pathsByCondition(eventType).values().forEach(paths::addAll);
     return paths;
   }
 
   /**
-   * When an event happened by its own account.
+   * Returns the first valid time in the matching rule's fields; empty if there is none.
    *
-   * @param eventType the provider's event type
    * @param when the action or condition
-   * @param fields what was read of the body
-   * @return the first time found, or empty when the event does not say
    */
   public Optional<Instant> read(String eventType, String when, Fields fields) {
-    Map<String, List<String>> lines = linesOf(eventType);
-    List<String> paths = lines.getOrDefault(when, lines.getOrDefault(EventTimeRule.ANY, List.of()));
+    Map<String, List<String>> byCondition = pathsByCondition(eventType);
+    List<String> paths =
+        byCondition.getOrDefault(when, byCondition.getOrDefault(EventTimeRule.ANY, List.of()));
     return paths.stream()
-        .flatMap(path -> Timestamps.read(fields, path, integers).stream())
+        .flatMap(path -> Timestamps.read(fields, path, epochUnit).stream())
         .findFirst();
   }
 
-  private Map<String, List<String>> linesOf(String eventType) {
+  private Map<String, List<String>> pathsByCondition(String eventType) {
     return byType.getOrDefault(eventType, byType.getOrDefault(EventTimeRule.ANY, Map.of()));
   }
 }

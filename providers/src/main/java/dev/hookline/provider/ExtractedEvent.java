@@ -7,14 +7,12 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * What a provider's body says.
+ * The values that a provider extracts from a payload.
  *
- * @param subject what the event is about and who did it
- * @param time when it happened, or empty when the body does not say
- * @param credit what it counts for, provided that its time holds
+ * @param time the event time; empty if the payload has none
+ * @param credit the metric counts; they apply only if the time is valid
  */
 public record ExtractedEvent(Subject subject, Optional<Instant> time, Credit credit) {
-  /** Checks that nothing is null. */
   public ExtractedEvent {
     Objects.requireNonNull(subject, "subject");
     Objects.requireNonNull(time, "time");

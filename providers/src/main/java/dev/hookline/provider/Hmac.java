@@ -13,13 +13,7 @@ public final class Hmac {
 
   private Hmac() {}
 
-  /**
-   * Signs a message.
-   *
-   * @param key not empty
-   * @param message its parts, one after the other
-   * @return 32 bytes
-   */
+  /** Returns the 32-byte signature of the concatenated message parts. The key must not be empty. */
   public static byte[] sign(byte[] key, byte[]... message) {
     try {
       Mac mac = Mac.getInstance(ALGORITHM);
@@ -34,13 +28,10 @@ public final class Hmac {
   }
 
   /**
-   * Says whether one of the signatures was made with one of the keys. Takes the same time whichever
-   * it was, and wherever a wrong signature differs.
+   * Returns whether any signature was made with any key. The comparison takes constant time.
    *
-   * @param signatures what came with the message
-   * @param keys the current ones, more than one while a secret is being changed
-   * @param message its parts, one after the other
-   * @return false without signatures, and without keys
+   * @param keys the current keys; more than one during a rotation
+   * @param message the parts of the message, in order
    */
   public static boolean matches(List<byte[]> signatures, List<byte[]> keys, byte[]... message) {
     boolean matched = false;

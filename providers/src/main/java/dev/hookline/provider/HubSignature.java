@@ -8,20 +8,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * WebSub's signature, which GitHub and Jira Cloud use: {@code sha256=} and the HMAC-SHA256 of the
- * raw body in hex digits of either case. Other methods, such as SHA-1, are refused.
+ * The WebSub signature, used by GitHub and Jira Cloud: {@code sha256=} and the HMAC-SHA256 of the
+ * raw body in hex of either case. Other algorithms, such as SHA-1, are rejected.
  *
- * @param header the header that carries it
+ * @param header the name of the signature's header
  */
 public record HubSignature(String header) {
 
   private static final Pattern VALUE = Pattern.compile("(?i)sha256=([0-9a-f]{64})");
 
   /**
-   * Checks the header before the body is read.
+   * Validates the header's format before the body is read.
    *
-   * @param headers of the request
-   * @return what is wrong with it, for the sender; empty when it holds a signature
+   * @return an error for the sender; empty if the header is valid
    */
   public Optional<String> validateHeader(RequestHeaders headers) {
     Optional<String> value = headers.first(header);
@@ -33,14 +32,7 @@ public record HubSignature(String header) {
         : Optional.of("header " + header + " must be sha256= and 64 hex digits");
   }
 
-  /**
-   * Says whether the body was signed with one of the secrets.
-   *
-   * @param headers of the request
-   * @param body the bytes as received
-   * @param secrets the organisation's current ones
-   * @return false for a header without a signature
-   */
+  /** Returns whether the body was signed with one of the secrets; false for a malformed header. */
   public boolean matches(RequestHeaders headers, byte[] body, List<Secret> secrets) {
     Matcher value = VALUE.matcher(headers.first(header).orElse("").strip());
     return value.matches()
@@ -50,13 +42,7 @@ public record HubSignature(String header) {
             body);
   }
 
-  /**
-   * Signs a body, as a provider does.
-   *
-   * @param body the bytes to send
-   * @param secret what to sign with
-   * @return the header's value, in lower-case hex
-   */
+  /** Signs a body and returns the header's value, in lower-case hex. */
   public static String sign(byte[] body, Secret secret) {
     return "sha256=" + HexFormat.of().formatHex(Hmac.sign(secret.bytes(), body));
   }

@@ -4,14 +4,14 @@ import dev.hookline.contract.ContentHash;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Which event a delivery is, as far as its provider says. */
+/** The result of identifying the event of a delivery. */
 public sealed interface Identification {
 
   /**
-   * Identifies a delivery by a header that retries keep. Without it, type and body are the
-   * identity.
+   * Identifies an event by a header that is the same in every retry. If the header is absent,
+   * hashes the type and body.
    *
-   * @param typeField where the body has its type, for the message
+   * @param typeField the body's field that holds the event type, for error messages
    * @param type the value of that field
    */
   static Identification byHeaderOrContent(
@@ -27,23 +27,15 @@ public sealed interface Identification {
     return new Identified(eventId, "", id.orElse(""), type.get());
   }
 
-  /**
-   * Takes either case.
-   *
-   * @param identified what to do with an identified delivery
-   * @param unidentified what to do with another
-   * @param <T> the result's type
-   * @return what the function for the present case returns
-   */
+  /** Calls the function for this case and returns its result. */
   <T> T match(Function<Identified, T> identified, Function<Unidentified, T> unidentified);
 
   /**
-   * The delivery says what it is. Each part keeps the limits of the record's contract.
+   * An identified event. Each value is a valid {@linkplain Labels label}, or empty where noted.
    *
-   * @param eventId what makes two deliveries the same event, within the organisation and source
-   * @param hookId the provider's id of the hook, empty where it gives none
-   * @param deliveryId the provider's id of the delivery, empty where it gives none
-   * @param eventType the provider's event type
+   * @param eventId the deduplication id, unique within the organisation and source
+   * @param hookId the provider's id of the webhook; empty if it sends none
+   * @param deliveryId the provider's id of the delivery; empty if it sends none
    */
   record Identified(String eventId, String hookId, String deliveryId, String eventType)
       implements Identification {
@@ -54,9 +46,9 @@ public sealed interface Identification {
   }
 
   /**
-   * It does not.
+   * A required header or field is missing or invalid.
    *
-   * @param detail the header or field, and what it should be
+   * @param detail an error for the sender
    */
   record Unidentified(String detail) implements Identification {
     @Override

@@ -2,34 +2,27 @@ package dev.hookline.provider;
 
 import dev.hookline.contract.EventIdentity;
 
-/** How a header or field that names something must look: the limits of the record's contract. */
+/** Validates labels: the ids and event types that a sender supplies. */
 public final class Labels {
 
   private static final String LIMITS =
       "must be 1 to "
           + EventIdentity.MAX_EVENT_ID_LENGTH
-          + " printable ASCII characters without blanks";
+          + " printable ASCII characters without spaces";
 
   private Labels() {}
 
-  /**
-   * Says whether a value can be a label.
-   *
-   * @param value may be null
-   * @return true when it keeps the limits
-   */
+  /** Returns whether the value is a valid label; false for null. */
   public static boolean isLabel(String value) {
     return EventIdentity.isEventId(value);
   }
 
   /**
-   * What to tell a sender whose value is missing or breaks the limits.
+   * Returns the error for a missing or invalid label.
    *
-   * @param what the header or field, such as {@code header X-GitHub-Event}
-   * @param missing whether it is not there at all
-   * @return a sentence for a person
+   * @param name the header or field, such as {@code header X-GitHub-Event}
    */
-  public static String errorMessage(String what, boolean missing) {
-    return what + (missing ? " is missing; it " : " ") + LIMITS;
+  public static String errorMessage(String name, boolean missing) {
+    return name + (missing ? " is missing; it " : " ") + LIMITS;
   }
 }

@@ -34,21 +34,12 @@ public enum Metric {
     this.column = column;
   }
 
-  /**
-   * The name as stored.
-   *
-   * @return lower-case ASCII with underscores
-   */
+  /** Returns the column name. */
   public String column() {
     return column;
   }
 
-  /**
-   * Finds a metric by its stored name.
-   *
-   * @param column case-sensitive; may be null
-   * @return the metric, or empty when none has that name
-   */
+  /** Finds a metric by its case-sensitive column name; empty if the name is unknown or null. */
   public static Optional<Metric> ofColumn(String column) {
     return Arrays.stream(values()).filter(metric -> metric.column.equals(column)).findFirst();
   }

@@ -4,26 +4,14 @@ import dev.hookline.contract.RejectReason;
 import java.util.Objects;
 import java.util.function.Function;
 
-/** What normalizing a record gives: bad input is data, not an exception. */
+/** The result of normalizing a record. Invalid input is a result, not an exception. */
 public sealed interface NormalizeResult {
 
-  /**
-   * Takes either case; a further one would not compile until it is handled.
-   *
-   * @param normalized what to do with an event
-   * @param unreadable what to do with a reject
-   * @param <T> the result's type
-   * @return what the function for the present case returns
-   */
+  /** Calls the function for this case and returns its result. */
   <T> T match(Function<Normalized, T> normalized, Function<Unreadable, T> unreadable);
 
-  /**
-   * The record is an event, of a known type or not.
-   *
-   * @param event never null
-   */
+  /** A normalized event. Its type may be unknown. */
   record Normalized(NormalizedEvent event) implements NormalizeResult {
-    /** Checks that there is an event. */
     public Normalized {
       Objects.requireNonNull(event, "event");
     }
@@ -35,13 +23,11 @@ public sealed interface NormalizeResult {
   }
 
   /**
-   * No row can be made of the record.
+   * A record that must be rejected.
    *
-   * @param reason the kind of fault
-   * @param detail the field, what it should be and what it is, for a person
+   * @param detail a human-readable error
    */
   record Unreadable(RejectReason reason, String detail) implements NormalizeResult {
-    /** Checks that nothing is null. */
     public Unreadable {
       Objects.requireNonNull(reason, "reason");
       Objects.requireNonNull(detail, "detail");

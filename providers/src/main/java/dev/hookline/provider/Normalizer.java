@@ -4,18 +4,11 @@ import dev.hookline.contract.WebhookRecord;
 import java.io.Serializable;
 
 /**
- * Makes a row's columns of a record. A pure function: no clock, no state, so that a replay after a
- * crash gives the same event. Serialisable, because Flink ships it to the workers.
+ * Converts a Kafka record to a row. It uses no clock and no state, so a replay gives the same row.
+ * It is Serializable, because Flink sends it to the TaskManagers.
  */
 public interface Normalizer extends Serializable {
 
-  /**
-   * Normalizes one record.
-   *
-   * @param record as decoded, not null
-   * @param partition of the Kafka topic
-   * @param offset in the partition
-   * @return never null; never throws for what a body holds
-   */
+  /** Normalizes the record at a Kafka partition and offset. Never throws for an invalid body. */
   NormalizeResult normalize(WebhookRecord record, int partition, long offset);
 }

@@ -4,18 +4,15 @@ import java.time.Instant;
 import java.util.Objects;
 
 /**
- * A webhook to be sent as its provider would send it: by the command, the demo and the chaos suite.
+ * A webhook to sign and send in a provider's format.
  *
- * @param eventType the provider's event type
- * @param deliveryId the provider's id of the delivery; empty where it gives none
- * @param hookId the provider's id of the hook; not used where it gives none
- * @param body the bytes to send
+ * @param deliveryId empty if the provider sends none
+ * @param hookId ignored if the provider sends none
  * @param sentAt the time of this attempt
  */
 public record OutgoingWebhook(
     String eventType, String deliveryId, String hookId, byte[] body, Instant sentAt) {
 
-  /** Checks that nothing is null. */
   public OutgoingWebhook {
     Objects.requireNonNull(eventType, "eventType");
     Objects.requireNonNull(deliveryId, "deliveryId");

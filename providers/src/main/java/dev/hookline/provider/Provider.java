@@ -10,99 +10,79 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What one webhook provider does in its own way. The gateway verifies and identifies, the job reads
- * the payload, and the tools sign what they send. {@link Providers} has the list.
+ * The provider-specific handling of webhooks. The gateway verifies and identifies deliveries, the
+ * job extracts values from payloads, and senders sign them. {@link Providers} lists the
+ * implementations.
  *
- * <p>Implementations hold no state, and every answer is a function of the arguments: a retry, a
- * redelivery and a replay must have the same identity and the same meaning.
+ * <p>Implementations are stateless and deterministic: a retry, a redelivery and a replay must give
+ * the same identity and the same values.
  */
 public interface Provider {
 
   /**
-   * The name in URLs, in the gateway's configuration, in identities and in the column {@code
-   * source}.
-   *
-   * @return as {@link dev.hookline.contract.EventIdentity#isSource} demands
+   * Returns the name used in URLs, settings, identities and the column {@code source}. It must
+   * satisfy {@link dev.hookline.contract.EventIdentity#isSource}.
    */
   String name();
 
   /**
-   * Checks a configured secret, so that a gateway does not start with one that can match nothing.
+   * Validates a configured secret, so that a gateway does not start with one that can never match.
    *
-   * @param secret as configured
-   * @return what is wrong with it, without the secret; empty when it can be used
+   * @return an error that does not quote the secret; empty if the secret is valid
    */
   default Optional<String> validateSecret(Secret secret) {
     return Optional.empty();
   }
 
   /**
-   * Checks the headers of the signature before the body is read: what is unsigned costs no memory.
+   * Validates the signature headers before the body is read, so that unsigned requests use no
+   * memory.
    *
-   * @param headers of the request
-   * @param receivedAt when they came
-   * @return what is missing or malformed, for the sender; empty when the body may be read
+   * @return an error for the sender; empty if the headers are valid
    */
   Optional<String> validateSignatureHeaders(RequestHeaders headers, Instant receivedAt);
 
   /**
-   * Says whether the raw body was signed with one of the secrets.
+   * Returns whether the raw body was signed with one of the secrets.
    *
-   * @param delivery one without a {@link #validateSignatureHeaders}
-   * @param secrets the organisation's current ones, more than one while they are being changed
-   * @return false when it was not, and without secrets
+   * @param delivery must have passed {@link #validateSignatureHeaders}
+   * @param secrets the current secrets; more than one during a rotation
    */
   boolean verifySignature(Delivery delivery, List<Secret> secrets);
 
-  /**
-   * Finds out which event a delivery is.
-   *
-   * @param delivery one whose signature holds and whose JSON is well-formed
-   * @param contentType how the body carries its JSON
-   * @return the identity's parts, or what is missing
-   */
+  /** Identifies the event of a delivery that has a valid signature and well-formed JSON. */
   Identification identify(Delivery delivery, ContentType contentType);
 
-  /**
-   * The field of the body that holds the event's type, with dots between nested names.
-   *
-   * @return empty where a header holds it
-   */
+  /** Returns the dotted path of the field that holds the event type; empty if a header holds it. */
   Optional<String> eventTypeField();
 
   /**
-   * What must be read of a payload.
-   *
-   * @param eventType known or not
-   * @return never null
+   * Returns the fields that {@link #extract} reads. A payload need not contain them, and the event
+   * type may be unknown.
    */
   PathTree requiredFields(String eventType);
 
   /**
-   * The object without which an event of a type that is counted means nothing.
+   * Returns the path of the main object of an event type that counts for a metric. The event is
+   * rejected if that path holds a value other than an object or null.
    *
-   * @param eventType known or not
-   * @return its path, which {@link #requiredFields} holds; empty for all other types
+   * @return a path from {@link #requiredFields}; empty for other event types
    */
   default Optional<String> mainObject(String eventType) {
     return Optional.empty();
   }
 
   /**
-   * Reads what a payload says.
+   * Extracts the subject, time and metric counts from a payload. The event type may be unknown.
    *
-   * @param eventType known or not
-   * @param fields the values at the wanted paths
-   * @return never null
+   * @param fields the values of the {@link #requiredFields}
    */
   ExtractedEvent extract(String eventType, Fields fields);
 
   /**
-   * The headers that the provider sends, signature included, without the content type.
+   * Returns the headers that the provider would send, with the signature and without Content-Type.
    *
-   * @param webhook what to send
-   * @param secret one without a {@link #validateSecret}
-   * @return header name to value
+   * @param secret must have passed {@link #validateSecret}
    */
   Map<String, String> sign(OutgoingWebhook webhook, Secret secret);
 }

@@ -10,7 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** The providers that Hookline knows. A new one is a line here. */
+/** The registry of providers. To add a provider, add one line here. */
 public final class Providers {
 
   private static final Map<String, Provider> ALL =
@@ -23,30 +23,17 @@ public final class Providers {
 
   private Providers() {}
 
-  /**
-   * All of them.
-   *
-   * @return by name, in the order of the list; unmodifiable
-   */
+  /** Returns the providers by name, in registration order; unmodifiable. */
   public static Map<String, Provider> all() {
     return ALL;
   }
 
-  /**
-   * Finds a provider.
-   *
-   * @param name case-sensitive
-   * @return empty when no provider has that name; {@link #names} says which there are
-   */
+  /** Finds a provider by its case-sensitive name. */
   public static Optional<Provider> find(String name) {
     return Optional.ofNullable(ALL.get(name));
   }
 
-  /**
-   * The names, for a message about one that is unknown.
-   *
-   * @return such as {@code github, jira}
-   */
+  /** Returns the names, separated by commas, for error messages. */
   public static String names() {
     return String.join(", ", ALL.keySet());
   }

@@ -6,11 +6,6 @@ import java.util.Optional;
 @FunctionalInterface
 public interface RequestHeaders {
 
-  /**
-   * A header's value.
-   *
-   * @param name compares without case
-   * @return the first value; empty when the request has no such header
-   */
+  /** Returns the first value of a header. The name is case-insensitive. */
   Optional<String> first(String name);
 }

@@ -15,18 +15,14 @@ import dev.hookline.provider.json.Fields;
 import dev.hookline.provider.json.Text;
 import java.util.Optional;
 
-/** The normalizer of all sources: reads the body once, then labels and credits the event. */
+/** Normalizes the records of every provider. Reads each body once. */
 public final class WebhookNormalizer implements Normalizer {
 
   private static final long serialVersionUID = 1L;
 
   private final EventTimeAssigner timeAssigner;
 
-  /**
-   * A normalizer.
-   *
-   * @param lateness decides which events came too late for their hour's window
-   */
+  /** Creates a normalizer that flags late events. */
   public WebhookNormalizer(Lateness lateness) {
     this.timeAssigner = new EventTimeAssigner(lateness);
   }
@@ -49,28 +45,29 @@ public final class WebhookNormalizer implements Normalizer {
     } catch (MalformedBodyException e) {
       return new Unreadable(RejectReason.MALFORMED_BODY, Text.clean(e.getMessage()));
     }
-    Optional<Unreadable> fault =
-        provider.mainObject(eventType).flatMap(path -> faultOf(eventType, path, fields));
-    if (fault.isPresent()) {
-      return fault.get();
+    Optional<Unreadable> error =
+        provider.mainObject(eventType).flatMap(path -> validateMainObject(eventType, path, fields));
+    if (error.isPresent()) {
+      return error.get();
     }
-    ExtractedEvent facts = provider.extract(eventType, fields);
-    EventTime time = timeAssigner.assign(facts.time(), record.receivedAt());
+    ExtractedEvent extracted = provider.extract(eventType, fields);
+    EventTime time = timeAssigner.assign(extracted.time(), record.receivedAt());
     return new Normalized(
         new NormalizedEvent(
             record.identity(),
             receipt(record, partition, offset),
-            facts.subject(),
+            extracted.subject(),
             time,
-            time.source() == EventTimeSource.PAYLOAD ? facts.credit() : Credit.NOTHING,
+            time.source() == EventTimeSource.PAYLOAD ? extracted.credit() : Credit.NOTHING,
             Payload.of(record.body(), record.contentType())));
   }
 
   /**
-   * A missing object leaves a row without counts; something else in its place means that the body
-   * is not what its type says, and a row would hide that.
+   * Accepts a missing or null object, which gives a row without counts. Any other value means that
+   * the body does not match its event type, and a row would hide that.
    */
-  private static Optional<Unreadable> faultOf(String eventType, String path, Fields fields) {
+  private static Optional<Unreadable> validateMainObject(
+      String eventType, String path, Fields fields) {
     return switch (fields.kind(path)) {
       case ABSENT, NULL, OBJECT -> Optional.empty();
       default ->

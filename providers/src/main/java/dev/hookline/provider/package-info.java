@@ -1,6 +1,6 @@
 /**
- * From a webhook request to the columns of {@code normalized_events}: what each provider signs,
- * what identifies its events and what its payloads mean. The gateway and the job both use it.
- * Everything here is a pure function of the request; docs/hourly-metrics.md defines the numbers.
+ * Verifies, identifies and normalizes the webhooks of each provider. The gateway and the job both
+ * use this package. Every result depends only on the request. docs/hourly-metrics.md defines the
+ * metrics.
  */
 package dev.hookline.provider;

@@ -27,7 +27,7 @@ import java.util.stream.Stream;
 public final class Bodies {
 
   public static final Instant RECEIVED = Instant.parse("2026-03-02T12:00:00Z");
-  public static final Normalizer NORMALISER =
+  public static final Normalizer NORMALIZER =
       new WebhookNormalizer(new Lateness(Duration.ofDays(4)));
 
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -41,7 +41,7 @@ public final class Bodies {
 
   private Bodies() {}
 
-  /** A body of the project's own: {@code github/pull_request.opened} and the like. */
+  /** Loads a test resource such as {@code github/pull_request.opened}. */
   public static byte[] own(String name) {
     try (InputStream in = Bodies.class.getResourceAsStream(name + ".json")) {
       if (in == null) {
@@ -68,10 +68,10 @@ public final class Bodies {
     return examples;
   }
 
-  /** The bodies in a folder, by file name, with their event types. */
-  public static Map<String, Example> jiraBodies(Path folder) throws IOException {
+  /** Loads the bodies in a directory, by file name, with their event types. */
+  public static Map<String, Example> jiraBodies(Path directory) throws IOException {
     Map<String, Example> bodies = new TreeMap<>();
-    try (Stream<Path> files = Files.list(folder)) {
+    try (Stream<Path> files = Files.list(directory)) {
       for (Path file : files.filter(f -> f.toString().endsWith(".json")).toList()) {
         JsonNode body = JSON.readTree(file.toFile());
         bodies.put(
@@ -99,7 +99,7 @@ public final class Bodies {
   }
 
   public static NormalizedEvent normalize(String source, String eventType, byte[] body) {
-    return event(NORMALISER.normalize(record(source, eventType, body), 3, 42));
+    return event(NORMALIZER.normalize(record(source, eventType, body), 3, 42));
   }
 
   public static NormalizedEvent event(NormalizeResult result) {
@@ -118,7 +118,7 @@ public final class Bodies {
         unreadable -> unreadable);
   }
 
-  /** What an event counts for, as one text: {@code reviews=1 review_latency_ms=93000}. */
+  /** Formats an event's counts, such as {@code reviews=1 review_latency_ms=93000}. */
   public static String counts(NormalizedEvent event) {
     return event.credit().contributions().entrySet().stream()
         .map(entry -> entry.getKey().column() + "=" + entry.getValue())

@@ -16,7 +16,10 @@ import net.jqwik.api.constraints.Size;
 
 class HubSignatureProperties {
 
-  /** What a secret takes: {@code NotBlank} knows no white space beyond ASCII's. */
+  /**
+   * Generates valid secrets. {@code NotBlank} is not enough, because it knows only ASCII
+   * whitespace.
+   */
   @Provide
   static Arbitrary<String> secrets() {
     return Arbitraries.strings().ofMinLength(1).filter(text -> !text.isBlank());
@@ -29,12 +32,12 @@ class HubSignatureProperties {
   }
 
   @Property(seed = "1")
-  void whatWasSignedMatches(@ForAll byte[] body, @ForAll("secrets") String secret) {
+  void aSignedBodyMatches(@ForAll byte[] body, @ForAll("secrets") String secret) {
     assertThat(matches(body, body, new Secret(secret), new Secret(secret))).isTrue();
   }
 
   @Property(seed = "1")
-  void oneChangedBitDoesNot(
+  void aBodyWithOneChangedBitDoesNotMatch(
       @ForAll @Size(min = 1, max = 200) byte[] body,
       @ForAll @IntRange(max = 1_000_000) int at,
       @ForAll @IntRange(max = 7) int bit) {
@@ -45,7 +48,7 @@ class HubSignatureProperties {
   }
 
   @Property(seed = "1")
-  void anotherSecretDoesNot(
+  void anotherSecretDoesNotMatch(
       @ForAll byte[] body, @ForAll("secrets") String one, @ForAll("secrets") String other) {
     byte[] ones = new Secret(one).bytes();
     byte[] others = new Secret(other).bytes();

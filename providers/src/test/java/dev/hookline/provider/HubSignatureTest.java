@@ -33,13 +33,13 @@ class HubSignatureTest {
   }
 
   @Test
-  void takesUpperCaseHex() {
+  void acceptsUpperCaseHex() {
     String upper = "sha256=" + HEADER.substring(7).toUpperCase(Locale.ROOT);
     assertThat(matches(upper, BODY, List.of(SECRET))).isTrue();
   }
 
   @Test
-  void takesAnyOfTheCurrentSecrets() {
+  void acceptsAnyCurrentSecret() {
     assertThat(matches(HEADER, BODY, List.of(new Secret("next"), SECRET))).isTrue();
     assertThat(matches(HEADER, BODY, List.of(SECRET, new Secret("next")))).isTrue();
   }
@@ -71,7 +71,7 @@ class HubSignatureTest {
         "sha256=x4771c39fbe90f317c7824e83ddef3caae9cb3d976c214ace1f2937e133263c9",
         "sha256=a4771c39fbe90f317c7824e83ddef3caae9cb3d976c214ace1f2937e133263c9,sha256=00"
       })
-  void readsNothingElse(String header) {
+  void rejectsAMalformedHeader(String header) {
     assertThat(SIGNATURE.validateHeader(name -> Optional.of(header)))
         .get()
         .asString()

@@ -37,7 +37,7 @@ class IdentificationTest {
   }
 
   @Test
-  void gitHubsGuidIsTheIdentityWhateverTheHook() {
+  void gitHubsGuidIsTheEventIdForEveryWebhook() {
     for (String hook : new String[] {"1", "2"}) {
       assertThat(
               identify(
@@ -67,7 +67,7 @@ class IdentificationTest {
   }
 
   @Test
-  void gitHubsHeadersAreNamedWhenMissingOrUnusable() {
+  void reportsMissingOrInvalidGitHubHeaders() {
     assertThat(errorMessage(identify(GITHUB, ContentType.JSON, "{}", Map.of())))
         .contains("X-GitHub-Event is missing");
     assertThat(
@@ -81,7 +81,7 @@ class IdentificationTest {
   }
 
   @Test
-  void jirasEventIsReadFromTheBodyPastAnythingBeforeIt() {
+  void readsJirasEventTypeFromTheTopLevelField() {
     String body =
         "{\"timestamp\":1,\"issue\":{\"webhookEvent\":\"inner\",\"a\":[{\"b\":{}}]},"
             + "\"webhookEvent\":\"jira:issue_updated\"}";
@@ -106,7 +106,7 @@ class IdentificationTest {
   }
 
   @Test
-  void jirasEventIsNamedWhenMissingOrNoText() {
+  void reportsAMissingOrInvalidJiraEventType() {
     assertThat(errorMessage(identify(JIRA, ContentType.JSON, "{}", Map.of())))
         .contains("webhookEvent is missing");
     assertThat(errorMessage(identify(JIRA, ContentType.JSON, "{\"webhookEvent\":[1]}", Map.of())))

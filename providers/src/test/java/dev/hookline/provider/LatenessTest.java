@@ -32,7 +32,7 @@ class LatenessTest {
   }
 
   @Test
-  void refusesAnAllowanceOfNothing() {
+  void rejectsAnAllowedLatenessOfZero() {
     assertThatThrownBy(() -> new Lateness(Duration.ZERO))
         .hasMessageContaining("must be above zero");
   }

@@ -28,23 +28,23 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
-/** Whatever is done to a body, it becomes a row or a reject, and always the same one. */
+/** Any mutated body becomes a row or a reject, deterministically. */
 class NormalizerPropertyTest {
 
-  /** A body that was good, and where to look for its source. */
+  /** A valid body with its source and event type. */
   record Seed(String source, String eventType, JsonNode body) {}
 
   private static final List<Seed> SEEDS = readSeeds();
 
   @Property(seed = "1", tries = 3_000)
-  void neverThrowsForABodyWithOtherValuesInIt(@ForAll("mutants") Seed mutant) {
+  void neverThrowsForMutatedValues(@ForAll("mutants") Seed mutant) {
     byte[] body = mutant.body().toString().getBytes(UTF_8);
 
     check(mutant, body);
   }
 
   @Property(seed = "1", tries = 2_000)
-  void neverThrowsForABodyWithOtherBytesInIt(@ForAll("seeds") Seed seed, @ForAll long randomness) {
+  void neverThrowsForMutatedBytes(@ForAll("seeds") Seed seed, @ForAll long randomness) {
     Random random = new Random(randomness);
     byte[] body = seed.body().toString().getBytes(UTF_8);
     for (int i = random.nextInt(4); i >= 0; i--) {
@@ -59,10 +59,10 @@ class NormalizerPropertyTest {
 
   private static void check(Seed seed, byte[] body) {
     WebhookRecord record = Bodies.record(seed.source(), seed.eventType(), body);
-    NormalizeResult result = Bodies.NORMALISER.normalize(record, 0, 1);
+    NormalizeResult result = Bodies.NORMALIZER.normalize(record, 0, 1);
     boolean wellFormed = isWellFormed(body);
 
-    assertThat(Bodies.NORMALISER.normalize(record, 0, 1)).isEqualTo(result);
+    assertThat(Bodies.NORMALIZER.normalize(record, 0, 1)).isEqualTo(result);
     result.match(
         normalized -> {
           assertThat(wellFormed).isTrue();
@@ -132,7 +132,7 @@ class NormalizerPropertyTest {
     return new Seed(seed.source(), seed.eventType(), body);
   }
 
-  /** Walks down at random, mostly into the upper levels, where the wanted paths are. */
+  /** Walks down at random, mostly into the upper levels, where the selected paths are. */
   private static void mutate(JsonNode node, Random random) {
     if (node instanceof ObjectNode object && !object.isEmpty()) {
       List<String> names = new ArrayList<>();
@@ -143,19 +143,19 @@ class NormalizerPropertyTest {
       } else if (random.nextInt(6) == 0) {
         object.remove(name);
       } else {
-        object.set(name, strange(random));
+        object.set(name, randomValue(random));
       }
     } else if (node instanceof ArrayNode array && !array.isEmpty()) {
       int index = random.nextInt(array.size());
       if (array.get(index).isContainerNode() && random.nextInt(2) > 0) {
         mutate(array.get(index), random);
       } else {
-        array.set(index, strange(random));
+        array.set(index, randomValue(random));
       }
     }
   }
 
-  private static JsonNode strange(Random random) {
+  private static JsonNode randomValue(Random random) {
     JsonNodeFactory make = JsonNodeFactory.instance;
     return switch (random.nextInt(14)) {
       case 0 -> make.nullNode();

@@ -21,7 +21,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What holds for every provider in the list, a new one included. */
+/** The tests that every registered provider must pass. */
 class ProvidersTest {
 
   private static final Instant NOW = Instant.parse("2026-03-02T12:00:00Z");
@@ -56,14 +56,14 @@ class ProvidersTest {
 
   @ParameterizedTest
   @MethodSource("all")
-  void itsNameIsOneForUrlsAndIdentities(Provider provider) {
+  void hasAValidSourceName(Provider provider) {
     assertThat(EventIdentity.isSource(provider.name())).isTrue();
     assertThat(Providers.find(provider.name())).containsSame(provider);
   }
 
   @ParameterizedTest
   @MethodSource("all")
-  void whatItSignsItVerifiesAndIdentifies(Provider provider) {
+  void verifiesAndIdentifiesWhatItSigns(Provider provider) {
     Delivery delivery = sent(provider, body(provider));
 
     assertThat(provider.validateSecret(SECRET)).isEmpty();
@@ -81,7 +81,7 @@ class ProvidersTest {
 
   @ParameterizedTest
   @MethodSource("all")
-  void anythingElseIsNotSigned(Provider provider) {
+  void rejectsAChangedBodyAWrongSecretAndMissingHeaders(Provider provider) {
     Delivery delivery = sent(provider, body(provider));
     Delivery changed =
         new Delivery("acme", provider.name(), delivery.headers(), "{ }".getBytes(UTF_8), NOW);
@@ -94,20 +94,20 @@ class ProvidersTest {
 
   @ParameterizedTest
   @MethodSource("all")
-  void aPayloadThatSaysNothingHasFactsAllTheSame(Provider provider) throws IOException {
-    ExtractedEvent facts =
+  void extractsNoTimeAndNoCreditFromAnEmptyPayload(Provider provider) throws IOException {
+    ExtractedEvent extracted =
         provider.extract(
             "unheard_of",
             FieldReader.read(
                 ContentType.JSON, "{}".getBytes(UTF_8), provider.requiredFields("unheard_of")));
 
-    assertThat(facts.time()).isEmpty();
-    assertThat(facts.credit()).isEqualTo(NormalizedEvent.Credit.NOTHING);
+    assertThat(extracted.time()).isEmpty();
+    assertThat(extracted.credit()).isEqualTo(NormalizedEvent.Credit.NOTHING);
   }
 
   @ParameterizedTest
   @MethodSource("all")
-  void itHasASectionWithItsAddressInTheDocs(Provider provider) throws IOException {
+  void hasASectionWithItsUrlInTheDocs(Provider provider) throws IOException {
     Path page = Path.of(System.getProperty("hookline.root", "..")).resolve("docs/webhooks.md");
 
     assertThat(List.of(Files.readString(page).split("\n## ")))

@@ -32,10 +32,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * The job and the audit count by two programs from one page of definitions: docs/hourly-metrics.md.
- * Here both count the same bodies: what GitHub publishes, the project's own, and each of those that
- * are counted with every odd time and every odd account put into it. Each body is an organisation
- * of its own, so a difference names its body.
+ * The job and the audit implement docs/hourly-metrics.md independently. This test compares their
+ * counts for GitHub's examples, our fixtures, and variants with unusual times and accounts. Each
+ * body has its own organisation, so a difference identifies the body.
  */
 class RecountAgreementTest {
 
@@ -44,7 +43,7 @@ class RecountAgreementTest {
   private static final String DATABASE = "agreement";
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** JSON that may stand where a time should. */
+  /** JSON values to put in place of a time. */
   private static final List<String> TIMES =
       List.of(
           "null",
@@ -96,7 +95,7 @@ class RecountAgreementTest {
           "18446744073709551615",
           "'99999999999999999999'");
 
-  /** JSON that may stand where an account should. */
+  /** JSON values to put in place of an account. */
   private static final List<String> ACCOUNTS =
       List.of(
           "null",
@@ -129,8 +128,9 @@ class RecountAgreementTest {
           "{'accountId': 17}",
           "{'name': 'O\\'Neil \\\\ \\u00e9'}");
 
-  /** JSON that may stand for a resolution. */
-  private static final List<String> ENDS = List.of("null", "''", "'1'", "'0'", "0", "{}", "false");
+  /** JSON values to put in place of a resolution. */
+  private static final List<String> RESOLUTIONS =
+      List.of("null", "''", "'1'", "'0'", "0", "{}", "false");
 
   private static final List<String> FLAGS = List.of("true", "false", "null", "1", "'true'", "{}");
   private static final List<String> FIELDS = List.of("'resolution'", "''", "null", "'x'");
@@ -144,7 +144,7 @@ class RecountAgreementTest {
           "issues/opened",
           "issues/closed");
 
-  private static final int ROWS_AT_ONCE = 250;
+  private static final int BATCH_SIZE = 250;
 
   private static HttpClient http;
 
@@ -184,7 +184,7 @@ class RecountAgreementTest {
     OffsetRanges cut = new OffsetRanges(Map.of(0, new OffsetRanges.Range(0, added)));
     JsonNode summary =
         JSON.readTree(
-            ask(
+            query(
                 new AuditQueries(DATABASE, "webhook-events", cut).aggregateSummary()
                     + " FORMAT JSONEachRow",
                 ""));
@@ -193,7 +193,7 @@ class RecountAgreementTest {
     assertThat(summary.path("cells").asLong()).isGreaterThan(1_000);
   }
 
-  /** The bodies whose fault the job rejects have no row, so nothing is counted on either side. */
+  /** Omits the body that the job rejects, because it has no row to count. */
   private static Map<String, Example> ownJiraBodies() throws IOException {
     Map<String, Example> bodies =
         Bodies.jiraBodies(Path.of("src/test/resources/dev/hookline/provider/jira"));
@@ -236,8 +236,8 @@ class RecountAgreementTest {
     }
     for (int item = 0; item < body.at("/changelog/items").size(); item++) {
       String path = "/changelog/items/" + item;
-      addEach(source, type, body, path + "/from", ENDS);
-      addEach(source, type, body, path + "/to", ENDS);
+      addEach(source, type, body, path + "/from", RESOLUTIONS);
+      addEach(source, type, body, path + "/to", RESOLUTIONS);
       addEach(source, type, body, path + "/fieldId", FIELDS);
       addEach(source, type, body, path + "/field", FIELDS);
     }
@@ -283,13 +283,13 @@ class RecountAgreementTest {
     row.put("payload", new String(bytes, UTF_8));
     rows.add(row.toString());
     added++;
-    if (rows.size() == ROWS_AT_ONCE) {
+    if (rows.size() == BATCH_SIZE) {
       flush();
     }
   }
 
   private void flush() throws IOException, InterruptedException {
-    ask("INSERT INTO agreement.normalized_events FORMAT JSONEachRow", String.join("\n", rows));
+    query("INSERT INTO agreement.normalized_events FORMAT JSONEachRow", String.join("\n", rows));
     rows.clear();
   }
 
@@ -297,7 +297,7 @@ class RecountAgreementTest {
     return time.toString().replace("T", " ").replace("Z", "");
   }
 
-  private static String ask(String sql, String body) throws IOException, InterruptedException {
+  private static String query(String sql, String body) throws IOException, InterruptedException {
     EmbeddedClickHouse server = STACK.clickHouse();
     HttpRequest request =
         HttpRequest.newBuilder(
@@ -309,8 +309,8 @@ class RecountAgreementTest {
             .timeout(Duration.ofMinutes(2))
             .POST(HttpRequest.BodyPublishers.ofString(body.isEmpty() ? sql : body))
             .build();
-    HttpResponse<String> answer = http.send(request, HttpResponse.BodyHandlers.ofString());
-    assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
-    return answer.body();
+    HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
+    assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+    return response.body();
   }
 }

@@ -54,7 +54,7 @@ class SimulatedWebhooksTest {
   }
 
   @Test
-  void everyWebhookNamesItsTimeItsObjectAndWhoDidIt() {
+  void everyWebhookHasATimeAnEntityAndAnActor() {
     assertThat(webhooks).hasSizeGreaterThan(40);
     for (Webhook webhook : webhooks) {
       String type = webhook.eventType();
@@ -70,7 +70,7 @@ class SimulatedWebhooksTest {
   }
 
   @Test
-  void countsForWhoeverDidIt() {
+  void creditsTheCountsToTheRightPeople() {
     Map<String, Map<Metric, Long>> people = new TreeMap<>();
     for (Webhook webhook : webhooks) {
       NormalizedEvent.Credit credit = normalize(webhook).credit();

@@ -11,42 +11,38 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Makes a record of a file's maps, lists and texts. An empty text counts as not set.
- *
- * @param references replaces those in the texts
- */
+/** Binds parsed YAML (maps, lists and strings) to a record. An empty string counts as not set. */
 record Binder(References references) {
 
   /** A value that is absent or empty. */
   static final String NOT_SET = "";
 
-  /** What a component without the annotation has. */
+  /** The default for a component without the annotation. */
   private static final Setting REQUIRED =
       Required.class.getRecordComponents()[0].getAnnotation(Setting.class);
 
   private record Required(@Setting String component) {}
 
-  /** A text whose references are already replaced. */
+  /** A string whose references are already resolved. */
   private record Resolved(String text) {}
 
-  /** The path of a setting below another; either may be empty. */
+  /** Joins two setting paths. Either may be empty. */
   static String child(String path, String name) {
     return path.isEmpty() || name.isEmpty() ? path + name : path + "." + name;
   }
 
   /**
-   * Binds a section; one that is not set has the defaults.
+   * Binds a section. An absent section gets the defaults.
    *
-   * @throws SettingException naming the setting that is unknown, missing or wrong
+   * @throws SettingException if a setting is unknown, missing or invalid
    */
   Object record(String path, Class<?> type, Object node) {
     RecordComponent[] components = type.getRecordComponents();
     List<String> known = Arrays.stream(components).map(RecordComponent::getName).toList();
     Setting first = components[0].getAnnotation(Setting.class);
     boolean shorthand = first != null && first.shorthand();
-    Map<?, ?> section = shorthand ? expanded(path, node, known) : section(path, node);
-    section.keySet().forEach(name -> checkKnown(path, name.toString(), known));
+    Map<?, ?> section = shorthand ? expandShorthand(path, node, known) : section(path, node);
+    section.keySet().forEach(name -> validateKey(path, name.toString(), known));
     Object[] values = new Object[components.length];
     Class<?>[] types = new Class<?>[components.length];
     for (int i = 0; i < components.length; i++) {
@@ -62,17 +58,18 @@ record Binder(References references) {
     try {
       return type.getDeclaredConstructor(types).newInstance(values);
     } catch (InvocationTargetException e) {
-      if (e.getCause() instanceof SettingException refusal) {
-        throw refusal.under(path);
+      if (e.getCause() instanceof SettingException invalid) {
+        throw invalid.withParent(path);
       }
-      throw new IllegalStateException(type + " failed on its settings", e.getCause());
+      throw new IllegalStateException(
+          type + " threw an exception in its constructor", e.getCause());
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(type + " must be a public record", e);
     }
   }
 
-  /** The section of a record that may be written as its first value. */
-  private static Map<?, ?> expanded(String path, Object node, List<String> known) {
+  /** Expands the shorthand form, in which a section is written as its first value. */
+  private static Map<?, ?> expandShorthand(String path, Object node, List<String> known) {
     if (node.equals(NOT_SET)) {
       throw new SettingException(path, "is missing; set it, or remove the entry");
     }
@@ -87,25 +84,25 @@ record Binder(References references) {
         path, "must be one value in quotes, or a section with only " + String.join(", ", known));
   }
 
-  /** Binds a value as it stands in the file, null for none. */
+  /** Resolves references, then binds the value. The node is null if the value is absent. */
   private Object bind(String path, Type type, Setting setting, Object node) {
     if (node == null) {
-      return bound(path, type, setting, NOT_SET);
+      return bindResolved(path, type, setting, NOT_SET);
     }
     if (node instanceof Resolved resolved) {
-      return bound(path, type, setting, resolved.text());
+      return bindResolved(path, type, setting, resolved.text());
     }
     Object value = node instanceof String text ? references.resolve(path, text).strip() : node;
-    return bound(path, type, setting, value);
+    return bindResolved(path, type, setting, value);
   }
 
-  private Object bound(String path, Type type, Setting setting, Object node) {
+  private Object bindResolved(String path, Type type, Setting setting, Object node) {
     if (type instanceof ParameterizedType generic) {
       Type[] of = generic.getActualTypeArguments();
       if (generic.getRawType() == Optional.class) {
         return node.equals(NOT_SET)
             ? Optional.empty()
-            : Optional.of(bound(path, of[0], setting, node));
+            : Optional.of(bindResolved(path, of[0], setting, node));
       }
       return generic.getRawType() == List.class
           ? list(path, of[0], setting, node)
@@ -121,7 +118,7 @@ record Binder(References references) {
     }
     if (raw == KafkaAccess.class) {
       return KafkaAccess.read(
-          path, text.isEmpty() ? text : references.folder().resolve(text).toString());
+          path, text.isEmpty() ? text : references.directory().resolve(text).toString());
     }
     return value.read(path, text, setting);
   }
@@ -134,7 +131,7 @@ record Binder(References references) {
     for (Object element : node instanceof List<?> list ? list : List.of()) {
       bound.add(bind(path + "[" + bound.size() + "]", of, REQUIRED, element));
     }
-    ValueType.checkCount(path, bound.size(), setting);
+    ValueType.validateSize(path, bound.size(), setting);
     return List.copyOf(bound);
   }
 
@@ -146,7 +143,7 @@ record Binder(References references) {
               String name = key.toString();
               bound.put(name, bind(child(path, name), of, REQUIRED, value));
             });
-    ValueType.checkCount(path, bound.size(), setting);
+    ValueType.validateSize(path, bound.size(), setting);
     return Map.copyOf(bound);
   }
 
@@ -164,7 +161,7 @@ record Binder(References references) {
     return node instanceof Map ? "a section" : node instanceof List ? "a list" : "one value";
   }
 
-  private static void checkKnown(String path, String name, List<String> known) {
+  private static void validateKey(String path, String name, List<String> known) {
     if (!known.contains(name)) {
       throw new SettingException(
           child(path, name),

@@ -7,10 +7,10 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Durations as people write them: a whole number with ms, s, min, h or d. */
+/** Parses and formats durations: an integer followed by ms, s, min, h or d. */
 public final class Durations {
 
-  private static final Pattern FORM = Pattern.compile("(\\d{1,9}) ?(ms|s|min|h|d)");
+  private static final Pattern FORMAT = Pattern.compile("(\\d{1,9}) ?(ms|s|min|h|d)");
   private static final Map<String, ChronoUnit> UNITS = new LinkedHashMap<>();
 
   static {
@@ -24,26 +24,19 @@ public final class Durations {
   private Durations() {}
 
   /**
-   * Reads a duration.
+   * Parses a duration such as {@code 8s}.
    *
-   * @param text such as {@code 8s}
-   * @return never null
-   * @throws IllegalArgumentException when the text has another form
+   * @throws IllegalArgumentException if the format is invalid
    */
   public static Duration parse(String text) {
-    Matcher matcher = FORM.matcher(text);
+    Matcher matcher = FORMAT.matcher(text);
     if (!matcher.matches()) {
       throw new IllegalArgumentException("not a duration: " + text);
     }
     return Duration.of(Long.parseLong(matcher.group(1)), UNITS.get(matcher.group(2)));
   }
 
-  /**
-   * Writes a duration in the largest unit that holds it whole.
-   *
-   * @param duration in whole milliseconds
-   * @return such as {@code 8s}
-   */
+  /** Formats whole milliseconds in the largest unit that gives an integer, such as {@code 8s}. */
   public static String format(Duration duration) {
     for (Map.Entry<String, ChronoUnit> unit : UNITS.entrySet()) {
       long length = unit.getValue().getDuration().toMillis();

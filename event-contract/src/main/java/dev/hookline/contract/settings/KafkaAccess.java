@@ -13,9 +13,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * How a Kafka cluster lets its clients in: protocol, SASL and TLS, under the names of Kafka's own
- * client settings and handed to every client as they are. Nothing else can be set this way: on the
- * other settings the guarantees rest.
+ * The security properties of a Kafka client: protocol, SASL and TLS. Every client gets them
+ * unchanged. Other client properties are rejected, because the guarantees depend on them.
  */
 public final class KafkaAccess implements Serializable {
 
@@ -37,12 +36,11 @@ public final class KafkaAccess implements Serializable {
   }
 
   /**
-   * Reads a file of properties, as Kafka's own tools take it by {@code --command-config}.
+   * Reads a properties file, in the format of Kafka's {@code --command-config}.
    *
-   * @param setting what names the file, for the message of a failure
-   * @param file its path; blank for none
-   * @return {@link #NONE} for none
-   * @throws SettingException naming the file and the property that cannot be used
+   * @param setting the setting that names the file, for error messages
+   * @param file the path; null or blank gives {@link #NONE}
+   * @throws SettingException with the file and the invalid property
    */
   public static KafkaAccess read(String setting, String file) {
     if (file == null || file.isBlank()) {
@@ -54,38 +52,35 @@ public final class KafkaAccess implements Serializable {
     try {
       read.load(new StringReader(text));
     } catch (IOException | IllegalArgumentException e) {
-      // not its cause: the parser's message may quote a password
-      throw new SettingException(setting, path + " is not a file of properties, name=value");
+      // The cause is omitted, because the parser's message may quote a password.
+      throw new SettingException(setting, path + " is not a valid properties file (name=value)");
     }
     Map<String, String> properties = new TreeMap<>();
     for (String name : read.stringPropertyNames()) {
-      check(setting, path, name, read.getProperty(name).strip());
+      validate(setting, path, name, read.getProperty(name).strip());
       properties.put(name, read.getProperty(name).strip());
     }
     return new KafkaAccess(properties);
   }
 
-  private static void check(String setting, Path file, String name, String value) {
+  private static void validate(String setting, Path file, String name, String value) {
     if (PREFIXES.stream().noneMatch(name::startsWith) && !OTHERS.contains(name)) {
       throw new SettingException(
           setting,
           file
               + " sets "
               + name
-              + ", which is no setting of the access to Kafka: it may hold security.*, sasl.*,"
-              + " ssl.* and client.dns.lookup; take the line out");
+              + ", which is not a security property; allowed are security.*, sasl.*,"
+              + " ssl.* and client.dns.lookup; remove the line");
     }
     if (name.equals(PROTOCOL) && !PROTOCOLS.contains(value)) {
       throw new SettingException(
-          setting, file + " sets " + PROTOCOL + " to '" + value + "': it must be of " + PROTOCOLS);
+          setting,
+          file + " sets " + PROTOCOL + " to '" + value + "': it must be one of " + PROTOCOLS);
     }
   }
 
-  /**
-   * The properties.
-   *
-   * @return by Kafka's names; passwords among them
-   */
+  /** Returns the Kafka client properties. They may contain passwords. */
   public Map<String, String> properties() {
     return properties;
   }
@@ -100,7 +95,7 @@ public final class KafkaAccess implements Serializable {
     return Objects.hash(properties);
   }
 
-  /** The names without the values; empty for none. */
+  /** Lists the property names and omits the values. */
   @Override
   public String toString() {
     return String.join(", ", new TreeSet<>(properties.keySet()));

@@ -5,23 +5,17 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.Optional;
 
-/** Finds the name that somebody probably meant. */
+/** Suggests a correction for a misspelt name. */
 public final class NearestName {
 
   private NearestName() {}
 
-  /**
-   * Returns the known name with the fewest different letters.
-   *
-   * @param name the wrong one
-   * @param known the right ones
-   * @return empty if there are none
-   */
+  /** Returns the known name with the smallest edit distance; empty if no name is known. */
   public static Optional<String> of(String name, Collection<String> known) {
     return known.stream().min(Comparator.comparingInt(other -> distance(name, other)));
   }
 
-  /** How many letters to insert, remove or replace (Levenshtein). */
+  /** Returns the Levenshtein distance. */
   static int distance(String one, String other) {
     int[] row = new int[other.length() + 1];
     Arrays.setAll(row, j -> j);

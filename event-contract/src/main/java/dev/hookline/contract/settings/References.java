@@ -6,26 +6,25 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Replaces the references in a value: {@code ${NAME}} and {@code ${NAME:-default}} by a variable of
- * the environment, {@code ${file:PATH}} by the text of a file. Where {@code NAME_FILE} is set, the
- * variable is the text of that file. A doubled dollar sign before a brace is a plain one. As in a
- * shell, an empty variable counts as not set where there is a default.
+ * Resolves the references in a value. {@code ${NAME}} and {@code ${NAME:-default}} read an
+ * environment variable, {@code ${file:PATH}} reads a file. If {@code NAME_FILE} is set, the
+ * variable's value is the content of that file. A doubled dollar sign escapes a reference. As in a
+ * shell, the default also applies to an empty variable.
  *
- * @param folder that the paths are relative to
- * @param environment of the process
+ * @param directory the base of relative paths
  */
-record References(Path folder, Map<String, String> environment) {
+record References(Path directory, Map<String, String> environment) {
 
   private static final Pattern REFERENCE =
       Pattern.compile(
           "\\$\\$\\{|\\$\\{file:(?<file>[^}]+)\\}"
-              + "|\\$\\{(?<name>[A-Za-z_][A-Za-z0-9_]*)(?::-(?<otherwise>[^}]*))?\\}|\\$\\{");
+              + "|\\$\\{(?<name>[A-Za-z_][A-Za-z0-9_]*)(?::-(?<fallback>[^}]*))?\\}|\\$\\{");
 
   /**
-   * Replaces them; what they lead to is not searched again.
+   * Resolves the references. The results are not resolved again.
    *
-   * @param path of the setting, for the message
-   * @throws SettingException when a reference has no value or another form
+   * @param path the setting's path, for error messages
+   * @throws SettingException if a reference is malformed or has no value
    */
   String resolve(String path, String text) {
     return REFERENCE
@@ -39,18 +38,18 @@ record References(Path folder, Map<String, String> environment) {
       return "${";
     }
     if (reference.group("file") != null) {
-      return SettingFile.value(path, folder.resolve(reference.group("file")));
+      return SettingFile.readValue(path, directory.resolve(reference.group("file")));
     }
     if (name == null) {
       throw new SettingException(
           path,
           "has a '${' that is none of ${NAME}, ${NAME:-default} and ${file:PATH}; write $${ for a"
-              + " plain ${");
+              + " literal ${");
     }
     String value = variable(name);
-    String otherwise = reference.group("otherwise");
-    if (otherwise != null && (value == null || value.isEmpty())) {
-      return otherwise;
+    String fallback = reference.group("fallback");
+    if (fallback != null && (value == null || value.isEmpty())) {
+      return fallback;
     }
     if (value == null) {
       throw new SettingException(
@@ -65,7 +64,7 @@ record References(Path folder, Map<String, String> environment) {
     if (file.isEmpty()) {
       return value;
     }
-    String text = SettingFile.value(name + "_FILE", Path.of(file));
+    String text = SettingFile.readValue(name + "_FILE", Path.of(file));
     if (value != null && !value.isEmpty() && !value.equals(text)) {
       throw new SettingException(
           name + "_FILE", "is set, and so is " + name + " to another value; unset one of them");

@@ -5,8 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.Objects;
 
 /**
- * A secret: a provider's signing secret or a password. {@link #toString()} is masked, so that a
- * log, an error or a record that holds one cannot leak it.
+ * A signing secret or password. {@link #toString()} is masked, so logs and errors cannot leak it.
  */
 public final class Secret {
 
@@ -15,10 +14,9 @@ public final class Secret {
   private final String value;
 
   /**
-   * Takes a secret.
+   * Wraps a secret.
    *
-   * @param value the text as configured, not blank
-   * @throws IllegalArgumentException when it is blank: an empty secret would accept every sender
+   * @throws IllegalArgumentException if it is blank, because anyone could sign with an empty secret
    */
   public Secret(String value) {
     Objects.requireNonNull(value, "value");
@@ -28,20 +26,12 @@ public final class Secret {
     this.value = value;
   }
 
-  /**
-   * The secret itself.
-   *
-   * @return the text as configured; not to be logged
-   */
+  /** Returns the secret as configured. It must not be logged. */
   public String reveal() {
     return value;
   }
 
-  /**
-   * The secret as the key of a MAC.
-   *
-   * @return a new array of its UTF-8 bytes
-   */
+  /** Returns the UTF-8 bytes in a new array, for use as a MAC key. */
   public byte[] bytes() {
     return value.getBytes(UTF_8);
   }
@@ -56,7 +46,6 @@ public final class Secret {
     return value.hashCode();
   }
 
-  /** Masked. */
   @Override
   public String toString() {
     return MASK;

@@ -7,24 +7,24 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Default and limits of a record's component that {@link Settings} binds, each written as in the
- * file, such as {@code 8s}. A component without a default must be in the file.
+ * Declares the default and limits of a record component that {@link Settings} binds. Values use the
+ * file's syntax, such as {@code 8s}.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.RECORD_COMPONENT)
 public @interface Setting {
 
-  /** The default; empty: the file must have a value, unless the component is an Optional. */
+  /** The default. If it is empty, the setting is required, unless its type is Optional. */
   String value() default "";
 
-  /** The least value, included; of a list or map the least size. Empty: no limit. */
+  /** The minimum value, or the minimum size of a list or map; inclusive. Empty means no limit. */
   String min() default "";
 
-  /** The greatest value, included; of a list or map the greatest size. Empty: no limit. */
+  /** The maximum value, or the maximum size of a list or map; inclusive. Empty means no limit. */
   String max() default "";
 
-  /** A value that would do, for the message about one that is missing or wrong. */
+  /** A valid value, shown in error messages. */
   String example() default "";
 
   /** Whether this value may be written in place of its section. Only for the first component. */

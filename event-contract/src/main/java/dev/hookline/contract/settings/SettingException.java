@@ -3,7 +3,7 @@ package dev.hookline.contract.settings;
 import java.nio.file.Path;
 
 /**
- * A setting that cannot be used. The message is one line with its name, the problem and the fix.
+ * Thrown for an invalid setting. The message is one line with the setting, the error and the fix.
  */
 public final class SettingException extends IllegalArgumentException {
 
@@ -13,11 +13,11 @@ public final class SettingException extends IllegalArgumentException {
   private final String problem;
 
   /**
-   * Makes one.
+   * Creates an exception.
    *
-   * @param setting the path in the file, relative to the record that refuses it, or a variable;
-   *     empty for the whole
-   * @param problem what is wrong, and what to do; holds no secret
+   * @param setting an environment variable, or a path relative to the record that throws; empty for
+   *     the whole record
+   * @param problem the error and its fix; must not contain a secret
    */
   public SettingException(String setting, String problem) {
     super((setting.isEmpty() ? problem : setting + ": " + problem).replaceAll("\\s*\\R\\s*", " "));
@@ -25,13 +25,13 @@ public final class SettingException extends IllegalArgumentException {
     this.problem = problem;
   }
 
-  /** The same, of a setting below another. */
-  SettingException under(String path) {
+  /** Returns a copy whose setting is prefixed with the parent's path. */
+  SettingException withParent(String path) {
     return new SettingException(Binder.child(path, setting), problem);
   }
 
-  /** The same, of a file. */
-  SettingException in(Path file) {
+  /** Returns a copy whose message starts with the file. */
+  SettingException withFile(Path file) {
     return new SettingException(file.toString(), getMessage());
   }
 }

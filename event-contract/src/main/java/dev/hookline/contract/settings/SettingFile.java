@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/** A text file that holds settings, or the value of one. */
+/** Reads a text file that holds settings or a single value. */
 final class SettingFile {
 
   private static final int MAX_BYTES = 1 << 20;
@@ -14,35 +14,33 @@ final class SettingFile {
   private SettingFile() {}
 
   /**
-   * Reads it.
+   * Reads the whole file.
    *
-   * @param setting what names the file; empty where the user did
-   * @throws SettingException when it cannot be read, is larger than 1 MiB or not UTF-8
+   * @param setting the setting that names the file; empty if the command line does
+   * @throws SettingException if the file is unreadable, larger than 1 MiB or not UTF-8
    */
   static String read(String setting, Path file) {
     try {
       if (Files.size(file) > MAX_BYTES) {
-        throw new SettingException(setting, file + " is larger than 1 MiB; name the right file");
+        throw new SettingException(setting, file + " is larger than 1 MiB; check the path");
       }
       return Files.readString(file);
     } catch (NoSuchFileException e) {
-      throw new SettingException(setting, file + " does not exist; name a file that does");
+      throw new SettingException(setting, file + " does not exist; check the path");
     } catch (CharacterCodingException e) {
-      throw new SettingException(setting, file + " is not text in UTF-8; name the right file");
+      throw new SettingException(setting, file + " is not UTF-8 text; check the path");
     } catch (IOException e) {
       throw new SettingException(
-          setting, file + " cannot be read (" + e + "); name a file that this user may read");
+          setting, file + " cannot be read (" + e + "); check the path and permissions");
     }
   }
 
   /**
-   * Reads the only value of a file, such as a secret.
+   * Reads a single value, such as a secret, and strips surrounding whitespace.
    *
-   * @param setting what names the file
-   * @return without the blanks and line ends around it
-   * @throws SettingException also when it is empty
+   * @throws SettingException also if the file is empty
    */
-  static String value(String setting, Path file) {
+  static String readValue(String setting, Path file) {
     String value = read(setting, file).strip();
     if (value.isEmpty()) {
       throw new SettingException(setting, file + " is empty; write the value into it");

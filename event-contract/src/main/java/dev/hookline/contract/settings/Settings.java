@@ -15,11 +15,11 @@ import java.util.Optional;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 
 /**
- * Loads the settings of a process: a YAML file as a record. Each component is a setting with its
- * name as key; {@link Setting} holds its default and limits. A component is of a type that {@link
- * Values} knows, another record, or an Optional, a List or a Map with text keys of these.
+ * Loads a YAML file into a record. Each component is a setting, and {@link Setting} declares its
+ * default and limits. A component is a {@link ValueType}, another record, or an Optional, List or
+ * string-keyed Map of these.
  *
- * <p>Whatever is not understood is refused: a misspelt key would silently leave a default in force.
+ * <p>Unknown keys are rejected, because a typo would otherwise silently leave a default in force.
  */
 public final class Settings {
 
@@ -29,14 +29,10 @@ public final class Settings {
   private Settings() {}
 
   /**
-   * Loads a file.
+   * Loads and validates a file. Paths in it are relative to its directory.
    *
-   * @param file YAML; the paths of files in it are relative to its folder
-   * @param type the record
-   * @param environment where references are looked up
-   * @return the settings, checked
-   * @throws SettingException one line with the file, the setting's path, what is wrong and the fix;
-   *     never a secret
+   * @param environment the variables that references read
+   * @throws SettingException with the file, the setting, the error and the fix; never with a secret
    */
   public static <T extends Record> T load(
       Path file, Class<T> type, Map<String, String> environment) {
@@ -44,14 +40,11 @@ public final class Settings {
   }
 
   /**
-   * Loads one section of a file. Only what it refers to must be set in the environment.
+   * Loads one section of a file. Only the variables that this section references must be set.
    *
-   * @param file YAML
    * @param section its path, such as {@code organisations.acme}
-   * @param type its record
-   * @param environment where references are looked up
-   * @return the section; empty when the file has none
-   * @throws SettingException as above
+   * @return empty if the file has no such section
+   * @throws SettingException if the section is invalid
    */
   public static <T extends Record> Optional<T> load(
       Path file, String section, Class<T> type, Map<String, String> environment) {
@@ -65,24 +58,21 @@ public final class Settings {
       return Optional.ofNullable(node)
           .map(found -> type.cast(new Binder(references).record(section, type, found)));
     } catch (SettingException e) {
-      throw e.in(file);
+      throw e.withFile(file);
     }
   }
 
   /**
-   * Makes settings without a file.
+   * Creates settings without a file.
    *
-   * @param type the record
-   * @param values by name, as written in a file: texts, and lists and maps of them; the others have
-   *     their defaults
-   * @return the settings, checked
-   * @throws SettingException as above
+   * @param values strings, lists and maps as in a file; missing settings get their defaults
+   * @throws SettingException if a value is invalid
    */
   public static <T extends Record> T of(Class<T> type, Map<String, ?> values) {
     return type.cast(new Binder(new References(Path.of(""), Map.of())).record("", type, values));
   }
 
-  /** The file as maps, lists and texts. */
+  /** Parses YAML into maps, lists and strings. */
   private static Object tree(String yaml) {
     try (YAMLParser parser = YAML.createParser(yaml)) {
       Object tree = parser.nextToken() == null ? Binder.NOT_SET : node("", parser);
@@ -91,14 +81,14 @@ public final class Settings {
       }
       return tree;
     } catch (JsonProcessingException e) {
-      throw notYaml(e);
+      throw syntaxError(e);
     } catch (IOException e) {
-      throw new IllegalStateException("reading a text failed", e);
+      throw new IllegalStateException("failed to read from a string", e);
     }
   }
 
-  /** Without the parser's own message: it quotes the file, which may hold secrets. */
-  private static SettingException notYaml(JsonProcessingException e) {
+  /** Omits the parser's full message, because it quotes the file, which may hold secrets. */
+  private static SettingException syntaxError(JsonProcessingException e) {
     if (e.getCause() instanceof MarkedYAMLException marked) {
       return new SettingException(
           "line " + (marked.getProblemMark().getLine() + 1),
@@ -109,7 +99,7 @@ public final class Settings {
         "cannot be used: " + e.getOriginalMessage().lines().findFirst().orElse(""));
   }
 
-  /** A scalar is taken as written, so that neither 0123 nor no changes on the way. */
+  /** Keeps scalars as strings, so that YAML does not convert {@code 0123} or {@code no}. */
   private static Object node(String path, YAMLParser parser) throws IOException {
     if (parser.isCurrentAlias()) {
       throw new SettingException(

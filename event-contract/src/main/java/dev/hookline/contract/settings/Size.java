@@ -12,18 +12,16 @@ import java.util.regex.Pattern;
  */
 public record Size(long bytes) implements Comparable<Size>, Serializable {
 
-  private static final Pattern FORM = Pattern.compile("(\\d{1,9}) ?(KiB|MiB|GiB)");
+  private static final Pattern FORMAT = Pattern.compile("(\\d{1,9}) ?(KiB|MiB|GiB)");
   private static final List<String> UNITS = List.of("KiB", "MiB", "GiB");
 
   /**
-   * Reads a size.
+   * Parses an integer followed by KiB, MiB or GiB, such as {@code 96MiB}.
    *
-   * @param text a whole number with KiB, MiB or GiB, such as {@code 96MiB}
-   * @return never null
-   * @throws IllegalArgumentException when the text has another form
+   * @throws IllegalArgumentException if the format is invalid
    */
   public static Size parse(String text) {
-    Matcher matcher = FORM.matcher(text);
+    Matcher matcher = FORMAT.matcher(text);
     if (!matcher.matches()) {
       throw new IllegalArgumentException("not a size: " + text);
     }
@@ -36,7 +34,7 @@ public record Size(long bytes) implements Comparable<Size>, Serializable {
     return Long.compare(bytes, other.bytes);
   }
 
-  /** In the largest unit that holds it whole, such as {@code 96MiB}. */
+  /** Formats the size in the largest unit that gives an integer, such as {@code 96MiB}. */
   @Override
   public String toString() {
     for (int unit = UNITS.size(); unit > 0; unit--) {

@@ -13,19 +13,19 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * A type of single values.
+ * Parses and validates one type of scalar setting.
  *
- * @param form what it is called in messages
- * @param example one of them; empty where none is needed
- * @param parse reads one; throws IllegalArgumentException when the text has another form
+ * @param description the type's name in error messages
+ * @param example a valid value; may be empty
+ * @param parse throws IllegalArgumentException if the format is invalid
  */
-record ValueType<T>(String form, String example, Function<String, T> parse) {
+record ValueType<T>(String description, String example, Function<String, T> parse) {
 
-  private static final int MAX_SHOWN = 80;
+  private static final int MAX_QUOTED_LENGTH = 80;
   private static final ValueType<Integer> WHOLE_NUMBER =
       new ValueType<>("a whole number", "", Integer::valueOf);
 
-  /** All of them; their values have an order where they can have limits. */
+  /** The supported types. Only Comparable types can have a minimum or maximum. */
   static final Map<Class<?>, ValueType<?>> ALL =
       Map.of(
           int.class, WHOLE_NUMBER,
@@ -39,7 +39,7 @@ record ValueType<T>(String form, String example, Function<String, T> parse) {
           Instant.class, new ValueType<>("a time", "2027-01-31T18:00:00Z", ValueType::time),
           Size.class, new ValueType<>("a size", "96MiB", Size::parse));
 
-  /** The constants of an enum, written in lower case. */
+  /** Creates the type for an enum, whose constants are written in lower case. */
   static <T> ValueType<T> ofEnum(Class<T> type) {
     Map<String, T> constants = new LinkedHashMap<>();
     for (T constant : type.getEnumConstants()) {
@@ -53,44 +53,43 @@ record ValueType<T>(String form, String example, Function<String, T> parse) {
   }
 
   /**
-   * Reads a value.
+   * Parses and validates a value.
    *
-   * @param path of the setting
    * @param text empty for the default
-   * @throws SettingException when there is neither text nor default, or the text has another form
-   *     or is outside the limits
+   * @throws SettingException if the value is missing, malformed or out of range
    */
   T read(String path, String text, Setting setting) {
     String given = text.isEmpty() ? setting.value() : text;
-    String such = setting.example().isEmpty() ? example : setting.example();
-    String wanted = form + (such.isEmpty() ? "" : " such as " + such) + limits(setting);
+    String sample = setting.example().isEmpty() ? example : setting.example();
+    String expected =
+        description + (sample.isEmpty() ? "" : " such as " + sample) + limits(setting);
     if (given.isEmpty()) {
-      throw new SettingException(path, "is missing; set it to " + wanted);
+      throw new SettingException(path, "is missing; set it to " + expected);
     }
-    // Only a key as PEM has several lines.
+    // Only PEM keys may have several lines.
     if (given.lines().count() > 1 && !given.startsWith("-----BEGIN ")) {
-      throw new SettingException(path, "has a line end inside; write it on one line");
+      throw new SettingException(path, "contains a line break; write it on one line");
     }
     try {
       T value = parse.apply(given);
-      if (allows(value, setting)) {
+      if (isInRange(value, setting)) {
         return value;
       }
     } catch (IllegalArgumentException e) {
-      // refused below, with the form and the limits
+      // reported below, with the expected format and range
     }
-    throw new SettingException(path, "must be " + wanted + "; got " + shown(given));
+    throw new SettingException(path, "must be " + expected + "; got " + quote(given));
   }
 
-  /** Checks how many entries a list or a map has. */
-  static void checkCount(String path, int entries, Setting setting) {
-    if (!WHOLE_NUMBER.allows(entries, setting)) {
+  /** Validates the size of a list or map. */
+  static void validateSize(String path, int entries, Setting setting) {
+    if (!WHOLE_NUMBER.isInRange(entries, setting)) {
       throw new SettingException(
           path, "has " + entries + " entries; must have " + limits(setting).substring(2));
     }
   }
 
-  private boolean allows(T value, Setting setting) {
+  private boolean isInRange(T value, Setting setting) {
     return (setting.min().isEmpty() || compare(value, setting.min()) >= 0)
         && (setting.max().isEmpty() || compare(value, setting.max()) <= 0);
   }
@@ -105,19 +104,21 @@ record ValueType<T>(String form, String example, Function<String, T> parse) {
         + (setting.max().isEmpty() ? "" : ", at most " + setting.max());
   }
 
-  /** Not what may be a URL with a password; a secret is never refused here. */
-  private static String shown(String text) {
+  /** Quotes a value, unless it may be a URL with a password. Secrets never get here. */
+  private static String quote(String text) {
     if (text.contains("@")) {
       return "a value that is not shown";
     }
-    return "'" + (text.length() > MAX_SHOWN ? text.substring(0, MAX_SHOWN) + "…" : text) + "'";
+    return "'"
+        + (text.length() > MAX_QUOTED_LENGTH ? text.substring(0, MAX_QUOTED_LENGTH) + "…" : text)
+        + "'";
   }
 
   private static Instant time(String text) {
     try {
       return OffsetDateTime.parse(text).toInstant();
     } catch (DateTimeException e) {
-      throw new IllegalArgumentException("no time with an offset", e);
+      throw new IllegalArgumentException("not a time with an offset", e);
     }
   }
 

@@ -11,15 +11,15 @@ import org.junit.jupiter.api.io.TempDir;
 
 class KafkaAccessTest {
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private KafkaAccess read(String text) throws IOException {
-    Path file = Files.writeString(folder.resolve("client.properties"), text);
+    Path file = Files.writeString(directory.resolve("client.properties"), text);
     return KafkaAccess.read("kafka.clientProperties", file.toString());
   }
 
   @Test
-  void theFileIsHandedOnAsItIs() throws IOException {
+  void passesThePropertiesOnUnchanged() throws IOException {
     KafkaAccess access =
         read(
             """
@@ -37,39 +37,40 @@ class KafkaAccessTest {
             "o.a.k.ScramLoginModule required username=\"a\" password=\"geheim=1\";");
     assertThat(access.toString())
         .isEqualTo("sasl.jaas.config, sasl.mechanism, security.protocol, ssl.truststore.location");
-    assertThat(access).isEqualTo(read(Files.readString(folder.resolve("client.properties"))));
+    assertThat(access).isEqualTo(read(Files.readString(directory.resolve("client.properties"))));
   }
 
   @Test
-  void noFileIsNoAccessSettings() {
+  void noFileMeansNoProperties() {
     assertThat(KafkaAccess.read("x", " ")).isSameAs(KafkaAccess.NONE);
     assertThat(KafkaAccess.read("x", null)).hasToString("");
   }
 
   @Test
-  void whatTheGuaranteesRestOnCannotBeSet() {
+  void rejectsPropertiesThatTheGuaranteesDependOn() {
     for (String name : new String[] {"acks", "enable.idempotence", "bootstrap.servers"}) {
       assertThatThrownBy(() -> read(name + "=1"))
           .isInstanceOf(SettingException.class)
           .hasMessageStartingWith("kafka.clientProperties: ")
-          .hasMessageContainingAll("sets " + name, "sasl.*", "take the line out");
+          .hasMessageContainingAll("sets " + name, "sasl.*", "remove the line");
     }
   }
 
   @Test
-  void aProtocolThatIsNoneIsRefused() {
+  void rejectsAnUnknownProtocol() {
     assertThatThrownBy(() -> read("security.protocol=TLS"))
-        .hasMessageContaining("'TLS': it must be of [PLAINTEXT, SASL_PLAINTEXT, SASL_SSL, SSL]");
+        .hasMessageContaining(
+            "'TLS': it must be one of [PLAINTEXT, SASL_PLAINTEXT, SASL_SSL, SSL]");
   }
 
   @Test
   void noMessageQuotesTheFile() {
     assertThatThrownBy(() -> read("sasl.jaas.config=\\u00geheim"))
         .isInstanceOf(SettingException.class)
-        .hasMessageContaining("not a file of properties")
+        .hasMessageContaining("not a valid properties file")
         .hasMessageNotContaining("geheim")
         .hasNoCause();
-    assertThatThrownBy(() -> KafkaAccess.read("x", folder.resolve("none").toString()))
+    assertThatThrownBy(() -> KafkaAccess.read("x", directory.resolve("none").toString()))
         .hasMessageContaining("does not exist");
   }
 }

@@ -36,22 +36,22 @@ class SettingsTest {
       Optional<String> user) {
     Section {
       if (port == 13) {
-        throw new SettingException("port", "must not be 13, which is refused by the record");
+        throw new SettingException("port", "must not be 13, which is rejected by the record");
       }
     }
   }
 
   record Limit(@Setting(min = "0.001") double perSecond) {}
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private Example load(String yaml, Map<String, String> environment) throws IOException {
-    Path file = Files.writeString(folder.resolve("test.yaml"), yaml);
+    Path file = Files.writeString(directory.resolve("test.yaml"), yaml);
     return Settings.load(file, Example.class, environment);
   }
 
   @Test
-  void whatIsNotInTheFileHasItsDefault() throws IOException {
+  void missingSettingsGetTheirDefaults() throws IOException {
     Section defaults =
         new Section(8080, Duration.ofSeconds(8), Size.parse("96MiB"), Optional.empty());
     Example expected =
@@ -64,7 +64,7 @@ class SettingsTest {
 
   @Test
   void everyKindOfValueIsRead() throws IOException {
-    Files.writeString(folder.resolve("client.properties"), "security.protocol=SSL");
+    Files.writeString(directory.resolve("client.properties"), "security.protocol=SSL");
     Example example =
         load(
             """
@@ -87,8 +87,8 @@ class SettingsTest {
   }
 
   @Test
-  void referencesLeadToVariablesAndFiles() throws IOException {
-    Path secret = Files.writeString(folder.resolve("secret"), "of ${A} file\r\n");
+  void resolvesReferencesToVariablesAndFiles() throws IOException {
+    Path secret = Files.writeString(directory.resolve("secret"), "of ${A} file\r\n");
     Example example =
         load(
             """
@@ -114,7 +114,7 @@ class SettingsTest {
           section: {}                         | servers: is missing; set it to text such as kafka:9092
           section: {port: 65536}              | section.port: must be a whole number, at least 0, at most 65535; got '65536'
           section: {port: http}               | section.port: must be a whole number, at least 0, at most 65535; got 'http'
-          section: {port: 13}                 | section.port: must not be 13, which is refused by the record
+          section: {port: 13}                 | section.port: must not be 13, which is rejected by the record
           section: {port: [1]}                | section.port: must be one value, not a list
           section: {deadline: 8}              | section.deadline: must be a duration such as 500ms, 8s or 7d, at least 4s, at most 19s; got '8'
           section: {deadline: 30s}            | section.deadline: must be a duration such as 500ms, 8s or 7d, at least 4s, at most 19s; got '30s'
@@ -128,22 +128,22 @@ class SettingsTest {
           secrets: {s: s3cr3t}                | secrets: must be a list such as [one, two], not a section
           secrets: [a, b, c]                  | secrets: has 3 entries; must have at most 2
           secrets: [a, ' ']                   | secrets[1]: is missing; set it to a secret
-          secrets: ["s3cr3t\\nb"]             | secrets[0]: has a line end inside; write it on one line
+          secrets: ["s3cr3t\\nb"]             | secrets[0]: contains a line break; write it on one line
           url: "user:s3cr3t@host"             | url: must be a URL such as http://host:8123; got a value that is not shown
           url: host:8123                      | url: must be a URL such as http://host:8123; got 'host:8123'
           secrets: ["${HOOK}"]                | secrets[0]: the environment variable HOOK is not set; set it, or HOOK_FILE
           secrets: ["${HOOK"]                 | secrets[0]: has a '${' that is none of ${NAME}, ${NAME:-default} and ${file:PATH}
           secrets: ["${TWICE}"]               | TWICE_FILE: is set, and so is TWICE to another value; unset one of them
-          secrets: ["${file:none}"]           | secrets[0]: FOLDER/none does not exist; name a file that does
-          client: none                        | client: FOLDER/none does not exist; name a file that does
+          secrets: ["${file:none}"]           | secrets[0]: DIR/none does not exist; check the path
+          client: none                        | client: DIR/none does not exist; check the path
           """)
-  void whatIsWrongIsRefusedWithItsPathAndTheFix(String yaml, String message) throws IOException {
-    Path twice = Files.writeString(folder.resolve("twice"), "s3cr3t");
-    assertThat(refusal(yaml, Map.of("TWICE", "other", "TWICE_FILE", twice.toString())))
-        .startsWith(message.replace("FOLDER", folder.toString()));
+  void rejectsAnInvalidValueWithItsPathAndAFix(String yaml, String message) throws IOException {
+    Path twice = Files.writeString(directory.resolve("twice"), "s3cr3t");
+    assertThat(errorMessage(yaml, Map.of("TWICE", "other", "TWICE_FILE", twice.toString())))
+        .startsWith(message.replace("DIR", directory.toString()));
   }
 
-  /** What no person writes on purpose: name, text of the file, what the message says. */
+  /** Malformed files: name, content and expected message. */
   static final List<String[]> HOSTILE =
       List.of(
           new String[] {"nothing", "", "servers: is missing"},
@@ -168,14 +168,15 @@ class SettingsTest {
 
   @ParameterizedTest(name = "{0}")
   @FieldSource("HOSTILE")
-  void aHostileFileGetsAMessage(String name, String yaml, String message) throws IOException {
-    assertThat(refusal(yaml, Map.of())).as(name).contains(message);
+  void rejectsAMalformedFileWithAMessage(String name, String yaml, String message)
+      throws IOException {
+    assertThat(errorMessage(yaml, Map.of())).as(name).contains(message);
   }
 
   @Test
-  void aFileThatIsNotThereOrNotTextIsRefused() throws IOException {
-    Path latin = Files.write(folder.resolve("latin.yaml"), new byte[] {(byte) 0xfc});
-    Stream.of(folder, latin, folder.resolve("none.yaml"))
+  void rejectsAMissingOrUnreadableFile() throws IOException {
+    Path latin = Files.write(directory.resolve("latin.yaml"), new byte[] {(byte) 0xfc});
+    Stream.of(directory, latin, directory.resolve("none.yaml"))
         .forEach(
             file ->
                 assertThat(
@@ -183,7 +184,7 @@ class SettingsTest {
                             SettingException.class,
                             () -> Settings.load(file, Example.class, Map.of())))
                     .hasMessageStartingWith(file + " ")
-                    .hasMessageContaining("; name "));
+                    .hasMessageContaining("; check the path"));
   }
 
   @Test
@@ -191,15 +192,15 @@ class SettingsTest {
     assertThat(load("\uFEFFservers: k", Map.of()).servers()).isEqualTo("k");
   }
 
-  private String refusal(String yaml, Map<String, String> environment) {
-    SettingException refused =
+  private String errorMessage(String yaml, Map<String, String> environment) {
+    SettingException rejected =
         catchThrowableOfType(SettingException.class, () -> load(yaml, environment));
-    assertThat(refused).as("refused: %.80s", yaml).isNotNull();
-    String file = folder.resolve("test.yaml").toString();
-    assertThat(refused.getMessage())
+    assertThat(rejected).as("rejected: %.80s", yaml).isNotNull();
+    String file = directory.resolve("test.yaml").toString();
+    assertThat(rejected.getMessage())
         .startsWith(file)
         .hasSizeLessThan(file.length() + 400)
         .doesNotContain("\n", "s3cr3t");
-    return refused.getMessage().substring(file.length()).replaceFirst("^: ", "");
+    return rejected.getMessage().substring(file.length()).replaceFirst("^: ", "");
   }
 }

@@ -11,9 +11,9 @@ import java.util.function.Supplier;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 
 /**
- * Serves health and metrics on a separate port. {@code /livez} answers while the process runs,
- * {@code /readyz} shows whether the gateway is ready for deliveries, {@code /metrics} is for
- * Prometheus, {@code /settings} for {@code hookline status}.
+ * Serves health and metrics on a separate port. {@code /livez} is the liveness probe and {@code
+ * /readyz} the readiness probe. {@code /metrics} is for Prometheus, {@code /settings} for {@code
+ * hookline status}.
  */
 public final class AdminServer implements AutoCloseable {
 
@@ -24,14 +24,12 @@ public final class AdminServer implements AutoCloseable {
   /**
    * Creates a server that does not listen yet.
    *
-   * @param listen the address
-   * @param trouble why the gateway is not ready; empty if it is ready
-   * @param settings describes the state of the settings file and the use of the secrets
-   * @param metrics what {@code /metrics} returns
+   * @param readinessError why the gateway is not ready; empty if it is ready
+   * @param settings the response body of {@code /settings}
    */
   public AdminServer(
       InetSocketAddress listen,
-      Supplier<Optional<String>> trouble,
+      Supplier<Optional<String>> readinessError,
       Supplier<JsonNode> settings,
       GatewayMetrics metrics) {
     server =
@@ -39,7 +37,7 @@ public final class AdminServer implements AutoCloseable {
             javalin -> {
               Servers.configure(javalin, listen, new QueuedThreadPool(THREADS, 2));
               javalin.routes.get("/livez", context -> context.result("ok\n"));
-              javalin.routes.get("/readyz", context -> ready(context, trouble.get()));
+              javalin.routes.get("/readyz", context -> ready(context, readinessError.get()));
               javalin.routes.get(
                   "/settings",
                   context ->
@@ -55,8 +53,8 @@ public final class AdminServer implements AutoCloseable {
             });
   }
 
-  private static void ready(Context context, Optional<String> trouble) {
-    context.status(trouble.isEmpty() ? 200 : 503).result(trouble.orElse("ok") + "\n");
+  private static void ready(Context context, Optional<String> readinessError) {
+    context.status(readinessError.isEmpty() ? 200 : 503).result(readinessError.orElse("ok") + "\n");
   }
 
   /**

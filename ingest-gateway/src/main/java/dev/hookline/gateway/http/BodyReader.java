@@ -19,32 +19,32 @@ import java.util.concurrent.TimeoutException;
  * time are limited. The size is checked while reading, because a body can be chunked or have a
  * false Content-Length. Memory is reserved before it is allocated.
  *
- * <p>After a refusal the rest of the body is read and discarded, for at most 2 s and 32 MiB. If a
+ * <p>After a rejection the rest of the body is read and discarded, for at most 2 s and 32 MiB. If a
  * server closes a connection with unread bytes, the connection is reset and the sender may not
- * receive the answer.
+ * receive the response.
  *
  * <p>The server calls the listener's methods one at a time, and the timer runs in its own thread.
  * This object's lock guards the state. The result is completed outside of the lock.
  */
 final class BodyReader implements ReadListener {
 
-  private static final int FIRST_BUFFER = 16 * 1024;
-  private static final int MAX_BODY = Topics.MAX_BODY_BYTES;
-  private static final long MAX_DISCARDED = 32L * 1024 * 1024;
-  private static final Duration MAX_DISCARDING = Duration.ofSeconds(2);
+  private static final int INITIAL_BUFFER_BYTES = 16 * 1024;
+  private static final int MAX_BODY_BYTES = Topics.MAX_BODY_BYTES;
+  private static final long MAX_DISCARDED_BYTES = 32L * 1024 * 1024;
+  private static final Duration DISCARD_TIMEOUT = Duration.ofSeconds(2);
 
-  private final CompletableFuture<ReadBody> result = new CompletableFuture<>();
+  private final CompletableFuture<BodyReadResult> result = new CompletableFuture<>();
   private final ServletInputStream in;
   private final InFlightBytes.Reservation reservation;
   private final ScheduledExecutorService timer;
-  private final long declared;
+  private final long contentLength;
 
   private byte[] buffer = new byte[0];
   private int size;
-  private Answer refusal;
+  private WebhookResponse rejection;
   private long discarded;
   private boolean done;
-  private ScheduledFuture<?> limit;
+  private ScheduledFuture<?> timeoutTask;
 
   private BodyReader(
       HttpServletRequest request,
@@ -54,16 +54,16 @@ final class BodyReader implements ReadListener {
     this.in = request.getInputStream();
     this.reservation = reservation;
     this.timer = timer;
-    this.declared = request.getContentLengthLong();
+    this.contentLength = request.getContentLengthLong();
   }
 
   /**
    * Starts reading. The request must be in asynchronous mode.
    *
-   * @param reservation grows with the body; the caller closes it, unless the body is refused
+   * @param reservation grows with the body; the caller closes it, unless the body is rejected
    * @param timeout for the whole body
    */
-  static CompletableFuture<ReadBody> read(
+  static CompletableFuture<BodyReadResult> read(
       HttpServletRequest request,
       InFlightBytes.Reservation reservation,
       ScheduledExecutorService timer,
@@ -71,22 +71,22 @@ final class BodyReader implements ReadListener {
       throws IOException {
     BodyReader reader = new BodyReader(request, reservation, timer);
     synchronized (reader) {
-      reader.limitTo(timeout, slow(timeout));
+      reader.scheduleTimeout(timeout, timedOut(timeout));
     }
     reader.in.setReadListener(reader);
     return reader.result;
   }
 
-  /** Reads and discards a body, then completes with {@code answer}. */
-  static CompletableFuture<ReadBody> discard(
+  /** Reads and discards a body, then completes with {@code response}. */
+  static CompletableFuture<BodyReadResult> discard(
       HttpServletRequest request,
       InFlightBytes.Reservation reservation,
       ScheduledExecutorService timer,
-      Answer answer)
+      WebhookResponse response)
       throws IOException {
     BodyReader reader = new BodyReader(request, reservation, timer);
     synchronized (reader) {
-      reader.refuse(answer);
+      reader.reject(response);
     }
     reader.in.setReadListener(reader);
     return reader.result;
@@ -94,77 +94,79 @@ final class BodyReader implements ReadListener {
 
   @Override
   public void onDataAvailable() throws IOException {
-    ReadBody finished = null;
+    BodyReadResult finished = null;
     synchronized (this) {
       while (!done && in.isReady()) {
-        int count = in.read(target(), offset(), room());
+        int count = in.read(readBuffer(), readOffset(), readLength());
         if (count < 0) {
           finished = finish();
         } else {
-          finished = received(count);
+          finished = onBytesRead(count);
         }
       }
     }
-    give(finished);
+    complete(finished);
   }
 
   @Override
   public void onAllDataRead() {
-    ReadBody finished;
+    BodyReadResult finished;
     synchronized (this) {
       finished = done ? null : finish();
     }
-    give(finished);
+    complete(finished);
   }
 
   @Override
   public void onError(Throwable error) {
-    ReadBody finished;
+    BodyReadResult finished;
     synchronized (this) {
-      Answer answer =
+      WebhookResponse response =
           error instanceof TimeoutException
-              ? Answer.problem(Problem.SLOW_BODY, "the connection was idle for too long")
-              : Answer.problem(
+              ? WebhookResponse.problem(Problem.SLOW_BODY, "the connection was idle for too long")
+              : WebhookResponse.problem(
                   Problem.INTERRUPTED,
                   "the body is shorter than declared, or its chunks are malformed");
-      finished = done ? null : end(new ReadBody.Refused(refusal == null ? answer : refusal));
+      finished =
+          done ? null : end(new BodyReadResult.Rejected(rejection == null ? response : rejection));
     }
-    give(finished);
+    complete(finished);
   }
 
   private byte[] scratch() {
     return Scratch.BUFFER.get();
   }
 
-  private byte[] target() {
-    return refusal != null || size == buffer.length ? scratch() : buffer;
+  private byte[] readBuffer() {
+    return rejection != null || size == buffer.length ? scratch() : buffer;
   }
 
-  private int offset() {
-    return refusal != null || size == buffer.length ? 0 : size;
+  private int readOffset() {
+    return rejection != null || size == buffer.length ? 0 : size;
   }
 
-  private int room() {
-    return refusal != null || size == buffer.length ? scratch().length : buffer.length - size;
+  private int readLength() {
+    return rejection != null || size == buffer.length ? scratch().length : buffer.length - size;
   }
 
   /**
-   * Records that {@code count} bytes were read into {@link #target()}. Returns the result if
+   * Records that {@code count} bytes were read into {@link #readBuffer()}. Returns the result if
    * reading has ended, otherwise null.
    */
-  private ReadBody received(int count) {
-    if (refusal != null) {
+  private BodyReadResult onBytesRead(int count) {
+    if (rejection != null) {
       discarded += count;
-      return discarded > MAX_DISCARDED ? end(new ReadBody.Refused(refusal)) : null;
+      return discarded > MAX_DISCARDED_BYTES ? end(new BodyReadResult.Rejected(rejection)) : null;
     }
     if (size < buffer.length) {
       size += count;
       return null;
     }
-    if (size + count > MAX_BODY) {
-      refuse(tooLarge());
+    if (size + count > MAX_BODY_BYTES) {
+      reject(tooLarge());
     } else if (!growTo(size + count)) {
-      refuse(Answer.problem(Problem.BUSY, "too many bytes are in flight; send again later"));
+      reject(
+          WebhookResponse.problem(Problem.BUSY, "too many bytes are in flight; send again later"));
     } else {
       System.arraycopy(scratch(), 0, buffer, size, count);
       size += count;
@@ -177,8 +179,9 @@ final class BodyReader implements ReadListener {
    * reached.
    */
   private boolean growTo(int needed) {
-    int most = declared >= needed ? (int) declared : MAX_BODY;
-    int capacity = Math.min(most, Math.max(needed, Math.max(FIRST_BUFFER, 2 * buffer.length)));
+    int max = contentLength >= needed ? (int) contentLength : MAX_BODY_BYTES;
+    int capacity =
+        Math.min(max, Math.max(needed, Math.max(INITIAL_BUFFER_BYTES, 2 * buffer.length)));
     if (!reservation.grow(capacity)) {
       return false;
     }
@@ -188,64 +191,65 @@ final class BodyReader implements ReadListener {
     return true;
   }
 
-  private ReadBody finish() {
-    if (refusal != null) {
-      return end(new ReadBody.Refused(refusal));
+  private BodyReadResult finish() {
+    if (rejection != null) {
+      return end(new BodyReadResult.Rejected(rejection));
     }
     if (size < buffer.length) {
       if (!reservation.grow(size)) {
         return end(
-            new ReadBody.Refused(
-                Answer.problem(Problem.BUSY, "too many bytes are in flight; send again later")));
+            new BodyReadResult.Rejected(
+                WebhookResponse.problem(
+                    Problem.BUSY, "too many bytes are in flight; send again later")));
       }
       int before = buffer.length;
       buffer = Arrays.copyOf(buffer, size);
       reservation.shrink(before);
     }
-    return end(new ReadBody.Whole(buffer));
+    return end(new BodyReadResult.Complete(buffer));
   }
 
-  private void refuse(Answer answer) {
-    refusal = answer;
+  private void reject(WebhookResponse response) {
+    rejection = response;
     buffer = new byte[0];
     size = 0;
     reservation.close();
-    limitTo(MAX_DISCARDING, answer);
+    scheduleTimeout(DISCARD_TIMEOUT, response);
   }
 
-  private ReadBody end(ReadBody body) {
+  private BodyReadResult end(BodyReadResult body) {
     done = true;
     buffer = new byte[0];
-    if (limit != null) {
-      limit.cancel(false);
+    if (timeoutTask != null) {
+      timeoutTask.cancel(false);
     }
     return body;
   }
 
-  private void limitTo(Duration timeout, Answer answer) {
-    if (limit != null) {
-      limit.cancel(false);
+  private void scheduleTimeout(Duration timeout, WebhookResponse response) {
+    if (timeoutTask != null) {
+      timeoutTask.cancel(false);
     }
-    boolean whileRefused = refusal != null;
-    limit =
+    boolean whileDiscarding = rejection != null;
+    timeoutTask =
         timer.schedule(
-            () -> timeOut(answer, whileRefused), timeout.toNanos(), TimeUnit.NANOSECONDS);
+            () -> timeOut(response, whileDiscarding), timeout.toNanos(), TimeUnit.NANOSECONDS);
   }
 
-  private void timeOut(Answer answer, boolean whileRefused) {
-    ReadBody finished;
+  private void timeOut(WebhookResponse response, boolean whileDiscarding) {
+    BodyReadResult finished;
     synchronized (this) {
-      boolean superseded = !whileRefused && refusal != null;
-      finished = done || superseded ? null : end(new ReadBody.Refused(answer));
+      boolean superseded = !whileDiscarding && rejection != null;
+      finished = done || superseded ? null : end(new BodyReadResult.Rejected(response));
     }
-    give(finished);
+    complete(finished);
   }
 
-  private void give(ReadBody body) {
+  private void complete(BodyReadResult body) {
     if (body != null) {
       body.match(
-          whole -> null,
-          refused -> {
+          complete -> null,
+          rejected -> {
             reservation.close();
             return null;
           });
@@ -254,25 +258,29 @@ final class BodyReader implements ReadListener {
   }
 
   /**
-   * Refuses a body whose Content-Length exceeds the limit. Other bodies are checked while reading.
+   * Rejects a body whose Content-Length exceeds the limit. Other bodies are checked while reading.
    */
-  static Optional<Answer> tooLarge(HttpServletRequest request) {
-    return request.getContentLengthLong() > MAX_BODY ? Optional.of(tooLarge()) : Optional.empty();
+  static Optional<WebhookResponse> tooLarge(HttpServletRequest request) {
+    return request.getContentLengthLong() > MAX_BODY_BYTES
+        ? Optional.of(tooLarge())
+        : Optional.empty();
   }
 
-  private static Answer tooLarge() {
-    return Answer.problem(
-        Problem.TOO_LARGE, "the body is larger than the limit of " + MAX_BODY + " bytes (25 MiB)");
+  private static WebhookResponse tooLarge() {
+    return WebhookResponse.problem(
+        Problem.TOO_LARGE,
+        "the body is larger than the limit of " + MAX_BODY_BYTES + " bytes (25 MiB)");
   }
 
-  private static Answer slow(Duration timeout) {
-    return Answer.problem(
+  private static WebhookResponse timedOut(Duration timeout) {
+    return WebhookResponse.problem(
         Problem.SLOW_BODY,
         "the body was not received within " + timeout.toMillis() + " ms; send again");
   }
 
   /** One buffer per thread, for bytes that may be discarded. */
   private static final class Scratch {
-    static final ThreadLocal<byte[]> BUFFER = ThreadLocal.withInitial(() -> new byte[FIRST_BUFFER]);
+    static final ThreadLocal<byte[]> BUFFER =
+        ThreadLocal.withInitial(() -> new byte[INITIAL_BUFFER_BYTES]);
   }
 }

@@ -32,20 +32,20 @@ public final class GatewayMetrics {
   private final Map<String, AtomicLong> lastAccepted = new ConcurrentHashMap<>();
   private final MultiGauge secretMatches =
       MultiGauge.builder(PREFIX + "secret.last.match.timestamp.seconds")
-          .description("when a secret matched last; 0 if not since the gateway started")
+          .description("when a secret last matched; 0 if not since the gateway started")
           .register(registry);
-  private volatile double lastClaimAnswered = Double.NaN;
+  private volatile double lastClaimSucceeded = Double.NaN;
 
   /** Creates a registry that includes the memory and CPU load of the process. */
   public GatewayMetrics() {
     new JvmMemoryMetrics().bindTo(registry);
     new ProcessorMetrics().bindTo(registry);
-    Gauge.builder(PREFIX + "last.claim.succeeded", () -> lastClaimAnswered)
-        .description("1 if the store of claims answered the last claim, else 0")
+    Gauge.builder(PREFIX + "last.claim.succeeded", () -> lastClaimSucceeded)
+        .description("1 if the claim store responded to the last claim, else 0")
         .register(registry);
   }
 
-  void watch(InFlightBytes bytes, InFlightRequests requests) {
+  void registerInFlight(InFlightBytes bytes, InFlightRequests requests) {
     Gauge.builder(PREFIX + "in.flight.bytes", bytes, InFlightBytes::used)
         .description("memory reserved for request bodies")
         .register(registry);
@@ -57,32 +57,30 @@ public final class GatewayMetrics {
         .register(registry);
   }
 
-  /** Replaces the series of the secrets. */
-  void watchSecrets(List<Organisations.SecretUse> secrets) {
+  /** Replaces the gauges of the secrets. */
+  void registerSecrets(List<Organisations.SecretUsage> secrets) {
     List<MultiGauge.Row<?>> rows = new ArrayList<>();
-    for (Organisations.SecretUse use : secrets) {
+    for (Organisations.SecretUsage use : secrets) {
       Tags tags = Tags.of("org", use.org(), "source", use.source(), "secret", use.label());
       rows.add(MultiGauge.Row.of(tags, use.lastMatch(), millis -> millis.get() / 1e3));
     }
     secretMatches.register(rows, true);
   }
 
-  /**
-   * Reports each of the two stores: with an outbox, readiness shows only that one of them works.
-   */
-  public void watchOutbox(BooleanSupplier outbox, BooleanSupplier kafka) {
+  /** Registers a gauge for each store, because readiness shows only that one of them works. */
+  public void registerStores(BooleanSupplier outbox, BooleanSupplier kafka) {
     Map.of("outbox", outbox, "kafka", kafka)
         .forEach(
             (store, reachable) ->
                 Gauge.builder(PREFIX + "reachable", () -> reachable.getAsBoolean() ? 1 : 0)
-                    .description("1 if the store answered the last check")
+                    .description("1 if the store was reachable at the last check")
                     .tag("store", store)
                     .register(registry));
   }
 
   /** Reports the state of the settings file. */
-  public void watchSettings(BooleanSupplier refused, BooleanSupplier needsRestart) {
-    Gauge.builder(PREFIX + "settings.rejected", () -> refused.getAsBoolean() ? 1 : 0)
+  public void registerSettings(BooleanSupplier rejected, BooleanSupplier needsRestart) {
+    Gauge.builder(PREFIX + "settings.rejected", () -> rejected.getAsBoolean() ? 1 : 0)
         .description("1 while the settings file is invalid and older settings are in force")
         .register(registry);
     Gauge.builder(PREFIX + "settings.restart.needed", () -> needsRestart.getAsBoolean() ? 1 : 0)
@@ -90,24 +88,24 @@ public final class GatewayMetrics {
         .register(registry);
   }
 
-  void answered(String source, Answer answer, Duration took) {
+  void recordResponse(String source, WebhookResponse response, Duration latency) {
     Tags tags =
         Tags.of(
             "source",
             source,
             "status",
-            Integer.toString(answer.status()),
+            Integer.toString(response.status()),
             "outcome",
-            answer.label());
+            response.label());
     Timer.builder(PREFIX + "responses")
-        .description("deliveries by answer, with the time from headers to answer")
+        .description("responses to deliveries, with their latency")
         .tags(tags)
         .register(registry)
-        .record(took);
+        .record(latency);
   }
 
-  /** Records when a delivery was received whose event is stored. The newest one counts. */
-  void stored(String org, String source, Instant at) {
+  /** Records the time of receipt of a stored delivery. The newest one counts. */
+  void recordStored(String org, String source, Instant at) {
     lastAccepted
         .computeIfAbsent(
             org + ":" + source,
@@ -122,8 +120,8 @@ public final class GatewayMetrics {
         .accumulateAndGet(at.toEpochMilli(), Math::max);
   }
 
-  void claimed(ClaimOutcome outcome) {
-    lastClaimAnswered = outcome instanceof ClaimOutcome.Unavailable ? 0 : 1;
+  void recordClaim(ClaimOutcome outcome) {
+    lastClaimSucceeded = outcome instanceof ClaimOutcome.Unavailable ? 0 : 1;
     Counter.builder(PREFIX + "claims")
         .description("claims of events by outcome")
         .tag("outcome", outcome.label())
@@ -131,7 +129,7 @@ public final class GatewayMetrics {
         .increment();
   }
 
-  void published(PublishOutcome outcome) {
+  void recordPublish(PublishOutcome outcome) {
     Counter.builder(PREFIX + "publishes")
         .description("records sent to Kafka by outcome")
         .tag("outcome", outcome.label())
@@ -139,11 +137,7 @@ public final class GatewayMetrics {
         .increment();
   }
 
-  /**
-   * Returns all metrics in Prometheus's text format.
-   *
-   * @return never null
-   */
+  /** Returns all metrics in Prometheus's text format. */
   String scrape() {
     return registry.scrape();
   }

@@ -21,11 +21,11 @@ import org.eclipse.jetty.util.thread.QueuedThreadPool;
 /** The HTTP server for webhooks. */
 public final class GatewayServer implements AutoCloseable {
 
-  /** They never wait, so more would only take the cores from Kafka's and Redis's clients. */
+  /** These threads never block, so more would only take CPU from the Kafka and Redis clients. */
   private static final int THREADS = 4 + 2 * Runtime.getRuntime().availableProcessors();
 
-  /** Threads that write answers. */
-  private static final int WRITERS = 8;
+  /** The number of threads that write responses. */
+  private static final int WRITER_THREADS = 8;
 
   private final InFlightRequests requests;
   private final ScheduledThreadPoolExecutor timer =
@@ -34,15 +34,7 @@ public final class GatewayServer implements AutoCloseable {
   private final Organisations organisations;
   private final Javalin server;
 
-  /**
-   * Creates a server that does not listen yet.
-   *
-   * @param config the address, the limits and the organisations
-   * @param claims finds events that were sent before
-   * @param publisher stores events; closed by its owner
-   * @param clock gives the time at which a delivery is received
-   * @param metrics the counters to update
-   */
+  /** Creates a server that does not listen yet. The caller closes the publisher. */
   public GatewayServer(
       GatewayConfig config,
       Claims claims,
@@ -54,23 +46,23 @@ public final class GatewayServer implements AutoCloseable {
     requests = new InFlightRequests(limits.maxInFlightRequests());
     writers =
         new ThreadPoolExecutor(
-            WRITERS,
-            WRITERS,
+            WRITER_THREADS,
+            WRITER_THREADS,
             0,
             TimeUnit.SECONDS,
             // A request submits at most one task.
-            new LinkedBlockingQueue<>(limits.maxInFlightRequests() + WRITERS),
-            task -> daemon(task, "answer"),
+            new LinkedBlockingQueue<>(limits.maxInFlightRequests() + WRITER_THREADS),
+            task -> daemon(task, "response-writer"),
             new ThreadPoolExecutor.CallerRunsPolicy());
     InFlightBytes bytes = new InFlightBytes(limits.maxInFlightBytes().bytes());
-    metrics.watch(bytes, requests);
+    metrics.registerInFlight(bytes, requests);
     organisations = new Organisations(config.organisations(), metrics);
-    DeliveryCheck check = new DeliveryCheck(organisations);
+    DeliveryValidator validator = new DeliveryValidator(organisations);
     WebhookEndpoint endpoint =
         new WebhookEndpoint(
-            check,
-            new WebhookHandler(check, bytes, claims, publisher, writers, metrics),
-            new WebhookEndpoint.Bounds(bytes, requests, limits.requestTimeout()),
+            validator,
+            new WebhookHandler(validator, bytes, claims, publisher, writers, metrics),
+            new WebhookEndpoint.RequestLimits(bytes, requests, limits.requestTimeout()),
             clock,
             timer,
             metrics);
@@ -80,20 +72,20 @@ public final class GatewayServer implements AutoCloseable {
   private static void configure(
       JavalinConfig javalin, InetSocketAddress listen, WebhookEndpoint endpoint) {
     Servers.configure(javalin, listen, new QueuedThreadPool(THREADS, 4));
-    // Allocated for each answer. The default is 32 kB.
+    // Allocated for each response. The default is 32 kB.
     javalin.http.responseBufferSize = 512;
     javalin.jetty.clientAbortStatus = Problem.INTERNAL.status();
     javalin.routes.post(WebhookEndpoint.PATH, endpoint::handle);
     javalin.routes.error(
         404, context -> problem(context, Problem.NOT_FOUND, "send to /webhooks/{source}/{org}"));
     javalin.routes.error(
-        405, context -> problem(context, Problem.METHOD, "send webhooks with POST"));
+        405, context -> problem(context, Problem.METHOD_NOT_ALLOWED, "send webhooks with POST"));
   }
 
   private static void problem(Context context, Problem problem, String detail) {
     if (!"application/problem+json".equals(context.res().getContentType())) {
-      Answer answer = Answer.problem(problem, detail);
-      context.contentType(answer.contentType()).result(answer.json());
+      WebhookResponse response = WebhookResponse.problem(problem, detail);
+      context.contentType(response.contentType()).result(response.json());
     }
   }
 
@@ -109,10 +101,9 @@ public final class GatewayServer implements AutoCloseable {
   }
 
   /**
-   * Closes the server to new connections and requests, and waits for in-flight requests.
+   * Stops accepting connections and requests, and waits for in-flight requests.
    *
-   * @param timeout the longest time to wait
-   * @return whether all requests were answered
+   * @return whether all requests finished within the timeout
    */
   public boolean drain(Duration timeout) {
     for (Connector connector : server.jettyServer().server().getConnectors()) {
@@ -121,11 +112,7 @@ public final class GatewayServer implements AutoCloseable {
     return requests.drain(timeout);
   }
 
-  /**
-   * Returns the number of in-flight requests.
-   *
-   * @return 0 or more
-   */
+  /** Returns the number of in-flight requests. */
   public int inFlight() {
     return requests.count();
   }
@@ -137,8 +124,8 @@ public final class GatewayServer implements AutoCloseable {
 
   @Override
   public void close() {
-    // Jetty would answer the remaining requests with statuses of its own. Senders retry a cut
-    // connection, but no 4xx.
+    // Jetty would respond to the remaining requests with its own statuses. Senders retry after a
+    // closed connection, but not after a 4xx.
     for (Connector connector : server.jettyServer().server().getConnectors()) {
       connector.getConnectedEndPoints().forEach(EndPoint::close);
     }

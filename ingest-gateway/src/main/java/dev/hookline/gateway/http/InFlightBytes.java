@@ -51,9 +51,9 @@ final class InFlightBytes {
 
     /** Releases {@code bytes}, or all if fewer are reserved. */
     synchronized void shrink(long bytes) {
-      long given = Math.min(bytes, held);
-      held -= given;
-      used.addAndGet(-given);
+      long released = Math.min(bytes, held);
+      held -= released;
+      used.addAndGet(-released);
     }
 
     @Override

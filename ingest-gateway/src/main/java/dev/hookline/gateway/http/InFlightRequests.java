@@ -9,16 +9,12 @@ public final class InFlightRequests {
   private int count;
   private boolean draining;
 
-  /**
-   * Creates a counter at 0.
-   *
-   * @param limit the most requests at once
-   */
+  /** Creates a counter that admits at most {@code limit} concurrent requests. */
   public InFlightRequests(int limit) {
     this.limit = limit;
   }
 
-  synchronized boolean enter() {
+  synchronized boolean tryEnter() {
     if (draining || count >= limit) {
       return false;
     }
@@ -35,20 +31,14 @@ public final class InFlightRequests {
     notifyAll();
   }
 
-  /**
-   * Returns the number of in-flight requests.
-   *
-   * @return 0 or more
-   */
+  /** Returns the number of in-flight requests. */
   public synchronized int count() {
     return count;
   }
 
   /**
-   * Admits no more requests, and waits until none is in flight.
-   *
-   * @param timeout the longest time to wait
-   * @return whether no request is in flight
+   * Stops admitting requests, and returns whether all in-flight requests finished within the
+   * timeout.
    */
   public synchronized boolean drain(Duration timeout) {
     draining = true;

@@ -18,8 +18,8 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * The organisations in force: their secrets, when each matched last, and their rate limits.
- * Thread-safe. They can be replaced while requests run.
+ * The configured organisations: their secrets, when each secret last matched, and their rate
+ * limits. Thread-safe, and replaceable while requests run.
  */
 public final class Organisations {
 
@@ -29,11 +29,13 @@ public final class Organisations {
    * @param label its name or position; nothing that is derived from its value
    * @param lastMatch in milliseconds since 1970; 0: none since the gateway started
    */
-  record SecretUse(
+  record SecretUsage(
       String org, String source, String label, WebhookSecret secret, AtomicLong lastMatch) {}
 
   private record Entry(
-      Organisation settings, Map<String, List<SecretUse>> secrets, Optional<TokenBucket> bucket) {}
+      Organisation settings,
+      Map<String, List<SecretUsage>> secrets,
+      Optional<TokenBucket> bucket) {}
 
   private final GatewayMetrics metrics;
   private volatile Map<String, Entry> entries = Map.of();
@@ -48,11 +50,11 @@ public final class Organisations {
     Map<String, Entry> next = new TreeMap<>();
     organisations.forEach((org, settings) -> next.put(org, entry(org, settings)));
     entries = next;
-    metrics.watchSecrets(allSecrets());
+    metrics.registerSecrets(allSecrets());
   }
 
   private Entry entry(String org, Organisation settings) {
-    Map<String, List<SecretUse>> secrets = new TreeMap<>();
+    Map<String, List<SecretUsage>> secrets = new TreeMap<>();
     settings.secrets().forEach((source, list) -> secrets.put(source, uses(org, source, list)));
     Entry old = entries.get(org);
     return new Entry(
@@ -63,31 +65,31 @@ public final class Organisations {
             : settings.rateLimit().map(limit -> new TokenBucket(limit, System::nanoTime)));
   }
 
-  private List<SecretUse> uses(String org, String source, List<WebhookSecret> secrets) {
+  private List<SecretUsage> uses(String org, String source, List<WebhookSecret> secrets) {
     Map<Secret, AtomicLong> matches = new HashMap<>();
     secrets(org, source).forEach(use -> matches.put(use.secret().value(), use.lastMatch()));
-    List<SecretUse> uses = new ArrayList<>();
+    List<SecretUsage> uses = new ArrayList<>();
     for (WebhookSecret secret : secrets) {
       String label = secret.name().orElse("#" + (uses.size() + 1));
       AtomicLong lastMatch = matches.computeIfAbsent(secret.value(), value -> new AtomicLong());
-      uses.add(new SecretUse(org, source, label, secret, lastMatch));
+      uses.add(new SecretUsage(org, source, label, secret, lastMatch));
     }
     return uses;
   }
 
-  private List<SecretUse> secrets(String org, String source) {
+  private List<SecretUsage> secrets(String org, String source) {
     Entry entry = entries.get(org);
     return entry == null ? List.of() : entry.secrets().getOrDefault(source, List.of());
   }
 
-  private List<SecretUse> allSecrets() {
+  private List<SecretUsage> allSecrets() {
     return entries.values().stream()
         .flatMap(entry -> entry.secrets().values().stream())
         .flatMap(List::stream)
         .toList();
   }
 
-  /** Returns whether the source is configured, even if all its secrets have ended. */
+  /** Returns whether the source is configured, even if all its secrets have expired. */
   boolean accepts(String org, String source) {
     return !secrets(org, source).isEmpty();
   }
@@ -95,7 +97,7 @@ public final class Organisations {
   /** Checks the signature with every valid secret, and records each match: a sender may use two. */
   boolean verify(Provider provider, Delivery delivery) {
     boolean signed = false;
-    for (SecretUse use : secrets(delivery.org(), delivery.source())) {
+    for (SecretUsage use : secrets(delivery.org(), delivery.source())) {
       if (use.secret().isValidAt(delivery.receivedAt())
           && provider.verifySignature(delivery, List.of(use.secret().value()))) {
         use.lastMatch().accumulateAndGet(delivery.receivedAt().toEpochMilli(), Math::max);
@@ -113,7 +115,7 @@ public final class Organisations {
   /** Describes each secret, without its value. */
   public ArrayNode describeSecrets(Instant now) {
     ArrayNode list = JsonNodeFactory.instance.arrayNode();
-    for (SecretUse use : allSecrets()) {
+    for (SecretUsage use : allSecrets()) {
       long last = use.lastMatch().get();
       list.addObject()
           .put("org", use.org())

@@ -1,17 +1,17 @@
 package dev.hookline.gateway.http;
 
-/** Why a delivery is not accepted. Each constant is a problem type of the answers (RFC 9457). */
+/** Why a delivery is not accepted. Each constant is a problem type of the responses (RFC 9457). */
 enum Problem {
   MALFORMED_BODY(400, "malformed-body", "The body cannot be read"),
   UNIDENTIFIED(400, "unidentified", "The delivery does not identify its event"),
   INTERRUPTED(400, "interrupted", "The body ended too early"),
-  SIGNATURE(401, "signature", "The signature is missing or wrong"),
-  NOT_FOUND(404, "not-found", "The address does not exist"),
-  METHOD(405, "method", "The method is not POST"),
+  INVALID_SIGNATURE(401, "signature", "The signature is missing or wrong"),
+  NOT_FOUND(404, "not-found", "The URL does not exist"),
+  METHOD_NOT_ALLOWED(405, "method", "The method is not POST"),
   SLOW_BODY(408, "slow-body", "The body took too long"),
   TOO_LARGE(413, "too-large", "The body is too large"),
-  MEDIA_TYPE(415, "media-type", "The body's media type or encoding is not supported"),
-  RATE(429, "rate", "The organisation exceeds its rate limit"),
+  UNSUPPORTED_MEDIA_TYPE(415, "media-type", "The body's media type or encoding is not supported"),
+  RATE_LIMITED(429, "rate", "The organisation exceeds its rate limit"),
   BUSY(503, "busy", "The gateway is busy"),
   NOT_CONFIRMED(503, "not-confirmed", "Kafka has not confirmed the event"),
   INTERNAL(503, "internal", "Internal error");
@@ -37,7 +37,7 @@ enum Problem {
     return PREFIX + name;
   }
 
-  /** The name in metrics. */
+  /** Returns the metric label. */
   String label() {
     return name;
   }

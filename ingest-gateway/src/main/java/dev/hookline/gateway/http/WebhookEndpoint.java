@@ -26,54 +26,54 @@ final class WebhookEndpoint {
   private static final Logger LOG = LoggerFactory.getLogger(WebhookEndpoint.class);
 
   /** The part of the deadline that is reserved for publishing. */
-  private static final Duration LEFT_FOR_PUBLISHING = Duration.ofSeconds(2);
+  private static final Duration RESERVED_FOR_PUBLISHING = Duration.ofSeconds(2);
 
-  private final DeliveryCheck check;
+  private final DeliveryValidator validator;
   private final WebhookHandler handler;
   private final InFlightBytes bytes;
   private final InFlightRequests requests;
-  private final Duration deadline;
+  private final Duration requestTimeout;
   private final Clock clock;
   private final ScheduledExecutorService timer;
   private final GatewayMetrics metrics;
 
   WebhookEndpoint(
-      DeliveryCheck check,
+      DeliveryValidator validator,
       WebhookHandler handler,
-      Bounds bounds,
+      RequestLimits limits,
       Clock clock,
       ScheduledExecutorService timer,
       GatewayMetrics metrics) {
-    this.check = check;
+    this.validator = validator;
     this.handler = handler;
-    this.bytes = bounds.bytes();
-    this.requests = bounds.requests();
-    this.deadline = bounds.deadline();
+    this.bytes = limits.bytes();
+    this.requests = limits.requests();
+    this.requestTimeout = limits.requestTimeout();
     this.clock = clock;
     this.timer = timer;
     this.metrics = metrics;
   }
 
   /** The limits of one gateway. */
-  record Bounds(InFlightBytes bytes, InFlightRequests requests, Duration deadline) {}
+  record RequestLimits(InFlightBytes bytes, InFlightRequests requests, Duration requestTimeout) {}
 
   void handle(Context context) {
-    Deadline limit = Deadline.in(deadline);
+    Deadline deadline = Deadline.in(requestTimeout);
     Instant receivedAt = clock.instant().truncatedTo(ChronoUnit.MILLIS);
-    boolean entered = requests.enter();
+    boolean entered = requests.tryEnter();
     context.future(
         () -> {
           if (entered) {
             context.req().getAsyncContext().addListener(new ExitWhenComplete(requests));
           }
-          return answer(context, entered, limit, receivedAt)
-              .exceptionally(WebhookEndpoint::internal)
-              .thenAccept(answer -> write(context, answer, receivedAt, limit));
+          return process(context, entered, deadline, receivedAt)
+              .exceptionally(WebhookEndpoint::internalError)
+              .thenAccept(response -> write(context, response, receivedAt, deadline));
         });
   }
 
-  private CompletableFuture<Answer> answer(
-      Context context, boolean entered, Deadline limit, Instant receivedAt) {
+  private CompletableFuture<WebhookResponse> process(
+      Context context, boolean entered, Deadline deadline, Instant receivedAt) {
 
     InFlightBytes.Reservation memory = bytes.open();
     String source = context.pathParam("source");
@@ -83,68 +83,71 @@ final class WebhookEndpoint {
       if (!entered) {
         String cause =
             requests.isDraining() ? "the gateway is stopping" : "too many requests are in flight";
-        return refuse(context, memory, Answer.problem(Problem.BUSY, cause + "; send again later"));
+        return reject(
+            context, memory, WebhookResponse.problem(Problem.BUSY, cause + "; send again later"));
       }
-      Optional<Answer> refusal =
-          check
-              .beforeReading(source, org, headers, receivedAt)
+      Optional<WebhookResponse> rejection =
+          validator
+              .validateHeaders(source, org, headers, receivedAt)
               .or(() -> BodyReader.tooLarge(context.req()));
-      if (refusal.isPresent()) {
-        return refuse(context, memory, refusal.get());
+      if (rejection.isPresent()) {
+        return reject(context, memory, rejection.get());
       }
       return BodyReader.read(
-              context.req(), memory, timer, limit.remaining().minus(LEFT_FOR_PUBLISHING))
+              context.req(), memory, timer, deadline.remaining().minus(RESERVED_FOR_PUBLISHING))
           .thenCompose(
               read ->
                   read.match(
-                      whole ->
-                          handled(
-                              new Delivery(org, source, headers, whole.bytes(), receivedAt),
-                              limit,
+                      complete ->
+                          dispatch(
+                              new Delivery(org, source, headers, complete.bytes(), receivedAt),
+                              deadline,
                               memory),
-                      refused -> CompletableFuture.completedFuture(refused.answer())));
+                      rejected -> CompletableFuture.completedFuture(rejected.response())));
     } catch (IOException e) {
       memory.close();
       return CompletableFuture.failedFuture(e);
     }
   }
 
-  private CompletableFuture<Answer> handled(
-      Delivery delivery, Deadline limit, InFlightBytes.Reservation memory) {
-    Handling handling;
+  private CompletableFuture<WebhookResponse> dispatch(
+      Delivery delivery, Deadline deadline, InFlightBytes.Reservation memory) {
+    PendingResponse pending;
     try {
-      handling = handler.handle(delivery, limit);
+      pending = handler.handle(delivery, deadline);
     } catch (RuntimeException e) {
       memory.close();
       throw e;
     }
-    var unused = handling.bodyReleased().whenComplete((nothing, error) -> memory.close());
-    return handling
-        .answer()
+    var unused = pending.bodyReleased().whenComplete((nothing, error) -> memory.close());
+    return pending
+        .response()
         .whenComplete(
-            (answer, error) -> {
-              if (error == null && answer.status() < 300) {
-                metrics.stored(delivery.org(), delivery.source(), delivery.receivedAt());
+            (response, error) -> {
+              if (error == null && response.status() < 300) {
+                metrics.recordStored(delivery.org(), delivery.source(), delivery.receivedAt());
               }
             });
   }
 
   /**
-   * Refuses a request before its body is read. The body is then discarded, unless it is empty or
+   * Rejects a request before its body is read. The body is then discarded, unless it is empty or
    * the sender waits for {@code 100-continue}.
    */
-  private CompletableFuture<Answer> refuse(
-      Context context, InFlightBytes.Reservation memory, Answer answer) throws IOException {
+  private CompletableFuture<WebhookResponse> reject(
+      Context context, InFlightBytes.Reservation memory, WebhookResponse response)
+      throws IOException {
     if (context.header("Expect") != null || context.req().getContentLengthLong() == 0) {
-      return CompletableFuture.completedFuture(answer);
+      return CompletableFuture.completedFuture(response);
     }
-    return BodyReader.discard(context.req(), memory, timer, answer)
-        .thenApply(read -> read.match(whole -> answer, ReadBody.Refused::answer));
+    return BodyReader.discard(context.req(), memory, timer, response)
+        .thenApply(read -> read.match(complete -> response, BodyReadResult.Rejected::response));
   }
 
-  private void write(Context context, Answer answer, Instant receivedAt, Deadline limit) {
-    context.status(answer.status()).contentType(answer.contentType()).result(answer.json());
-    answer
+  private void write(
+      Context context, WebhookResponse response, Instant receivedAt, Deadline deadline) {
+    context.status(response.status()).contentType(response.contentType()).result(response.json());
+    response
         .retryAfter()
         .ifPresent(time -> context.header("Retry-After", Long.toString(time.toSeconds())));
     if (requests.isDraining()) {
@@ -153,13 +156,13 @@ final class WebhookEndpoint {
     // Senders must not create new values of a metric's label.
     String source =
         Providers.find(context.pathParam("source")).map(Provider::name).orElse("unknown");
-    metrics.answered(source, answer, deadline.minus(limit.remaining()));
-    LOG.debug("received at {}, answered {} {}", receivedAt, answer.status(), answer.label());
+    metrics.recordResponse(source, response, requestTimeout.minus(deadline.remaining()));
+    LOG.debug("received at {}, responded {} {}", receivedAt, response.status(), response.label());
   }
 
-  private static Answer internal(Throwable error) {
+  private static WebhookResponse internalError(Throwable error) {
     LOG.error("failed to handle a delivery", error);
-    return Answer.problem(Problem.INTERNAL, "internal error; send again later");
+    return WebhookResponse.problem(Problem.INTERNAL, "internal error; send again later");
   }
 
   /** Counts a request as in flight until its response is written. */

@@ -17,17 +17,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Handles one delivery: verify → identify → claim → publish → complete → answer. From the claim on,
- * each step runs in the thread that finished the one before, so none may block.
+ * Handles one delivery: verify → identify → claim → publish → complete → respond. From the claim
+ * on, each step runs in the thread that finished the one before, so none may block.
  */
 final class WebhookHandler {
 
   private static final Logger LOG = LoggerFactory.getLogger(WebhookHandler.class);
 
-  private static final PublishOutcome TOO_LATE =
-      new PublishOutcome.Unknown("no answer from Kafka within the deadline");
+  private static final PublishOutcome TIMED_OUT =
+      new PublishOutcome.Unknown("Kafka did not respond before the deadline");
 
-  private final DeliveryCheck check;
+  private final DeliveryValidator validator;
   private final InFlightBytes inFlightBytes;
   private final Claims claims;
   private final EventPublisher publisher;
@@ -35,13 +35,13 @@ final class WebhookHandler {
   private final GatewayMetrics metrics;
 
   WebhookHandler(
-      DeliveryCheck check,
+      DeliveryValidator validator,
       InFlightBytes inFlightBytes,
       Claims claims,
       EventPublisher publisher,
       Executor writers,
       GatewayMetrics metrics) {
-    this.check = check;
+    this.validator = validator;
     this.inFlightBytes = inFlightBytes;
     this.claims = claims;
     this.publisher = publisher;
@@ -49,39 +49,45 @@ final class WebhookHandler {
     this.metrics = metrics;
   }
 
-  Handling handle(Delivery delivery, Deadline deadline) {
-    try (InFlightBytes.Reservation copies = inFlightBytes.open()) {
-      return check
+  PendingResponse handle(Delivery delivery, Deadline deadline) {
+    try (InFlightBytes.Reservation formMemory = inFlightBytes.open()) {
+      return validator
           .verify(delivery)
-          .or(() -> check.mediaType(delivery))
-          .or(() -> check.room(delivery, copies))
-          .or(() -> check.wellFormed(delivery))
-          .map(Handling::of)
+          .or(() -> validator.validateMediaType(delivery))
+          .or(() -> validator.reserveBuffer(delivery, formMemory))
+          .or(() -> validator.validateJson(delivery))
+          .map(PendingResponse::of)
           .orElseGet(() -> identify(delivery, deadline));
     }
   }
 
-  private Handling identify(Delivery delivery, Deadline deadline) {
-    ContentType contentType = check.contentType(delivery).orElseThrow();
-    return check
+  private PendingResponse identify(Delivery delivery, Deadline deadline) {
+    ContentType contentType = validator.contentType(delivery).orElseThrow();
+    return validator
         .provider(delivery)
         .identify(delivery, contentType)
         .match(
             identified -> claim(record(delivery, contentType, identified), deadline),
-            other -> Handling.of(Answer.problem(Problem.UNIDENTIFIED, other.detail())));
+            other ->
+                PendingResponse.of(WebhookResponse.problem(Problem.UNIDENTIFIED, other.detail())));
   }
 
-  private Handling claim(WebhookRecord record, Deadline deadline) {
-    CompletableFuture<Handling> claimed =
-        claims.claim(record.identity()).thenApply(claim -> decide(record, claim, deadline));
-    return new Handling(
+  private PendingResponse claim(WebhookRecord record, Deadline deadline) {
+    CompletableFuture<PendingResponse> claimed =
+        claims
+            .claim(record.identity())
+            .thenApply(claim -> publishUnlessDuplicate(record, claim, deadline));
+    return new PendingResponse(
         // Writing to a sender may block, so it has threads of its own.
-        claimed.thenCompose(Handling::answer).whenCompleteAsync((answer, error) -> {}, writers),
-        claimed.thenCompose(Handling::bodyReleased));
+        claimed
+            .thenCompose(PendingResponse::response)
+            .whenCompleteAsync((response, error) -> {}, writers),
+        claimed.thenCompose(PendingResponse::bodyReleased));
   }
 
-  private Handling decide(WebhookRecord record, Claim claim, Deadline deadline) {
-    metrics.claimed(claim.outcome());
+  private PendingResponse publishUnlessDuplicate(
+      WebhookRecord record, Claim claim, Deadline deadline) {
+    metrics.recordClaim(claim.outcome());
     return claim
         .outcome()
         .match(
@@ -90,31 +96,31 @@ final class WebhookHandler {
             inFlight -> publish(record, claim, deadline),
             published ->
                 published.contentHash().equals(record.contentHash())
-                    ? Handling.of(Answer.duplicate(record.identity()))
+                    ? PendingResponse.of(WebhookResponse.duplicate(record.identity()))
                     : publish(record, claim, deadline),
             unavailable -> publish(record, claim, deadline));
   }
 
-  private Handling publish(WebhookRecord record, Claim claim, Deadline deadline) {
+  private PendingResponse publish(WebhookRecord record, Claim claim, Deadline deadline) {
     CompletableFuture<PublishOutcome> published = publisher.publish(record, deadline.remaining());
     EventIdentity identity = record.identity();
     String contentHash = record.contentHash();
-    CompletableFuture<Answer> answer =
+    CompletableFuture<WebhookResponse> response =
         published
             .copy()
-            .completeOnTimeout(TOO_LATE, deadline.remaining().toNanos(), TimeUnit.NANOSECONDS)
-            .thenCompose(outcome -> settle(identity, contentHash, claim, outcome));
+            .completeOnTimeout(TIMED_OUT, deadline.remaining().toNanos(), TimeUnit.NANOSECONDS)
+            .thenCompose(outcome -> respond(identity, contentHash, claim, outcome));
     CompletableFuture<Void> end =
         published.thenAcceptBoth(
-            answer, (outcome, given) -> confirmLate(contentHash, claim, outcome, given));
-    return new Handling(answer, end);
+            response, (outcome, sent) -> confirmLate(contentHash, claim, outcome, sent));
+    return new PendingResponse(response, end);
   }
 
-  private CompletableFuture<Answer> settle(
+  private CompletableFuture<WebhookResponse> respond(
       EventIdentity identity, String contentHash, Claim claim, PublishOutcome outcome) {
-    metrics.published(outcome);
+    metrics.recordPublish(outcome);
     if (outcome.isStored()) {
-      return claim.complete(contentHash).thenApply(done -> Answer.accepted(identity));
+      return claim.complete(contentHash).thenApply(done -> WebhookResponse.accepted(identity));
     }
     String state = outcome instanceof PublishOutcome.Failed ? "not stored" : "not confirmed";
     return notConfirmed(identity, claim, state, outcome.reason());
@@ -122,21 +128,21 @@ final class WebhookHandler {
 
   /** Completes the claim if Kafka confirmed after the deadline. The sender received 503 then. */
   private static void confirmLate(
-      String contentHash, Claim claim, PublishOutcome outcome, Answer given) {
-    if (outcome.isStored() && given.status() != Answer.ACCEPTED) {
+      String contentHash, Claim claim, PublishOutcome outcome, WebhookResponse sent) {
+    if (outcome.isStored() && sent.status() != WebhookResponse.ACCEPTED) {
       var unused = claim.complete(contentHash);
     }
   }
 
-  private static CompletableFuture<Answer> notConfirmed(
+  private static CompletableFuture<WebhookResponse> notConfirmed(
       EventIdentity identity, Claim claim, String state, String reason) {
 
-    LOG.warn("{} is {}: {}; answered 503", identity, state, reason);
+    LOG.warn("{} is {}: {}; responded 503", identity, state, reason);
     return claim
         .release()
         .thenApply(
             released ->
-                Answer.notConfirmed(
+                WebhookResponse.notConfirmed(
                     identity, "the event is " + state + " by Kafka; send it again"));
   }
 

@@ -4,52 +4,52 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * Pauses calls to a failing store. After {@code threshold} failures in a row it allows no call for
- * a while, then a single one, whose result decides. Thread-safe.
+ * Suspends calls to a failing store. It opens after {@code threshold} consecutive failures. After
+ * {@code openDuration} it is half-open: one trial call closes or reopens it. Thread-safe.
  */
 final class CircuitBreaker {
 
   private final int threshold;
-  private final long pauseNanos;
+  private final long openNanos;
   private final LongSupplier nanoTime;
 
   private int failures;
   private long openUntil;
-  private boolean trial;
+  private boolean halfOpen;
 
-  CircuitBreaker(int threshold, Duration pause, LongSupplier nanoTime) {
+  CircuitBreaker(int threshold, Duration openDuration, LongSupplier nanoTime) {
     this.threshold = threshold;
-    this.pauseNanos = pause.toNanos();
+    this.openNanos = openDuration.toNanos();
     this.nanoTime = nanoTime;
   }
 
   /** Returns whether a call may be made now. Its result must then be reported. */
-  synchronized boolean allows() {
+  synchronized boolean tryAcquire() {
     if (failures < threshold) {
       return true;
     }
-    if (trial || nanoTime.getAsLong() - openUntil < 0) {
+    if (halfOpen || nanoTime.getAsLong() - openUntil < 0) {
       return false;
     }
-    trial = true;
+    halfOpen = true;
     return true;
   }
 
   /** Reports a successful call. Returns whether that closed the breaker. */
-  synchronized boolean succeeded() {
+  synchronized boolean recordSuccess() {
     boolean closed = failures >= threshold;
     failures = 0;
-    trial = false;
+    halfOpen = false;
     return closed;
   }
 
   /** Reports a failed call. Returns whether that opened the breaker. */
-  synchronized boolean failed() {
+  synchronized boolean recordFailure() {
     boolean wasOpen = failures >= threshold;
     failures = Math.min(failures + 1, threshold);
     if (failures >= threshold) {
-      trial = false;
-      openUntil = nanoTime.getAsLong() + pauseNanos;
+      halfOpen = false;
+      openUntil = nanoTime.getAsLong() + openNanos;
     }
     return !wasOpen && failures >= threshold;
   }

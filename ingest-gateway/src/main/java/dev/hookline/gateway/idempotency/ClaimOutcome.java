@@ -5,28 +5,14 @@ import java.util.function.Function;
 /** The outcome of a claim. */
 public sealed interface ClaimOutcome {
 
-  /**
-   * Calls the function for this outcome. If a case is added, callers do not compile until they
-   * handle it.
-   *
-   * @param acquired for {@link Acquired}
-   * @param inFlight for {@link InFlight}
-   * @param published for {@link AlreadyPublished}
-   * @param unavailable for {@link Unavailable}
-   * @param <T> the result's type
-   * @return the function's result
-   */
+  /** Calls the function for this outcome and returns its result. */
   <T> T match(
       Function<Acquired, T> acquired,
       Function<InFlight, T> inFlight,
       Function<AlreadyPublished, T> published,
       Function<Unavailable, T> unavailable);
 
-  /**
-   * Returns the name in metrics.
-   *
-   * @return lower-case ASCII with underscores
-   */
+  /** Returns the metric label. */
   default String label() {
     return match(a -> "acquired", i -> "in_flight", p -> "already_published", u -> "unavailable");
   }
@@ -60,9 +46,9 @@ public sealed interface ClaimOutcome {
   }
 
   /**
-   * Kafka has confirmed a record with this identity.
+   * An event with this identity is already stored.
    *
-   * @param contentHash of the body that was confirmed
+   * @param contentHash the hash of the stored body
    */
   record AlreadyPublished(String contentHash) implements ClaimOutcome {
     @Override
@@ -76,7 +62,7 @@ public sealed interface ClaimOutcome {
   }
 
   /**
-   * The state of the claim is unknown, for example because the store did not answer in time.
+   * The state of the claim is unknown, for example because the store timed out.
    *
    * @param reason for the log
    */

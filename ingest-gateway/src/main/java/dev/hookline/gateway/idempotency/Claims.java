@@ -15,22 +15,16 @@ public final class Claims {
   private final Supplier<Optional<String>> topicId;
 
   /**
-   * Creates an instance that uses a store.
+   * Creates an instance. The caller closes the store.
    *
-   * @param store keeps the claims; closed by its owner
-   * @param topicId Kafka's id of the topic; empty while it is unknown; must not block
+   * @param topicId supplies Kafka's topic id, or empty while it is unknown; must not block
    */
   public Claims(IdempotencyStore store, Supplier<Optional<String>> topicId) {
     this.store = store;
     this.topicId = topicId;
   }
 
-  /**
-   * Claims an event.
-   *
-   * @param identity the event
-   * @return the claim, which the caller completes or releases
-   */
+  /** Claims an event. The caller completes or releases the claim. */
   public CompletableFuture<Claim> claim(EventIdentity identity) {
     Optional<ClaimKey> key = topicId.get().map(id -> new ClaimKey(id, identity));
     return key.map(store::claim)
@@ -51,35 +45,21 @@ public final class Claims {
       this.outcome = outcome;
     }
 
-    /**
-     * Returns the outcome of the claim.
-     *
-     * @return never null
-     */
     public ClaimOutcome outcome() {
       return outcome;
     }
 
-    /**
-     * Records Kafka's confirmation.
-     *
-     * @param contentHash of the body that was confirmed
-     * @return the store's result
-     */
+    /** Records that the body with this hash is stored. */
     public CompletableFuture<Transition> complete(String contentHash) {
       return key.map(k -> store.complete(k, contentHash))
           .orElseGet(() -> CompletableFuture.completedFuture(Transition.UNAVAILABLE));
     }
 
-    /**
-     * Releases the claim if this attempt owns it.
-     *
-     * @return the store's result
-     */
+    /** Releases the claim if this attempt owns it. */
     public CompletableFuture<Transition> release() {
       return outcome instanceof ClaimOutcome.Acquired acquired
           ? store.release(key.orElseThrow(), acquired)
-          : CompletableFuture.completedFuture(Transition.NOT_OURS);
+          : CompletableFuture.completedFuture(Transition.NOT_OWNER);
     }
   }
 }

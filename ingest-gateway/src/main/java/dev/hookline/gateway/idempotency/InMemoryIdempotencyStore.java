@@ -25,12 +25,7 @@ public final class InMemoryIdempotencyStore implements IdempotencyStore {
   private final int capacity;
   private final Map<ClaimKey, State> states = new LinkedHashMap<>();
 
-  /**
-   * Creates an empty store.
-   *
-   * @param clock decides when a claim expires
-   * @param ttls of the two states
-   */
+  /** Creates an empty store. */
   public InMemoryIdempotencyStore(Clock clock, ClaimTtls ttls) {
     this(clock, ttls, DEFAULT_CAPACITY);
   }
@@ -44,12 +39,12 @@ public final class InMemoryIdempotencyStore implements IdempotencyStore {
   @Override
   public synchronized CompletableFuture<ClaimOutcome> claim(ClaimKey key) {
     State state = states.get(key);
-    if (state != null && clock.instant().isBefore(state.end())) {
+    if (state != null && clock.instant().isBefore(state.expiresAt())) {
       return CompletableFuture.completedFuture(state.outcome());
     }
-    ClaimOutcome.Acquired mine = new ClaimOutcome.Acquired(UUID.randomUUID().toString());
-    put(key, new ClaimOutcome.InFlight(), mine.owner(), ttls.pending());
-    return CompletableFuture.completedFuture(mine);
+    ClaimOutcome.Acquired acquired = new ClaimOutcome.Acquired(UUID.randomUUID().toString());
+    put(key, new ClaimOutcome.InFlight(), acquired.owner(), ttls.pending());
+    return CompletableFuture.completedFuture(acquired);
   }
 
   @Override
@@ -64,8 +59,8 @@ public final class InMemoryIdempotencyStore implements IdempotencyStore {
     State state = states.get(key);
     if (state == null
         || !state.owner().equals(claim.owner())
-        || !clock.instant().isBefore(state.end())) {
-      return CompletableFuture.completedFuture(Transition.NOT_OURS);
+        || !clock.instant().isBefore(state.expiresAt())) {
+      return CompletableFuture.completedFuture(Transition.NOT_OWNER);
     }
     states.remove(key);
     return CompletableFuture.completedFuture(Transition.APPLIED);
@@ -76,14 +71,14 @@ public final class InMemoryIdempotencyStore implements IdempotencyStore {
     // nothing to close
   }
 
-  private void put(ClaimKey key, ClaimOutcome outcome, String owner, Duration life) {
+  private void put(ClaimKey key, ClaimOutcome outcome, String owner, Duration ttl) {
     states.remove(key); // so that it becomes the newest entry
-    states.put(key, new State(outcome, owner, clock.instant().plus(life)));
+    states.put(key, new State(outcome, owner, clock.instant().plus(ttl)));
     if (states.size() > capacity) {
       states.remove(states.keySet().iterator().next());
     }
   }
 
-  /** The outcome of further claims until {@code end}. */
-  private record State(ClaimOutcome outcome, String owner, Instant end) {}
+  /** The outcome of further claims until {@code expiresAt}. */
+  private record State(ClaimOutcome outcome, String owner, Instant expiresAt) {}
 }

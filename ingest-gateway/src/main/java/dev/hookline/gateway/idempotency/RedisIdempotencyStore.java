@@ -24,9 +24,9 @@ import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.params.SetParams;
 
 /**
- * Claims in Redis, shared by any number of gateways. Each transition is one command or script, so
- * it is atomic. A request waits for Redis no longer than the budget. After 5 failures in a row the
- * circuit breaker opens for 1 s.
+ * Stores claims in Redis, shared by any number of gateways. Each transition is one command or
+ * script, so it is atomic. After 5 consecutive failures or timeouts the circuit breaker opens for 1
+ * s.
  */
 public final class RedisIdempotencyStore implements IdempotencyStore {
 
@@ -39,31 +39,26 @@ public final class RedisIdempotencyStore implements IdempotencyStore {
   private static final String PENDING = "pending:";
   private static final String DONE = "done:";
 
-  private static final int FAILURES_TO_OPEN = 5;
-  private static final Duration OPEN = Duration.ofSeconds(1);
+  private static final int FAILURE_THRESHOLD = 5;
+  private static final Duration OPEN_DURATION = Duration.ofSeconds(1);
 
-  private final RedisBatches batches;
-  private final Duration budget;
+  private final RedisBatcher batcher;
+  private final Duration commandTimeout;
   private final ClaimTtls ttls;
 
   private final CircuitBreaker breaker =
-      new CircuitBreaker(FAILURES_TO_OPEN, OPEN, System::nanoTime);
+      new CircuitBreaker(FAILURE_THRESHOLD, OPEN_DURATION, System::nanoTime);
 
-  /**
-   * Creates a store, which connects when it is first used.
-   *
-   * @param redis the server and the budget
-   * @param ttls of the two states
-   */
+  /** Creates a store, which connects when it is first used. */
   public RedisIdempotencyStore(GatewayConfig.Redis redis, ClaimTtls ttls) {
-    this.budget = redis.timeout();
+    this.commandTimeout = redis.timeout();
     this.ttls = ttls;
     URI url = redis.url();
     ConnectionPoolConfig pool = new ConnectionPoolConfig();
     pool.setMaxTotal(1);
-    pool.setMaxWait(budget);
-    this.batches =
-        new RedisBatches(
+    pool.setMaxWait(commandTimeout);
+    this.batcher =
+        new RedisBatcher(
             RedisClient.builder()
                 .hostAndPort(new HostAndPort(url.getHost(), url.getPort()))
                 .clientConfig(clientConfig(redis))
@@ -86,12 +81,7 @@ public final class RedisIdempotencyStore implements IdempotencyStore {
     return config.build();
   }
 
-  /**
-   * Connects before the first delivery.
-   *
-   * @param timeout the longest time to wait
-   * @return whether Redis answered; if not, deliveries are accepted without claims
-   */
+  /** Connects before the first delivery. Returns whether Redis responded within the timeout. */
   public boolean warmUp(Duration timeout) {
     return call(pipeline -> pipeline.eval("return 1"), timeout, reply -> true, false).join();
   }
@@ -101,17 +91,17 @@ public final class RedisIdempotencyStore implements IdempotencyStore {
     String owner = UUID.randomUUID().toString();
     return call(
         eval(CLAIM, key, owner),
-        budget,
+        commandTimeout,
         state -> outcome(key, owner, state),
-        new ClaimOutcome.Unavailable("no answer from Redis"));
+        new ClaimOutcome.Unavailable("Redis is unavailable"));
   }
 
   @Override
   public CompletableFuture<Transition> complete(ClaimKey key, String contentHash) {
-    SetParams lifetime = SetParams.setParams().px(ttls.done().toMillis());
+    SetParams ttl = SetParams.setParams().px(ttls.done().toMillis());
     return call(
-        pipeline -> pipeline.set(key.toString(), DONE + contentHash, lifetime),
-        budget,
+        pipeline -> pipeline.set(key.toString(), DONE + contentHash, ttl),
+        commandTimeout,
         reply -> Transition.APPLIED,
         Transition.UNAVAILABLE);
   }
@@ -120,14 +110,14 @@ public final class RedisIdempotencyStore implements IdempotencyStore {
   public CompletableFuture<Transition> release(ClaimKey key, ClaimOutcome.Acquired claim) {
     return call(
         eval(RELEASE, key, claim.owner()),
-        budget,
-        deleted -> Long.valueOf(1).equals(deleted) ? Transition.APPLIED : Transition.NOT_OURS,
+        commandTimeout,
+        deleted -> Long.valueOf(1).equals(deleted) ? Transition.APPLIED : Transition.NOT_OWNER,
         Transition.UNAVAILABLE);
   }
 
   @Override
   public void close() {
-    batches.close();
+    batcher.close();
   }
 
   private static ClaimOutcome outcome(ClaimKey key, String owner, Object state) {
@@ -145,45 +135,45 @@ public final class RedisIdempotencyStore implements IdempotencyStore {
     return new ClaimOutcome.Unavailable("the stored value is not a claim");
   }
 
-  private RedisBatches.RedisCommand eval(String script, ClaimKey key, String owner) {
+  private RedisBatcher.RedisCommand eval(String script, ClaimKey key, String owner) {
     List<String> arguments = List.of(owner, Long.toString(ttls.pending().toMillis()));
     return pipeline -> pipeline.eval(script, List.of(key.toString()), arguments);
   }
 
   private <T> CompletableFuture<T> call(
-      RedisBatches.RedisCommand command,
+      RedisBatcher.RedisCommand command,
       Duration timeout,
-      Function<Object, T> meaning,
+      Function<Object, T> parseReply,
       T unavailable) {
-    if (!breaker.allows()) {
+    if (!breaker.tryAcquire()) {
       return CompletableFuture.completedFuture(unavailable);
     }
-    return batches
+    return batcher
         .send(command, timeout)
         .handle(
             (reply, error) -> {
               if (error != null) {
-                failed(
+                recordFailure(
                     error instanceof TimeoutException
                         ? "a call took more than " + timeout.toMillis() + " ms"
                         : error.toString());
                 return unavailable;
               }
-              if (breaker.succeeded()) {
-                LOG.info("Redis answers again");
+              if (breaker.recordSuccess()) {
+                LOG.info("Redis is available again");
               }
-              return meaning.apply(reply);
+              return parseReply.apply(reply);
             });
   }
 
-  private void failed(String reason) {
-    if (breaker.failed()) {
+  private void recordFailure(String reason) {
+    if (breaker.recordFailure()) {
       LOG.warn(
-          "Redis does not answer ({}); deliveries are accepted without claims, and the job drops"
+          "Redis is unavailable ({}); deliveries are accepted without claims, and the job drops"
               + " duplicates",
           reason);
     } else {
-      LOG.debug("Redis did not answer: {}", reason);
+      LOG.debug("a Redis command failed: {}", reason);
     }
   }
 

@@ -5,7 +5,7 @@ public enum Transition {
   /** The claim was completed or released. */
   APPLIED,
   /** The attempt does not own the claim, so it was not released. */
-  NOT_OURS,
-  /** The store did not answer. A pending claim expires by itself. */
+  NOT_OWNER,
+  /** The store is unavailable. A pending claim expires by itself. */
   UNAVAILABLE
 }

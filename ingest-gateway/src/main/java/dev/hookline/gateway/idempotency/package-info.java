@@ -1,6 +1,6 @@
 /**
- * Claims record which events are being sent and which were sent. They save work and allow an early
- * answer to duplicates. Exact counting does not depend on them, because the job drops duplicates.
- * So the store may fail at any time.
+ * Claims are idempotency keys: they record which events are being published and which are stored.
+ * They let the gateway respond to a duplicate without publishing it. Exactly-once counting does not
+ * depend on them, because the job drops duplicates. The store may therefore fail at any time.
  */
 package dev.hookline.gateway.idempotency;

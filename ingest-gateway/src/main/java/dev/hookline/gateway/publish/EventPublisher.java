@@ -10,16 +10,11 @@ public interface EventPublisher {
   /**
    * Publishes one record. Never blocks.
    *
-   * @param record the record
-   * @param timeout a record that still waits to be sent after this time is not sent
-   * @return the outcome; never completes exceptionally; the record is held until it completes
+   * @param timeout a record that is still queued after this time is not sent
+   * @return a future that never fails; the publisher references the record until it completes
    */
   CompletableFuture<PublishOutcome> publish(WebhookRecord record, Duration timeout);
 
-  /**
-   * Sends the remaining records and closes the publisher.
-   *
-   * @param timeout the longest time to wait
-   */
+  /** Flushes the remaining records and closes the publisher, within the timeout. */
   void close(Duration timeout);
 }

@@ -33,10 +33,10 @@ public final class KafkaEventPublisher implements EventPublisher {
 
   private static final Logger LOG = LoggerFactory.getLogger(KafkaEventPublisher.class);
 
-  private static final int SENDERS = 4;
+  private static final int SENDER_THREADS = 4;
 
-  /** The most records that wait for a sender thread. */
-  private static final int QUEUE = 1_000;
+  /** The maximum number of records that wait for a sender thread. */
+  private static final int QUEUE_CAPACITY = 1_000;
 
   private static final int BATCH_BYTES = 64 * 1024;
 
@@ -46,8 +46,6 @@ public final class KafkaEventPublisher implements EventPublisher {
   /**
    * Creates a publisher, which connects in the background.
    *
-   * @param kafka the cluster
-   * @param timeouts the producer's timeouts
    * @throws org.apache.kafka.common.KafkaException if no bootstrap server has a valid address
    */
   public KafkaEventPublisher(GatewayConfig.Kafka kafka, PublishTimeouts timeouts) {
@@ -56,11 +54,11 @@ public final class KafkaEventPublisher implements EventPublisher {
             settings(kafka, timeouts), new ByteArraySerializer(), new ByteArraySerializer());
     this.senders =
         new ThreadPoolExecutor(
-            SENDERS,
-            SENDERS,
+            SENDER_THREADS,
+            SENDER_THREADS,
             0,
             TimeUnit.SECONDS,
-            new ArrayBlockingQueue<>(QUEUE),
+            new ArrayBlockingQueue<>(QUEUE_CAPACITY),
             task -> new Thread(task, "kafka-send"));
   }
 
@@ -86,7 +84,7 @@ public final class KafkaEventPublisher implements EventPublisher {
     }
   }
 
-  /** The settings of the producer, in a new map. */
+  /** Returns the producer's properties in a new map. */
   public static Map<String, Object> settings(GatewayConfig.Kafka kafka, PublishTimeouts timeouts) {
     Map<String, Object> settings = new HashMap<>(kafka.clientProperties().properties());
     settings.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, kafka.bootstrapServers());
@@ -111,7 +109,8 @@ public final class KafkaEventPublisher implements EventPublisher {
     try {
       senders.execute(() -> send(record, end, outcome));
     } catch (RejectedExecutionException e) {
-      outcome.complete(new PublishOutcome.Failed(QUEUE + " records already wait to be sent"));
+      outcome.complete(
+          new PublishOutcome.Failed("the send queue is full (" + QUEUE_CAPACITY + " records)"));
     }
     return outcome;
   }
@@ -124,7 +123,7 @@ public final class KafkaEventPublisher implements EventPublisher {
   private void send(
       WebhookRecord record, long endNanos, CompletableFuture<PublishOutcome> outcome) {
     if (System.nanoTime() - endNanos >= 0) {
-      outcome.complete(new PublishOutcome.Failed("the timeout passed before the record was sent"));
+      outcome.complete(new PublishOutcome.Failed("timed out before the record was sent"));
       return;
     }
     Thread sender = Thread.currentThread();
@@ -159,7 +158,7 @@ public final class KafkaEventPublisher implements EventPublisher {
         : new PublishOutcome.Unknown(error.toString());
   }
 
-  /** The Kafka record of a delivery. */
+  /** Encodes a delivery as a Kafka record. */
   public static ProducerRecord<byte[], byte[]> kafkaRecord(WebhookRecord record) {
     WireRecord wire = RecordCodec.encode(record);
     ProducerRecord<byte[], byte[]> message =

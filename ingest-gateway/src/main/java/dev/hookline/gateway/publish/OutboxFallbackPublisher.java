@@ -7,15 +7,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * Stores an event in the outbox if Kafka does not confirm it within a quarter of the time. If both
- * have it in the end, the job drops the copy.
+ * Falls back to the outbox if Kafka does not acknowledge an event within a quarter of the timeout.
+ * If both store it, the job drops the duplicate.
  *
- * @param kafkaIsDown if so, the outbox is asked first
+ * @param kafkaIsDown if true, the outbox is tried first
  */
 public record OutboxFallbackPublisher(
     EventPublisher kafka, BooleanSupplier kafkaIsDown, OutboxPublisher outbox)
     implements EventPublisher {
-  private static final PublishOutcome SLOW = new PublishOutcome.Unknown("no answer yet");
+  private static final PublishOutcome STILL_PENDING = new PublishOutcome.Unknown("no response yet");
 
   @Override
   public CompletableFuture<PublishOutcome> publish(WebhookRecord record, Duration timeout) {
@@ -23,24 +23,24 @@ public record OutboxFallbackPublisher(
     if (kafkaFirst && !outbox.isReachable()) {
       return kafka.publish(record, timeout);
     }
-    Duration patience = timeout.dividedBy(4);
-    // A record that the producer has not taken by then leaves its queue. One that it has taken may
-    // still be confirmed.
+    Duration fallbackDelay = timeout.dividedBy(4);
+    // A record that is still queued after this delay is dropped. One that the producer has accepted
+    // may still be acknowledged.
     CompletableFuture<PublishOutcome> first =
-        kafkaFirst ? kafka.publish(record, patience) : outbox.publish(record, timeout);
+        kafkaFirst ? kafka.publish(record, fallbackDelay) : outbox.publish(record, timeout);
     EventPublisher second = kafkaFirst ? outbox : kafka;
     return first
         .copy()
-        .completeOnTimeout(SLOW, patience.toNanos(), TimeUnit.NANOSECONDS)
+        .completeOnTimeout(STILL_PENDING, fallbackDelay.toNanos(), TimeUnit.NANOSECONDS)
         .thenCompose(
             early ->
                 early.isStored()
                     ? first
-                    : either(first, second.publish(record, timeout.minus(patience))));
+                    : firstStored(first, second.publish(record, timeout.minus(fallbackDelay))));
   }
 
-  /** The first success; without one, an unknown outcome wins over a failure. */
-  private static CompletableFuture<PublishOutcome> either(
+  /** Returns the first success. If there is none, an unknown outcome wins over a failure. */
+  private static CompletableFuture<PublishOutcome> firstStored(
       CompletableFuture<PublishOutcome> one, CompletableFuture<PublishOutcome> other) {
     CompletableFuture<PublishOutcome> both =
         one.thenCombine(

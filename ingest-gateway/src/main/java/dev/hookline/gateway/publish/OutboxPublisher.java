@@ -16,14 +16,14 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Commits events to the outbox. One thread inserts all that wait, so they share a commit. */
+/** Commits events to the outbox. One thread inserts all queued events in a single transaction. */
 public final class OutboxPublisher implements EventPublisher {
   private static final Logger LOG = LoggerFactory.getLogger(OutboxPublisher.class);
-  private static final int QUEUE = 10_000;
-  private static final Duration CHECK_EVERY = Duration.ofSeconds(2);
+  private static final int QUEUE_CAPACITY = 10_000;
+  private static final Duration HEALTH_CHECK_INTERVAL = Duration.ofSeconds(2);
 
   private final Outbox outbox;
-  private final BlockingQueue<Queued> queue = new ArrayBlockingQueue<>(QUEUE);
+  private final BlockingQueue<Queued> queue = new ArrayBlockingQueue<>(QUEUE_CAPACITY);
   private final Thread writer = new Thread(this::run, "outbox");
   private volatile boolean reachable;
 
@@ -36,7 +36,7 @@ public final class OutboxPublisher implements EventPublisher {
     writer.start();
   }
 
-  /** Whether PostgreSQL has answered the last insert or check. */
+  /** Returns whether the last insert or health check succeeded. */
   public boolean isReachable() {
     return reachable;
   }
@@ -45,14 +45,15 @@ public final class OutboxPublisher implements EventPublisher {
   public CompletableFuture<PublishOutcome> publish(WebhookRecord record, Duration timeout) {
     CompletableFuture<PublishOutcome> outcome = new CompletableFuture<>();
     if (!queue.offer(new Queued(record, outcome))) {
-      outcome.complete(new PublishOutcome.Failed(QUEUE + " records already wait for the outbox"));
+      outcome.complete(
+          new PublishOutcome.Failed("the outbox queue is full (" + QUEUE_CAPACITY + " records)"));
     }
     return outcome
         .orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS)
         .exceptionally(
-            late -> {
+            error -> {
               queue.removeIf(queued -> queued.outcome().isDone());
-              return new PublishOutcome.Unknown("no answer from the outbox");
+              return new PublishOutcome.Unknown("the outbox timed out");
             });
   }
 
@@ -62,7 +63,7 @@ public final class OutboxPublisher implements EventPublisher {
       while (true) {
         List<Queued> batch = new ArrayList<>();
         long bytes = 0;
-        Queued next = queue.poll(CHECK_EVERY.toMillis(), TimeUnit.MILLISECONDS);
+        Queued next = queue.poll(HEALTH_CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
         while (next != null) {
           batch.add(next);
           bytes += next.record().body().length;
@@ -84,7 +85,7 @@ public final class OutboxPublisher implements EventPublisher {
       reachable = true;
       batch.forEach(queued -> queued.outcome().complete(new PublishOutcome.InOutbox()));
     } catch (OutboxException e) {
-      LOG.warn("the outbox takes no events: {}", e.getMessage());
+      LOG.warn("failed to insert into the outbox: {}", e.getMessage());
       reachable = false;
       batch.forEach(
           queued -> queued.outcome().complete(new PublishOutcome.Unknown(e.getMessage())));
@@ -101,7 +102,7 @@ public final class OutboxPublisher implements EventPublisher {
     }
   }
 
-  /** Every request has its answer by now, so nothing is left to send. */
+  /** Does not flush, because every request has received its response by now. */
   @Override
   public void close(Duration timeout) {
     writer.interrupt();

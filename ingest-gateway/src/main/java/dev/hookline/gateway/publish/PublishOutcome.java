@@ -9,7 +9,7 @@ public sealed interface PublishOutcome {
     return this instanceof Confirmed || this instanceof InOutbox;
   }
 
-  /** The name in metrics. */
+  /** Returns the metric label. */
   default String label() {
     return this instanceof InOutbox
         ? "outbox"
@@ -24,7 +24,7 @@ public sealed interface PublishOutcome {
   /** All in-sync replicas have the record. */
   record Confirmed(int partition, long offset) implements PublishOutcome {}
 
-  /** PostgreSQL has committed the record. The dispatcher hands it to Kafka. */
+  /** PostgreSQL has committed the record. The worker forwards it to Kafka. */
   record InOutbox() implements PublishOutcome {}
 
   /** The record is not stored and will not be. */

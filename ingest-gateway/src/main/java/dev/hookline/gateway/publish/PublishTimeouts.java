@@ -3,18 +3,17 @@ package dev.hookline.gateway.publish;
 import java.time.Duration;
 
 /**
- * The producer's timeouts, derived from the deadline of a request. Blocking and delivery together
- * are shorter than the deadline, so the outcome is known before it.
+ * The producer's timeouts, derived from the request timeout. Blocking and delivery together are
+ * shorter than it, so the outcome is known before the request times out.
  *
- * <p>They do not limit a record that the producer accepts before a broker has assigned the
- * producer's id. Such a record waits until a broker answers (seen with Kafka's client 4.2 and a
- * frozen broker). Its request still ends at the deadline, but its body counts as in flight until
- * then.
+ * <p>They do not limit a record that the producer accepts before it has a producer id. Such a
+ * record waits until a broker responds (seen with Kafka's client 4.2 and a paused broker). Its
+ * request still times out, but its body counts as in flight until then.
  *
- * @param maxBlock for metadata or buffer space, before a record is accepted
- * @param delivery of an accepted record, with all retries
- * @param request of one attempt; two attempts fit into the delivery
- * @param linger how long a record waits for others
+ * @param maxBlock {@code max.block.ms}
+ * @param delivery {@code delivery.timeout.ms}
+ * @param request {@code request.timeout.ms}; two attempts fit into the delivery timeout
+ * @param linger {@code linger.ms}
  */
 public record PublishTimeouts(
     Duration maxBlock, Duration delivery, Duration request, Duration linger) {
@@ -36,14 +35,13 @@ public record PublishTimeouts(
   }
 
   /**
-   * Derives the timeouts from a deadline. The producer reports its outcome at least one second
-   * before it.
+   * Derives the timeouts. The producer reports its outcome at least 1 s before the request times
+   * out.
    *
-   * @param deadline of a whole request, at least 4 s
-   * @return the producer's timeouts
+   * @param requestTimeout the timeout of a whole HTTP request, at least 4 s
    */
-  public static PublishTimeouts within(Duration deadline) {
-    Duration delivery = deadline.minus(MAX_BLOCK).minusSeconds(1);
+  public static PublishTimeouts within(Duration requestTimeout) {
+    Duration delivery = requestTimeout.minus(MAX_BLOCK).minusSeconds(1);
     return new PublishTimeouts(MAX_BLOCK, delivery, delivery.dividedBy(3), LINGER);
   }
 }

@@ -32,25 +32,22 @@ public final class TopicMonitor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(TopicMonitor.class);
   private static final Duration INTERVAL = Duration.ofSeconds(2);
   private static final Duration TIMEOUT = Duration.ofSeconds(2);
-  private static final Duration TRUST = Duration.ofSeconds(10);
+  private static final Duration TOPIC_ID_TTL = Duration.ofSeconds(10);
 
   private final String bootstrapServers;
   private final Admin admin;
   private final ScheduledExecutorService scheduler =
       Executors.newSingleThreadScheduledExecutor(
           task -> {
-            Thread thread = new Thread(task, "topic-watch");
+            Thread thread = new Thread(task, "topic-monitor");
             thread.setDaemon(true);
             return thread;
           });
-  private final CountDownLatch first = new CountDownLatch(1);
-  private volatile Seen seen = new Seen("", 0, Optional.of("Kafka has not been checked yet"));
+  private final CountDownLatch firstCheck = new CountDownLatch(1);
+  private volatile CheckResult lastCheck =
+      new CheckResult("", 0, Optional.of("Kafka has not been checked yet"));
 
-  /**
-   * Starts the checks.
-   *
-   * @param kafka the cluster
-   */
+  /** Starts the checks. */
   public TopicMonitor(GatewayConfig.Kafka kafka) {
     this.bootstrapServers = kafka.bootstrapServers();
     this.admin = Admin.create(settings(kafka));
@@ -68,15 +65,11 @@ public final class TopicMonitor implements AutoCloseable {
     return settings;
   }
 
-  /**
-   * Waits for the first check.
-   *
-   * @param timeout the longest time to wait
-   */
-  public void awaitFirst(Duration timeout) {
+  /** Waits for the first check, at most for the timeout. */
+  public void awaitFirstCheck(Duration timeout) {
     try {
-      if (!first.await(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
-        LOG.warn("Kafka did not answer within {} ms", timeout.toMillis());
+      if (!firstCheck.await(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
+        LOG.warn("Kafka did not respond within {} ms", timeout.toMillis());
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -89,23 +82,19 @@ public final class TopicMonitor implements AutoCloseable {
    * @return empty if it is unknown or was not confirmed recently
    */
   public Optional<String> topicId() {
-    Seen now = seen;
-    return now.id().isEmpty() || System.nanoTime() - now.atNanos() > TRUST.toNanos()
+    CheckResult now = lastCheck;
+    return now.id().isEmpty() || System.nanoTime() - now.atNanos() > TOPIC_ID_TTL.toNanos()
         ? Optional.empty()
         : Optional.of(now.id());
   }
 
-  /**
-   * Returns why nothing can be published now.
-   *
-   * @return a sentence for the operator; empty if the last check reached the topic
-   */
+  /** Returns why Kafka is unavailable; empty if the last check reached the topic. */
   public Optional<String> error() {
-    return seen.error();
+    return lastCheck.error();
   }
 
   private void check() {
-    Seen before = seen;
+    CheckResult before = lastCheck;
     try {
       String id =
           admin
@@ -120,27 +109,27 @@ public final class TopicMonitor implements AutoCloseable {
       if (!before.id().isEmpty() && !before.id().equals(id)) {
         LOG.warn("topic {} was recreated; its earlier claims are ignored", Topics.WEBHOOK_EVENTS);
       }
-      seen = new Seen(id, System.nanoTime(), Optional.empty());
+      lastCheck = new CheckResult(id, System.nanoTime(), Optional.empty());
     } catch (ExecutionException e) {
       boolean missing = e.getCause() instanceof UnknownTopicOrPartitionException;
-      seen = missing ? absent() : before.with(unreachable(e.getCause()));
+      lastCheck = missing ? topicMissing() : before.withError(unreachable(e.getCause()));
     } catch (TimeoutException | RuntimeException e) {
-      seen = before.with(unreachable(e));
+      lastCheck = before.withError(unreachable(e));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    if (!seen.error().equals(before.error())) {
-      LOG.info("Kafka: {}", seen.error().orElse("the topic is reachable"));
+    if (!lastCheck.error().equals(before.error())) {
+      LOG.info("Kafka: {}", lastCheck.error().orElse("the topic is reachable"));
     }
-    first.countDown();
+    firstCheck.countDown();
   }
 
   private String unreachable(Throwable error) {
-    return bootstrapServers + " does not answer (" + error.getMessage() + ")";
+    return bootstrapServers + " is unreachable (" + error.getMessage() + ")";
   }
 
-  private static Seen absent() {
-    return new Seen(
+  private static CheckResult topicMissing() {
+    return new CheckResult(
         "",
         0,
         Optional.of(
@@ -157,9 +146,9 @@ public final class TopicMonitor implements AutoCloseable {
   }
 
   /** The result of the last check. The id was last confirmed at {@code atNanos}. */
-  private record Seen(String id, long atNanos, Optional<String> error) {
-    Seen with(String newError) {
-      return new Seen(id, atNanos, Optional.of(newError));
+  private record CheckResult(String id, long atNanos, Optional<String> error) {
+    CheckResult withError(String newError) {
+      return new CheckResult(id, atNanos, Optional.of(newError));
     }
   }
 }

@@ -11,7 +11,7 @@ import dev.hookline.gateway.testing.Admin;
 import dev.hookline.gateway.testing.Configs;
 import dev.hookline.gateway.testing.EventsTopic;
 import dev.hookline.gateway.testing.ProviderClient;
-import dev.hookline.gateway.testing.ProviderClient.Answer;
+import dev.hookline.gateway.testing.ProviderClient.Response;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -23,14 +23,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** What a sender sees when Redis or Kafka is away, and when it sends the same thing twice. */
+/** The responses to duplicates, and while Redis or Kafka is down. */
 class DegradationTest {
 
   @RegisterExtension
   static final DevStackExtension STACK = DevStackExtension.with(Part.KAFKA, Part.REDIS);
 
   private static final String BODY = "{\"n\":1}";
-  private static final Duration LIMIT = Duration.ofMinutes(3);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   private EventsTopic topic;
   private Gateway gateway;
@@ -54,13 +54,11 @@ class DegradationTest {
     awaitClaims(sender, admin);
   }
 
-  /**
-   * A gateway takes deliveries before it has found its topic and Redis, and then without claims.
-   */
+  /** Waits for claims to work. Until it has found its topic and Redis, a gateway makes none. */
   private static void awaitClaims(ProviderClient sender, Admin admin) {
-    await("the gateway to be ready").atMost(LIMIT).until(admin::isReady);
-    await("the first claim to be answered")
-        .atMost(LIMIT)
+    await("the gateway to be ready").atMost(TIMEOUT).until(admin::isReady);
+    await("the first claim to be acquired")
+        .atMost(TIMEOUT)
         .until(
             () -> {
               sender.github("push", BODY).send();
@@ -91,25 +89,25 @@ class DegradationTest {
     try (Gateway other = Gateway.start(config(), Clock.systemUTC())) {
       ProviderClient toOther = new ProviderClient(other.port());
       awaitClaims(toOther, new Admin(other.adminPort()));
-      Answer answer =
+      Response response =
           toOther
               .github("push", BODY)
               .header("X-GitHub-Delivery", request.get("X-GitHub-Delivery"))
               .send();
-      assertThat(answer.status()).isEqualTo(200);
-      assertThat(topic.records(answer.identity())).hasSize(1);
+      assertThat(response.status()).isEqualTo(200);
+      assertThat(topic.records(response.identity())).hasSize(1);
     }
   }
 
   @Test
-  void parallelCopiesAreAllAnswered2xxAndAtLeastOneIsStored() {
+  void concurrentDuplicatesAllGet2xxAndAtLeastOneIsStored() {
     ProviderClient.Request request = sender.github("push", BODY);
-    List<CompletableFuture<Answer>> copies =
+    List<CompletableFuture<Response>> duplicates =
         IntStream.range(0, 8).mapToObj(i -> request.sendAsync()).toList();
-    List<Answer> answers = copies.stream().map(CompletableFuture::join).toList();
-    assertThat(answers).allSatisfy(a -> assertThat(a.status()).isIn(200, 202));
-    assertThat(answers).anySatisfy(a -> assertThat(a.status()).isEqualTo(202));
-    assertThat(topic.records(answers.get(0).identity())).isNotEmpty();
+    List<Response> responses = duplicates.stream().map(CompletableFuture::join).toList();
+    assertThat(responses).allSatisfy(a -> assertThat(a.status()).isIn(200, 202));
+    assertThat(responses).anySatisfy(a -> assertThat(a.status()).isEqualTo(202));
+    assertThat(topic.records(responses.get(0).identity())).isNotEmpty();
   }
 
   @Test
@@ -117,17 +115,17 @@ class DegradationTest {
     STACK.redis().kill();
     try {
       double before = claims("unavailable");
-      List<Answer> answers =
+      List<Response> responses =
           Stream.generate(() -> sender.github("push", BODY).send()).limit(20).toList();
-      assertThat(answers).allSatisfy(a -> assertThat(a.status()).isEqualTo(202));
+      assertThat(responses).allSatisfy(a -> assertThat(a.status()).isEqualTo(202));
       assertThat(claims("unavailable") - before).isEqualTo(20);
-      assertThat(admin.isReady()).as("Redis is no reason to send elsewhere").isTrue();
+      assertThat(admin.isReady()).as("readiness does not depend on Redis").isTrue();
     } finally {
       STACK.redis().restart();
     }
     double acquired = claims("acquired");
-    await("claims to be taken again")
-        .atMost(LIMIT)
+    await("claims to be acquired again")
+        .atMost(TIMEOUT)
         .until(
             () -> {
               sender.github("push", BODY).send();
@@ -136,61 +134,61 @@ class DegradationTest {
   }
 
   @Test
-  void aFlushedRedisCostsACopyAndNoEvent() {
+  void aFlushedRedisLosesNoEvent() {
     ProviderClient.Request request = sender.github("push", BODY);
     assertThat(request.send().status()).isEqualTo(202);
     STACK.redis().restart();
-    Answer again =
-        await("an answer from the emptied Redis").atMost(LIMIT).until(request::send, a -> true);
+    Response again =
+        await("a response after Redis lost its data")
+            .atMost(TIMEOUT)
+            .until(request::send, a -> true);
     assertThat(again.status()).isIn(200, 202);
     assertThat(topic.records(again.identity())).isNotEmpty();
   }
 
   /**
-   * The gateway has the usual deadline; the producer would take two minutes if it were not told of
-   * it.
+   * Uses the default request timeout. With its own default, the producer would wait two minutes.
    */
   @Test
-  void withoutTheBrokerTheAnswerIs503AndTheClaimIsReleasedSoARedeliveryIsAccepted()
-      throws Exception {
+  void withoutTheBrokerReturns503AndReleasesTheClaimSoARedeliveryIsAccepted() throws Exception {
     gateway.close();
-    start(Configs.withUsualDeadline(config()));
+    start(Configs.withDefaultLimits(config()));
     ProviderClient.Request request = sender.github("push", BODY);
     STACK.kafka().kill();
     try {
-      long begun = System.nanoTime();
-      Answer refused = request.send();
-      assertThat(Duration.ofNanos(System.nanoTime() - begun))
-          .as("8 s and what a busy machine adds")
-          .isLessThan(LIMIT);
-      assertThat(refused.status()).isEqualTo(503);
-      assertThat(refused.retryAfter()).isNotEmpty();
-      assertThat(refused.contentType()).isEqualTo("application/problem+json");
-      assertThat(refused.identity()).isEqualTo("acme:github:" + request.get("X-GitHub-Delivery"));
-      await("readiness to turn red").atMost(LIMIT).until(() -> !admin.isReady());
+      long startNanos = System.nanoTime();
+      Response rejected = request.send();
+      assertThat(Duration.ofNanos(System.nanoTime() - startNanos))
+          .as("8 s, plus a margin for a busy machine")
+          .isLessThan(TIMEOUT);
+      assertThat(rejected.status()).isEqualTo(503);
+      assertThat(rejected.retryAfter()).isNotEmpty();
+      assertThat(rejected.contentType()).isEqualTo("application/problem+json");
+      assertThat(rejected.identity()).isEqualTo("acme:github:" + request.get("X-GitHub-Delivery"));
+      await("the gateway to be unready").atMost(TIMEOUT).until(() -> !admin.isReady());
       assertThat(admin.get("/livez").statusCode()).isEqualTo(200);
     } finally {
       STACK.kafka().restart();
     }
-    await("readiness to turn green").atMost(LIMIT).until(admin::isReady);
-    Answer accepted =
+    await("the gateway to be ready again").atMost(TIMEOUT).until(admin::isReady);
+    Response accepted =
         await("the redelivery to be accepted")
-            .atMost(LIMIT)
+            .atMost(TIMEOUT)
             .until(request::send, a -> a.status() == 202);
     assertThat(topic.records(accepted.identity())).isNotEmpty();
   }
 
   @Test
-  void aRecreatedTopicForgetsWhatWasDoneForTheOldOne() {
+  void aRecreatedTopicIgnoresTheClaimsOfTheOldOne() {
     ProviderClient.Request request = sender.github("push", BODY);
     assertThat(request.send().status()).isEqualTo(202);
     topic.delete();
-    await("the loss of the topic to be seen").atMost(LIMIT).until(() -> !admin.isReady());
+    await("the loss of the topic to be seen").atMost(TIMEOUT).until(() -> !admin.isReady());
     topic.create();
-    await("the new topic to be seen").atMost(LIMIT).until(admin::isReady);
-    Answer again =
-        await("the delivery to be taken for the new topic")
-            .atMost(LIMIT)
+    await("the new topic to be seen").atMost(TIMEOUT).until(admin::isReady);
+    Response again =
+        await("the delivery to be accepted for the new topic")
+            .atMost(TIMEOUT)
             .until(request::send, a -> a.status() == 202);
     assertThat(topic.records(again.identity())).isNotEmpty();
   }

@@ -9,7 +9,7 @@ import dev.hookline.gateway.Gateway;
 import dev.hookline.gateway.testing.Admin;
 import dev.hookline.gateway.testing.Configs;
 import dev.hookline.gateway.testing.ProviderClient;
-import dev.hookline.gateway.testing.ProviderClient.Answer;
+import dev.hookline.gateway.testing.ProviderClient.Response;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -20,22 +20,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/**
- * The limits of depth, size, rate and time: what is just below is taken, what is above is refused.
- */
+/** Tests both sides of the limits on depth, size, rate and time. */
 class InputLimitsTest extends RunningGateway {
 
   private static final int MIB = 1024 * 1024;
-  private static final Duration LIMIT = Duration.ofMinutes(3);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
-  /**
-   * Said when the gateway's own limit is over; a connection that is idle is spoken of otherwise.
-   */
-  private static final Pattern NOT_HERE =
+  /** The error for the gateway's own timeout. An idle connection gives a different one. */
+  private static final Pattern BODY_TIMEOUT_ERROR =
       Pattern.compile("the body was not received within ([0-9]+) ms");
 
   @Test
-  void acceptsADepthOf512AndRefuses513() {
+  void acceptsADepthOf512AndRejects513() {
     String deep = "{\"a\":" + "[".repeat(511) + "]".repeat(511) + "}";
     String tooDeep = "{\"a\":" + "[".repeat(512) + "]".repeat(512) + "}";
     assertThat(sender.github("push", deep).send().status()).isEqualTo(202);
@@ -52,9 +48,9 @@ class InputLimitsTest extends RunningGateway {
   void acceptsExactly25MiB() {
     byte[] body = filled("{\"a\":\"", 25 * MIB - 8, "\"}");
     assertThat(body).hasSize(Topics.MAX_BODY_BYTES);
-    Answer answer = sender.github("push", body).chunked().send();
-    assertThat(answer.status()).isEqualTo(202);
-    assertThat(topic.records(answer.identity()))
+    Response response = sender.github("push", body).chunked().send();
+    assertThat(response.status()).isEqualTo(202);
+    assertThat(topic.records(response.identity()))
         .singleElement()
         .satisfies(
             r -> {
@@ -63,21 +59,21 @@ class InputLimitsTest extends RunningGateway {
   }
 
   @Test
-  void refuses26MiBDeclaredAndChunkedWith413() {
+  void rejects26MiBDeclaredAndChunkedWith413() {
     byte[] body = filled("{\"a\":\"", 26 * MIB, "\"}");
-    assertProblem(answerTo(sender.github("push", body)), 413, "25 MiB");
-    assertProblem(answerTo(sender.github("push", body).chunked()), 413, "25 MiB");
+    assertProblem(responseTo(sender.github("push", body)), 413, "25 MiB");
+    assertProblem(responseTo(sender.github("push", body).chunked()), 413, "25 MiB");
   }
 
   /**
-   * What is refused is read on for a little while. On a busy machine the rest may not be sent by
-   * then, and this client reads no answer before it has sent all.
+   * Retries until it gets a response. The gateway discards a rejected body only briefly, and this
+   * client reads no response before it has sent the whole body.
    */
-  private static Answer answerTo(ProviderClient.Request request) {
-    return await("an answer to a body that is too large")
-        .atMost(LIMIT)
+  private static Response responseTo(ProviderClient.Request request) {
+    return await("a response to a body that is too large")
+        .atMost(TIMEOUT)
         .ignoreExceptionsMatching(e -> e.getCause() instanceof IOException)
-        .until(request::send, answer -> true);
+        .until(request::send, response -> true);
   }
 
   @Test
@@ -95,50 +91,50 @@ class InputLimitsTest extends RunningGateway {
     ProviderClient.Request request = sender.github("push", BODY).to("/webhooks/github/slow");
     assertThat(request.send().status()).isEqualTo(202);
     assertThat(request.send().status()).isEqualTo(200);
-    Answer third = request.send();
+    Response third = request.send();
     assertProblem(third, 429, "'slow'");
     assertThat(Integer.parseInt(third.retryAfter())).isBetween(1, 101);
   }
 
   @Test
-  void answers408ToASlowBodyWithinTheDeadline() throws Exception {
-    try (Gateway usual =
+  void returns408ForASlowBodyWithinTheRequestTimeout() throws Exception {
+    try (Gateway withDefaults =
             Gateway.start(
-                Configs.withUsualDeadline(Configs.inMemory(STACK.kafka().bootstrapServers())),
+                Configs.withDefaultLimits(Configs.inMemory(STACK.kafka().bootstrapServers())),
                 Clock.systemUTC());
-        Socket socket = new Socket(InetAddress.getLoopbackAddress(), usual.port())) {
-      socket.setSoTimeout((int) LIMIT.toMillis());
-      long begun = System.nanoTime();
+        Socket socket = new Socket(InetAddress.getLoopbackAddress(), withDefaults.port())) {
+      socket.setSoTimeout((int) TIMEOUT.toMillis());
+      long startNanos = System.nanoTime();
       socket.getOutputStream().write(raw(head("Content-Length: 1000") + "{"));
-      String answer = new String(socket.getInputStream().readAllBytes(), UTF_8);
-      assertThat(Duration.ofNanos(System.nanoTime() - begun))
-          .as("6 s and what a busy machine adds")
-          .isLessThan(LIMIT);
-      assertThat(answer).startsWith("HTTP/1.1 408").contains("urn:hookline:problem:slow-body");
-      Matcher waited = NOT_HERE.matcher(answer);
-      assertThat(waited.find()).as("the gateway's own limit was over: %s", answer).isTrue();
+      String response = new String(socket.getInputStream().readAllBytes(), UTF_8);
+      assertThat(Duration.ofNanos(System.nanoTime() - startNanos))
+          .as("6 s, plus a margin for a busy machine")
+          .isLessThan(TIMEOUT);
+      assertThat(response).startsWith("HTTP/1.1 408").contains("urn:hookline:problem:slow-body");
+      Matcher waited = BODY_TIMEOUT_ERROR.matcher(response);
+      assertThat(waited.find()).as("the gateway's own timeout expired: %s", response).isTrue();
       assertThat(Integer.parseInt(waited.group(1)))
-          .as("ms; the deadline is 8 s, and two are left for Kafka")
+          .as("ms; the request timeout is 8 s, of which 2 s are reserved for Kafka")
           .isBetween(1, 6000);
     }
   }
 
   @Test
-  void takesNothingForAContentLengthAlone() throws Exception {
+  void reservesNoMemoryForAContentLengthAlone() throws Exception {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), gateway.port())) {
       socket.getOutputStream().write(raw(head("Content-Length: " + 25 * MIB) + "{"));
       Admin admin = new Admin(gateway.adminPort());
       await("the request is being read")
-          .atMost(LIMIT)
+          .atMost(TIMEOUT)
           .until(() -> admin.metric("hookline_gateway_in_flight_requests", "") >= 1);
       assertThat(admin.metric("hookline_gateway_in_flight_bytes", "")).isLessThan(MIB);
     }
   }
 
   @Test
-  void answersAHeadOfTooLargeABodyBeforeItIsSent() throws Exception {
+  void rejectsAnOversizedContentLengthBeforeTheBodyIsSent() throws Exception {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), gateway.port())) {
-      socket.setSoTimeout((int) LIMIT.toMillis());
+      socket.setSoTimeout((int) TIMEOUT.toMillis());
       socket
           .getOutputStream()
           .write(raw(head("Content-Length: " + 26 * MIB, "Expect: 100-continue")));

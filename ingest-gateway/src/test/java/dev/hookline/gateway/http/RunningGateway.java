@@ -10,7 +10,7 @@ import dev.hookline.gateway.Gateway;
 import dev.hookline.gateway.testing.Configs;
 import dev.hookline.gateway.testing.EventsTopic;
 import dev.hookline.gateway.testing.ProviderClient;
-import dev.hookline.gateway.testing.ProviderClient.Answer;
+import dev.hookline.gateway.testing.ProviderClient.Response;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A gateway that publishes into a real topic, and a sender that speaks HTTP to it. */
+/** Starts a gateway that publishes to a real topic, and an HTTP client for it. */
 abstract class RunningGateway {
 
   @RegisterExtension static final DevStackExtension STACK = DevStackExtension.with(Part.KAFKA);
@@ -38,7 +38,7 @@ abstract class RunningGateway {
         Gateway.start(
             Configs.inMemory(STACK.kafka().bootstrapServers()), Clock.fixed(NOW, ZoneOffset.UTC));
     sender = new ProviderClient(gateway.port());
-    await("a first delivery to be taken")
+    await("a first delivery to be accepted")
         .atMost(Duration.ofSeconds(60))
         .until(() -> sender.github("push", "{}").send().status() == 202);
   }
@@ -50,13 +50,13 @@ abstract class RunningGateway {
     }
   }
 
-  static void assertProblem(Answer answer, int status, String cause) {
-    assertThat(answer.status()).as(answer.detail()).isEqualTo(status);
-    assertThat(answer.contentType()).isEqualTo("application/problem+json");
-    assertThat(answer.json().path("status").asInt()).isEqualTo(status);
-    assertThat(answer.json().path("type").asText()).startsWith("urn:hookline:problem:");
-    assertThat(answer.json().path("title").asText()).isNotEmpty();
-    assertThat(answer.detail()).contains(cause);
+  static void assertProblem(Response response, int status, String cause) {
+    assertThat(response.status()).as(response.detail()).isEqualTo(status);
+    assertThat(response.contentType()).isEqualTo("application/problem+json");
+    assertThat(response.json().path("status").asInt()).isEqualTo(status);
+    assertThat(response.json().path("type").asText()).startsWith("urn:hookline:problem:");
+    assertThat(response.json().path("title").asText()).isNotEmpty();
+    assertThat(response.detail()).contains(cause);
   }
 
   static byte[] raw(String text) {

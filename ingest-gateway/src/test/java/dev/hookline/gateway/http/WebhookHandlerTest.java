@@ -31,7 +31,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /**
- * What becomes of claim and answer for each outcome of publishing, the ones that Kafka rarely has.
+ * Tests the claim and the response for each publish outcome, including those that Kafka rarely
+ * gives.
  */
 class WebhookHandlerTest {
 
@@ -43,13 +44,13 @@ class WebhookHandlerTest {
 
   private final IdempotencyStore store =
       new InMemoryIdempotencyStore(Clock.systemUTC(), new ClaimTtls(LONG, LONG));
-  private final HeldPublisher publisher = new HeldPublisher();
+  private final ManualPublisher publisher = new ManualPublisher();
   private final InFlightBytes bytes = new InFlightBytes(1_000);
   private final WebhookHandler handler = handler(Optional.of("topic"));
 
   private WebhookHandler handler(Optional<String> topicId) {
     return new WebhookHandler(
-        new DeliveryCheck(
+        new DeliveryValidator(
             new Organisations(Configs.inMemory("unused:1").organisations(), new GatewayMetrics())),
         bytes,
         new Claims(store, () -> topicId),
@@ -58,14 +59,14 @@ class WebhookHandlerTest {
         new GatewayMetrics());
   }
 
-  /** Publishes nothing; the test says what the outcome is, and when. */
-  private static final class HeldPublisher implements EventPublisher {
-    private final List<CompletableFuture<PublishOutcome>> held = new ArrayList<>();
+  /** Publishes nothing. The test completes each outcome by hand. */
+  private static final class ManualPublisher implements EventPublisher {
+    private final List<CompletableFuture<PublishOutcome>> outcomes = new ArrayList<>();
 
     @Override
     public CompletableFuture<PublishOutcome> publish(WebhookRecord record, Duration timeout) {
       CompletableFuture<PublishOutcome> outcome = new CompletableFuture<>();
-      held.add(outcome);
+      outcomes.add(outcome);
       return outcome;
     }
 
@@ -94,98 +95,98 @@ class WebhookHandlerTest {
         Instant.EPOCH);
   }
 
-  private Handling handle(Duration deadline) {
+  private PendingResponse handle(Duration deadline) {
     return handler.handle(delivery(BODY, "application/json"), Deadline.in(deadline));
   }
 
-  private static Answer answer(Handling handling) {
-    return handling.answer().orTimeout(LONG.toSeconds(), TimeUnit.SECONDS).join();
+  private static WebhookResponse response(PendingResponse pending) {
+    return pending.response().orTimeout(LONG.toSeconds(), TimeUnit.SECONDS).join();
   }
 
   @Test
-  void nothingIsAnsweredBeforeKafkaHasConfirmedAndThenTheClaimIsDone() {
-    Handling handling = handle(LONG);
-    assertThat(handling.answer()).isNotDone();
+  void respondsAndCompletesTheClaimOnlyAfterKafkaHasConfirmed() {
+    PendingResponse pending = handle(LONG);
+    assertThat(pending.response()).isNotDone();
     assertThat(store.claim(KEY).join()).isInstanceOf(ClaimOutcome.InFlight.class);
-    publisher.held.get(0).complete(CONFIRMED);
-    assertThat(answer(handling).status()).isEqualTo(202);
-    assertThat(handling.bodyReleased()).isCompleted();
+    publisher.outcomes.get(0).complete(CONFIRMED);
+    assertThat(response(pending).status()).isEqualTo(202);
+    assertThat(pending.bodyReleased()).isCompleted();
     assertThat(store.claim(KEY).join())
         .isEqualTo(new ClaimOutcome.AlreadyPublished(ContentHash.of(BODY)));
   }
 
   @Test
-  void aFailureAndAnUnknownOutcomeReleaseTheClaimAndAreAnswered503() {
+  void aFailedOrUnknownOutcomeReleasesTheClaimAndReturns503() {
     for (PublishOutcome outcome :
         List.of(new PublishOutcome.Failed("no"), new PublishOutcome.Unknown("timeout"))) {
-      publisher.held.clear();
-      Handling handling = handle(LONG);
-      publisher.held.get(0).complete(outcome);
-      Answer answer = answer(handling);
-      assertThat(answer.status()).isEqualTo(503);
-      assertThat(answer.retryAfter()).isPresent();
-      assertThat(answer.fields()).containsEntry("identity", IDENTITY.toString());
+      publisher.outcomes.clear();
+      PendingResponse pending = handle(LONG);
+      publisher.outcomes.get(0).complete(outcome);
+      WebhookResponse response = response(pending);
+      assertThat(response.status()).isEqualTo(503);
+      assertThat(response.retryAfter()).isPresent();
+      assertThat(response.fields()).containsEntry("identity", IDENTITY.toString());
     }
     assertThat(store.claim(KEY).join()).isInstanceOf(ClaimOutcome.Acquired.class);
   }
 
   @Test
-  void theDeadlineAnswers503AndAConfirmationAfterItStillMakesTheClaimDone() {
-    Handling handling = handle(Duration.ofMillis(50));
-    assertThat(answer(handling).status()).isEqualTo(503);
-    assertThat(handling.bodyReleased()).as("the publisher still has it").isNotDone();
-    publisher.held.get(0).complete(CONFIRMED);
-    await("the body to be released").atMost(LONG).until(() -> handling.bodyReleased().isDone());
+  void aTimeoutReturns503AndALateConfirmationStillCompletesTheClaim() {
+    PendingResponse pending = handle(Duration.ofMillis(50));
+    assertThat(response(pending).status()).isEqualTo(503);
+    assertThat(pending.bodyReleased()).as("the publisher still has it").isNotDone();
+    publisher.outcomes.get(0).complete(CONFIRMED);
+    await("the body to be released").atMost(LONG).until(() -> pending.bodyReleased().isDone());
     assertThat(store.claim(KEY).join()).isInstanceOf(ClaimOutcome.AlreadyPublished.class);
   }
 
   @Test
-  void publishesOnceMoreWhenTheGatewayDiedBetweenClaimAndSend() {
-    store.claim(KEY).join(); // by a gateway that is no more
-    Handling handling = handle(LONG);
-    publisher.held.get(0).complete(CONFIRMED);
-    assertThat(answer(handling).status()).isEqualTo(202);
+  void publishesAgainAfterACrashBetweenClaimAndSend() {
+    store.claim(KEY).join(); // by a gateway that then crashed
+    PendingResponse pending = handle(LONG);
+    publisher.outcomes.get(0).complete(CONFIRMED);
+    assertThat(response(pending).status()).isEqualTo(202);
     assertThat(store.claim(KEY).join()).isInstanceOf(ClaimOutcome.AlreadyPublished.class);
   }
 
   @Test
-  void theFailureOfOneOfTwoAttemptsLeavesTheOthersConfirmationAlone() {
-    Handling first = handle(LONG);
-    Handling second = handle(LONG);
-    publisher.held.get(1).complete(CONFIRMED);
-    publisher.held.get(0).complete(new PublishOutcome.Failed("no"));
-    assertThat(answer(first).status()).isEqualTo(503);
-    assertThat(answer(second).status()).isEqualTo(202);
+  void aFailedAttemptDoesNotUndoAConcurrentConfirmation() {
+    PendingResponse first = handle(LONG);
+    PendingResponse second = handle(LONG);
+    publisher.outcomes.get(1).complete(CONFIRMED);
+    publisher.outcomes.get(0).complete(new PublishOutcome.Failed("no"));
+    assertThat(response(first).status()).isEqualTo(503);
+    assertThat(response(second).status()).isEqualTo(202);
     assertThat(store.claim(KEY).join()).isInstanceOf(ClaimOutcome.AlreadyPublished.class);
   }
 
   @Test
-  void theSameDeliveryOverAnotherHookWithOtherBytesIsPublished() {
+  void publishesTheSameIdentityAgainIfTheBodyDiffers() {
     handle(LONG);
-    publisher.held.get(0).complete(CONFIRMED);
-    Handling form =
+    publisher.outcomes.get(0).complete(CONFIRMED);
+    PendingResponse form =
         handler.handle(
             delivery("payload=%7B%7D".getBytes(UTF_8), "application/x-www-form-urlencoded"),
             Deadline.in(LONG));
-    publisher.held.get(1).complete(CONFIRMED);
-    assertThat(answer(form).status()).isEqualTo(202);
+    publisher.outcomes.get(1).complete(CONFIRMED);
+    assertThat(response(form).status()).isEqualTo(202);
   }
 
   @Test
   void withoutTheTopicsIdThereIsNoClaimAndTheEventIsPublished() {
-    Handling handling =
+    PendingResponse pending =
         handler(Optional.empty()).handle(delivery(BODY, "application/json"), Deadline.in(LONG));
-    publisher.held.get(0).complete(CONFIRMED);
-    assertThat(answer(handling).status()).isEqualTo(202);
+    publisher.outcomes.get(0).complete(CONFIRMED);
+    assertThat(response(pending).status()).isEqualTo(202);
     assertThat(store.claim(KEY).join()).isInstanceOf(ClaimOutcome.Acquired.class);
   }
 
   @Test
-  void aFormThatCannotBeDecodedWithinTheMemoryIsAnswered503() {
+  void returns503IfDecodingAFormExceedsTheMemoryLimit() {
     byte[] form = ("payload=%7B%7D" + "+".repeat(600)).getBytes(UTF_8);
-    Handling handling =
+    PendingResponse pending =
         handler.handle(delivery(form, "application/x-www-form-urlencoded"), Deadline.in(LONG));
-    assertThat(answer(handling).status()).isEqualTo(503);
+    assertThat(response(pending).status()).isEqualTo(503);
     assertThat(bytes.used()).isZero();
   }
 }

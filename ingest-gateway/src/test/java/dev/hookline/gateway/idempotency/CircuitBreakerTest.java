@@ -13,44 +13,44 @@ class CircuitBreakerTest {
 
   private void fail(int times) {
     for (int i = 0; i < times; i++) {
-      assertThat(breaker.allows()).isTrue();
-      breaker.failed();
+      assertThat(breaker.tryAcquire()).isTrue();
+      breaker.recordFailure();
     }
   }
 
   @Test
-  void opensAfterFailuresInARow() {
+  void opensAfterConsecutiveFailures() {
     fail(2);
-    breaker.succeeded();
+    breaker.recordSuccess();
     fail(3);
-    assertThat(breaker.allows()).isFalse();
+    assertThat(breaker.tryAcquire()).isFalse();
   }
 
   @Test
-  void letsOneCallThroughAfterThePause() {
+  void allowsOneTrialCallWhenHalfOpen() {
     fail(3);
     nanos.addAndGet(Duration.ofSeconds(1).toNanos());
-    assertThat(breaker.allows()).isTrue();
-    assertThat(breaker.allows()).isFalse();
+    assertThat(breaker.tryAcquire()).isTrue();
+    assertThat(breaker.tryAcquire()).isFalse();
   }
 
   @Test
-  void closesWhenThatCallIsAnswered() {
+  void closesIfTheTrialCallSucceeds() {
     fail(3);
     nanos.addAndGet(Duration.ofSeconds(1).toNanos());
-    assertThat(breaker.allows()).isTrue();
-    assertThat(breaker.succeeded()).isTrue();
+    assertThat(breaker.tryAcquire()).isTrue();
+    assertThat(breaker.recordSuccess()).isTrue();
     fail(2);
-    assertThat(breaker.allows()).isTrue();
+    assertThat(breaker.tryAcquire()).isTrue();
   }
 
   @Test
-  void staysOpenForAnotherPauseWhenThatCallFails() {
+  void reopensIfTheTrialCallFails() {
     fail(3);
     nanos.addAndGet(Duration.ofSeconds(1).toNanos());
     fail(1);
-    assertThat(breaker.allows()).isFalse();
+    assertThat(breaker.tryAcquire()).isFalse();
     nanos.addAndGet(Duration.ofSeconds(1).toNanos());
-    assertThat(breaker.allows()).isTrue();
+    assertThat(breaker.tryAcquire()).isTrue();
   }
 }

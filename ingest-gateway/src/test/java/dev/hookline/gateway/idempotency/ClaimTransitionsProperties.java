@@ -19,8 +19,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 
 /**
- * Any sequence of attempts at one event, with any outcome of theirs and any time between: compared
- * step by step with the two-state machine as it is written in the design.
+ * Compares the store with a model of the claim's states, for random attempts, outcomes and delays.
  */
 class ClaimTransitionsProperties {
 
@@ -58,8 +57,7 @@ class ClaimTransitionsProperties {
   }
 
   @Property(seed = "1")
-  void aKeySaysDoneOnlyAfterAConfirmationAndForAsLongAsItMay(
-      @ForAll("histories") List<Step> steps) {
+  void aClaimIsDoneOnlyAfterAConfirmationAndUntilItsTtl(@ForAll("histories") List<Step> steps) {
     TestClock clock = new TestClock();
     IdempotencyStore store = new InMemoryIdempotencyStore(clock, new ClaimTtls(PENDING, DONE));
     Model model = new Model();
@@ -93,7 +91,7 @@ class ClaimTransitionsProperties {
     }
   }
 
-  /** The design's two states, without any store. */
+  /** The reference model of the two states. */
   private static final class Model {
     private Instant doneUntil = Instant.MIN;
     private Instant pendingUntil = Instant.MIN;

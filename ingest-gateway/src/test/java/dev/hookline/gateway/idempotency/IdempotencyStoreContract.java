@@ -20,7 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What every store does, whatever it keeps its claims in. */
+/** The tests that every store must pass. */
 abstract class IdempotencyStoreContract {
 
   private static final String HASH = ContentHash.of(new byte[] {1});
@@ -69,7 +69,7 @@ abstract class IdempotencyStoreContract {
   }
 
   @Test
-  void aCompletedClaimSaysWhichBodyWasPublished() {
+  void aCompletedClaimReturnsThePublishedContentHash() {
     acquire();
     assertThat(store.complete(key, HASH).join()).isEqualTo(Transition.APPLIED);
     assertThat(store.claim(key).join()).isEqualTo(new AlreadyPublished(HASH));
@@ -82,7 +82,7 @@ abstract class IdempotencyStoreContract {
   }
 
   @Test
-  void whoeverIsConfirmedCompletesEvenWithoutTheClaim() {
+  void aConfirmedAttemptCompletesAClaimThatItDoesNotOwn() {
     acquire();
     ClaimOutcome second = store.claim(key).join();
     assertThat(second).isInstanceOf(InFlight.class);
@@ -91,60 +91,60 @@ abstract class IdempotencyStoreContract {
   }
 
   @Test
-  void aFailureAfterAnothersConfirmationLeavesDoneAlone() {
+  void aReleaseDoesNotUndoACompletedClaim() {
     Acquired mine = acquire();
     store.complete(key, HASH).join();
-    assertThat(store.release(key, mine).join()).isEqualTo(Transition.NOT_OURS);
+    assertThat(store.release(key, mine).join()).isEqualTo(Transition.NOT_OWNER);
     assertThat(store.claim(key).join()).isEqualTo(new AlreadyPublished(HASH));
   }
 
   @Test
-  void aLateReleaseLeavesTheNextOwnersClaimAlone() {
+  void aLateReleaseKeepsTheNextOwnersClaim() {
     Acquired first = acquire();
     store.release(key, first).join();
     acquire();
-    assertThat(store.release(key, first).join()).isEqualTo(Transition.NOT_OURS);
+    assertThat(store.release(key, first).join()).isEqualTo(Transition.NOT_OWNER);
     assertThat(store.claim(key).join()).isInstanceOf(InFlight.class);
   }
 
   @Test
-  void aPendingClaimEndsByItself() {
+  void aPendingClaimExpires() {
     IdempotencyStore shortPending = opened(new ClaimTtls(SHORT, LONG));
     assertThat(shortPending.claim(key).join()).isInstanceOf(Acquired.class);
-    await("the pending claim to end")
+    await("the pending claim to expire")
         .atMost(LONG)
         .until(() -> shortPending.claim(key).join() instanceof Acquired);
   }
 
   @Test
-  void aDoneClaimEndsByItself() {
+  void aDoneClaimExpires() {
     IdempotencyStore shortDone = opened(new ClaimTtls(LONG, SHORT));
     shortDone.complete(key, HASH).join();
-    await("the done claim to end")
+    await("the done claim to expire")
         .atMost(LONG)
         .until(() -> shortDone.claim(key).join() instanceof Acquired);
   }
 
   @Test
-  void completingOutlivesThePendingLife() {
+  void aCompletedClaimOutlivesThePendingTtl() {
     IdempotencyStore shortPending = opened(new ClaimTtls(SHORT, LONG));
     shortPending.claim(key).join();
     shortPending.complete(key, HASH).join();
-    await("twice the pending life")
+    await("twice the pending TTL")
         .atMost(LONG)
         .pollDelay(SHORT.multipliedBy(2))
         .until(() -> shortPending.claim(key).join().equals(new AlreadyPublished(HASH)));
   }
 
   @Test
-  void anotherTopicOfTheSameNameForgetsWhatWasDone() {
+  void claimsAreScopedToTheTopicId() {
     store.complete(key, HASH).join();
     assertThat(store.claim(new ClaimKey("topic-b", key.identity())).join())
         .isInstanceOf(Acquired.class);
   }
 
   @Test
-  void ofManyAtOnceExactlyOneAcquires() throws Exception {
+  void exactlyOneConcurrentAttemptAcquiresTheClaim() throws Exception {
     int attempts = 32;
     CountDownLatch start = new CountDownLatch(1);
     ExecutorService threads = Executors.newFixedThreadPool(8);

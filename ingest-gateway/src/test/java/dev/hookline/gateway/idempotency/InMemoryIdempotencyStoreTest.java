@@ -15,7 +15,7 @@ class InMemoryIdempotencyStoreTest extends IdempotencyStoreContract {
   }
 
   @Test
-  void forgetsTheOldestWhenItIsFull() {
+  void evictsTheOldestClaimWhenFull() {
     try (var store = new InMemoryIdempotencyStore(Clock.systemUTC(), ClaimTtls.DEFAULT, 2)) {
       for (String id : new String[] {"1", "2", "3"}) {
         store.complete(key(id), ContentHash.of(new byte[0])).join();

@@ -13,19 +13,19 @@ import redis.clients.jedis.RedisCredentials;
 
 class RedisClientConfigTest {
 
-  private static final Duration BUDGET = Duration.ofMillis(100);
+  private static final Duration TIMEOUT = Duration.ofMillis(100);
 
   private static JedisClientConfig of(String url, String user, String password) {
     return RedisIdempotencyStore.clientConfig(
         new GatewayConfig.Redis(
             URI.create(url),
-            BUDGET,
+            TIMEOUT,
             Optional.ofNullable(user),
             Optional.ofNullable(password).map(Secret::new)));
   }
 
   @Test
-  void theUrlSaysWhetherTheConnectionIsEncrypted() {
+  void theUrlSelectsTlsAndTheDatabase() {
     JedisClientConfig config = of("rediss://r:6380/2", null, null);
     assertThat(config.isSsl()).isTrue();
     assertThat(config.getDatabase()).isEqualTo(2);

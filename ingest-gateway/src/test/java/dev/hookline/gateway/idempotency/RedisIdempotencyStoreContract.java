@@ -20,24 +20,26 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.RedisClient;
 
-/** What the store does on a Redis, whether that is a process or a container. */
+/** Tests the store against Redis, as a process or a container. */
 abstract class RedisIdempotencyStoreContract extends IdempotencyStoreContract {
 
-  private static final Duration LIMIT = Duration.ofMinutes(3);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   /** The Redis, whose endpoint is a redis:// URL. */
   protected abstract Server redis();
 
   @Override
   protected IdempotencyStore open(ClaimTtls ttls) {
-    // The contract is about states, not about time: the machine may be busy.
+    // These tests check states, not latency, and the machine may be busy.
     RedisIdempotencyStore store = store(ttls, Duration.ofMinutes(1));
     warmUp(store);
     return store;
   }
 
   protected static void warmUp(RedisIdempotencyStore store) {
-    await("an answer from Redis").atMost(LIMIT).until(() -> store.warmUp(Duration.ofSeconds(20)));
+    await("a response from Redis")
+        .atMost(TIMEOUT)
+        .until(() -> store.warmUp(Duration.ofSeconds(20)));
   }
 
   protected final RedisIdempotencyStore store(ClaimTtls ttls, Duration timeout) {
@@ -54,7 +56,7 @@ abstract class RedisIdempotencyStoreContract extends IdempotencyStoreContract {
   @Test
   void twoGatewaysShareTheirClaims() {
     ClaimKey key = key();
-    ClaimTtls ttls = new ClaimTtls(LIMIT, LIMIT);
+    ClaimTtls ttls = new ClaimTtls(TIMEOUT, TIMEOUT);
     try (IdempotencyStore one = open(ttls);
         IdempotencyStore two = open(ttls)) {
       assertThat(one.claim(key).join()).isInstanceOf(Acquired.class);
@@ -63,7 +65,7 @@ abstract class RedisIdempotencyStoreContract extends IdempotencyStoreContract {
   }
 
   @Test
-  void aFrozenRedisCostsARequestItsBudgetAndSoonNothing() {
+  void aPausedRedisTimesOutAndOpensTheCircuitBreaker() {
     try (RedisIdempotencyStore store = store(ClaimTtls.DEFAULT, Duration.ofMillis(100))) {
       warmUp(store);
       redis().pause();
@@ -80,13 +82,13 @@ abstract class RedisIdempotencyStoreContract extends IdempotencyStoreContract {
         redis().resume();
       }
       await("claims to work again")
-          .atMost(LIMIT)
+          .atMost(TIMEOUT)
           .until(() -> store.claim(key()).join() instanceof Acquired);
     }
   }
 
   @Test
-  void eachCommandOfABatchGetsItsOwnReplyAlsoIfRedisRefusesOne() {
+  void eachCommandOfABatchGetsItsOwnReplyEvenIfOneFails() {
     List<ClaimKey> keys = Stream.generate(() -> key()).limit(700).toList();
     try (IdempotencyStore store = open(ClaimTtls.DEFAULT);
         RedisClient other = RedisClient.create(redis().endpoint())) {
@@ -94,9 +96,9 @@ abstract class RedisIdempotencyStoreContract extends IdempotencyStoreContract {
           .map(key -> store.complete(key, hashOf(key)))
           .toList()
           .forEach(CompletableFuture::join);
-      ClaimKey refused = keys.get(300);
-      other.del(refused.toString());
-      other.lpush(refused.toString(), "not a string");
+      ClaimKey wrongType = keys.get(300);
+      other.del(wrongType.toString());
+      other.lpush(wrongType.toString(), "not a string");
 
       List<CompletableFuture<ClaimOutcome>> claims = keys.stream().map(store::claim).toList();
 
@@ -104,7 +106,7 @@ abstract class RedisIdempotencyStoreContract extends IdempotencyStoreContract {
         assertThat(claims.get(i).join())
             .isEqualTo(
                 i == 300
-                    ? new Unavailable("no answer from Redis")
+                    ? new Unavailable("Redis is unavailable")
                     : new ClaimOutcome.AlreadyPublished(hashOf(keys.get(i))));
       }
     }

@@ -25,7 +25,7 @@ class RedisIdempotencyStoreTest extends RedisIdempotencyStoreContract {
   }
 
   @Test
-  void aKilledRedisIsUnavailableAndUsedAgainAfterItsReturn() {
+  void reconnectsAfterRedisRestarts() {
     try (RedisIdempotencyStore store = store(ClaimTtls.DEFAULT, Duration.ofMillis(500))) {
       warmUp(store);
       STACK.redis().kill();

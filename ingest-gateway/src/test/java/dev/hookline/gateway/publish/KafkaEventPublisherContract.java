@@ -27,13 +27,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What the publisher does on a broker, whether that is a process or a container. */
+/** Tests the publisher against a broker, as a process or a container. */
 abstract class KafkaEventPublisherContract {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(90);
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
-  /** Of a producer whose timeouts are not what a test is about: the machine may be busy. */
-  private static final Duration LONG_DEADLINE = Duration.ofSeconds(80);
+  /** For tests that do not check timeouts, because the machine may be busy. */
+  private static final Duration LONG_REQUEST_TIMEOUT = Duration.ofSeconds(80);
 
   /** The broker, whose endpoint is a host and a port. */
   protected abstract Server kafka();
@@ -44,7 +44,7 @@ abstract class KafkaEventPublisherContract {
   @BeforeEach
   void open() {
     topic = new EventsTopic(kafka().endpoint()).create();
-    publisher = publisher(kafka().endpoint(), LONG_DEADLINE);
+    publisher = publisher(kafka().endpoint(), LONG_REQUEST_TIMEOUT);
     awaitConfirmed(publisher);
   }
 
@@ -53,8 +53,7 @@ abstract class KafkaEventPublisherContract {
     await("the broker to confirm a record")
         .atMost(Duration.ofMinutes(3))
         .until(
-            () ->
-                outcome(publisher.publish(record(new byte[] {3}), PATIENCE)) instanceof Confirmed);
+            () -> outcome(publisher.publish(record(new byte[] {3}), TIMEOUT)) instanceof Confirmed);
   }
 
   @AfterEach
@@ -88,7 +87,7 @@ abstract class KafkaEventPublisherContract {
   @Test
   void aConfirmedRecordIsInTheTopicByteForByteWithItsHeaders() {
     WebhookRecord record = record("{\"a\":\"Größe\"}".getBytes(UTF_8));
-    assertThat(outcome(publisher.publish(record, PATIENCE))).isInstanceOf(Confirmed.class);
+    assertThat(outcome(publisher.publish(record, TIMEOUT))).isInstanceOf(Confirmed.class);
     assertThat(topic.records(record.identity().toString())).containsExactly(record);
   }
 
@@ -97,80 +96,82 @@ abstract class KafkaEventPublisherContract {
     byte[] noise = new byte[Topics.MAX_BODY_BYTES];
     new Random(7).nextBytes(noise);
     WebhookRecord record = record(noise);
-    assertThat(outcome(publisher.publish(record, PATIENCE))).isInstanceOf(Confirmed.class);
+    assertThat(outcome(publisher.publish(record, TIMEOUT))).isInstanceOf(Confirmed.class);
     assertThat(topic.records(record.identity().toString())).containsExactly(record);
   }
 
   @Test
   void aRecordTooLargeForTheProducerIsAFailure() {
     WebhookRecord record = record(new byte[Topics.MAX_RECORD_BYTES]);
-    assertThat(outcome(publisher.publish(record, PATIENCE))).isInstanceOf(Failed.class);
+    assertThat(outcome(publisher.publish(record, TIMEOUT))).isInstanceOf(Failed.class);
   }
 
   @Test
-  void withoutABrokerNothingIsTakenSoItIsAFailure() {
-    KafkaEventPublisher lost = publisher("127.0.0.1:1", Duration.ofSeconds(4));
+  void publishingFailsWithoutABroker() {
+    KafkaEventPublisher disconnected = publisher("127.0.0.1:1", Duration.ofSeconds(4));
     try {
       long start = System.nanoTime();
-      assertThat(outcome(lost.publish(record(new byte[] {1}), PATIENCE)))
+      assertThat(outcome(disconnected.publish(record(new byte[] {1}), TIMEOUT)))
           .isInstanceOf(Failed.class);
       assertThat(Duration.ofNanos(System.nanoTime() - start))
-          .as("it ends by the producer's wait for a broker, and not by the request's")
-          .isLessThan(PATIENCE);
+          .as("max.block.ms expires before the request's timeout")
+          .isLessThan(TIMEOUT);
     } finally {
-      lost.close(Duration.ofSeconds(1));
+      disconnected.close(Duration.ofSeconds(1));
     }
   }
 
   @Test
-  void aRecordWhoseTimeIsOverBeforeItsTurnIsNotSent() {
+  void aRecordThatTimesOutInTheQueueIsNotSent() {
     WebhookRecord record = record(new byte[] {1});
     assertThat(outcome(publisher.publish(record, Duration.ZERO))).isInstanceOf(Failed.class);
     assertThat(topic.records(record.identity().toString())).isEmpty();
   }
 
   @Test
-  void aFrozenBrokerGivesAnUnknownOutcomeWithoutHoldingTheCaller() {
-    KafkaEventPublisher impatient = publisher(kafka().endpoint(), Duration.ofSeconds(4));
+  void aPausedBrokerGivesAnUnknownOutcomeWithoutBlockingTheCaller() {
+    KafkaEventPublisher shortTimeout = publisher(kafka().endpoint(), Duration.ofSeconds(4));
     try {
-      awaitConfirmed(impatient);
+      awaitConfirmed(shortTimeout);
       kafka().pause();
       try {
         CompletableFuture<PublishOutcome> published =
-            impatient.publish(record(new byte[] {2}), PATIENCE);
-        assertThat(published).as("the caller went on before the end").isNotDone();
+            shortTimeout.publish(record(new byte[] {2}), TIMEOUT);
+        assertThat(published).as("publish does not block").isNotDone();
         assertThat(outcome(published)).isInstanceOf(Unknown.class);
       } finally {
         kafka().resume();
       }
-      awaitConfirmed(impatient);
+      awaitConfirmed(shortTimeout);
     } finally {
-      impatient.close(Duration.ofSeconds(1));
+      shortTimeout.close(Duration.ofSeconds(1));
     }
   }
 
   /**
-   * A broker that is frozen from then on tells nobody where the topic is, so a producer that was
-   * not warm takes nothing. What the warm one has taken ends as Kafka has it, at the latest when
-   * the broker goes on: a producer that has no id yet waits for one, whatever its delivery timeout.
+   * A paused broker returns no metadata, so a cold producer accepts no record. The warm producer
+   * accepts it, and may report the outcome only after the broker resumes: without a producer id it
+   * ignores its delivery timeout.
    */
   @Test
-  void aProducerThatIsWarmKnowsTheTopicBeforeItsFirstRecord() {
+  void warmUpFetchesTheMetadataBeforeTheFirstRecord() {
     KafkaEventPublisher warm = publisher(kafka().endpoint(), Duration.ofSeconds(4));
     KafkaEventPublisher cold = publisher(kafka().endpoint(), Duration.ofSeconds(4));
     try {
-      assertThat(warm.warmUp(PATIENCE)).isTrue();
+      assertThat(warm.warmUp(TIMEOUT)).isTrue();
       CompletableFuture<PublishOutcome> published;
       kafka().pause();
       try {
-        published = warm.publish(record(new byte[] {1}), PATIENCE);
-        assertThat(outcome(cold.publish(record(new byte[] {1}), PATIENCE)))
-            .as("not taken by a producer that was not warm, asked later")
+        published = warm.publish(record(new byte[] {1}), TIMEOUT);
+        assertThat(outcome(cold.publish(record(new byte[] {1}), TIMEOUT)))
+            .as("a cold producer does not accept the record")
             .isInstanceOf(Failed.class);
       } finally {
         kafka().resume();
       }
-      assertThat(outcome(published)).as("it was taken").isNotInstanceOf(Failed.class);
+      assertThat(outcome(published))
+          .as("the warm producer accepted the record")
+          .isNotInstanceOf(Failed.class);
     } finally {
       warm.close(Duration.ofSeconds(1));
       cold.close(Duration.ofSeconds(1));
@@ -178,33 +179,33 @@ abstract class KafkaEventPublisherContract {
   }
 
   @Test
-  void withoutABrokerWarmingUpEnds() {
-    KafkaEventPublisher lost = publisher("127.0.0.1:1", Duration.ofSeconds(4));
+  void warmUpTimesOutWithoutABroker() {
+    KafkaEventPublisher disconnected = publisher("127.0.0.1:1", Duration.ofSeconds(4));
     try {
-      assertThat(lost.warmUp(Duration.ofMillis(200))).isFalse();
+      assertThat(disconnected.warmUp(Duration.ofMillis(200))).isFalse();
     } finally {
-      lost.close(Duration.ofSeconds(1));
+      disconnected.close(Duration.ofSeconds(1));
     }
   }
 
   @Test
-  void aTopicThatIsMissingIsReportedAndARecreatedOneHasAnotherId() {
-    try (TopicMonitor watch =
+  void reportsAMissingTopicAndTheNewIdOfARecreatedOne() {
+    try (TopicMonitor monitor =
         new TopicMonitor(
             Settings.of(
                 GatewayConfig.Kafka.class, Map.of("bootstrapServers", kafka().endpoint())))) {
-      watch.awaitFirst(Duration.ofSeconds(20));
-      await("the topic's id").atMost(PATIENCE).until(() -> watch.topicId().isPresent());
-      String before = watch.topicId().orElseThrow();
+      monitor.awaitFirstCheck(Duration.ofSeconds(20));
+      await("the topic's id").atMost(TIMEOUT).until(() -> monitor.topicId().isPresent());
+      String before = monitor.topicId().orElseThrow();
       topic.delete();
       await("the loss to be seen")
-          .atMost(PATIENCE)
-          .until(() -> watch.error().orElse("").contains("hookline migrate"));
-      assertThat(watch.topicId()).isEmpty();
+          .atMost(TIMEOUT)
+          .until(() -> monitor.error().orElse("").contains("hookline migrate"));
+      assertThat(monitor.topicId()).isEmpty();
       topic.create();
-      await("the new topic to be seen").atMost(PATIENCE).until(() -> watch.topicId().isPresent());
-      assertThat(watch.topicId().orElseThrow()).isNotEqualTo(before);
-      assertThat(watch.error()).isEmpty();
+      await("the new topic to be seen").atMost(TIMEOUT).until(() -> monitor.topicId().isPresent());
+      assertThat(monitor.topicId().orElseThrow()).isNotEqualTo(before);
+      assertThat(monitor.error()).isEmpty();
     }
   }
 }

@@ -13,12 +13,12 @@ import org.junit.jupiter.api.io.TempDir;
 
 class KafkaSettingsTest {
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private GatewayConfig.Kafka kafka() throws Exception {
     Path file =
         Files.writeString(
-            folder.resolve("client.properties"),
+            directory.resolve("client.properties"),
             "security.protocol=SASL_SSL\nsasl.mechanism=PLAIN\nssl.truststore.location=/t.p12\n");
     return Settings.of(
         GatewayConfig.Kafka.class,
@@ -26,7 +26,7 @@ class KafkaSettingsTest {
   }
 
   @Test
-  void bothClientsAreLetInTheSameWay() throws Exception {
+  void bothClientsUseTheSameSecurityProperties() throws Exception {
     GatewayConfig.Kafka kafka = kafka();
     Map<String, Object> producer =
         KafkaEventPublisher.settings(kafka, PublishTimeouts.within(Duration.ofSeconds(8)));
@@ -36,7 +36,7 @@ class KafkaSettingsTest {
   }
 
   @Test
-  void whatTheGuaranteesRestOnStays() throws Exception {
+  void keepsThePropertiesThatTheGuaranteesNeed() throws Exception {
     assertThat(KafkaEventPublisher.settings(kafka(), PublishTimeouts.within(Duration.ofSeconds(8))))
         .containsEntry("acks", "all")
         .containsEntry("enable.idempotence", true)

@@ -25,7 +25,7 @@ class OutboxFallbackPublisherTest {
   @RegisterExtension
   static final DevStackExtension STACK = DevStackExtension.with(Part.KAFKA, Part.POSTGRES);
 
-  private static final Duration LIMIT = Duration.ofMinutes(3);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   private final OutboxConfig outbox = OutboxConfig.at(STACK.postgres().endpoint());
   private Admin admin;
@@ -82,18 +82,18 @@ class OutboxFallbackPublisherTest {
   }
 
   private Gateway start(String kafka, Duration deadline) throws StartException {
-    GatewayConfig usual = Configs.inMemory(kafka);
+    GatewayConfig defaults = Configs.inMemory(kafka);
     Gateway gateway =
         Gateway.start(
             new GatewayConfig(
-                usual.listen(),
-                usual.admin(),
+                defaults.listen(),
+                defaults.admin(),
                 GatewayConfig.Durability.KAFKA_OR_OUTBOX,
                 outbox,
-                usual.kafka(),
-                usual.redis(),
-                new GatewayConfig.Limits(usual.limits().maxInFlightBytes(), 10, deadline),
-                usual.organisations()),
+                defaults.kafka(),
+                defaults.redis(),
+                new GatewayConfig.Limits(defaults.limits().maxInFlightBytes(), 10, deadline),
+                defaults.organisations()),
             Clock.systemUTC());
     admin = new Admin(gateway.adminPort());
     return gateway;
@@ -101,14 +101,14 @@ class OutboxFallbackPublisherTest {
 
   private void awaitReachable(String store, int value) {
     await(store + " reachable = " + value)
-        .atMost(LIMIT)
+        .atMost(TIMEOUT)
         .until(() -> admin.metric("hookline_gateway_reachable", store) == value);
   }
 
   private static String accepted(ProviderClient sender, String body) {
-    ProviderClient.Answer answer = sender.github("push", body).send();
-    assertThat(answer.status()).as(answer.detail()).isEqualTo(202);
-    return answer.identity();
+    ProviderClient.Response response = sender.github("push", body).send();
+    assertThat(response.status()).as(response.detail()).isEqualTo(202);
+    return response.identity();
   }
 
   private List<Integer> stored(String identity) {

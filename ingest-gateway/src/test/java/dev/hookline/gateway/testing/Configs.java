@@ -17,27 +17,30 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Configurations for gateways in this JVM. Their deadline is longer than a file may set: whether a
- * delivery is taken within the usual one is a matter of the machine, which may stop for 30 s.
+ * Settings for gateways in this JVM. Their request timeout exceeds the maximum for a file, because
+ * a busy machine can stall for 30 s.
  */
 public final class Configs {
 
-  /** What organisation {@code acme} signs with, for both sources. */
+  /** The secret of organisation {@code acme}, for both sources. */
   public static final Secret SECRET = new Secret("test-secret-Ü");
 
-  /** Its second one, for GitHub. */
+  /** A second secret of {@code acme}, for GitHub. */
   public static final Secret NEXT_SECRET = new Secret("next-secret");
 
   private Configs() {}
 
-  /** Free ports, organisation acme, memory instead of Redis. */
+  /** Returns settings with free ports and in-memory claims. */
   public static GatewayConfig inMemory(String kafka) {
     return config(kafka, Optional.empty());
   }
 
-  /** The same with Redis, whose timeout is generous: the machine is shared. */
+  /**
+   * Returns settings with Redis and a long timeout, so that a slow reply does not count as an
+   * outage.
+   */
   public static GatewayConfig withRedis(String kafka, String redis) {
-    // Patient: an answer that comes late on a busy machine would be taken for a Redis that is away.
+
     return config(
         kafka,
         Optional.of(
@@ -45,8 +48,8 @@ public final class Configs {
                 URI.create(redis), Duration.ofSeconds(35), Optional.empty(), Optional.empty())));
   }
 
-  /** Another configuration with the deadline that a gateway has unless it is told. */
-  public static GatewayConfig withUsualDeadline(GatewayConfig config) {
+  /** Returns a copy with the default limits. */
+  public static GatewayConfig withDefaultLimits(GatewayConfig config) {
     return new GatewayConfig(
         config.listen(),
         config.admin(),

@@ -25,12 +25,13 @@ import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /**
- * The topic that gateways publish to: created, recreated, and read from when this object was made.
+ * Creates, deletes and reads the gateway's topic. Reads only records that are newer than this
+ * object.
  */
 public final class EventsTopic {
 
-  /** Above any pause of a slow machine. */
-  private static final Duration LIMIT = Duration.ofMinutes(2);
+  /** Longer than any stall of a slow machine. */
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   private final String bootstrapServers;
   private final long since = System.currentTimeMillis();
@@ -39,13 +40,13 @@ public final class EventsTopic {
     this.bootstrapServers = bootstrapServers;
   }
 
-  /** Makes the topic unless it is there. */
+  /** Creates the topic if it does not exist. */
   public EventsTopic create() {
     try (Admin admin = admin()) {
       NewTopic topic =
           new NewTopic(Topics.WEBHOOK_EVENTS, Optional.of(3), Optional.empty())
               .configs(Map.of("max.message.bytes", Integer.toString(Topics.MAX_RECORD_BYTES)));
-      admin.createTopics(List.of(topic)).all().get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+      admin.createTopics(List.of(topic)).all().get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     } catch (ExecutionException e) {
       if (!(e.getCause() instanceof TopicExistsException)) {
         throw new AssertionError(e);
@@ -62,7 +63,7 @@ public final class EventsTopic {
       admin
           .deleteTopics(List.of(Topics.WEBHOOK_EVENTS))
           .all()
-          .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+          .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     } catch (InterruptedException | ExecutionException | java.util.concurrent.TimeoutException e) {
       throw new AssertionError(e);
     }
@@ -74,9 +75,9 @@ public final class EventsTopic {
             "bootstrap.servers",
             bootstrapServers,
             "request.timeout.ms",
-            (int) LIMIT.toMillis(),
+            (int) TIMEOUT.toMillis(),
             "default.api.timeout.ms",
-            (int) LIMIT.toMillis()));
+            (int) TIMEOUT.toMillis()));
   }
 
   /** The records of one identity, in order. */

@@ -25,9 +25,13 @@ public final class GatewayUnderTest implements AutoCloseable {
     this.process = process;
   }
 
-  /** Starts one; it may end at once. */
+  /** Starts the process, which may exit at once. */
   public static GatewayUnderTest launch(
-      Path folder, String name, List<String> jvm, List<String> arguments, Map<String, String> env) {
+      Path directory,
+      String name,
+      List<String> jvm,
+      List<String> arguments,
+      Map<String, String> env) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(jvm);
@@ -37,7 +41,7 @@ public final class GatewayUnderTest implements AutoCloseable {
     return new GatewayUnderTest(
         ChildProcess.builder(name, command)
             .workingDirectory(Path.of(System.getProperty("hookline.root")))
-            .log(folder.resolve(name + ".log"))
+            .log(directory.resolve(name + ".log"))
             .environment(env)
             .start());
   }

@@ -24,24 +24,23 @@ public final class ProviderClient {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** Above any pause of a slow machine. */
-  private static final Duration LIMIT = Duration.ofMinutes(2);
+  /** Longer than any stall of a slow machine. */
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   private final HttpClient http =
-      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(LIMIT).build();
+      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(TIMEOUT).build();
   private final String base;
 
-  /** A sender to a gateway on loopback. */
+  /** Creates a client for a gateway on loopback. */
   public ProviderClient(int port) {
     this.base = "http://127.0.0.1:" + port;
   }
 
-  /** A signed GitHub delivery of JSON with a GUID of its own; to be varied before it is sent. */
+  /** Builds a signed GitHub delivery with a random GUID. */
   public Request github(String event, String body) {
     return github(event, body.getBytes(UTF_8));
   }
 
-  /** The same of bytes. */
   public Request github(String event, byte[] body) {
     return new Request("/webhooks/github/acme", body)
         .header("X-GitHub-Event", event)
@@ -51,7 +50,7 @@ public final class ProviderClient {
         .signed("X-Hub-Signature-256", Configs.SECRET);
   }
 
-  /** A signed Jira Cloud delivery with an identifier of its own. */
+  /** Builds a signed Jira Cloud delivery with a random identifier. */
   public Request jira(String body) {
     byte[] bytes = body.getBytes(UTF_8);
     return new Request("/webhooks/jira/acme", bytes)
@@ -102,11 +101,11 @@ public final class ProviderClient {
       return headers.get(name);
     }
 
-    public Answer send() {
-      return sendAsync().orTimeout(LIMIT.toSeconds(), TimeUnit.SECONDS).join();
+    public Response send() {
+      return sendAsync().orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
     }
 
-    /** Streams: the client would copy an array as a whole. */
+    /** Streams the body, because the client would copy a whole array. */
     private HttpRequest.BodyPublisher publisher() {
       if (body.length == 0) {
         return HttpRequest.BodyPublishers.noBody();
@@ -116,20 +115,20 @@ public final class ProviderClient {
       return chunked ? stream : HttpRequest.BodyPublishers.fromPublisher(stream, body.length);
     }
 
-    public CompletableFuture<Answer> sendAsync() {
+    public CompletableFuture<Response> sendAsync() {
       HttpRequest.Builder request =
-          HttpRequest.newBuilder(URI.create(base + path)).timeout(LIMIT).POST(publisher());
+          HttpRequest.newBuilder(URI.create(base + path)).timeout(TIMEOUT).POST(publisher());
       headers.forEach(request::header);
       return http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString())
-          .thenApply(Answer::of);
+          .thenApply(Response::of);
     }
   }
 
-  /** What came back; every answer is JSON. */
-  public record Answer(int status, String contentType, String retryAfter, JsonNode json) {
-    static Answer of(HttpResponse<String> response) {
+  /** The gateway's response, which is always JSON. */
+  public record Response(int status, String contentType, String retryAfter, JsonNode json) {
+    static Response of(HttpResponse<String> response) {
       try {
-        return new Answer(
+        return new Response(
             response.statusCode(),
             response.headers().firstValue("Content-Type").orElse(""),
             response.headers().firstValue("Retry-After").orElse(""),

@@ -1,2 +1,2 @@
-/** What the gateway's tests share: a sender, a topic's reader, a gateway in this JVM or outside. */
+/** Test helpers: an HTTP client, a topic reader, settings and a gateway process. */
 package dev.hookline.gateway.testing;

@@ -6,7 +6,7 @@ import dev.hookline.provider.json.Fields;
 import java.util.List;
 import java.util.Locale;
 
-/** GitHub's account objects: id, login, type. */
+/** Reads GitHub's account objects: id, login and type. */
 final class GitHubAccounts {
 
   private static final String BOT_SUFFIX = "[bot]";
@@ -18,15 +18,15 @@ final class GitHubAccounts {
 
   private GitHubAccounts() {}
 
-  /** The paths of an account object. */
+  /** Returns the fields to read from an account object. */
   static List<String> paths(String account) {
     return List.of(account, account + ".id", account + ".login", account + ".type");
   }
 
   /**
-   * The account at a path. A name that merely contains "bot" is no bot (abbott, robotics).
+   * Reads the account at a path. A login that only contains "bot", such as abbott, is not a bot.
    *
-   * @return {@link Actor#NONE} when the body does not name one
+   * @return {@link Actor#NONE} if the body has no account there
    */
   static Actor read(Fields fields, String account) {
     return switch (fields.kind(account)) {

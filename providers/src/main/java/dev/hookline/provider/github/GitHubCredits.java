@@ -15,10 +15,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What GitHub's events count for, and for whom: docs/hourly-metrics.md. */
+/** Computes the metric counts of GitHub events, as defined in docs/hourly-metrics.md. */
 final class GitHubCredits {
 
-  /** Means something only when the action is closed; reviews carry a pull request without it. */
+  /** Valid only if the action is closed. The pull request in a review event lacks this field. */
   static final String MERGED = "pull_request.merged";
 
   private static final String AUTHOR = "pull_request.user";
@@ -30,7 +30,7 @@ final class GitHubCredits {
 
   private GitHubCredits() {}
 
-  /** The paths that a type's counts are read from. */
+  /** Returns the fields that the counts of an event type need. */
   static List<String> paths(String eventType) {
     List<String> paths = new ArrayList<>();
     switch (eventType) {
@@ -50,17 +50,19 @@ final class GitHubCredits {
     return paths;
   }
 
-  /** The counts of an event, all of them at the event's own time. */
+  /** Returns the counts of an event. They all apply at the event time. */
   static Credit read(String eventType, String action, Actor sender, Fields fields) {
     return switch (eventType + "/" + action) {
-      case "pull_request/opened" -> one(author(fields), Metric.PR_OPENED);
+      case "pull_request/opened" -> countOne(author(fields), Metric.PR_OPENED);
       case "pull_request/closed" ->
-          one(author(fields), fields.isTrue(MERGED) ? Metric.PR_MERGED : Metric.PR_CLOSED_UNMERGED);
+          countOne(
+              author(fields), fields.isTrue(MERGED) ? Metric.PR_MERGED : Metric.PR_CLOSED_UNMERGED);
       case "pull_request_review/submitted" -> review(fields);
       case "pull_request_review_comment/created" ->
-          one(GitHubAccounts.read(fields, COMMENTER), Metric.REVIEW_COMMENTS);
-      case "issues/opened" -> one(GitHubAccounts.read(fields, REPORTER), Metric.ISSUES_CREATED);
-      case "issues/closed" -> one(sender, Metric.ISSUES_RESOLVED);
+          countOne(GitHubAccounts.read(fields, COMMENTER), Metric.REVIEW_COMMENTS);
+      case "issues/opened" ->
+          countOne(GitHubAccounts.read(fields, REPORTER), Metric.ISSUES_CREATED);
+      case "issues/closed" -> countOne(sender, Metric.ISSUES_RESOLVED);
       default -> Credit.NOTHING;
     };
   }
@@ -94,7 +96,7 @@ final class GitHubCredits {
     return GitHubAccounts.read(fields, AUTHOR);
   }
 
-  private static Credit one(Actor who, Metric metric) {
-    return Credits.to(who, Map.of(metric, 1L));
+  private static Credit countOne(Actor actor, Metric metric) {
+    return Credits.to(actor, Map.of(metric, 1L));
   }
 }

@@ -7,7 +7,9 @@ import dev.hookline.provider.json.Fields;
 import dev.hookline.provider.json.JsonValue;
 import java.util.List;
 
-/** What GitHub's events are about, by numeric id: names and numbers move, ids do not. */
+/**
+ * Finds the entities of GitHub events. It uses numeric ids, because names and numbers can change.
+ */
 public final class GitHubEntities {
 
   /** Present in an {@code issue_comment} only when the "issue" is a pull request. */
@@ -15,7 +17,7 @@ public final class GitHubEntities {
 
   static final String RUN_ATTEMPT = "workflow_run.run_attempt";
 
-  /** The table. A type without a line is about nothing that has a numeric id. */
+  /** The rules. Event types without a rule have no entity with a numeric id. */
   public static final EntityTable TABLE =
       new EntityTable(
           List.of(
@@ -70,23 +72,17 @@ public final class GitHubEntities {
 
   private GitHubEntities() {}
 
-  /**
-   * What an event is about.
-   *
-   * @param eventType known or not
-   * @param fields what was read of the body
-   * @return kind, colon, id; empty when there is none
-   */
+  /** Returns the entity id as {@code kind:id}; empty if there is none. */
   static String read(String eventType, Fields fields) {
     String entity = TABLE.read(eventType, fields);
     if (eventType.equals("issue_comment")
         && fields.kind(PULL_REQUEST_OF_ISSUE) == JsonValue.Kind.OBJECT
         && !entity.isEmpty()) {
-      // The body has the pull request's id as an issue only, which is another number.
+      // The body has only the pull request's issue id, which differs from its pull request id.
       return "pull_request_" + entity;
     }
     if (entity.startsWith("workflow_run:")) {
-      // A re-run keeps the run's id; only with the attempt is it one run.
+      // A re-run keeps the run's id, so the attempt is part of the entity id.
       return entity + "/" + fields.number(RUN_ATTEMPT).orElse(1);
     }
     return entity;

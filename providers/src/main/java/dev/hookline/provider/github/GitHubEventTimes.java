@@ -8,16 +8,16 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 
 /**
- * Where GitHub's events say when they happened. The types that are counted name one field only, so
- * that a count never moves to another hour because a field was missing; the others name the nearest
- * time that their body holds. A type without a line has no time of its own.
+ * The event time fields of GitHub events. Types that count for a metric have exactly one field, so
+ * a missing field never moves a count to another hour. Other types use the closest time in their
+ * body. Types without a rule have no payload time.
  */
 public final class GitHubEventTimes {
 
   /** The condition of a {@code pull_request} that was closed by a merge. */
   static final String CLOSED_MERGED = "closed, merged";
 
-  /** The table; an integer in place of a time counts seconds, as GitHub's do in {@code push}. */
+  /** The rules. Numeric timestamps are in seconds, as in {@code push}. */
   public static final EventTimeTable TABLE =
       new EventTimeTable(
           ChronoUnit.SECONDS,

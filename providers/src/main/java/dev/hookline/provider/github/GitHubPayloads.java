@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** GitHub's bodies, of all event types: one that is not known has the general columns. */
+/** Reads GitHub's payloads. For unknown event types it reads only the common fields. */
 final class GitHubPayloads {
 
   private static final String ACTION = "action";

@@ -19,8 +19,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * GitHub, from its page "Webhook events and payloads", section "Delivery headers". The delivery's
- * GUID is the event's identity: a redelivery keeps it, and two hooks that see one event share it.
+ * GitHub, as documented in "Webhook events and payloads", section "Delivery headers". The
+ * delivery's GUID is the event id: a redelivery keeps it, and two webhooks that send the same event
+ * share it.
  */
 public final class GitHubProvider implements Provider {
 
@@ -56,13 +57,13 @@ public final class GitHubProvider implements Provider {
     Optional<String> guid = delivery.headers().first(DELIVERY);
     String hookId = delivery.headers().first(HOOK_ID).orElse("");
     if (!Labels.isLabel(event.orElse(null))) {
-      return refused(EVENT, event.isEmpty());
+      return invalidHeader(EVENT, event.isEmpty());
     }
     if (!Labels.isLabel(guid.orElse(null))) {
-      return refused(DELIVERY, guid.isEmpty());
+      return invalidHeader(DELIVERY, guid.isEmpty());
     }
     if (!hookId.isEmpty() && !Labels.isLabel(hookId)) {
-      return refused(HOOK_ID, false);
+      return invalidHeader(HOOK_ID, false);
     }
     return new Identification.Identified(guid.get(), hookId, guid.get(), event.get());
   }
@@ -97,7 +98,7 @@ public final class GitHubProvider implements Provider {
     return headers;
   }
 
-  private static Identification refused(String header, boolean missing) {
+  private static Identification invalidHeader(String header, boolean missing) {
     return new Identification.Unidentified(Labels.errorMessage("header " + header, missing));
   }
 }

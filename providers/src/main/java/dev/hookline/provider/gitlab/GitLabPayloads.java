@@ -12,10 +12,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
 
-/**
- * Reads GitLab's payloads. Entities and changes of state get the names that the views know from
- * GitHub.
- */
+/** Reads GitLab's payloads. Maps entities and actions to GitHub's names, which the views use. */
 final class GitLabPayloads {
 
   private static final String ID = "object_attributes.id";
@@ -97,7 +94,7 @@ final class GitLabPayloads {
       case "deployment" -> List.of("status_changed_at");
       default ->
           switch (action) {
-            // Their updated_at is that of the change before.
+            // For these actions, updated_at is the time of the previous change.
             case "approval", "approved", "unapproval", "unapproved" -> List.of(ACTIONED);
             default -> List.of(UPDATED);
           };

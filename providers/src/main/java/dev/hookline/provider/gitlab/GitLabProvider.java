@@ -21,8 +21,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * GitLab, from its pages "Webhooks" and "Webhook events". With a signing token it signs as Standard
- * Webhooks do. Older versions have only the secret token, which they send as it is.
+ * GitLab, as documented in "Webhooks" and "Webhook events". With a signing token it uses Standard
+ * Webhooks signatures. Older versions have only the secret token, which they send in plain text.
  */
 public final class GitLabProvider implements Provider {
 
@@ -30,8 +30,8 @@ public final class GitLabProvider implements Provider {
   public static final String NAME = "gitlab";
 
   private static final String TOKEN = "X-Gitlab-Token";
-  private static final String KEY = "Idempotency-Key";
-  private static final String SIGNED_KEY = "webhook-id";
+  private static final String IDEMPOTENCY_KEY = "Idempotency-Key";
+  private static final String WEBHOOK_ID = "webhook-id";
   private static final String TYPE_FIELD = "object_kind";
 
   private final Provider standard = new StandardWebhooksProvider();
@@ -54,7 +54,7 @@ public final class GitLabProvider implements Provider {
         ? Optional.empty()
         : standard
             .validateSignatureHeaders(headers, receivedAt)
-            .map(fault -> "header " + TOKEN + " is missing, and " + fault);
+            .map(error -> "header " + TOKEN + " is missing, and " + error);
   }
 
   @Override
@@ -64,8 +64,7 @@ public final class GitLabProvider implements Provider {
     for (Secret secret : secrets) {
       hasToken |= token.isPresent() && MessageDigest.isEqual(token.get(), secret.bytes());
     }
-    // Any token passes validateSignatureHeaders, so the signature's age may not have been checked
-    // yet.
+    // Any token passes validateSignatureHeaders, so the signature's timestamp may be unchecked.
     return hasToken
         || (standard.validateSignatureHeaders(delivery.headers(), delivery.receivedAt()).isEmpty()
             && standard.verifySignature(delivery, secrets.stream().filter(this::canSign).toList()));
@@ -77,7 +76,7 @@ public final class GitLabProvider implements Provider {
     Optional<String> type =
         FieldReader.readFirst(contentType, delivery.body(), TYPE_FIELD)
             .or(() -> FieldReader.readFirst(contentType, delivery.body(), "event_name"));
-    String header = delivery.headers().first(SIGNED_KEY).isPresent() ? SIGNED_KEY : KEY;
+    String header = delivery.headers().first(WEBHOOK_ID).isPresent() ? WEBHOOK_ID : IDEMPOTENCY_KEY;
     return Identification.byHeaderOrContent(delivery, header, TYPE_FIELD, type);
   }
 
@@ -100,7 +99,7 @@ public final class GitLabProvider implements Provider {
   public Map<String, String> sign(OutgoingWebhook webhook, Secret secret) {
     return canSign(secret)
         ? standard.sign(webhook, secret)
-        : Map.of(KEY, webhook.deliveryId(), TOKEN, secret.reveal());
+        : Map.of(IDEMPOTENCY_KEY, webhook.deliveryId(), TOKEN, secret.reveal());
   }
 
   private boolean canSign(Secret secret) {

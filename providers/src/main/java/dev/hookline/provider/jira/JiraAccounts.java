@@ -8,17 +8,17 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Jira's user objects: accountId and accountType in Cloud, key and name in Data Center and Server.
- * A name may change, so it is the id only where there is nothing better.
+ * Reads Jira's user objects: accountId and accountType in Cloud, key and name in Data Center and
+ * Server. A name can change, so it serves as the id only if the others are missing.
  */
 final class JiraAccounts {
 
-  /** What Cloud gives in place of a user whose account is gone. */
-  private static final String GONE = "unknown";
+  /** Jira Cloud's id for a deleted user. */
+  private static final String DELETED_USER_ID = "unknown";
 
   private JiraAccounts() {}
 
-  /** The paths of a user object. */
+  /** Returns the fields to read from a user object. */
   static List<String> paths(String user) {
     return Stream.concat(
             Stream.of(user),
@@ -28,10 +28,9 @@ final class JiraAccounts {
   }
 
   /**
-   * The first of several users that the body names.
+   * Returns the first user found at the given paths.
    *
-   * @param users paths, in order
-   * @return {@link Actor#GHOST} when there is only null, {@link Actor#NONE} when there is none
+   * @return {@link Actor#GHOST} if the paths hold only null, {@link Actor#NONE} if they are absent
    */
   static Actor first(Fields fields, List<String> users) {
     Actor found = Actor.NONE;
@@ -47,9 +46,9 @@ final class JiraAccounts {
 
   private static Actor ofObject(Fields fields, String user) {
     String id =
-        firstOf(fields.id(user + ".accountId"), fields.id(user + ".key"), name(fields, user));
-    String login = firstOf(name(fields, user), fields.string(user + ".displayName"));
-    if (id.isEmpty() || id.equals(GONE)) {
+        firstNonEmpty(fields.id(user + ".accountId"), fields.id(user + ".key"), name(fields, user));
+    String login = firstNonEmpty(name(fields, user), fields.string(user + ".displayName"));
+    if (id.isEmpty() || id.equals(DELETED_USER_ID)) {
       return new Actor("", login, ActorKind.GHOST);
     }
     boolean bot =
@@ -61,7 +60,7 @@ final class JiraAccounts {
     return fields.id(user + ".name");
   }
 
-  private static String firstOf(String... texts) {
+  private static String firstNonEmpty(String... texts) {
     return Stream.of(texts).filter(text -> !text.isEmpty()).findFirst().orElse("");
   }
 }

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What Jira's events count for, and for whom: docs/hourly-metrics.md. Comments count for nothing,
- * so the comment that Server sends twice ({@code comment_created} and {@code jira:issue_updated})
- * does no harm.
+ * Computes the metric counts of Jira events, as defined in docs/hourly-metrics.md. Comments are not
+ * counted, so it does not matter that Server sends them twice ({@code comment_created} and {@code
+ * jira:issue_updated}).
  */
 final class JiraCredits {
 
@@ -24,20 +24,20 @@ final class JiraCredits {
   private JiraCredits() {}
 
   /**
-   * Adds the changelog's items that set a resolution. {@code toString} stands beside {@code to} in
-   * each and is a label; resolutions are compared by id.
+   * Adds the changelog items that set a resolution. It reads the ids in {@code from} and {@code
+   * to}, not the label in {@code toString}.
    */
   static PathTree withResolutions(PathTree tree) {
     return tree.withElements(
         ITEMS, List.of("field", "fieldId", "from", "to"), JiraCredits::setsResolution);
   }
 
-  /** Whether the change gave the issue a resolution that it did not have. */
+  /** Returns whether the change set the resolution of an unresolved issue. */
   static boolean isResolved(String eventType, Fields fields) {
     return eventType.equals("jira:issue_updated") && !fields.elements(ITEMS).isEmpty();
   }
 
-  /** The counts of an event. */
+  /** Returns the counts of an event. */
   static Credit read(String eventType, Actor user, Fields fields) {
     if (eventType.equals("jira:issue_created")) {
       Actor creator = JiraAccounts.first(fields, List.of(CREATOR));
@@ -49,7 +49,7 @@ final class JiraCredits {
         : Credit.NOTHING;
   }
 
-  /** Old Server bodies have no fieldId, so the name has to do there. */
+  /** Falls back to the field's name, because old Server payloads have no fieldId. */
   private static boolean setsResolution(Fields item) {
     String field = item.id("fieldId").isEmpty() ? item.id("field") : item.id("fieldId");
     return field.equals(RESOLUTION)

@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What Jira's events are about. Jira writes most ids as strings of digits. */
+/** Finds the entities of Jira events. Jira writes most ids as strings of digits. */
 public final class JiraEntities {
 
-  /** The comment's address, which holds the issue's id where the body has no issue (Server). */
+  /** The comment's URL. It holds the issue id if the body has no issue, as in Jira Server. */
   static final String COMMENT_SELF = "comment.self";
 
-  /** The table. A type without a line is about nothing that has a numeric id. */
+  /** The rules. Event types without a rule have no entity with a numeric id. */
   public static final EntityTable TABLE =
       new EntityTable(
           List.of(
@@ -66,13 +66,7 @@ public final class JiraEntities {
 
   private JiraEntities() {}
 
-  /**
-   * What an event is about.
-   *
-   * @param eventType known or not
-   * @param fields what was read of the body
-   * @return kind, colon, id; empty when there is none
-   */
+  /** Returns the entity id as {@code kind:id}; empty if there is none. */
   static String read(String eventType, Fields fields) {
     String entity = TABLE.read(eventType, fields);
     if (entity.isEmpty() && eventType.startsWith("comment_")) {

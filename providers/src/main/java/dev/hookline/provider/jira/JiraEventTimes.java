@@ -8,8 +8,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 
 /**
- * Where Jira's events say when they happened. Each has {@code timestamp}, when it was sent; some
- * have the time of the doing as well.
+ * The event time fields of Jira events. Every event has {@code timestamp}, the time it was sent.
+ * Some also have the time of the action.
  */
 public final class JiraEventTimes {
 
@@ -18,7 +18,7 @@ public final class JiraEventTimes {
 
   private static final String TIMESTAMP = "timestamp";
 
-  /** The table; an integer counts milliseconds. */
+  /** The rules. Numeric timestamps are in milliseconds. */
   public static final EventTimeTable TABLE =
       new EventTimeTable(
           ChronoUnit.MILLIS,

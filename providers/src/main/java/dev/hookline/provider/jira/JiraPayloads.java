@@ -12,10 +12,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Jira's bodies, of all event types: one that is not known has the general columns. */
+/** Reads Jira's payloads. For unknown event types it reads only the common fields. */
 final class JiraPayloads {
 
-  /** Old Server bodies have none. */
+  /** Missing in old Server payloads. */
   private static final String ACTION = "issue_event_type_name";
 
   private static final List<String> PROJECT_IDS =
@@ -44,7 +44,7 @@ final class JiraPayloads {
   }
 
   ExtractedEvent extract(String eventType, Fields fields) {
-    Actor user = JiraAccounts.first(fields, actors(eventType));
+    Actor user = JiraAccounts.first(fields, actorPaths(eventType));
     return new ExtractedEvent(
         new Subject(
             fields.string(ACTION),
@@ -61,10 +61,10 @@ final class JiraPayloads {
   }
 
   /**
-   * Who did it. Cloud's comments name no user but an author; the "user" of an event about users is
-   * the one it was done to.
+   * Returns the paths that may hold the actor. Cloud's comment events have an author but no user.
+   * In user events, "user" is the affected account, not the actor.
    */
-  private static List<String> actors(String eventType) {
+  private static List<String> actorPaths(String eventType) {
     int end = eventType.indexOf('_');
     String kind = end < 0 ? "" : eventType.substring(0, end);
     boolean created = eventType.endsWith("_created");
@@ -100,7 +100,7 @@ final class JiraPayloads {
     List<String> paths = new ArrayList<>(List.of(ACTION, JiraEntities.COMMENT_SELF));
     paths.addAll(PROJECT_IDS);
     paths.addAll(PROJECT_KEYS);
-    actors(eventType).forEach(user -> paths.addAll(JiraAccounts.paths(user)));
+    actorPaths(eventType).forEach(user -> paths.addAll(JiraAccounts.paths(user)));
     paths.addAll(JiraAccounts.paths(JiraCredits.CREATOR));
     Optional.ofNullable(MAIN_OBJECTS.get(eventType)).ifPresent(paths::add);
     paths.addAll(JiraEventTimes.TABLE.paths(eventType));

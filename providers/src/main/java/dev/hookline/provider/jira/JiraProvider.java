@@ -19,10 +19,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Jira, from Atlassian's page "Webhooks" of the Jira Cloud platform. The event's type is the body's
- * {@code webhookEvent}. Cloud sends an identifier that its retries keep; Data Center sends none, so
- * there the type and the body are the identity. Data Center signs nothing by itself either: its
- * deliveries are taken only when something in front of it signs them.
+ * Jira, as documented in "Webhooks" of the Jira Cloud platform. The event type is the body's {@code
+ * webhookEvent}. Cloud sends an identifier that is the same in every retry. Data Center sends none,
+ * so the event id is a hash of type and body. Data Center does not sign either: its deliveries are
+ * accepted only if a proxy signs them.
  */
 public final class JiraProvider implements Provider {
 

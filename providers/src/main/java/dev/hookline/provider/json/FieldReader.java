@@ -9,13 +9,12 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * Reads the wanted values of a body in one pass and builds nothing else: a string that is not
- * wanted, or that is too long to be a label, is skipped as bytes. The memory needed does not grow
- * with the body.
+ * Reads selected fields of a body in one pass. Unselected and overlong strings are skipped without
+ * allocation, so memory use does not grow with the body.
  */
 public final class FieldReader {
 
-  /** The longest string that is read, in bytes as the body writes it, escapes included. */
+  /** The maximum size of a string that is read, in raw bytes including escapes. */
   public static final int MAX_VALUE_BYTES = 4096;
 
   /** A 64-bit number has at most 20 characters; no id or time is longer. */
@@ -30,15 +29,11 @@ public final class FieldReader {
   }
 
   /**
-   * Reads a body to its end.
+   * Reads the selected fields of a whole body. If a name repeats, its last value counts.
    *
-   * @param contentType how the body carries its JSON
-   * @param body the bytes as received, not null
-   * @param wanted what to keep
-   * @return the values; of a name that repeats, the last one
-   * @throws MalformedBodyException when the body is not one well-formed JSON object
+   * @throws MalformedBodyException if the body is not exactly one well-formed JSON object
    */
-  public static Fields read(ContentType contentType, byte[] body, PathTree wanted)
+  public static Fields read(ContentType contentType, byte[] body, PathTree paths)
       throws MalformedBodyException {
     byte[] json = JsonBody.json(contentType, body);
     try (JsonParser parser = JsonBody.parser(ContentType.JSON, json)) {
@@ -46,9 +41,9 @@ public final class FieldReader {
         throw new MalformedBodyException("the JSON must be an object");
       }
       Fields fields = new Fields();
-      new FieldReader(json, parser).object(wanted.root(), fields);
+      new FieldReader(json, parser).readObject(paths.root(), fields);
       if (parser.nextToken() != null) {
-        throw new MalformedBodyException("something follows the JSON object");
+        throw new MalformedBodyException("unexpected content after the JSON object");
       }
       return fields;
     } catch (MalformedBodyException e) {
@@ -59,12 +54,10 @@ public final class FieldReader {
   }
 
   /**
-   * Reads one string of the outermost object, and nothing after it.
+   * Reads one top-level string field and stops there.
    *
-   * @param contentType how the body carries its JSON
-   * @param body one that {@link JsonBody#validate} has accepted
-   * @param name the field's
-   * @return the first value of that name; empty when it is absent or no string
+   * @param body must have passed {@link JsonBody#validate}
+   * @return the first value with that name; empty if it is absent or not a string
    */
   public static Optional<String> readFirst(ContentType contentType, byte[] body, String name) {
     try (JsonParser parser = JsonBody.parser(contentType, body)) {
@@ -79,12 +72,12 @@ public final class FieldReader {
       }
       return Optional.empty();
     } catch (IOException e) {
-      throw new IllegalArgumentException("the body was not checked before", e);
+      throw new IllegalArgumentException("the body was not validated", e);
     }
   }
 
-  /** Recursion is as deep as the tree of wanted paths, however deep the body is. */
-  private void object(PathTree.Node node, Fields into) throws IOException {
+  /** The recursion depth is bounded by the selected paths, not by the body. */
+  private void readObject(PathTree.Node node, Fields into) throws IOException {
     while (next() == JsonToken.FIELD_NAME) {
       PathTree.Node child = node.child(parser.currentName());
       JsonToken token = next();
@@ -97,27 +90,27 @@ public final class FieldReader {
   }
 
   private void value(JsonToken token, PathTree.Node node, Fields into) throws IOException {
-    if (node.isWanted()) {
+    if (node.isSelected()) {
       into.put(node.path(), valueOf(token));
     }
-    if (token == JsonToken.START_OBJECT && node.isInner()) {
-      object(node, into);
+    if (token == JsonToken.START_OBJECT && node.hasChildren()) {
+      readObject(node, into);
     } else if (token == JsonToken.START_ARRAY && node.elements() != null) {
-      array(node, into);
+      readArray(node, into);
     } else {
       parser.skipChildren();
     }
   }
 
-  private void array(PathTree.Node node, Fields into) throws IOException {
+  private void readArray(PathTree.Node node, Fields into) throws IOException {
     for (JsonToken token = next(); token != JsonToken.END_ARRAY; token = next()) {
       if (token != JsonToken.START_OBJECT) {
         parser.skipChildren();
         continue;
       }
       Fields element = new Fields();
-      object(node.elements().root(), element);
-      if (node.keeps(element)) {
+      readObject(node.elements().root(), element);
+      if (node.accepts(element)) {
         into.addElement(node.path(), element);
       }
     }
@@ -126,7 +119,7 @@ public final class FieldReader {
   private JsonToken next() throws IOException {
     JsonToken token = parser.nextToken();
     if (token == null) {
-      throw new MalformedBodyException("the JSON ends before its object does");
+      throw new MalformedBodyException("unexpected end of the JSON object");
     }
     return token;
   }
@@ -151,8 +144,8 @@ public final class FieldReader {
   }
 
   /**
-   * Looks for the closing quote in the bytes themselves: asking the parser for the length would
-   * build the whole string first.
+   * Searches the raw bytes for the closing quote, because the parser would allocate the whole
+   * string to report its length.
    */
   private boolean isOverlong() {
     long opening = parser.currentTokenLocation().getByteOffset();

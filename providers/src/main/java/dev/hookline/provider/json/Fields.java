@@ -7,12 +7,13 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * What was read of a body: the values at the wanted paths. A value of the wrong type is converted
- * where that is safe (a numeral in quotes is a number) and else as good as absent; nothing throws.
+ * The values that {@link FieldReader} read from a body, by path. A value of the wrong type is
+ * converted if that is safe, such as a quoted number. Otherwise it counts as absent. No method
+ * throws.
  */
 public final class Fields {
 
-  /** The most elements that are kept of one array. */
+  /** The maximum number of elements kept per array. */
   static final int MAX_ELEMENTS = 256;
 
   private static final int MAX_DIGITS = 19;
@@ -33,53 +34,28 @@ public final class Fields {
     }
   }
 
-  /**
-   * The value at a path.
-   *
-   * @param path one of the wanted ones
-   * @return {@link JsonValue#ABSENT} where there is none
-   */
+  /** Returns the value at a path, or {@link JsonValue#ABSENT}. */
   public JsonValue value(String path) {
     return values.getOrDefault(path, JsonValue.ABSENT);
   }
 
-  /**
-   * The kind of the value at a path.
-   *
-   * @param path one of the wanted ones
-   * @return never null
-   */
+  /** Returns the kind of the value at a path. */
   public JsonValue.Kind kind(String path) {
     return value(path).kind();
   }
 
-  /**
-   * A label.
-   *
-   * @param path one of the wanted ones
-   * @return the string, clean; empty where there is none
-   */
+  /** Returns a {@linkplain Text#clean cleaned} string; empty if the value is not a string. */
   public String string(String path) {
     JsonValue value = value(path);
     return value.kind() == JsonValue.Kind.STRING ? value.text() : "";
   }
 
-  /**
-   * An id that may be a number or a string.
-   *
-   * @param path one of the wanted ones
-   * @return its text, clean; empty where there is none
-   */
+  /** Returns a string or integer id as text; empty for other values. */
   public String id(String path) {
     return value(path).text();
   }
 
-  /**
-   * A numeric id.
-   *
-   * @param path one of the wanted ones
-   * @return a number of 0 or more, from an integer or from a string of nothing but digits
-   */
+  /** Returns a non-negative number, read from an integer or a string of digits. */
   public OptionalLong number(String path) {
     String text = value(path).text();
     if (text.isEmpty() || text.length() > MAX_DIGITS) {
@@ -97,21 +73,13 @@ public final class Fields {
     }
   }
 
-  /**
-   * Whether a path holds the boolean true.
-   *
-   * @param path one of the wanted ones
-   * @return false for everything else
-   */
+  /** Returns whether the value is the boolean true. */
   public boolean isTrue(String path) {
     return kind(path) == JsonValue.Kind.TRUE;
   }
 
   /**
-   * The kept elements of an array.
-   *
-   * @param array its path
-   * @return in order, at most {@link #MAX_ELEMENTS}
+   * Returns the array's elements that passed its filter, in order; at most {@link #MAX_ELEMENTS}.
    */
   public List<Fields> elements(String array) {
     return elements.getOrDefault(array, List.of());

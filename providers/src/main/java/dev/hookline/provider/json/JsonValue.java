@@ -1,14 +1,14 @@
 package dev.hookline.provider.json;
 
 /**
- * What stands at a path: its kind, and its text where that is a string or an integer.
+ * A value read from a body.
  *
- * @param kind what it is
- * @param text of a string (with what {@link Text#clean} leaves) or an integer; else empty
+ * @param text the {@linkplain Text#clean cleaned} string or the integer's digits; empty for other
+ *     kinds
  */
 public record JsonValue(Kind kind, String text) {
 
-  /** What can stand at a path. */
+  /** The type of a value. */
   public enum Kind {
     /** The path is not in the body. */
     ABSENT("nothing"),
@@ -37,24 +37,16 @@ public record JsonValue(Kind kind, String text) {
       this.description = description;
     }
 
-    /**
-     * The kind in words.
-     *
-     * @return for a message
-     */
+    /** Returns the kind's name for error messages. */
     public String description() {
       return description;
     }
   }
 
-  /** Nothing is there. */
+  /** The value of a path that is not in the body. */
   public static final JsonValue ABSENT = new JsonValue(Kind.ABSENT, "");
 
-  /**
-   * Whether there is a value that says something.
-   *
-   * @return false for nothing, null and the empty string
-   */
+  /** Returns false for an absent value, null and the empty string. */
   public boolean isPresent() {
     return kind != Kind.ABSENT && kind != Kind.NULL && !(kind == Kind.STRING && text.isEmpty());
   }

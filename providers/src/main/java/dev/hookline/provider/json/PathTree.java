@@ -7,9 +7,8 @@ import java.util.Map;
 import java.util.function.Predicate;
 
 /**
- * The paths that are wanted from a body, as a tree by field names, so that a streaming parser can
- * tell at each name whether to go in or to skip. A path is names joined by dots; names with dots in
- * them cannot be wanted.
+ * The paths to read from a body, as a tree of field names. It tells a streaming parser which fields
+ * to enter and which to skip. A path is names joined by dots, so names cannot contain dots.
  */
 public final class PathTree {
 
@@ -17,42 +16,39 @@ public final class PathTree {
   static final class Node {
     private final Map<String, Node> children = new HashMap<>();
     private final String path;
-    private boolean wanted;
+    private boolean selected;
     private PathTree elements;
-    private Predicate<Fields> kept = element -> false;
+    private Predicate<Fields> filter = element -> false;
 
     private Node(String path) {
       this.path = path;
     }
 
-    /** The child of a name, or null when nothing below it is wanted. */
+    /** Returns the child with this name, or null if no selected path contains it. */
     Node child(String name) {
       return children.get(name);
     }
 
-    /** The node's own path from the root. */
     String path() {
       return path;
     }
 
-    /** Whether the value itself is wanted. */
-    boolean isWanted() {
-      return wanted;
+    boolean isSelected() {
+      return selected;
     }
 
-    /** Whether anything below is wanted. */
-    boolean isInner() {
+    boolean hasChildren() {
       return !children.isEmpty();
     }
 
-    /** What is wanted of each element of the array here, or null when nothing is. */
+    /** Returns the paths to read from each array element, or null if there are none. */
     PathTree elements() {
       return elements;
     }
 
-    /** Whether an element is worth keeping. */
-    boolean keeps(Fields element) {
-      return kept.test(element);
+    /** Returns whether an array element passes the filter. */
+    boolean accepts(Fields element) {
+      return filter.test(element);
     }
   }
 
@@ -60,31 +56,23 @@ public final class PathTree {
 
   private PathTree() {}
 
-  /**
-   * A tree of paths.
-   *
-   * @param paths names joined by dots
-   * @return a tree to which {@link #withElements} may still add
-   */
+  /** Creates a tree from dotted paths. */
   public static PathTree of(Collection<String> paths) {
     PathTree tree = new PathTree();
-    paths.forEach(path -> tree.node(path).wanted = true);
+    paths.forEach(path -> tree.node(path).selected = true);
     return tree;
   }
 
   /**
-   * Adds an array of objects. Only the elements that say yes are kept, so an array may be as long
-   * as it likes.
+   * Adds an array of objects and returns this tree. Only elements that pass the filter are kept, so
+   * the array may have any length.
    *
-   * @param array the array's path
-   * @param paths what is wanted of each element, from the element on
-   * @param kept which elements to keep
-   * @return this
+   * @param paths the paths to read, relative to each element
    */
-  public PathTree withElements(String array, List<String> paths, Predicate<Fields> kept) {
+  public PathTree withElements(String array, List<String> paths, Predicate<Fields> filter) {
     Node node = node(array);
     node.elements = of(paths);
-    node.kept = kept;
+    node.filter = filter;
     return this;
   }
 
@@ -95,8 +83,8 @@ public final class PathTree {
   private Node node(String path) {
     Node node = root;
     for (String name : path.split("\\.", -1)) {
-      String below = node == root ? name : node.path + "." + name;
-      node = node.children.computeIfAbsent(name, key -> new Node(below));
+      String childPath = node == root ? name : node.path + "." + name;
+      node = node.children.computeIfAbsent(name, key -> new Node(childPath));
     }
     return node;
   }

@@ -7,9 +7,9 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 
 /**
- * Text as a column holds it: valid Unicode without NUL. JSON may hold a NUL and half of a surrogate
- * pair, neither of which survives the way into a database and out of it; each becomes U+FFFD, the
- * replacement character (Unicode, section 23.8).
+ * Sanitizes text for storage. JSON may contain NUL and lone surrogates, which do not survive a
+ * round trip through a database. Each becomes U+FFFD, the replacement character (Unicode, section
+ * 23.8).
  */
 public final class Text {
 
@@ -21,44 +21,31 @@ public final class Text {
 
   private Text() {}
 
-  /**
-   * Replaces every NUL and every lone surrogate.
-   *
-   * @param text not null
-   * @return the same object when there is nothing to replace
-   */
+  /** Replaces every NUL and lone surrogate. Returns the same object if there is none. */
   public static String clean(String text) {
     for (int i = 0; i < text.length(); i++) {
-      if (isPair(text, i)) {
+      if (isSurrogatePair(text, i)) {
         i++;
-      } else if (isBad(text.charAt(i))) {
-        return replaced(text, i);
+      } else if (isInvalid(text.charAt(i))) {
+        return replaceInvalid(text, i);
       }
     }
     return text;
   }
 
-  /**
-   * Decodes bytes and cleans the text; what is not UTF-8 becomes U+FFFD as well.
-   *
-   * @param utf8 not null
-   * @return never null
-   */
+  /** Decodes and cleans UTF-8. Malformed sequences also become U+FFFD. */
   public static String ofUtf8(byte[] utf8) {
     return clean(new String(utf8, UTF_8));
   }
 
   /**
-   * The bytes of {@link #ofUtf8}, without a text in between where there is nothing to replace:
-   * bodies are large, and nearly all of them are clean.
-   *
-   * @param utf8 not null
-   * @return the same array when there is nothing to replace
+   * Returns the bytes of {@link #ofUtf8}, or the same array if it is already clean. That avoids
+   * decoding, because bodies are large and nearly always clean.
    */
   public static byte[] cleanUtf8(byte[] utf8) {
     int i = 0;
     while (i < utf8.length) {
-      if (i + Long.BYTES <= utf8.length && isPlain((long) EIGHT_BYTES.get(utf8, i))) {
+      if (i + Long.BYTES <= utf8.length && isCleanAscii((long) EIGHT_BYTES.get(utf8, i))) {
         i += Long.BYTES;
         continue;
       }
@@ -71,12 +58,15 @@ public final class Text {
     return utf8;
   }
 
-  /** Whether each of eight bytes is an ASCII character and not NUL. */
-  private static boolean isPlain(long bytes) {
+  /** Returns whether all eight bytes are ASCII and not NUL. */
+  private static boolean isCleanAscii(long bytes) {
     return ((bytes | (bytes - LOWEST_BITS)) & HIGHEST_BITS) == 0;
   }
 
-  /** The bytes of the well-formed character at {@code i} (Unicode, table 3-7); 0: none, or NUL. */
+  /**
+   * Returns the size of the character at {@code i} (Unicode, table 3-7); 0 if it is malformed or
+   * NUL.
+   */
   private static int sizeOfCharacter(byte[] utf8, int i) {
     int lead = utf8[i] & 0xFF;
     if (lead < 0x80) {
@@ -87,9 +77,9 @@ public final class Text {
       return 0;
     }
     int second = utf8[i + 1] & 0xFF;
-    int least = lead == 0xE0 ? 0xA0 : lead == 0xF0 ? 0x90 : 0x80;
-    int most = lead == 0xED ? 0x9F : lead == 0xF4 ? 0x8F : 0xBF;
-    if (second < least || second > most) {
+    int min = lead == 0xE0 ? 0xA0 : lead == 0xF0 ? 0x90 : 0x80;
+    int max = lead == 0xED ? 0x9F : lead == 0xF4 ? 0x8F : 0xBF;
+    if (second < min || second > max) {
       return 0;
     }
     for (int k = i + 2; k < i + size; k++) {
@@ -100,26 +90,26 @@ public final class Text {
     return size;
   }
 
-  private static String replaced(String text, int from) {
+  private static String replaceInvalid(String text, int from) {
     StringBuilder out = new StringBuilder(text.length()).append(text, 0, from);
     for (int i = from; i < text.length(); i++) {
       char c = text.charAt(i);
-      if (isPair(text, i)) {
+      if (isSurrogatePair(text, i)) {
         out.append(c).append(text.charAt(++i));
       } else {
-        out.append(isBad(c) ? REPLACEMENT : c);
+        out.append(isInvalid(c) ? REPLACEMENT : c);
       }
     }
     return out.toString();
   }
 
-  private static boolean isPair(String text, int i) {
+  private static boolean isSurrogatePair(String text, int i) {
     return Character.isHighSurrogate(text.charAt(i))
         && i + 1 < text.length()
         && Character.isLowSurrogate(text.charAt(i + 1));
   }
 
-  private static boolean isBad(char c) {
+  private static boolean isInvalid(char c) {
     return c == 0 || Character.isSurrogate(c);
   }
 }

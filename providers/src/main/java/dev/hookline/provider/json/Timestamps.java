@@ -13,16 +13,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Times as the providers write them: ISO 8601 with an offset, with or without a colon in it ({@code
- * -0800}), or an integer since 1970. A time without an offset is ignored, because it names no
- * moment.
+ * Parses the providers' timestamps: epoch numbers, and ISO 8601 with an offset such as {@code
+ * -08:00} or {@code -0800}. A time without an offset is ambiguous and is ignored.
  */
 public final class Timestamps {
 
-  /** The first time that counts: 1970-01-01T00:00:00Z. */
+  /** The start of the valid range, inclusive: 1970-01-01T00:00:00Z. */
   public static final Instant EARLIEST = Instant.EPOCH;
 
-  /** The first time that no longer counts: 2100-01-01T00:00:00Z. */
+  /** The end of the valid range, exclusive: 2100-01-01T00:00:00Z. */
   public static final Instant END = Instant.parse("2100-01-01T00:00:00Z");
 
   private static final DateTimeFormatter FORMAT =
@@ -30,21 +29,19 @@ public final class Timestamps {
           .append(DateTimeFormatter.ISO_LOCAL_DATE_TIME)
           .appendPattern("[XXX][XX][X]")
           .toFormatter(java.util.Locale.ROOT)
-          // else the 30th of February is read as the 28th
+          // Otherwise February 30 is read as February 28.
           .withResolverStyle(ResolverStyle.STRICT);
 
-  private static final Pattern WITH_BLANKS =
+  private static final Pattern GITLAB_FORMAT =
       Pattern.compile("([0-9-]{10}) ([0-9:]{8}) (UTC|[+-][0-9]{4})");
 
   private Timestamps() {}
 
   /**
-   * Reads a time.
+   * Reads the time at a path, truncated to milliseconds.
    *
-   * @param fields what was read of a body
-   * @param path where the time should be
-   * @param unit what an integer counts
-   * @return whole milliseconds, or empty when there is no time from 1970 until 2100
+   * @param unit the unit of a numeric timestamp
+   * @return empty if the value is not a time in the valid range
    */
   public static Optional<Instant> read(Fields fields, String path, ChronoUnit unit) {
     OptionalLong integer = fields.number(path);
@@ -53,19 +50,17 @@ public final class Timestamps {
         : parse(fields.string(path));
   }
 
-  /** Parses ISO 8601 with an offset. The result is as that of {@link #read}. */
+  /** Parses ISO 8601 with an offset, with the precision and range of {@link #read}. */
   public static Optional<Instant> parse(String text) {
     return inRange(ofText(text));
   }
 
   /**
    * Rewrites GitLab's {@code 2026-03-02 09:00:00 UTC} and {@code 2026-03-02 11:00:00 +0200} as ISO
-   * 8601.
-   *
-   * @return any other text as it is
+   * 8601. Returns other text unchanged.
    */
   public static String toIso(String text) {
-    Matcher time = WITH_BLANKS.matcher(text);
+    Matcher time = GITLAB_FORMAT.matcher(text);
     return time.matches()
         ? time.group(1) + "T" + time.group(2) + time.group(3).replace("UTC", "Z")
         : text;
@@ -77,7 +72,7 @@ public final class Timestamps {
   }
 
   private static Optional<Instant> ofInteger(long count, ChronoUnit unit) {
-    // beyond 2100 in either unit, and small enough for the arithmetic to hold
+    // The limit is after 2100 in both units, and low enough to prevent an overflow.
     return count > 1L << 42 ? Optional.empty() : Optional.of(Instant.EPOCH.plus(count, unit));
   }
 

@@ -1,2 +1,2 @@
-/** Reads the wanted fields of a JSON body in one pass, with bounded memory. */
+/** Reads selected fields of a JSON body in one pass, with bounded memory. */
 package dev.hookline.provider.json;

@@ -35,7 +35,7 @@ public final class PagerDutyProvider implements Provider {
   private static final String ID = "X-Webhook-Id";
   private static final String SIGNATURE = "X-PagerDuty-Signature";
 
-  /** One of a list that is separated by commas; the others may be of other versions. */
+  /** Matches one entry of a comma-separated list. Other entries may have other versions. */
   private static final Pattern V1 = Pattern.compile("\\bv1=(\\p{XDigit}{64})\\b");
 
   private static final String TYPE = "event.event_type";

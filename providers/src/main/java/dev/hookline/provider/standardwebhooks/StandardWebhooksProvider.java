@@ -39,7 +39,7 @@ public final class StandardWebhooksProvider implements Provider {
   /** The provider's name. */
   public static final String NAME = "standard-webhooks";
 
-  /** How far the sender's clock may be from the gateway's, in either direction. */
+  /** The maximum clock skew between sender and gateway, in either direction. */
   static final Duration TOLERANCE = Duration.ofMinutes(5);
 
   private static final String ID = "webhook-id";
@@ -49,11 +49,11 @@ public final class StandardWebhooksProvider implements Provider {
 
   private static final Pattern SECONDS = Pattern.compile("[0-9]{1,11}");
 
-  /** One of a list that is separated by blanks; the others may be of other versions. */
+  /** Matches one entry of a space-separated list. Other entries may have other versions. */
   private static final Pattern V1 = Pattern.compile("(?<!\\S)v1,([A-Za-z0-9+/]{43}=)(?!\\S)");
 
   /** The specification's minimum. A shorter text is a password that happens to be base64. */
-  private static final int LEAST_KEY_BYTES = 24;
+  private static final int MIN_KEY_BYTES = 24;
 
   private static final String TYPE_FIELD = "type";
   private static final String TIME_FIELD = "timestamp";
@@ -67,7 +67,7 @@ public final class StandardWebhooksProvider implements Provider {
   @Override
   public Optional<String> validateSecret(Secret secret) {
     try {
-      if (key(secret).length >= LEAST_KEY_BYTES) {
+      if (key(secret).length >= MIN_KEY_BYTES) {
         return Optional.empty();
       }
     } catch (IllegalArgumentException e) {
@@ -90,14 +90,14 @@ public final class StandardWebhooksProvider implements Provider {
     if (!SECONDS.matcher(timestamp).matches()) {
       return Optional.of("header " + TIMESTAMP + " must be the seconds since 1970");
     }
-    Duration ahead = Duration.between(receivedAt, Instant.ofEpochSecond(Long.parseLong(timestamp)));
-    if (ahead.abs().compareTo(TOLERANCE) > 0) {
+    Duration skew = Duration.between(receivedAt, Instant.ofEpochSecond(Long.parseLong(timestamp)));
+    if (skew.abs().compareTo(TOLERANCE) > 0) {
       return Optional.of(
           "header %s is %d s %s the gateway's clock, at most %d s are accepted; check both clocks"
               .formatted(
                   TIMESTAMP,
-                  ahead.abs().toSeconds(),
-                  ahead.isNegative() ? "behind" : "ahead of",
+                  skew.abs().toSeconds(),
+                  skew.isNegative() ? "behind" : "ahead of",
                   TOLERANCE.toSeconds()));
     }
     return signatures(headers).isEmpty()
@@ -111,7 +111,7 @@ public final class StandardWebhooksProvider implements Provider {
     return Hmac.matches(
         signatures(headers),
         secrets.stream().map(StandardWebhooksProvider::key).toList(),
-        signedHead(headers.first(ID).orElse(""), headers.first(TIMESTAMP).orElse("")),
+        signedPrefix(headers.first(ID).orElse(""), headers.first(TIMESTAMP).orElse("")),
         delivery.body());
   }
 
@@ -139,7 +139,7 @@ public final class StandardWebhooksProvider implements Provider {
     return REQUIRED_FIELDS;
   }
 
-  /** Who did what to what is in {@code data}, which each sender defines for itself. */
+  /** Extracts only the time, because each sender defines its own {@code data}. */
   @Override
   public ExtractedEvent extract(String eventType, Fields fields) {
     return new ExtractedEvent(
@@ -152,7 +152,7 @@ public final class StandardWebhooksProvider implements Provider {
   public Map<String, String> sign(OutgoingWebhook webhook, Secret secret) {
     String timestamp = Long.toString(webhook.sentAt().getEpochSecond());
     byte[] signature =
-        Hmac.sign(key(secret), signedHead(webhook.deliveryId(), timestamp), webhook.body());
+        Hmac.sign(key(secret), signedPrefix(webhook.deliveryId(), timestamp), webhook.body());
     return Map.of(
         ID,
         webhook.deliveryId(),
@@ -162,7 +162,7 @@ public final class StandardWebhooksProvider implements Provider {
         "v1," + Base64.getEncoder().encodeToString(signature));
   }
 
-  private static byte[] signedHead(String id, String timestamp) {
+  private static byte[] signedPrefix(String id, String timestamp) {
     return (id + "." + timestamp + ".").getBytes(UTF_8);
   }
 
@@ -174,9 +174,9 @@ public final class StandardWebhooksProvider implements Provider {
   }
 
   /**
-   * The bytes to sign with.
+   * Decodes the signing key.
    *
-   * @throws IllegalArgumentException when the secret is not base64
+   * @throws IllegalArgumentException if the secret is not base64
    */
   private static byte[] key(Secret secret) {
     String text = secret.reveal();

@@ -38,7 +38,7 @@ class GitHubExamplesTest {
   }
 
   @Test
-  void hasALineInTheEventTimeTableForEveryType() {
+  void hasAnEventTimeRuleForEveryType() {
     Set<String> published =
         examples.stream().map(Example::eventType).collect(Collectors.toCollection(TreeSet::new));
     Set<String> known =
@@ -51,7 +51,7 @@ class GitHubExamplesTest {
   }
 
   @Test
-  void takesTheTimeOfReceiptOnlyForTypesWithoutATimeOfTheirOwn() {
+  void usesTheTimeOfReceiptOnlyWithoutAPayloadTime() {
     Map<String, Long> received =
         events.stream()
             .filter(event -> event.time().source() == EventTimeSource.RECEIVED)
@@ -89,13 +89,13 @@ class GitHubExamplesTest {
 
   @Test
   void findsTheEntityOfEveryTypeThatHasOne() {
-    Set<String> withLine =
+    Set<String> withRule =
         GitHubEntities.TABLE.rules().stream()
             .map(EntityRule::eventType)
             .collect(Collectors.toSet());
     Map<String, Long> missing =
         events.stream()
-            .filter(event -> withLine.contains(event.receipt().eventType()))
+            .filter(event -> withRule.contains(event.receipt().eventType()))
             .filter(event -> event.subject().entityId().isEmpty())
             .collect(
                 Collectors.groupingBy(
@@ -116,7 +116,7 @@ class GitHubExamplesTest {
   }
 
   @Test
-  void countsOnlyWhatTheDefinitionsName() {
+  void countsOnlyTheDefinedMetrics() {
     Map<String, Long> counts = new TreeMap<>();
     events.forEach(
         event ->

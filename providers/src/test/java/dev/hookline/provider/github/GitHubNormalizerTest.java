@@ -65,7 +65,7 @@ class GitHubNormalizerTest {
           push.forced                                 |                            |
           deployment_status.failure                   |                            |
           """)
-  void creditsCountsToWhoDidIt(String body, String counts, String person) {
+  void creditsTheRightPerson(String body, String counts, String person) {
     NormalizedEvent event = normalize(body);
 
     assertThat(Bodies.counts(event)).isEqualTo(counts == null ? "" : counts);
@@ -145,7 +145,7 @@ class GitHubNormalizerTest {
   }
 
   @Test
-  void convertsWhatHasTheWrongTypeWhereThatIsSafeAndElseTakesItForAbsent() {
+  void convertsWrongTypesIfSafeAndOtherwiseIgnoresThem() {
     NormalizedEvent event = normalize("pull_request.wrong_types");
 
     assertThat(event.subject().action()).isEmpty();
@@ -164,7 +164,7 @@ class GitHubNormalizerTest {
         "pull_request.is_text|'pull_request' of event type 'pull_request' must be an object; got a string",
         "issues.is_array|'issue' of event type 'issues' must be an object; got an array"
       })
-  void refusesACountedTypeWhoseMainObjectIsSomethingElse(String body, String detail) {
+  void rejectsACountedEventWhoseMainObjectIsNotAnObject(String body, String detail) {
     Unreadable unreadable = Bodies.unreadable(result(body));
 
     assertThat(unreadable.reason()).isEqualTo(RejectReason.UNREADABLE_PAYLOAD);
@@ -173,10 +173,10 @@ class GitHubNormalizerTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "[]", "{", "{\"a\":", "{} {}", "{\"a\":\"\u0001\"}", "null"})
-  void refusesWhatIsNotOneJsonObject(String body) {
+  void rejectsAnythingButOneJsonObject(String body) {
     Unreadable unreadable =
         Bodies.unreadable(
-            Bodies.NORMALISER.normalize(
+            Bodies.NORMALIZER.normalize(
                 Bodies.record("github", "push", body.getBytes(StandardCharsets.UTF_8)), 0, 0));
 
     assertThat(unreadable.reason()).isEqualTo(RejectReason.MALFORMED_BODY);
@@ -184,7 +184,7 @@ class GitHubNormalizerTest {
   }
 
   @Test
-  void putsTheReplacementCharacterForNulAndForLoneSurrogates() {
+  void replacesNulAndLoneSurrogates() {
     NormalizedEvent event = normalize("pull_request.nul_and_lone_surrogates");
 
     assertThat(event.subject().repoName()).isEqualTo("acme/\uFFFD");
@@ -203,7 +203,7 @@ class GitHubNormalizerTest {
 
     NormalizedEvent event =
         Bodies.event(
-            Bodies.NORMALISER.normalize(
+            Bodies.NORMALIZER.normalize(
                 Bodies.record(
                     "github",
                     "pull_request",
@@ -219,7 +219,7 @@ class GitHubNormalizerTest {
   }
 
   @Test
-  void isLateWhenTheHourHasBeenOverForFourDaysAtTheReceipt() {
+  void isLateIfReceivedFourDaysAfterItsHour() {
     assertThat(late("2026-03-06T10:59:59.999Z")).isFalse();
     assertThat(late("2026-03-06T11:00:00Z")).isTrue();
     assertThat(normalize("pull_request.opened_long_ago").time().late()).isTrue();
@@ -231,7 +231,7 @@ class GitHubNormalizerTest {
   }
 
   @Test
-  void carriesTheRecordsOwnColumns() {
+  void copiesTheRecordsMetadata() {
     NormalizedEvent event = normalize("pull_request.opened");
     byte[] body = Bodies.own("github/pull_request.opened");
 
@@ -248,7 +248,7 @@ class GitHubNormalizerTest {
   private static boolean late(String receivedAt) {
     byte[] body = Bodies.own("github/pull_request.opened");
     return Bodies.event(
-            Bodies.NORMALISER.normalize(
+            Bodies.NORMALIZER.normalize(
                 Bodies.record(
                     "github", "pull_request", ContentType.JSON, body, Instant.parse(receivedAt)),
                 0,
@@ -263,7 +263,7 @@ class GitHubNormalizerTest {
 
   private static NormalizeResult result(String body) {
     String eventType = body.contains(".") ? body.substring(0, body.indexOf('.')) : body;
-    return Bodies.NORMALISER.normalize(
+    return Bodies.NORMALIZER.normalize(
         Bodies.record("github", eventType, Bodies.own("github/" + body)), 3, 42);
   }
 }

@@ -241,7 +241,7 @@ final class GoldenHistory {
 
   /** Does what the job does with a webhook. */
   static NormalizeResult normalize(String organisation, Webhook webhook, Instant receivedAt) {
-    return Bodies.NORMALISER.normalize(
+    return Bodies.NORMALIZER.normalize(
         new WebhookRecord(
             new EventIdentity(organisation, webhook.source(), webhook.deliveryId()),
             "h1",

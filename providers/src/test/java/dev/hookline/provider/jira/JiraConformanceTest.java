@@ -15,14 +15,14 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** Further Jira bodies, where a folder of them lies beside the project. */
+/** Normalizes additional Jira bodies. Skipped if their directory does not exist. */
 class JiraConformanceTest {
 
-  private static final Path FOLDER =
+  private static final Path DIRECTORY =
       Path.of(System.getProperty("hookline.root", ".."), "../shared/fixtures/jira").normalize();
 
   @Test
-  void makesARowWithTheBodysOwnTimeOfEveryBody() throws IOException {
+  void normalizesEveryBodyWithItsPayloadTime() throws IOException {
     Map<String, String> counts = new TreeMap<>();
     for (Map.Entry<String, Example> body : bodies().entrySet()) {
       Example example = body.getValue();
@@ -44,7 +44,8 @@ class JiraConformanceTest {
   }
 
   private static Map<String, Example> bodies() throws IOException {
-    assumeTrue(Files.isDirectory(FOLDER), "no folder of further Jira bodies at " + FOLDER);
-    return Bodies.jiraBodies(FOLDER);
+    assumeTrue(
+        Files.isDirectory(DIRECTORY), "no directory of additional Jira bodies at " + DIRECTORY);
+    return Bodies.jiraBodies(DIRECTORY);
   }
 }

@@ -46,7 +46,7 @@ class JiraNormalizerTest {
           sprint_started                       |                   |          | 2026-03-02T10:00:00Z
           timestamp_as_text                    |                   |          | 2026-03-02T10:00:00Z
           """)
-  void creditsCountsToWhoDidItWhenTheyDidIt(
+  void creditsTheRightPersonAtTheEventTime(
       String body, String counts, String person, Instant eventTime) {
     NormalizedEvent event = normalize(body);
 
@@ -92,7 +92,7 @@ class JiraNormalizerTest {
   }
 
   @Test
-  void refusesAnIssueEventWhoseIssueIsSomethingElse() {
+  void rejectsAnIssueEventWhoseIssueIsNotAnObject() {
     NormalizeResult.Unreadable unreadable = Bodies.unreadable(result("issue_is_text"));
 
     assertThat(unreadable.reason()).isEqualTo(RejectReason.UNREADABLE_PAYLOAD);
@@ -112,6 +112,6 @@ class JiraNormalizerTest {
     } catch (IOException e) {
       throw new AssertionError(body, e);
     }
-    return Bodies.NORMALISER.normalize(Bodies.record("jira", eventType, bytes), 3, 42);
+    return Bodies.NORMALIZER.normalize(Bodies.record("jira", eventType, bytes), 3, 42);
   }
 }

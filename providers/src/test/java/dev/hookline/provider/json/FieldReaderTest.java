@@ -22,7 +22,7 @@ class FieldReaderTest {
           .withElements("log.items", List.of("id", "x.y"), item -> item.isTrue("x.y"));
 
   @Test
-  void readsWantedValuesAndTheirKinds() throws MalformedBodyException {
+  void readsSelectedValuesAndTheirKinds() throws MalformedBodyException {
     Fields fields =
         read("{'skip':{'action':'no'},'a':{'z':[1,{}],'b':{'c':12}},'action':'go','n':null,'m':1}");
 
@@ -34,7 +34,7 @@ class FieldReaderTest {
   }
 
   @Test
-  void keepsOnlyTheElementsThatAreAskedFor() throws MalformedBodyException {
+  void keepsOnlyElementsThatPassTheFilter() throws MalformedBodyException {
     Fields fields =
         read(
             "{'log':{'items':[1,[{}],{'id':1},{'x':{'y':false},'id':2},{'id':3,'x':{'y':true}}]}}");
@@ -60,19 +60,19 @@ class FieldReaderTest {
   }
 
   @Test
-  void readsAStringUpToTheLimitAndNoLongerOne() throws MalformedBodyException {
-    String longest = "x".repeat(FieldReader.MAX_VALUE_BYTES);
+  void skipsStringsOverTheLimit() throws MalformedBodyException {
+    String maxLength = "x".repeat(FieldReader.MAX_VALUE_BYTES);
 
-    assertThat(read("{'action':'" + longest + "'}").string("action")).isEqualTo(longest);
-    assertThat(read("{'action':'" + longest + "x'}").kind("action"))
+    assertThat(read("{'action':'" + maxLength + "'}").string("action")).isEqualTo(maxLength);
+    assertThat(read("{'action':'" + maxLength + "x'}").kind("action"))
         .isEqualTo(JsonValue.Kind.OVERLONG);
-    assertThat(read("{'action':'" + longest + "x','n':7}").number("n")).hasValue(7);
+    assertThat(read("{'action':'" + maxLength + "x','n':7}").number("n")).hasValue(7);
     assertThat(read("{'action':'\\\\\\\"'}").string("action")).isEqualTo("\\\"");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"action", "body"})
-  void needsNoMemoryForALongStringWhetherWantedOrNot(String name) throws MalformedBodyException {
+  void doesNotAllocateALongStringEvenIfSelected(String name) throws MalformedBodyException {
     byte[] body = longString(name);
     read(body);
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -85,7 +85,7 @@ class FieldReaderTest {
   }
 
   @Test
-  void goesAsDeepAsTheContractAllowsAndNoDeeper() throws MalformedBodyException {
+  void enforcesTheMaximumDepth() throws MalformedBodyException {
     int inner = JsonBody.MAX_DEPTH - 1;
     String deep = "{'a':{'b':" + "[".repeat(inner - 1) + "]".repeat(inner - 1) + "},'n':7}";
 
@@ -108,12 +108,12 @@ class FieldReaderTest {
         "{}}",
         "{}{}"
       })
-  void refusesWhatIsNotOneObject(String json) {
+  void rejectsAnythingButOneObject(String json) {
     assertThatThrownBy(() -> read(json)).isInstanceOf(MalformedBodyException.class);
   }
 
   @Test
-  void refusesANameOverTheLimitWithoutBuildingIt() {
+  void rejectsAnOverlongNameWithoutAllocatingIt() {
     byte[] body = longString("x".repeat(JsonBody.MAX_NAME_LENGTH + 1));
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     long before = threads.getCurrentThreadAllocatedBytes();

@@ -19,13 +19,13 @@ class TextTest {
   }
 
   @Example
-  void keepsAGoodTextAsItIs() {
+  void returnsCleanTextUnchanged() {
     String text = "naïve \uD83D\uDE00 \t";
     assertThat(Text.clean(text)).isSameAs(text);
   }
 
   @Example
-  void decodesBytesThatAreNoUtf8() {
+  void decodesMalformedUtf8() {
     assertThat(Text.ofUtf8(new byte[] {'a', (byte) 0xC3, 0, 'b'})).isEqualTo("a\uFFFD\uFFFDb");
   }
 
@@ -58,7 +58,7 @@ class TextTest {
   }
 
   @Example
-  void knowsEveryPairOfLeadAndSecondByte() {
+  void handlesEveryPairOfLeadAndSecondByte() {
     for (int lead = 0; lead < 256; lead++) {
       for (int second = 0; second < 256; second++) {
         byte[] bytes = {(byte) lead, (byte) second, (byte) 0x80, (byte) 0x80, 'x'};
@@ -72,7 +72,7 @@ class TextTest {
   }
 
   @Example
-  void givesCleanBytesBackWithoutACopy() {
+  void returnsCleanBytesWithoutCopying() {
     byte[] bytes = "{\"name\": \"naïve \uD83D\uDE00\"}".getBytes(StandardCharsets.UTF_8);
     assertThat(Text.cleanUtf8(bytes)).isSameAs(bytes);
   }

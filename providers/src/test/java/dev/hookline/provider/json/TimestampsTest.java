@@ -30,7 +30,7 @@ class TimestampsTest {
     "1550286678321, 2019-02-16T03:11:18.321Z",
     "\"1550286678321\", 2019-02-16T03:11:18.321Z"
   })
-  void readsWhatTheProvidersWrite(String json, Instant time) {
+  void parsesTheProvidersFormats(String json, Instant time) {
     assertThat(read(json, ChronoUnit.MILLIS)).contains(time);
   }
 
@@ -56,7 +56,7 @@ class TimestampsTest {
         "9223372036854775807",
         "99999999999999999999999999"
       })
-  void takesEverythingElseForNoTime(String json) {
+  void ignoresInvalidTimes(String json) {
     assertThat(read(json, ChronoUnit.MILLIS)).isEmpty();
     assertThat(read(json, ChronoUnit.SECONDS).filter(time -> time.isAfter(Timestamps.EARLIEST)))
         .isEmpty();

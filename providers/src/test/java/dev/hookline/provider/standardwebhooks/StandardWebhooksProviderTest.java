@@ -49,7 +49,7 @@ class StandardWebhooksProviderTest {
         SENT);
   }
 
-  private static Optional<String> fault(Map<String, String> headers, Instant receivedAt) {
+  private static Optional<String> headerError(Map<String, String> headers, Instant receivedAt) {
     return PROVIDER.validateSignatureHeaders(
         name -> Optional.ofNullable(headers.get(name)), receivedAt);
   }
@@ -58,12 +58,12 @@ class StandardWebhooksProviderTest {
   void signsAndVerifiesThePublishedExample() {
     assertThat(PROVIDER.sign(new OutgoingWebhook("", ID, "", BODY, SENT), SECRET))
         .isEqualTo(headers());
-    assertThat(fault(headers(), SENT)).isEmpty();
+    assertThat(headerError(headers(), SENT)).isEmpty();
     assertThat(PROVIDER.verifySignature(delivery(headers(), BODY), List.of(SECRET))).isTrue();
   }
 
   @Test
-  void theSecretsPrefixIsNoPartOfTheKey() {
+  void theSecretsPrefixIsNotPartOfTheKey() {
     Secret bare = new Secret("MfKQ9r8GKYqrTwjUPD8ILPZIo2LaLaSw");
     assertThat(PROVIDER.verifySignature(delivery(headers(), BODY), List.of(bare))).isTrue();
   }
@@ -75,10 +75,10 @@ class StandardWebhooksProviderTest {
         SIGNATURE + " v1,Ceo5qEr07ixe2NLpvHk3FH9bwy/WavXrAFQ/9tdO6mc=",
         "v1a,not-read v1, , v1 " + SIGNATURE,
       })
-  void anyOfSeveralSignaturesWillDoWhileASecretIsBeingChanged(String signatures) {
+  void acceptsAnyOfSeveralSignaturesDuringARotation(String signatures) {
     Map<String, String> headers = headers();
     headers.put("webhook-signature", signatures);
-    assertThat(fault(headers, SENT)).isEmpty();
+    assertThat(headerError(headers, SENT)).isEmpty();
     assertThat(PROVIDER.verifySignature(delivery(headers, BODY), List.of(SECRET))).isTrue();
   }
 
@@ -92,10 +92,10 @@ class StandardWebhooksProviderTest {
         "xv1,g0hM9SsE+OTPJTGt/tmIKtSyZlE3uFJELVlNIOLJ1OE=",
         "v1,g0hM9SsE-OTPJTGt_tmIKtSyZlE3uFJELVlNIOLJ1OE="
       })
-  void nothingElseIsASignature(String signature) {
+  void rejectsAMalformedSignature(String signature) {
     Map<String, String> headers = headers();
     headers.put("webhook-signature", signature);
-    assertThat(fault(headers, SENT)).get().asString().contains("webhook-signature must hold");
+    assertThat(headerError(headers, SENT)).get().asString().contains("webhook-signature must hold");
     assertThat(PROVIDER.verifySignature(delivery(headers, BODY), List.of(SECRET))).isFalse();
   }
 
@@ -112,28 +112,34 @@ class StandardWebhooksProviderTest {
   void aMissingHeaderIsNamedBeforeTheBodyIsRead(String name) {
     Map<String, String> headers = headers();
     headers.remove(name);
-    assertThat(fault(headers, SENT)).contains("header " + name + " is missing");
+    assertThat(headerError(headers, SENT)).contains("header " + name + " is missing");
   }
 
   @Test
-  void aCapturedDeliveryIsRefusedAfterFiveMinutes() {
-    assertThat(fault(headers(), SENT.plusSeconds(300))).isEmpty();
-    assertThat(fault(headers(), SENT.minusSeconds(300))).isEmpty();
-    assertThat(fault(headers(), SENT.plusSeconds(301))).get().asString().contains("301 s behind");
-    assertThat(fault(headers(), SENT.minusSeconds(301))).get().asString().contains("301 s ahead");
+  void aCapturedDeliveryIsRejectedAfterFiveMinutes() {
+    assertThat(headerError(headers(), SENT.plusSeconds(300))).isEmpty();
+    assertThat(headerError(headers(), SENT.minusSeconds(300))).isEmpty();
+    assertThat(headerError(headers(), SENT.plusSeconds(301)))
+        .get()
+        .asString()
+        .contains("301 s behind");
+    assertThat(headerError(headers(), SENT.minusSeconds(301)))
+        .get()
+        .asString()
+        .contains("301 s ahead");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "-1", "1614265330.5", "2021-02-25T15:02:10Z", "999999999999"})
-  void aTimestampThatIsNoneIsNamed(String timestamp) {
+  void reportsAnInvalidTimestamp(String timestamp) {
     Map<String, String> headers = headers();
     headers.put("webhook-timestamp", timestamp);
-    assertThat(fault(headers, SENT)).get().asString().contains("seconds since 1970");
+    assertThat(headerError(headers, SENT)).get().asString().contains("seconds since 1970");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"whsec_", "whsec_no base64", "demo-secret", "password"})
-  void aSecretThatCanMatchNothingIsRefused(String secret) {
+  void rejectsASecretThatCanNeverMatch(String secret) {
     assertThat(PROVIDER.validateSecret(new Secret(secret)))
         .get()
         .asString()
@@ -149,7 +155,7 @@ class StandardWebhooksProviderTest {
   }
 
   @Test
-  void whatIsMissingForTheIdentityIsNamed() {
+  void reportsAMissingTypeOrInvalidId() {
     assertThat(PROVIDER.identify(delivery(headers(), BODY), ContentType.JSON))
         .isInstanceOfSatisfying(
             Identification.Unidentified.class,
@@ -163,7 +169,7 @@ class StandardWebhooksProviderTest {
   }
 
   @Test
-  void theEventHappenedWhenTheBodySaysSo() {
+  void usesTheTimestampOfTheBody() {
     NormalizedEvent event = normalize("contact.created");
     assertThat(event.time().source()).isEqualTo(EventTimeSource.PAYLOAD);
     assertThat(event.time().eventTime()).isEqualTo(Instant.parse("2026-03-01T20:26:10.344Z"));
@@ -172,7 +178,7 @@ class StandardWebhooksProviderTest {
   }
 
   @Test
-  void withoutATimeOfItsOwnTheReceiptStandsIn() {
+  void fallsBackToTheTimeOfReceipt() {
     NormalizedEvent event = normalize("contact.without_time");
     assertThat(event.time().source()).isEqualTo(EventTimeSource.RECEIVED);
     assertThat(event.time().eventTime()).isEqualTo(Bodies.RECEIVED);

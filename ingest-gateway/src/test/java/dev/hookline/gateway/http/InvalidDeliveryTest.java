@@ -12,11 +12,11 @@ import java.net.Socket;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 
-/** What senders get wrong, and the answer that says so. */
-class BadInputTest extends RunningGateway {
+/** Invalid deliveries and their error responses. */
+class InvalidDeliveryTest extends RunningGateway {
 
   @Test
-  void refusesAMissingSignatureWith401() {
+  void rejectsAMissingSignatureWith401() {
     assertProblem(
         sender.github("push", BODY).without("X-Hub-Signature-256").send(),
         401,
@@ -24,7 +24,7 @@ class BadInputTest extends RunningGateway {
   }
 
   @Test
-  void refusesAWrongOrMalformedSignatureWith401() {
+  void rejectsAWrongOrMalformedSignatureWith401() {
     assertProblem(
         sender
             .github("push", BODY)
@@ -39,14 +39,14 @@ class BadInputTest extends RunningGateway {
   }
 
   @Test
-  void refusesGitHubsSha1SignatureAlone() {
+  void rejectsGitHubsSha1SignatureAlone() {
     ProviderClient.Request request = sender.github("push", BODY).without("X-Hub-Signature-256");
     assertProblem(
         request.header("X-Hub-Signature", "sha1=" + "0".repeat(40)).send(), 401, "missing");
   }
 
   @Test
-  void refusesAnUnsignedJiraDataCenterDelivery() {
+  void rejectsAnUnsignedJiraDataCenterDelivery() {
     assertProblem(
         sender.jira("{\"webhookEvent\":\"comment_created\"}").without("X-Hub-Signature").send(),
         401,
@@ -54,7 +54,7 @@ class BadInputTest extends RunningGateway {
   }
 
   @Test
-  void answers404ForAnUnknownOrganisationSourceOrAddress() {
+  void returns404ForAnUnknownOrganisationSourceOrPath() {
     assertProblem(
         sender.github("push", BODY).to("/webhooks/github/nobody").send(), 404, "organisation");
     assertProblem(
@@ -65,7 +65,7 @@ class BadInputTest extends RunningGateway {
   }
 
   @Test
-  void refusesAnEmptyBodyAFormWithoutPayloadAndBrokenJsonWith400() {
+  void rejectsAnEmptyBodyAFormWithoutPayloadAndBrokenJsonWith400() {
     assertProblem(sender.github("push", "").send(), 400, "empty");
     assertProblem(
         sender
@@ -79,7 +79,7 @@ class BadInputTest extends RunningGateway {
   }
 
   @Test
-  void refusesAnEncodedBodyWith415() throws IOException {
+  void rejectsAnEncodedBodyWith415() throws IOException {
     ByteArrayOutputStream zipped = new ByteArrayOutputStream();
     try (OutputStream gzip = new GZIPOutputStream(zipped)) {
       gzip.write(BODY.getBytes(UTF_8));
@@ -91,7 +91,7 @@ class BadInputTest extends RunningGateway {
   }
 
   @Test
-  void refusesAnotherMediaTypeWith415() {
+  void rejectsAnotherMediaTypeWith415() {
     assertProblem(
         sender.github("push", BODY).header("Content-Type", "text/plain").send(),
         415,
@@ -100,7 +100,7 @@ class BadInputTest extends RunningGateway {
   }
 
   @Test
-  void refusesAMissingEventOrDeliveryHeaderWith400() {
+  void rejectsAMissingEventOrDeliveryHeaderWith400() {
     assertProblem(
         sender.github("push", BODY).without("X-GitHub-Event").send(), 400, "X-GitHub-Event");
     assertProblem(
@@ -112,12 +112,12 @@ class BadInputTest extends RunningGateway {
   }
 
   @Test
-  void refusesAJiraBodyWithoutItsEventWith400() {
+  void rejectsAJiraBodyWithoutItsEventWith400() {
     assertProblem(sender.jira("{\"timestamp\":1}").send(), 400, "webhookEvent");
   }
 
   @Test
-  void answers405ToOtherMethods() throws Exception {
+  void returns405ForOtherMethods() throws Exception {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), gateway.port())) {
       socket
           .getOutputStream()

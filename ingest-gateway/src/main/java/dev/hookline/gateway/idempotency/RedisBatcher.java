@@ -14,15 +14,15 @@ import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.Response;
 
 /**
- * Sends commands to Redis from one thread. All that wait go out together as one pipeline, so a busy
- * gateway needs few round trips and an idle one no delay.
+ * Sends commands to Redis from one thread. All queued commands go out as one pipeline, so a busy
+ * gateway needs few round trips and an idle one adds no delay.
  */
-final class RedisBatches implements AutoCloseable {
-  private static final int QUEUE = 10_000;
-  private static final int LARGEST_BATCH = 500;
+final class RedisBatcher implements AutoCloseable {
+  private static final int QUEUE_CAPACITY = 10_000;
+  private static final int MAX_BATCH_SIZE = 500;
 
   private final RedisClient client;
-  private final BlockingQueue<Call> waiting = new ArrayBlockingQueue<>(QUEUE);
+  private final BlockingQueue<Call> queue = new ArrayBlockingQueue<>(QUEUE_CAPACITY);
   private final Thread sender = new Thread(this::sendUntilClosed, "redis-claims");
 
   /** Adds one command to a pipeline. */
@@ -31,35 +31,36 @@ final class RedisBatches implements AutoCloseable {
   private record Call(RedisCommand command, CompletableFuture<Object> reply) {}
 
   /** Starts the thread. It owns the client. */
-  RedisBatches(RedisClient client) {
+  RedisBatcher(RedisClient client) {
     this.client = client;
     sender.setDaemon(true);
     sender.start();
   }
 
-  /** Returns Redis's reply, which may be null, or a failure. What depends on it must not block. */
+  /** Returns Redis's reply, which may be null, or a failure. Callbacks must not block. */
   CompletableFuture<Object> send(RedisCommand command, Duration timeout) {
     Call call = new Call(command, new CompletableFuture<>());
-    return waiting.offer(call)
+    return queue.offer(call)
         ? call.reply.orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS)
         : CompletableFuture.failedFuture(
-            new RejectedExecutionException(QUEUE + " calls already wait"));
+            new RejectedExecutionException(
+                "the Redis queue is full (" + QUEUE_CAPACITY + " commands)"));
   }
 
   private void sendUntilClosed() {
     try {
       while (true) {
-        List<Call> batch = new ArrayList<>(List.of(waiting.take()));
-        waiting.drainTo(batch, LARGEST_BATCH - 1);
+        List<Call> batch = new ArrayList<>(List.of(queue.take()));
+        queue.drainTo(batch, MAX_BATCH_SIZE - 1);
         batch.removeIf(call -> call.reply.isDone()); // timed out
-        sendTogether(batch);
+        sendBatch(batch);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private void sendTogether(List<Call> batch) {
+  private void sendBatch(List<Call> batch) {
     List<Response<?>> responses = new ArrayList<>();
     try (AbstractPipeline pipeline = client.pipelined()) {
       batch.forEach(call -> responses.add(call.command.apply(pipeline)));
@@ -70,7 +71,7 @@ final class RedisBatches implements AutoCloseable {
     for (int i = 0; i < batch.size(); i++) {
       try {
         batch.get(i).reply.complete(responses.get(i).get());
-      } catch (RuntimeException e) { // Redis has refused this one command
+      } catch (RuntimeException e) { // Redis rejected only this command
         batch.get(i).reply.completeExceptionally(e);
       }
     }

@@ -7,22 +7,22 @@ import dev.hookline.contract.ContentType;
 import dev.hookline.contract.WebhookRecord;
 import dev.hookline.gateway.testing.Configs;
 import dev.hookline.gateway.testing.ProviderClient;
-import dev.hookline.gateway.testing.ProviderClient.Answer;
+import dev.hookline.gateway.testing.ProviderClient.Response;
 import java.net.URLEncoder;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
-/** What is right, and what only looks wrong; over HTTP and into a real topic. */
-class GoodInputTest extends RunningGateway {
+/** Valid deliveries, including unusual ones, sent over HTTP into a real topic. */
+class ValidDeliveryTest extends RunningGateway {
 
   @Test
   void acceptsASignedDeliveryAndPublishesItsBytes() {
     ProviderClient.Request request = sender.github("pull_request", BODY);
-    Answer answer = request.send();
-    assertThat(answer.status()).isEqualTo(202);
-    assertThat(answer.outcome()).isEqualTo("accepted");
-    assertThat(answer.identity()).isEqualTo("acme:github:" + request.get("X-GitHub-Delivery"));
-    assertThat(topic.records(answer.identity()))
+    Response response = request.send();
+    assertThat(response.status()).isEqualTo(202);
+    assertThat(response.outcome()).isEqualTo("accepted");
+    assertThat(response.identity()).isEqualTo("acme:github:" + request.get("X-GitHub-Delivery"));
+    assertThat(topic.records(response.identity()))
         .singleElement()
         .satisfies(
             record -> {
@@ -36,10 +36,10 @@ class GoodInputTest extends RunningGateway {
   }
 
   @Test
-  void answersARepeatedDeliveryWithoutPublishingItAgain() {
+  void returns200ForADuplicateWithoutPublishingIt() {
     ProviderClient.Request request = sender.github("push", BODY);
     assertThat(request.send().status()).isEqualTo(202);
-    Answer second = request.send();
+    Response second = request.send();
     assertThat(second.status()).isEqualTo(200);
     assertThat(second.outcome()).isEqualTo("duplicate");
     assertThat(topic.records(second.identity())).hasSize(1);
@@ -50,7 +50,7 @@ class GoodInputTest extends RunningGateway {
     ProviderClient.Request request = sender.github("push", BODY);
     String guid = request.get("X-GitHub-Delivery");
     request.send();
-    Answer other = sender.github("push", BODY + " ").header("X-GitHub-Delivery", guid).send();
+    Response other = sender.github("push", BODY + " ").header("X-GitHub-Delivery", guid).send();
     assertThat(other.status()).isEqualTo(202);
     assertThat(topic.records(other.identity())).hasSize(2);
   }
@@ -58,13 +58,13 @@ class GoodInputTest extends RunningGateway {
   @Test
   void acceptsAFormAndKeepsItsRawBytes() {
     String form = "payload=" + URLEncoder.encode("{\"zen\":\"Größe 🎉\"}", UTF_8);
-    Answer answer =
+    Response response =
         sender
             .github("ping", form)
             .header("Content-Type", "application/x-www-form-urlencoded")
             .send();
-    assertThat(answer.status()).isEqualTo(202);
-    WebhookRecord record = topic.records(answer.identity()).get(0);
+    assertThat(response.status()).isEqualTo(202);
+    WebhookRecord record = topic.records(response.identity()).get(0);
     assertThat(record.contentType()).isEqualTo(ContentType.FORM);
     assertThat(new String(record.body(), UTF_8)).isEqualTo(form);
   }
@@ -96,9 +96,9 @@ class GoodInputTest extends RunningGateway {
 
   @Test
   void acceptsNulAndLoneSurrogatesInStrings() {
-    Answer answer = sender.github("push", "{\"a\":\"\\u0000 \\ud800\"}").send();
-    assertThat(answer.status()).isEqualTo(202);
-    assertThat(topic.records(answer.identity())).hasSize(1);
+    Response response = sender.github("push", "{\"a\":\"\\u0000 \\ud800\"}").send();
+    assertThat(response.status()).isEqualTo(202);
+    assertThat(topic.records(response.identity())).hasSize(1);
   }
 
   @Test
@@ -110,7 +110,7 @@ class GoodInputTest extends RunningGateway {
         sender
             .jira("{\"webhookEvent\":\"comment_created\",\"n\":1}")
             .without("X-Atlassian-Webhook-Identifier");
-    Answer first = server.send();
+    Response first = server.send();
     assertThat(first.status()).isEqualTo(202);
     assertThat(first.identity()).matches("acme:jira:[0-9a-f]{64}");
     assertThat(server.send().status()).isEqualTo(200);

@@ -12,17 +12,17 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Checks a delivery before its event is identified. Each check returns the refusal, or empty if the
- * check passes.
+ * Validates a delivery before its event is identified. Each step returns an error response, or
+ * empty if the delivery passes.
  */
-final class DeliveryCheck {
+final class DeliveryValidator {
 
   /** While a form is decoded, it needs this many times its size in additional memory. */
-  private static final long FORM_COPIES = 2;
+  private static final long FORM_DECODING_FACTOR = 2;
 
   private final Organisations organisations;
 
-  DeliveryCheck(Organisations organisations) {
+  DeliveryValidator(Organisations organisations) {
     this.organisations = organisations;
   }
 
@@ -30,13 +30,13 @@ final class DeliveryCheck {
     return Providers.find(delivery.source()).orElseThrow();
   }
 
-  /** Checks that the address exists and that the headers of the signature are well-formed. */
-  Optional<Answer> beforeReading(
+  /** Checks that the URL is configured and that the headers of the signature are well-formed. */
+  Optional<WebhookResponse> validateHeaders(
       String source, String org, RequestHeaders headers, Instant receivedAt) {
     Optional<Provider> provider = Providers.find(source);
     if (provider.isEmpty() || !organisations.accepts(org, source)) {
       return Optional.of(
-          Answer.problem(
+          WebhookResponse.problem(
               Problem.NOT_FOUND,
               "the organisation is not configured for this source; send to"
                   + " /webhooks/{source}/{organisation}, where source is one of "
@@ -45,41 +45,41 @@ final class DeliveryCheck {
     return provider
         .get()
         .validateSignatureHeaders(headers, receivedAt)
-        .map(fault -> Answer.problem(Problem.SIGNATURE, fault));
+        .map(error -> WebhookResponse.problem(Problem.INVALID_SIGNATURE, error));
   }
 
   /** Verifies the signature of the raw body, then applies the organisation's rate limit. */
-  Optional<Answer> verify(Delivery delivery) {
+  Optional<WebhookResponse> verify(Delivery delivery) {
     if (!organisations.verify(provider(delivery), delivery)) {
       return Optional.of(
-          Answer.problem(
-              Problem.SIGNATURE,
+          WebhookResponse.problem(
+              Problem.INVALID_SIGNATURE,
               "the signature does not match this body and any current secret of '"
                   + delivery.org()
                   + "'"));
     }
     return organisations
         .takeToken(delivery.org())
-        .map(time -> Answer.tooFast(delivery.org(), time));
+        .map(time -> WebhookResponse.rateLimited(delivery.org(), time));
   }
 
   /**
    * Checks Content-Encoding and Content-Type. If both are supported, {@link #contentType} is
    * present.
    */
-  Optional<Answer> mediaType(Delivery delivery) {
+  Optional<WebhookResponse> validateMediaType(Delivery delivery) {
     String encoding = delivery.headers().first("Content-Encoding").orElse("identity").strip();
     if (!encoding.toLowerCase(Locale.ROOT).equals("identity")) {
       return Optional.of(
-          Answer.problem(
-              Problem.MEDIA_TYPE,
+          WebhookResponse.problem(
+              Problem.UNSUPPORTED_MEDIA_TYPE,
               "header Content-Encoding is not supported; send the body without an encoding"));
     }
     return contentType(delivery).isPresent()
         ? Optional.empty()
         : Optional.of(
-            Answer.problem(
-                Problem.MEDIA_TYPE,
+            WebhookResponse.problem(
+                Problem.UNSUPPORTED_MEDIA_TYPE,
                 "header Content-Type must be "
                     + ContentType.JSON.wireName()
                     + " or "
@@ -87,21 +87,23 @@ final class DeliveryCheck {
   }
 
   /** Reserves the additional memory for decoding a form. JSON needs none. */
-  Optional<Answer> room(Delivery delivery, InFlightBytes.Reservation copies) {
+  Optional<WebhookResponse> reserveBuffer(
+      Delivery delivery, InFlightBytes.Reservation reservation) {
     boolean form = contentType(delivery).equals(Optional.of(ContentType.FORM));
-    return !form || copies.grow(FORM_COPIES * delivery.body().length)
+    return !form || reservation.grow(FORM_DECODING_FACTOR * delivery.body().length)
         ? Optional.empty()
         : Optional.of(
-            Answer.problem(Problem.BUSY, "too many bytes are in flight; send again later"));
+            WebhookResponse.problem(
+                Problem.BUSY, "too many bytes are in flight; send again later"));
   }
 
   /** Checks that the body holds one JSON object. */
-  Optional<Answer> wellFormed(Delivery delivery) {
+  Optional<WebhookResponse> validateJson(Delivery delivery) {
     try {
       JsonBody.validate(contentType(delivery).orElseThrow(), delivery.body());
       return Optional.empty();
     } catch (MalformedBodyException e) {
-      return Optional.of(Answer.problem(Problem.MALFORMED_BODY, e.getMessage()));
+      return Optional.of(WebhookResponse.problem(Problem.MALFORMED_BODY, e.getMessage()));
     }
   }
 

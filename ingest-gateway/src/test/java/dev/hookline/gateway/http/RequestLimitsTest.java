@@ -7,10 +7,10 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
-class BoundsTest {
+class RequestLimitsTest {
 
   @Test
-  void bytesBeyondTheLimitAreNotReservedAndThoseGivenBackAre() {
+  void reservesBytesUpToTheLimitAndReusesReleasedOnes() {
     InFlightBytes bytes = new InFlightBytes(100);
     InFlightBytes.Reservation one = bytes.open();
     InFlightBytes.Reservation two = bytes.open();
@@ -22,13 +22,13 @@ class BoundsTest {
     one.close();
     one.close();
     assertThat(bytes.used()).isEqualTo(40);
-    assertThat(one.grow(1)).as("a closed reservation takes nothing").isFalse();
+    assertThat(one.grow(1)).as("a closed reservation reserves nothing").isFalse();
     two.close();
     assertThat(bytes.used()).isZero();
   }
 
   @Test
-  void aBucketGivesItsBurstThenItsRateAndSaysWhenTheNextIsThere() {
+  void aTokenBucketAllowsItsBurstThenItsRateAndReturnsTheWaitTime() {
     AtomicLong nanos = new AtomicLong();
     TokenBucket bucket = new TokenBucket(new RateLimit(2, 3), nanos::get);
     for (int i = 0; i < 3; i++) {
@@ -43,14 +43,14 @@ class BoundsTest {
     for (int i = 0; i < 3; i++) {
       assertThat(bucket.take()).isEmpty();
     }
-    assertThat(bucket.take()).as("a pause saves up no more than the burst").isPresent();
+    assertThat(bucket.take()).as("an idle bucket holds at most the burst").isPresent();
   }
 
   @Test
-  void requestsAreBoundedAndWaitedFor() {
+  void limitsAndDrainsInFlightRequests() {
     InFlightRequests requests = new InFlightRequests(1);
-    assertThat(requests.enter()).isTrue();
-    assertThat(requests.enter()).isFalse();
+    assertThat(requests.tryEnter()).isTrue();
+    assertThat(requests.tryEnter()).isFalse();
     assertThat(requests.drain(Duration.ofMillis(20))).isFalse();
     requests.exit();
     assertThat(requests.drain(Duration.ofMillis(20))).isTrue();

@@ -9,15 +9,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The response to a sender.
+ * The HTTP response to a delivery.
  *
- * @param status of HTTP
- * @param label the answer's name in metrics
- * @param contentType of the body
- * @param fields of the JSON body
- * @param retryAfter when to send again, in whole seconds; empty: no Retry-After header
+ * @param label the metric label
+ * @param fields the fields of the JSON body
+ * @param retryAfter the Retry-After header, in whole seconds; empty for none
  */
-record Answer(
+record WebhookResponse(
     int status,
     String label,
     String contentType,
@@ -28,15 +26,15 @@ record Answer(
   static final int ACCEPTED = 202;
 
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final Duration BUSY_RETRY = Duration.ofSeconds(5);
+  private static final Duration DEFAULT_RETRY_AFTER = Duration.ofSeconds(5);
 
   /** The event has just been stored. */
-  static Answer accepted(EventIdentity identity) {
+  static WebhookResponse accepted(EventIdentity identity) {
     return success(ACCEPTED, "accepted", identity);
   }
 
   /** The same event with the same body was stored before. */
-  static Answer duplicate(EventIdentity identity) {
+  static WebhookResponse duplicate(EventIdentity identity) {
     return success(200, "duplicate", identity);
   }
 
@@ -45,41 +43,44 @@ record Answer(
    *
    * @param detail the cause and what to do, for the sender
    */
-  static Answer problem(Problem problem, String detail) {
+  static WebhookResponse problem(Problem problem, String detail) {
     return problem(
-        problem, detail, problem.status() == 503 ? Optional.of(BUSY_RETRY) : Optional.empty());
+        problem,
+        detail,
+        problem.status() == 503 ? Optional.of(DEFAULT_RETRY_AFTER) : Optional.empty());
   }
 
   /** The organisation exceeds its rate limit. */
-  static Answer tooFast(String org, Duration wait) {
+  static WebhookResponse rateLimited(String org, Duration wait) {
     long seconds = Math.max(1, wait.plusMillis(999).toSeconds());
     return problem(
-        Problem.RATE,
+        Problem.RATE_LIMITED,
         "the organisation '" + org + "' exceeds its rate limit; send again in " + seconds + " s",
         Optional.of(Duration.ofSeconds(seconds)));
   }
 
   /** Kafka has not confirmed the event. */
-  static Answer notConfirmed(EventIdentity identity, String detail) {
-    Answer answer = problem(Problem.NOT_CONFIRMED, detail);
-    answer.fields().put("identity", identity.toString());
-    return answer;
+  static WebhookResponse notConfirmed(EventIdentity identity, String detail) {
+    WebhookResponse response = problem(Problem.NOT_CONFIRMED, detail);
+    response.fields().put("identity", identity.toString());
+    return response;
   }
 
-  private static Answer success(int status, String outcome, EventIdentity identity) {
+  private static WebhookResponse success(int status, String outcome, EventIdentity identity) {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("outcome", outcome);
     fields.put("identity", identity.toString());
-    return new Answer(status, outcome, "application/json", fields, Optional.empty());
+    return new WebhookResponse(status, outcome, "application/json", fields, Optional.empty());
   }
 
-  private static Answer problem(Problem problem, String detail, Optional<Duration> retryAfter) {
+  private static WebhookResponse problem(
+      Problem problem, String detail, Optional<Duration> retryAfter) {
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("type", problem.type());
     fields.put("title", problem.title());
     fields.put("status", problem.status());
     fields.put("detail", detail);
-    return new Answer(
+    return new WebhookResponse(
         problem.status(), problem.label(), "application/problem+json", fields, retryAfter);
   }
 
@@ -87,7 +88,7 @@ record Answer(
     try {
       return JSON.writeValueAsBytes(fields);
     } catch (JsonProcessingException e) {
-      throw new IllegalStateException("the answer cannot be written as JSON", e);
+      throw new IllegalStateException("the response cannot be written as JSON", e);
     }
   }
 }

@@ -22,12 +22,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Senders do not retry a 4xx, so a gateway that stops must never cause one. */
-class StoppingTest {
-  private static final Duration LIMIT = Duration.ofMinutes(1);
+class GracefulShutdownTest {
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   private final GatewayConfig config = Configs.inMemory("127.0.0.1:1");
   private final KafkaEventPublisher publisher =
-      new KafkaEventPublisher(config.kafka(), PublishTimeouts.within(LIMIT));
+      new KafkaEventPublisher(config.kafka(), PublishTimeouts.within(TIMEOUT));
   private final GatewayServer server =
       new GatewayServer(
           config,
@@ -45,28 +45,28 @@ class StoppingTest {
   }
 
   @Test
-  void aDeliveryOnAnOpenConnectionIsRefusedAfterTheDrain() {
+  void aDeliveryOnAnOpenConnectionIsRejectedAfterTheDrain() {
     ProviderClient sender = new ProviderClient(port);
     assertThat(sender.github("push", "opens the connection").send().status()).isEqualTo(400);
-    assertThat(server.drain(LIMIT)).isTrue();
+    assertThat(server.drain(TIMEOUT)).isTrue();
 
-    ProviderClient.Answer late = sender.github("push", "{}").send();
+    ProviderClient.Response late = sender.github("push", "{}").send();
 
     assertThat(late.status()).isEqualTo(503);
     assertThat(late.detail()).contains("stopping");
   }
 
   @Test
-  void aRequestThatOutlastsTheDrainIsCutWithoutAnAnswer() throws IOException {
+  void aRequestThatOutlastsTheDrainIsClosedWithoutAResponse() throws IOException {
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-      socket.setSoTimeout((int) LIMIT.toMillis());
+      socket.setSoTimeout((int) TIMEOUT.toMillis());
       String head =
           "POST /webhooks/github/acme HTTP/1.1\r\nHost: a\r\nContent-Length: 2\r\n"
               + "X-Hub-Signature-256: sha256="
               + "0".repeat(64)
               + "\r\n\r\n";
       socket.getOutputStream().write(head.getBytes(US_ASCII));
-      await("the request to be in flight").atMost(LIMIT).until(() -> server.inFlight() == 1);
+      await("the request to be in flight").atMost(TIMEOUT).until(() -> server.inFlight() == 1);
       assertThat(server.drain(Duration.ZERO)).isFalse();
 
       server.close();
