@@ -60,7 +60,7 @@
               <createDependencyReducedPom>false</createDependencyReducedPom>
               <artifactSet>
                 <excludes>
-                  <!-- Flink's lib folder brings the logging, and its binding is the 1.7 one. -->
+                  <!-- Flink's lib directory brings the logging, and its binding is the 1.7 one. -->
                   <exclude>org.slf4j:*</exclude>
                   <exclude>org.apache.logging.log4j:*</exclude>
                   <!-- annotations, of no use at run time -->

@@ -13,50 +13,43 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * The job's settings, described in docs/configuration.md.
- *
- * @param kafka the cluster that has the events
- * @param clickhouse the server that stores the rows
- * @param dedup the detection of duplicates
- * @param windows the hourly windows
- */
+/** The job's settings, described in docs/configuration.md. */
 public record JobConfig(Kafka kafka, ClickHouse clickhouse, Dedup dedup, Windows windows) {
 
-  /** How long before the end of the dedup horizon an hour must close. */
+  /** An hour must close at least this long before the dedup horizon ends. */
   private static final Duration LATENESS_MARGIN = Duration.ofHours(1);
 
   /**
-   * Checks that an hour closes while duplicates of its events are still detected.
+   * Validates that an hour closes while duplicates of its events are still detected.
    *
    * @throws SettingException naming the setting
    */
   public JobConfig {
-    Duration most = dedup.horizon().minus(LATENESS_MARGIN);
-    if (windows.lateness().compareTo(most) > 0) {
+    Duration maxLateness = dedup.horizon().minus(LATENESS_MARGIN);
+    if (windows.lateness().compareTo(maxLateness) > 0) {
       throw new SettingException(
           "windows.lateness",
           "must be at most dedup.horizon - 1h = "
-              + Durations.format(most)
+              + Durations.format(maxLateness)
               + ", otherwise an undetected duplicate could change an open hour; got "
               + Durations.format(windows.lateness()));
     }
   }
 
   /**
-   * Checks the settings against the cluster's. While ClickHouse is unavailable, a checkpoint waits
-   * for the inserts of the previous one.
+   * Validates that the retries of an insert end before a checkpoint times out. While ClickHouse is
+   * unavailable, a checkpoint waits for the inserts of the previous one.
    *
    * @param checkpointTimeout Flink's {@code execution.checkpointing.timeout}
-   * @throws SettingException if a checkpoint would time out before the job gives up an insert
+   * @throws SettingException if the retry budget is too large
    */
-  public void requireBelow(Duration checkpointTimeout) {
-    Duration longest = clickhouse.retryBudget().plus(ClickHouse.ATTEMPT);
-    if (longest.compareTo(checkpointTimeout) >= 0) {
+  public void validateCheckpointTimeout(Duration checkpointTimeout) {
+    Duration maxInsertTime = clickhouse.retryBudget().plus(ClickHouse.REQUEST_TIMEOUT);
+    if (maxInsertTime.compareTo(checkpointTimeout) >= 0) {
       throw new SettingException(
           "clickhouse.retryBudget",
           "must be more than "
-              + Durations.format(ClickHouse.ATTEMPT)
+              + Durations.format(ClickHouse.REQUEST_TIMEOUT)
               + " (one attempt) below execution.checkpointing.timeout = "
               + Durations.format(checkpointTimeout)
               + ", otherwise checkpoints fail during an outage; got "
@@ -65,19 +58,13 @@ public record JobConfig(Kafka kafka, ClickHouse clickhouse, Dedup dedup, Windows
   }
 
   /**
-   * Returns the dedup horizon.
-   *
-   * @return with a state that outlives every duplicate that can still be read
+   * Returns the dedup horizon, with a state TTL that outlasts every duplicate still in the topic.
    */
   public DedupHorizon dedupHorizon() {
-    return DedupHorizon.of(dedup.horizon(), kafka.readableFor());
+    return DedupHorizon.of(dedup.horizon(), kafka.maxRecordAge());
   }
 
-  /**
-   * Returns the rule that decides which events are late.
-   *
-   * @return never null
-   */
+  /** Returns the rule that decides which events are late. */
   public Lateness lateness() {
     return new Lateness(windows.lateness());
   }
@@ -87,9 +74,9 @@ public record JobConfig(Kafka kafka, ClickHouse clickhouse, Dedup dedup, Windows
    *
    * @param bootstrapServers {@code host:port}, separated by commas
    * @param groupId consumer group that shows the job's progress
-   * @param retention the longest {@code retention.ms} that the topic may have
-   * @param segment the longest {@code segment.ms} that the topic may have
-   * @param clientProperties access settings of the Kafka client
+   * @param retention the maximum {@code retention.ms} that the topic may have
+   * @param segment the maximum {@code segment.ms} that the topic may have
+   * @param clientProperties security settings of the Kafka client
    */
   public record Kafka(
       @Setting(example = "kafka-1:9092,kafka-2:9092") String bootstrapServers,
@@ -98,12 +85,8 @@ public record JobConfig(Kafka kafka, ClickHouse clickhouse, Dedup dedup, Windows
       @Setting(value = "1d", min = "1min") Duration segment,
       KafkaAccess clientProperties) {
 
-    /**
-     * Returns how long after its receipt a record can be read.
-     *
-     * @return retention plus one segment
-     */
-    public Duration readableFor() {
+    /** Returns how long a record can stay in the topic: retention plus one segment. */
+    public Duration maxRecordAge() {
       return retention.plus(segment);
     }
   }
@@ -112,14 +95,13 @@ public record JobConfig(Kafka kafka, ClickHouse clickhouse, Dedup dedup, Windows
    * The ClickHouse server.
    *
    * @param url of ClickHouse's HTTP interface
-   * @param database holds the tables
-   * @param user may insert
+   * @param user must be allowed to insert
    * @param password of the user; empty for none
-   * @param flushInterval the longest time that a row of an hour or a reject waits for its block
+   * @param flushInterval the maximum time that hourly rows and rejects are buffered
    * @param retryBudget how long the job retries while the server is unavailable; then it fails and
    *     restarts from its checkpoint
-   * @param uncommitted compressed events that each subtask may hold for the next checkpoints
-   * @param rejectedBlocksDirectory folder or URI for blocks that the server refuses
+   * @param maxUncommitted compressed size of the uncommitted events that each subtask may hold
+   * @param rejectedBlocksDirectory path or URI for blocks whose data the server rejects
    */
   public record ClickHouse(
       URI url,
@@ -128,14 +110,14 @@ public record JobConfig(Kafka kafka, ClickHouse clickhouse, Dedup dedup, Windows
       Optional<Secret> password,
       @Setting(value = "1s", min = "10ms", max = "1min") Duration flushInterval,
       @Setting(value = "75s", min = "1s") Duration retryBudget,
-      @Setting(value = "16MiB", min = "8MiB") Size uncommitted,
+      @Setting(value = "16MiB", min = "8MiB") Size maxUncommitted,
       Optional<String> rejectedBlocksDirectory) {
 
     /** The timeout of one insert attempt. */
-    public static final Duration ATTEMPT = Duration.ofSeconds(20);
+    public static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(20);
 
     /**
-     * Checks the URL.
+     * Validates the URL.
      *
      * @throws SettingException naming the setting
      */
@@ -147,7 +129,7 @@ public record JobConfig(Kafka kafka, ClickHouse clickhouse, Dedup dedup, Windows
   }
 
   /**
-   * The detection of duplicates.
+   * Deduplication.
    *
    * @param horizon a duplicate received within this time after the first delivery is dropped
    */
@@ -156,7 +138,7 @@ public record JobConfig(Kafka kafka, ClickHouse clickhouse, Dedup dedup, Windows
   /**
    * The hourly windows.
    *
-   * @param lateness how long after its end an hour accepts events, by their time of receipt
+   * @param lateness how long after its end an hour accepts events, measured by {@code received_at}
    * @param fireInterval how often changed hours are written
    */
   public record Windows(

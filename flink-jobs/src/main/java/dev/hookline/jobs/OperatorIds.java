@@ -9,7 +9,7 @@ public final class OperatorIds {
   /** The Kafka source; its state is the offsets in the topic. Also its name in metrics. */
   public static final String SOURCE = "webhook-events";
 
-  /** The guard behind the source; its state is the topic's id and each partition's next offset. */
+  /** Validates the topic; its state is the topic's id and each partition's next offset. */
   public static final String TOPIC_GUARD = "topic-guard";
 
   /** Decodes and normalizes records; no state. */
@@ -27,7 +27,7 @@ public final class OperatorIds {
   /** Maps events to contributions; no state. */
   public static final String CONTRIBUTIONS = "contributions";
 
-  /** The hourly windows; their state is each person's hours. */
+  /** The hourly windows; their state is the totals per person and hour. */
   public static final String HOURLY_METRICS = "hourly-metrics";
 
   /** Writes {@code employee_metrics_hourly}. */

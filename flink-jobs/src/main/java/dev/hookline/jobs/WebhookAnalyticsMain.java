@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Assembles the job and submits it: {@code --config FILE}. Checkpoints, state backend and restarts
- * are settings of the cluster.
+ * Builds the job and submits it: {@code --config FILE}. Checkpoints, state backend and restarts are
+ * configured on the cluster.
  */
 public final class WebhookAnalyticsMain {
 
@@ -22,7 +22,7 @@ public final class WebhookAnalyticsMain {
   public static final String JOB_NAME = "hookline";
 
   private static final Logger LOG = LoggerFactory.getLogger(WebhookAnalyticsMain.class);
-  private static final int EXIT_BAD_SETTINGS = 2;
+  private static final int EXIT_INVALID_SETTINGS = 2;
 
   private WebhookAnalyticsMain() {}
 
@@ -38,26 +38,26 @@ public final class WebhookAnalyticsMain {
     try {
       assemble(env, Settings.load(configFile(args), JobConfig.class, System.getenv()));
     } catch (SettingException e) {
-      stop(e);
+      exitWithError(e);
       return;
     }
     env.execute(JOB_NAME);
   }
 
   /**
-   * Returns the Flink settings on which the code relies. They override those of the cluster.
+   * Returns the Flink settings that the code relies on. They override those of the cluster.
    *
-   * @return no Kryo; objects are passed on without copying, because they are never modified
+   * <p>Kryo is disabled. Object reuse is enabled, because records are never modified.
    */
   public static Configuration flinkSettings() {
     Configuration settings = new Configuration();
     settings.set(PipelineOptions.GENERIC_TYPES, false);
     settings.set(PipelineOptions.OBJECT_REUSE, true);
-    // Nearly every identity is new. Without the filter each would be searched in all files.
+    // Nearly every identity is new. Without a Bloom filter each lookup would read all SST files.
     settings.setString("state.backend.rocksdb.use-bloom-filter", "true");
-    // A whole filter of a large file does not stay in the cache, and is read again for each event.
+    // An unpartitioned filter of a large file is evicted from the cache and reread for each event.
     settings.setString("state.backend.rocksdb.memory.partitioned-index-filters", "true");
-    // Each checkpoint adds a file, and every fourth file rewrites the first level. So that is
+    // Each checkpoint adds a file, and every fourth file compacts the base level, so keep it
     // small.
     settings.setString("state.backend.rocksdb.compaction.level.max-size-level-base", "32mb");
     return settings;
@@ -69,13 +69,14 @@ public final class WebhookAnalyticsMain {
           "execution.checkpointing.interval",
           "must be set in Flink's configuration: exact counts need checkpoints");
     }
-    config.requireBelow(Duration.ofMillis(env.getCheckpointConfig().getCheckpointTimeout()));
+    config.validateCheckpointTimeout(
+        Duration.ofMillis(env.getCheckpointConfig().getCheckpointTimeout()));
     LOG.info("starting with {}", config);
     WebhookPipeline.define(
         env,
         config,
         WebhookSource.of(config.kafka()),
-        WebhookSource.log(config.kafka()),
+        WebhookSource.inspector(config.kafka()),
         new WebhookNormalizer(config.lateness()),
         WebhookSinks.of(config));
   }
@@ -87,10 +88,10 @@ public final class WebhookAnalyticsMain {
     return Path.of(args[1]);
   }
 
-  /** Exits with one line, where an exception would print Flink's stack traces. */
-  private static void stop(SettingException e) {
+  /** Exits with a one-line error, because an exception would print Flink's stack traces. */
+  private static void exitWithError(SettingException e) {
     LOG.error("cannot start: {}", e.getMessage());
     System.err.println("cannot start: " + e.getMessage());
-    System.exit(EXIT_BAD_SETTINGS);
+    System.exit(EXIT_INVALID_SETTINGS);
   }
 }

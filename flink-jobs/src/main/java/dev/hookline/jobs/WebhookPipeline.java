@@ -7,10 +7,10 @@ import dev.hookline.jobs.metrics.Contribution;
 import dev.hookline.jobs.metrics.HourlyMetrics;
 import dev.hookline.jobs.metrics.PersonHour;
 import dev.hookline.jobs.reject.Reject;
-import dev.hookline.jobs.source.LogRecord;
+import dev.hookline.jobs.source.KafkaRecord;
 import dev.hookline.jobs.source.ReceivedAtWatermarks;
 import dev.hookline.jobs.source.TopicGuard;
-import dev.hookline.jobs.source.TopicLog;
+import dev.hookline.jobs.source.TopicInspector;
 import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.provider.Normalizer;
 import java.time.Duration;
@@ -27,9 +27,9 @@ import org.apache.flink.util.OutputTag;
  *
  * <pre>
  *  webhook-events (Kafka)
- *        │ LogRecord, watermarks by time of receipt
- *  topic-guard ················ stops at a recreated topic or a gap
- *        │ LogRecord
+ *        │ KafkaRecord, watermarks from received_at
+ *  topic-guard ················ fails on a recreated topic or a gap
+ *        │ KafkaRecord
  *  decode-webhook ─────────────────────────────────────────────┐
  *        │ NormalizedEvent                                     │
  *        ╪ keyBy identity                                      │
@@ -40,7 +40,7 @@ import org.apache.flink.util.OutputTag;
  *        │ Contribution, without payload                       │
  *        ╪ keyBy (org, source, person)                         │
  *  hourly-metrics ─────────────────────────────────────────────┤
- *        │ PersonHour, every firing interval                   ▼
+ *        │ PersonHour, every fire interval                     ▼
  *        └──────────► employee_metrics_hourly               rejects ──► rejected_events
  *                                                              │ rejects with a record
  *                                                              └──────► webhook-events.dlq
@@ -54,31 +54,26 @@ public final class WebhookPipeline {
   private WebhookPipeline() {}
 
   /**
-   * Adds the job to an environment.
+   * Adds the job to an environment, which the caller executes.
    *
-   * @param env the environment, which the caller executes
-   * @param config the job's settings
-   * @param source reads the topic
-   * @param topic the live topic, which the guard compares with its state
-   * @param normalizer converts a record to an event
-   * @param sinks receive the results
+   * @param topic reads the topic's metadata, which {@link TopicGuard} compares with its state
    */
   public static void define(
       StreamExecutionEnvironment env,
       JobConfig config,
-      Source<LogRecord, ?, ?> source,
-      TopicLog.Factory topic,
+      Source<KafkaRecord, ?, ?> source,
+      TopicInspector.Factory topic,
       Normalizer normalizer,
       WebhookSinks sinks) {
-    Duration readableFor = config.kafka().readableFor();
+    Duration maxRecordAge = config.kafka().maxRecordAge();
 
     SingleOutputStreamOperator<NormalizedEvent> decoded =
         env.fromSource(source, ReceivedAtWatermarks.strategy(), OperatorIds.SOURCE)
             .uid(OperatorIds.SOURCE)
             .transform(
                 OperatorIds.TOPIC_GUARD,
-                TypeInformation.of(LogRecord.class),
-                new TopicGuard(topic, Topics.WEBHOOK_EVENTS, readableFor))
+                TypeInformation.of(KafkaRecord.class),
+                new TopicGuard(topic, Topics.WEBHOOK_EVENTS, maxRecordAge))
             .uid(OperatorIds.TOPIC_GUARD)
             .process(new DecodeWebhook(normalizer, REJECTS))
             .returns(NormalizedEvent.class)
@@ -106,7 +101,7 @@ public final class WebhookPipeline {
             .keyBy(HourlyMetrics::key, Types.TUPLE(Types.STRING, Types.STRING, Types.STRING))
             .process(
                 new HourlyMetrics(
-                    config.windows().lateness().plus(readableFor),
+                    config.windows().lateness().plus(maxRecordAge),
                     config.windows().fireInterval(),
                     REJECTS))
             .returns(PersonHour.class)

@@ -18,10 +18,10 @@ import org.apache.flink.api.connector.sink2.Sink;
 /**
  * The sinks of the pipeline.
  *
- * @param events each event once
- * @param hours hours that changed
- * @param rejects every reject
- * @param deadLetters rejects that have a record
+ * @param events receives each event once
+ * @param hours receives the hourly totals that changed
+ * @param rejects receives every reject
+ * @param deadLetters receives the rejects that have a Kafka record
  */
 public record WebhookSinks(
     Sink<NormalizedEvent> events,
@@ -32,17 +32,14 @@ public record WebhookSinks(
   /** Blocks may arrive in any order, because an event's version depends only on its record. */
   private static final int PARALLEL_INSERTS = 2;
 
-  /**
-   * ClickHouse plans all views for each block, in about 200 ms of CPU. A block is held compressed.
-   */
-  private static final int EVENT_BLOCK_BYTES = 64_000_000;
+  /** Large, because ClickHouse spends about 200 ms of CPU per block on planning the views. */
+  private static final int MAX_EVENT_BLOCK_BYTES = 64_000_000;
 
   /**
-   * Returns the sinks of the running job. Events are written exactly once, also into materialized
-   * views. The other tables tolerate duplicates, because a later version replaces a row.
+   * Returns the production sinks: the ClickHouse tables and the dead-letter topic.
    *
-   * @param config the job's settings
-   * @return ClickHouse's tables and the dead-letter topic
+   * <p>Events are written exactly once, including materialized views. The other tables tolerate
+   * duplicates, because a later version replaces a row.
    */
   public static WebhookSinks of(JobConfig config) {
     JobConfig.ClickHouse server = config.clickhouse();
@@ -51,9 +48,9 @@ public record WebhookSinks(
                 server, EventRows.TABLE, EventRows.SCHEMA, EventRows::write)
             .partitionedBy(EventRows.PARTITION_BY, EventRows::partition)
             .deliveryMode(DeliveryMode.EXACTLY_ONCE)
-            .maxBlockBytes(EVENT_BLOCK_BYTES)
+            .maxBlockBytes(MAX_EVENT_BLOCK_BYTES)
             .parallelInserts(PARALLEL_INSERTS)
-            .maxUncommittedBytes(server.uncommitted().bytes())
+            .maxUncommittedBytes(server.maxUncommitted().bytes())
             .build(),
         WebhookSinks.<PersonHour>table(server, HourRows.TABLE, HourRows.SCHEMA, HourRows::write)
             .partitionedBy(HourRows.PARTITION_BY, HourRows::partition)
@@ -64,7 +61,7 @@ public record WebhookSinks(
         DeadLetters.sink(config.kafka()));
   }
 
-  /** A builder for a table that tolerates duplicates. */
+  /** Returns a builder with the shared settings and at-least-once delivery. */
   private static <T> ClickHouseSinkBuilder<T> table(
       JobConfig.ClickHouse server, String table, TableSchema schema, RowMapper<T> mapper) {
     ClickHouseSinkBuilder<T> builder = ClickHouseSink.builder();
@@ -79,7 +76,7 @@ public record WebhookSinks(
         .rowMapper(mapper)
         .flushInterval(server.flushInterval())
         .retryBudget(server.retryBudget())
-        .requestTimeout(JobConfig.ClickHouse.ATTEMPT)
+        .requestTimeout(JobConfig.ClickHouse.REQUEST_TIMEOUT)
         .deliveryMode(DeliveryMode.AT_LEAST_ONCE);
   }
 }

@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 
-/** ClickHouse's tables, as a reader with curl sees them. */
+/** Queries the job's ClickHouse tables over plain HTTP. */
 public final class ClickHouseTables {
 
   private static final HttpClient HTTP =
@@ -26,8 +26,8 @@ public final class ClickHouseTables {
     this.server = server;
   }
 
-  /** The migrated tables of a server, emptied. */
-  public static ClickHouseTables emptied(EmbeddedClickHouse server) {
+  /** Migrates the schema and truncates the job's tables. */
+  public static ClickHouseTables migrateAndTruncate(EmbeddedClickHouse server) {
     Migrator.withoutObjects(
             MigrationSettings.of(
                 URI.create(server.httpUrl()),
@@ -44,12 +44,12 @@ public final class ClickHouseTables {
     return tables;
   }
 
-  /** The only value that a query gives. */
+  /** Runs a query that returns one value. */
   public String value(String sql) {
     return String.join("\n", lines(sql));
   }
 
-  /** The rows that a query gives, columns parted by tabs. */
+  /** Runs a query and returns its rows, with tab-separated columns. */
   public List<String> lines(String sql) {
     String credentials = EmbeddedClickHouse.WRITER + ":" + server.writerPassword();
     HttpRequest request =

@@ -19,7 +19,7 @@ final class DeadLetterReader {
 
   private DeadLetterReader() {}
 
-  /** What is there now, of one partition. */
+  /** Reads all current records of partition 0. */
   static List<DeadLetter> read(String bootstrapServers) {
     TopicPartition partition = new TopicPartition(Topics.WEBHOOK_EVENTS_DLQ, 0);
     try (KafkaConsumer<byte[], byte[]> consumer =

@@ -19,7 +19,7 @@ class JobConfigTest {
 
   private static final Map<String, Object> KAFKA = Map.of("bootstrapServers", "127.0.0.1:9092");
   private static final Map<String, Object> CLICKHOUSE =
-      Map.of("url", "http://127.0.0.1:8123", "password", "geheim");
+      Map.of("url", "http://127.0.0.1:8123", "password", "sesame");
 
   private static JobConfig config(String section, Map<String, Object> values) {
     return Settings.of(
@@ -27,12 +27,12 @@ class JobConfigTest {
   }
 
   @Test
-  void theShippedFileHasTheDefaults() {
+  void theShippedFileUsesTheDefaults() {
     JobConfig shipped =
         Settings.load(
             Path.of(System.getProperty("hookline.root"), "conf", "job.yaml"),
             JobConfig.class,
-            Map.of("HOOKLINE_WRITER_PASSWORD", "geheim"));
+            Map.of("HOOKLINE_WRITER_PASSWORD", "sesame"));
     assertThat(shipped).isEqualTo(config("dedup", Map.of()));
     assertThat(shipped)
         .isEqualTo(
@@ -47,18 +47,18 @@ class JobConfigTest {
                     URI.create("http://127.0.0.1:8123"),
                     "hookline",
                     "hookline_writer",
-                    Optional.of(new Secret("geheim")),
+                    Optional.of(new Secret("sesame")),
                     Duration.ofSeconds(1),
                     Duration.ofSeconds(75),
                     Size.parse("16MiB"),
                     Optional.empty()),
                 new JobConfig.Dedup(Duration.ofDays(7)),
                 new JobConfig.Windows(Duration.ofDays(4), Duration.ofSeconds(5))));
-    assertThat(shipped.toString()).contains("hookline_writer").doesNotContain("geheim");
+    assertThat(shipped.toString()).contains("hookline_writer").doesNotContain("sesame");
   }
 
   @Test
-  void anHourClosesWhileCopiesOfItsEventsAreRecognised() {
+  void rejectsALatenessBeyondTheDedupHorizon() {
     assertThatThrownBy(() -> config("windows", Map.of("lateness", "168h")))
         .isInstanceOf(SettingException.class)
         .hasMessageStartingWith("windows.lateness: must be at most dedup.horizon - 1h = 167h");
@@ -67,17 +67,17 @@ class JobConfigTest {
   }
 
   @Test
-  void anIdentityIsRememberedAsLongAsACopyCanBeRead() {
+  void stateTtlCoversHorizonRetentionAndSegment() {
     assertThat(config("dedup", Map.of("horizon", "8d")).dedupHorizon().stateTtl())
         .as("horizon + retention + segment")
         .isEqualTo(Duration.ofDays(16));
   }
 
   @Test
-  void anInsertIsGivenUpBeforeACheckpointTimesOut() {
+  void rejectsARetryBudgetThatOutlastsTheCheckpointTimeout() {
     JobConfig config = config("dedup", Map.of());
-    config.requireBelow(Duration.ofSeconds(96));
-    assertThatThrownBy(() -> config.requireBelow(Duration.ofSeconds(95)))
+    config.validateCheckpointTimeout(Duration.ofSeconds(96));
+    assertThatThrownBy(() -> config.validateCheckpointTimeout(Duration.ofSeconds(95)))
         .isInstanceOf(SettingException.class)
         .hasMessageStartingWith(
             "clickhouse.retryBudget: must be more than 20s (one attempt) below"
@@ -86,7 +86,7 @@ class JobConfigTest {
   }
 
   @Test
-  void clickHouseIsReachedByHttp() {
+  void rejectsAClickHouseUrlThatIsNotHttp() {
     assertThatThrownBy(() -> Settings.of(JobConfig.ClickHouse.class, Map.of("url", "tcp://c:9000")))
         .hasMessage("url: must be http://host:port or https://host:port");
   }

@@ -41,19 +41,19 @@ class NormalizedEventTest {
           Payload.of(new byte[] {'{', '}'}, ContentType.JSON));
 
   @Test
-  void flinkSerialisesItFieldByFieldAndWithoutKryo() {
+  void isSerializedAsAPojoWithoutKryo() {
     PojoTestUtils.assertSerializedAsPojoWithoutKryo(NormalizedEvent.class);
   }
 
   @Test
-  void survivesFlinksSerialiser() throws IOException {
-    assertThat(throughFlink(EVENT)).isEqualTo(EVENT);
-    assertThat(throughFlink(EVENT).credit().contributions().keySet())
+  void roundTripsThroughFlinksSerializer() throws IOException {
+    assertThat(roundTrip(EVENT)).isEqualTo(EVENT);
+    assertThat(roundTrip(EVENT).credit().contributions().keySet())
         .containsExactly(Metric.PR_OPENED, Metric.PR_MERGED);
   }
 
   @Test
-  void carriesNoBodyOverTheLimit() throws IOException {
+  void omitsABodyOverTheLimit() throws IOException {
     Payload large = Payload.of(new byte[Payload.MAX_STORED_BYTES + 1], ContentType.JSON);
     NormalizedEvent event =
         new NormalizedEvent(
@@ -63,12 +63,12 @@ class NormalizedEventTest {
             EVENT.time(),
             Credit.NOTHING,
             large);
-    assertThat(throughFlink(event)).isEqualTo(event);
-    assertThat(throughFlink(event).payload().body()).isNull();
+    assertThat(roundTrip(event)).isEqualTo(event);
+    assertThat(roundTrip(event).payload().body()).isNull();
     assertThat(large.size()).isEqualTo(Payload.MAX_STORED_BYTES + 1);
   }
 
-  private static NormalizedEvent throughFlink(NormalizedEvent event) throws IOException {
+  private static NormalizedEvent roundTrip(NormalizedEvent event) throws IOException {
     TypeSerializer<NormalizedEvent> serializer =
         TypeInformation.of(NormalizedEvent.class).createSerializer(new SerializerConfigImpl());
     DataOutputSerializer out = new DataOutputSerializer(256);

@@ -18,10 +18,12 @@ import org.apache.flink.runtime.executiongraph.ErrorInfo;
 import org.apache.flink.runtime.minicluster.MiniCluster;
 import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
 
-/** The whole job on a MiniCluster, with the checkpoints and restarts that a cluster's file sets. */
+/**
+ * The whole job on a MiniCluster, with checkpoints and restarts configured as on a real cluster.
+ */
 final class RunningJob {
 
-  private static final long LIMIT_SECONDS = 180;
+  private static final long TIMEOUT_SECONDS = 180;
 
   private final MiniCluster cluster;
   private final JobClient client;
@@ -34,17 +36,17 @@ final class RunningJob {
   }
 
   /**
-   * Starts it.
+   * Starts the job.
    *
    * @param savepoint to start from; null for none
    */
-  static RunningJob start(MiniCluster cluster, JobConfig config, Path folder, String savepoint)
+  static RunningJob start(MiniCluster cluster, JobConfig config, Path directory, String savepoint)
       throws Exception {
     Configuration settings = WebhookAnalyticsMain.flinkSettings();
     settings.set(CheckpointingOptions.CHECKPOINTING_INTERVAL, Duration.ofMillis(500));
     settings.set(
         CheckpointingOptions.CHECKPOINTS_DIRECTORY,
-        folder.resolve("checkpoints").toUri().toString());
+        directory.resolve("checkpoints").toUri().toString());
     settings.set(StateBackendOptions.STATE_BACKEND, "rocksdb");
     settings.set(RestartStrategyOptions.RESTART_STRATEGY, "exponential-delay");
     settings.set(
@@ -62,41 +64,41 @@ final class RunningJob {
         env,
         config,
         WebhookSource.of(config.kafka()),
-        WebhookSource.log(config.kafka()),
+        WebhookSource.inspector(config.kafka()),
         new WebhookNormalizer(config.lateness()),
         WebhookSinks.of(config));
     JobClient client = env.executeAsync(WebhookAnalyticsMain.JOB_NAME);
-    return new RunningJob(cluster, client, folder.resolve("savepoints"));
+    return new RunningJob(cluster, client, directory.resolve("savepoints"));
   }
 
   /** Stops with a savepoint, without draining. */
   String stop() throws Exception {
     return client
         .stopWithSavepoint(false, savepoints.toUri().toString(), SavepointFormatType.CANONICAL)
-        .get(LIMIT_SECONDS, TimeUnit.SECONDS);
+        .get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }
 
   void cancel() throws Exception {
     if (!status().isGloballyTerminalState()) {
-      client.cancel().get(LIMIT_SECONDS, TimeUnit.SECONDS);
+      client.cancel().get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
   }
 
   JobStatus status() throws Exception {
-    return client.getJobStatus().get(LIMIT_SECONDS, TimeUnit.SECONDS);
+    return client.getJobStatus().get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }
 
-  /** Waits for one checkpoint more, which is triggered from now on. */
+  /** Triggers a checkpoint and waits until it completes. */
   void awaitCheckpoint() throws Exception {
-    cluster.triggerCheckpoint(client.getJobID()).get(LIMIT_SECONDS, TimeUnit.SECONDS);
+    cluster.triggerCheckpoint(client.getJobID()).get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
   }
 
-  /** Why the last attempt failed; empty while none has. */
+  /** Returns the job's last failure, if any. */
   Optional<Failure> failure() throws Exception {
     ErrorInfo info =
         cluster
             .getExecutionGraph(client.getJobID())
-            .get(LIMIT_SECONDS, TimeUnit.SECONDS)
+            .get(TIMEOUT_SECONDS, TimeUnit.SECONDS)
             .getFailureInfo();
     return Optional.ofNullable(info)
         .map(error -> new Failure(error.getTimestamp(), error.getExceptionAsString()));

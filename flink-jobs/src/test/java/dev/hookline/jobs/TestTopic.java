@@ -3,7 +3,7 @@ package dev.hookline.jobs;
 import static org.awaitility.Awaitility.await;
 
 import dev.hookline.contract.Topics;
-import dev.hookline.jobs.source.LogRecord;
+import dev.hookline.jobs.source.KafkaRecord;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -29,8 +29,8 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 /** A topic with the project's settings, deleted when closed. */
 public final class TestTopic implements AutoCloseable {
 
-  /** Above any pause of a slow machine. */
-  private static final Duration LIMIT = Duration.ofMinutes(2);
+  /** Generous, for slow machines. */
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   private final Admin admin;
   private final KafkaProducer<byte[], byte[]> producer;
@@ -44,9 +44,9 @@ public final class TestTopic implements AutoCloseable {
                 "bootstrap.servers",
                 bootstrapServers,
                 "request.timeout.ms",
-                (int) LIMIT.toMillis(),
+                (int) TIMEOUT.toMillis(),
                 "default.api.timeout.ms",
-                (int) LIMIT.toMillis()));
+                (int) TIMEOUT.toMillis()));
     this.producer =
         new KafkaProducer<>(
             Map.of(
@@ -64,7 +64,7 @@ public final class TestTopic implements AutoCloseable {
     return topic;
   }
 
-  /** Deletes the topic and makes another of the same name. */
+  /** Deletes the topic and creates it again. */
   public void recreate(int partitions) {
     delete();
     createWith(partitions);
@@ -74,11 +74,11 @@ public final class TestTopic implements AutoCloseable {
     return get(admin.describeTopics(List.of(name)).allTopicNames()).get(name).topicId().toString();
   }
 
-  /** Appends a record of the log under its own key, to the partition that the key gives. */
-  public void append(LogRecord record) {
+  /** Appends a record to the partition of its key. */
+  public void append(KafkaRecord record) {
     RecordHeaders headers = new RecordHeaders();
     record.wire().headers().forEach(headers::add);
-    confirmed(
+    awaitResult(
         producer.send(
             new ProducerRecord<>(
                 name, null, null, record.wire().key(), record.wire().value(), headers)));
@@ -87,11 +87,11 @@ public final class TestTopic implements AutoCloseable {
   /** Appends empty records to one partition. */
   public void append(int partition, int count) {
     for (int i = 0; i < count; i++) {
-      confirmed(producer.send(new ProducerRecord<>(name, partition, null, new byte[0])));
+      awaitResult(producer.send(new ProducerRecord<>(name, partition, null, new byte[0])));
     }
   }
 
-  /** Takes a partition's records before an offset away, as retention does. */
+  /** Deletes a partition's records before an offset, as retention does. */
   public void deleteBefore(int partition, long offset) {
     get(
         admin
@@ -131,17 +131,17 @@ public final class TestTopic implements AutoCloseable {
   private void delete() {
     get(admin.deleteTopics(List.of(name)).all());
     await("topic " + name + " is gone")
-        .atMost(LIMIT)
+        .atMost(TIMEOUT)
         .until(() -> !get(admin.listTopics().names()).contains(name));
   }
 
   private static <T> T get(KafkaFuture<T> future) {
-    return confirmed(future.toCompletionStage().toCompletableFuture());
+    return awaitResult(future.toCompletionStage().toCompletableFuture());
   }
 
-  private static <T> T confirmed(Future<T> future) {
+  private static <T> T awaitResult(Future<T> future) {
     try {
-      return future.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+      return future.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException(e);

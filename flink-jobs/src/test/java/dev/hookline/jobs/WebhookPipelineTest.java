@@ -10,7 +10,7 @@ import dev.hookline.contract.WireRecord;
 import dev.hookline.contract.settings.Settings;
 import dev.hookline.devstack.Part;
 import dev.hookline.devstack.junit.DevStackExtension;
-import dev.hookline.jobs.source.LogRecord;
+import dev.hookline.jobs.source.KafkaRecord;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -45,12 +45,12 @@ class WebhookPipelineTest {
               .setNumberSlotsPerTaskManager(2)
               .build());
 
-  private static final Duration LIMIT = Duration.ofMinutes(3);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private final Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
   private final Instant threeHoursAgo =
       now.truncatedTo(ChronoUnit.HOURS).minus(Duration.ofHours(3));
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   private MiniCluster cluster;
   private TestTopic topic;
@@ -65,7 +65,7 @@ class WebhookPipelineTest {
     String bootstrapServers = STACK.kafka().bootstrapServers();
     topic = TestTopic.create(bootstrapServers, Topics.WEBHOOK_EVENTS, 3);
     deadLetters = TestTopic.create(bootstrapServers, Topics.WEBHOOK_EVENTS_DLQ, 1);
-    tables = ClickHouseTables.emptied(STACK.clickHouse());
+    tables = ClickHouseTables.migrateAndTruncate(STACK.clickHouse());
     config =
         Settings.of(
             JobConfig.class,
@@ -90,7 +90,7 @@ class WebhookPipelineTest {
   }
 
   @Test
-  void eachEventIsCountedOnceAndALateOneOnlyByTheView() {
+  void countsEachEventOnceAndLateEventsOnlyInTheView() {
     append(merged("a", threeHoursAgo), merged("a", threeHoursAgo));
     append(merged("b", threeHoursAgo.plusSeconds(3_599)), merged("c", now));
     append(merged("late", now.minus(Duration.ofDays(6))));
@@ -122,15 +122,15 @@ class WebhookPipelineTest {
   }
 
   @Test
-  void rejectsAreKeptInTheTableAndInTheTopicAndTheJobGoesOn() {
+  void writesRejectsToTableAndTopicAndContinues() {
     append(merged("a", now), merged("a", now).body("{\"other\":1}"));
     append(merged("broken", now).body("{\"half\":"));
     topic.append(
-        new LogRecord("", 0, 0, 0, new WireRecord(null, Map.of(), "no record".getBytes(UTF_8))));
+        new KafkaRecord("", 0, 0, 0, new WireRecord(null, Map.of(), "no record".getBytes(UTF_8))));
     append(merged("b", now));
     awaitEvents(2);
     await("three rejects in the table")
-        .atMost(LIMIT)
+        .atMost(TIMEOUT)
         .untilAsserted(
             () ->
                 assertThat(
@@ -141,8 +141,10 @@ class WebhookPipelineTest {
                         "identity_conflict\ta\t{\"other\":1}\t11",
                         "malformed_body\tbroken\t{\"half\":\t8",
                         "missing_header\t\tno record\t9"));
-    await("three rejects in the topic").atMost(LIMIT).until(() -> letters().size() == 3);
-    for (DeadLetterReader.DeadLetter letter : letters()) {
+    await("three rejects in the topic")
+        .atMost(TIMEOUT)
+        .until(() -> deadLetterRecords().size() == 3);
+    for (DeadLetterReader.DeadLetter letter : deadLetterRecords()) {
       String reason = letter.headers().get(Headers.REJECT_REASON);
       String origin = letter.headers().get(Headers.REJECT_ORIGIN);
       assertThat(
@@ -154,15 +156,14 @@ class WebhookPipelineTest {
           .isEqualTo(origin);
       assertThat(letter.headers().get(Headers.REJECT_DETAIL)).isNotEmpty();
     }
-    assertThat(letters().stream().filter(one -> one.key().equals("acme:github:broken")))
+    assertThat(deadLetterRecords().stream().filter(one -> one.key().equals("acme:github:broken")))
         .singleElement()
         .satisfies(one -> assertThat(one.value()).isEqualTo("{\"half\":"))
         .satisfies(one -> assertThat(one.headers()).containsEntry(Headers.ORG, "acme"));
   }
 
   @Test
-  void nothingIsLostOrDoubledOverASavepointAndAnOlderOneReadsAgainWithoutAChange()
-      throws Exception {
+  void noLossOrDuplicatesAfterRestoringTheSameSavepointTwice() throws Exception {
     append(merged("a", threeHoursAgo), merged("b", threeHoursAgo));
     awaitEvents(2);
     String older = job.stop();
@@ -172,20 +173,20 @@ class WebhookPipelineTest {
     awaitWindowed(3);
     assertThat(tables.value("SELECT count() FROM normalized_events")).isEqualTo("3");
     awaitCountedByHour(3);
-    List<String> before = cells();
+    List<String> before = hourlyRows();
     job.stop();
     startFrom(older);
     append(merged("d", now));
     awaitEvents(4);
     awaitWindowed(4);
-    assertThat(cells()).containsAll(before);
-    // c came in two blocks, of which one was made when it was read again.
+    assertThat(hourlyRows()).containsAll(before);
+    // Event c is in two blocks, because it was read again after the restore.
     awaitCountedByHour(5);
     assertThat(tables.value("SELECT count() FROM v_events WHERE event_id = 'c'")).isEqualTo("1");
   }
 
   @Test
-  void stopsAtATopicThatWasRecreatedUntilAPersonDecides() throws Exception {
+  void failsOnARecreatedTopicUntilStartedWithoutState() throws Exception {
     append(merged("a", now));
     awaitEvents(1);
     String savepoint = job.stop();
@@ -196,15 +197,15 @@ class WebhookPipelineTest {
     assertThat(job.status().isGloballyTerminalState()).isFalse();
     assertThat(tables.value("SELECT count() FROM normalized_events")).isEqualTo("1");
     job.cancel();
-    startFrom(null); // without state: the new topic from its beginning
+    startFrom(null); // without state, reads the new topic from the beginning
     awaitEvents(2);
   }
 
   @Test
-  void stopsWhenTheTopicIsRecreatedUnderTheRunningJob() throws Exception {
+  void failsWhenTheTopicIsRecreatedWhileTheJobRuns() throws Exception {
     append(merged("a", now));
     awaitEvents(1);
-    job.awaitCheckpoint(); // else there is no state to which the new topic does not belong
+    job.awaitCheckpoint(); // stores the old topic's id in the state
     topic.recreate(3);
     append(merged("b", now));
     awaitSameFailureTwice("topic webhook-events was recreated");
@@ -212,7 +213,7 @@ class WebhookPipelineTest {
   }
 
   @Test
-  void neverJumpsAGapThatRetentionHasMade() throws Exception {
+  void failsWhenRetentionDeletedUnreadRecords() throws Exception {
     append(merged("a", now));
     awaitEvents(1);
     String savepoint = job.stop();
@@ -227,18 +228,18 @@ class WebhookPipelineTest {
   }
 
   private void startFrom(String savepoint) throws Exception {
-    job = RunningJob.start(cluster, config, folder, savepoint);
+    job = RunningJob.start(cluster, config, directory, savepoint);
   }
 
-  private void append(Events... events) {
-    for (Events event : events) {
-      topic.append(event.log());
+  private void append(TestEvent... events) {
+    for (TestEvent event : events) {
+      topic.append(event.kafkaRecord());
     }
   }
 
   private void awaitEvents(int count) {
     await(count + " events in the view")
-        .atMost(LIMIT)
+        .atMost(TIMEOUT)
         .untilAsserted(
             () ->
                 assertThat(tables.value("SELECT count() FROM v_events"))
@@ -247,7 +248,7 @@ class WebhookPipelineTest {
 
   private void awaitWindowed(int count) {
     await(count + " events in the windows")
-        .atMost(LIMIT)
+        .atMost(TIMEOUT)
         .untilAsserted(
             () ->
                 assertThat(tables.value("SELECT sum(events) FROM v_employee_windows"))
@@ -257,27 +258,27 @@ class WebhookPipelineTest {
   /** An insert reaches the table first, and its views some time later. */
   private void awaitCountedByHour(int count) {
     await(count + " events in the view that counts them")
-        .atMost(LIMIT)
+        .atMost(TIMEOUT)
         .untilAsserted(
             () ->
                 assertThat(tables.value("SELECT sum(events) FROM v_events_by_hour"))
                     .isEqualTo(String.valueOf(count)));
   }
 
-  private List<String> cells() {
+  private List<String> hourlyRows() {
     return tables.lines(
         "SELECT person_id, hour, pr_merged, events, version FROM v_employee_windows ORDER BY ALL");
   }
 
-  private List<DeadLetterReader.DeadLetter> letters() {
+  private List<DeadLetterReader.DeadLetter> deadLetterRecords() {
     return DeadLetterReader.read(STACK.kafka().bootstrapServers());
   }
 
   private void awaitSameFailureTwice(String message) throws Exception {
-    await("a failure that says: " + message).atMost(LIMIT).until(() -> failedWith(message, 0));
+    await("a failure with: " + message).atMost(TIMEOUT).until(() -> failedWith(message, 0));
     long first = job.failure().orElseThrow().time();
-    await("the next attempt to say: " + message)
-        .atMost(LIMIT)
+    await("another failure with: " + message)
+        .atMost(TIMEOUT)
         .until(() -> failedWith(message, first));
   }
 
@@ -287,8 +288,8 @@ class WebhookPipelineTest {
         .isPresent();
   }
 
-  private Events merged(String id, Instant time) {
-    return Events.event(id).received(now).body(mergedBody(time));
+  private TestEvent merged(String id, Instant time) {
+    return TestEvent.event(id).received(now).body(mergedBody(time));
   }
 
   private static String mergedBody(Instant time) {

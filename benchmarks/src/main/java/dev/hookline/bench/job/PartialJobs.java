@@ -10,7 +10,7 @@ import dev.hookline.jobs.JobConfig;
 import dev.hookline.jobs.WebhookAnalyticsMain;
 import dev.hookline.jobs.WebhookPipeline;
 import dev.hookline.jobs.WebhookSinks;
-import dev.hookline.jobs.source.LogRecord;
+import dev.hookline.jobs.source.KafkaRecord;
 import dev.hookline.jobs.source.WebhookSource;
 import dev.hookline.provider.Actor;
 import dev.hookline.provider.EventTimeSource;
@@ -48,7 +48,7 @@ public final class PartialJobs {
               env,
               config,
               WebhookSource.of(config.kafka()),
-              WebhookSource.log(config.kafka()),
+              WebhookSource.inspector(config.kafka()),
               new WebhookNormalizer(config.lateness()),
               new WebhookSinks(
                   new DiscardingSink<>(),
@@ -60,7 +60,7 @@ public final class PartialJobs {
     env.execute(args[0]);
   }
 
-  private static NormalizedEvent unparsed(LogRecord record) {
+  private static NormalizedEvent unparsed(KafkaRecord record) {
     UnaryOperator<String> header = name -> new String(record.wire().headers().get(name), UTF_8);
     return event(
         new NormalizedEvent.Receipt(

@@ -7,7 +7,7 @@ import dev.hookline.contract.RejectReason;
 import dev.hookline.contract.WebhookRecord;
 import dev.hookline.jobs.reject.Reject;
 import dev.hookline.jobs.reject.StorableTime;
-import dev.hookline.jobs.source.LogRecord;
+import dev.hookline.jobs.source.KafkaRecord;
 import dev.hookline.provider.NormalizeResult;
 import dev.hookline.provider.NormalizeResult.Unreadable;
 import dev.hookline.provider.NormalizedEvent;
@@ -21,10 +21,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decodes and normalizes records. If a record cannot become an event, it goes to the side output
- * unchanged. It never stops the job.
+ * Decodes and normalizes records. An invalid record goes to the side output unchanged, and never
+ * fails the job.
  */
-public final class DecodeWebhook extends ProcessFunction<LogRecord, NormalizedEvent> {
+public final class DecodeWebhook extends ProcessFunction<KafkaRecord, NormalizedEvent> {
   private static final long serialVersionUID = 1L;
 
   /** Metric: records that became events. */
@@ -44,8 +44,7 @@ public final class DecodeWebhook extends ProcessFunction<LogRecord, NormalizedEv
   /**
    * Creates the operator.
    *
-   * @param normalizer converts a record to an event
-   * @param rejects the side output
+   * @param rejects the side output for invalid records
    */
   public DecodeWebhook(Normalizer normalizer, OutputTag<Reject> rejects) {
     this.normalizer = normalizer;
@@ -59,9 +58,10 @@ public final class DecodeWebhook extends ProcessFunction<LogRecord, NormalizedEv
   }
 
   @Override
-  public void processElement(LogRecord log, Context context, Collector<NormalizedEvent> out) {
-    RecordCodec.decode(log.wire())
-        .match(decoded -> normalize(decoded.record(), log), DecodeWebhook::unreadable)
+  public void processElement(
+      KafkaRecord kafkaRecord, Context context, Collector<NormalizedEvent> out) {
+    RecordCodec.decode(kafkaRecord.wire())
+        .match(decoded -> normalize(decoded.record(), kafkaRecord), DecodeWebhook::unreadable)
         .match(
             normalized -> {
               decodedTotal.inc();
@@ -71,13 +71,13 @@ public final class DecodeWebhook extends ProcessFunction<LogRecord, NormalizedEv
             unreadable -> {
               rejectedTotal.inc();
               context.output(
-                  rejects, Reject.ofRecord(log, unreadable.reason(), unreadable.detail()));
+                  rejects, Reject.ofRecord(kafkaRecord, unreadable.reason(), unreadable.detail()));
               return null;
             });
   }
 
-  private NormalizeResult normalize(WebhookRecord record, LogRecord log) {
-    if (!StorableTime.holds(record.receivedAt())) {
+  private NormalizeResult normalize(WebhookRecord record, KafkaRecord kafkaRecord) {
+    if (!StorableTime.contains(record.receivedAt())) {
       return new Unreadable(
           RejectReason.INVALID_HEADER,
           Headers.RECEIVED_AT
@@ -85,10 +85,10 @@ public final class DecodeWebhook extends ProcessFunction<LogRecord, NormalizedEv
               + record.receivedAt().toEpochMilli());
     }
     try {
-      return normalizer.normalize(record, log.partition(), log.offset());
+      return normalizer.normalize(record, kafkaRecord.partition(), kafkaRecord.offset());
     } catch (RuntimeException e) {
       // This is a bug in the normalizer, but one record must not stop the job.
-      LOG.warn("the normalizer failed for {} at {}", record.identity(), log.origin(), e);
+      LOG.warn("the normalizer failed for {} at {}", record.identity(), kafkaRecord.origin(), e);
       return new Unreadable(RejectReason.UNREADABLE_PAYLOAD, "the normalizer failed: " + e);
     }
   }

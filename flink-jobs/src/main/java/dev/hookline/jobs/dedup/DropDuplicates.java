@@ -17,22 +17,21 @@ import org.apache.flink.util.Collector;
 import org.apache.flink.util.OutputTag;
 
 /**
- * Passes on the first delivery of each identity, in the order of the topic, and drops duplicates.
- * Duplicates have the same key, so they are in one partition and have the same order in every
- * replay.
+ * Emits the first delivery of each identity, in topic order, and drops duplicates. Duplicates have
+ * the same key, so they are in one partition and have the same order in every replay.
  *
  * <p>A duplicate received within the horizon always finds the state ({@link DedupHorizon}). A later
  * one is also dropped while the state exists. If the state has expired, the duplicate becomes a
- * second row with the same key and a lower version. The tables still give the same result: FINAL
- * keeps the first row, and no window changes. The duplicate is late, because an hour closes before
- * the horizon ends.
+ * second row with the same key and a lower version. Query results do not change: FINAL keeps the
+ * first row. No window changes either, because an hour closes before the horizon ends, so the
+ * duplicate is late.
  *
- * <p>If the same hook sends a different body under the same identity, that is a conflict. The first
- * delivery counts, the other one is a reject. From another hook it is a duplicate, because a form
- * hook and a JSON hook send different bytes for one event.
+ * <p>A different body with the same identity from the same hook is a conflict. The first delivery
+ * counts, and the other one is rejected. From another hook it is a duplicate, because a form hook
+ * and a JSON hook send different bytes for one event.
  *
- * <p>The lifetime of the state starts when it is written. Duplicates do not extend it, so a sender
- * that repeats an event forever cannot keep its state. An expired state is never read.
+ * <p>The state TTL starts when the state is written. Duplicates do not extend it, so a sender that
+ * repeats an event forever cannot keep its state alive. Expired state is never returned.
  */
 public final class DropDuplicates
     extends KeyedProcessFunction<String, NormalizedEvent, NormalizedEvent> {
@@ -47,7 +46,7 @@ public final class DropDuplicates
   /** The name of the state in checkpoints. */
   static final String STATE = "first-delivery";
 
-  private static final long CLEANUP_QUERIES = 10_000;
+  private static final long CLEANUP_QUERY_TIME_AFTER_ENTRIES = 10_000;
 
   private final DedupHorizon horizon;
   private final OutputTag<Reject> rejects;
@@ -58,7 +57,7 @@ public final class DropDuplicates
   /**
    * Creates the operator.
    *
-   * @param horizon how long the state is kept
+   * @param horizon provides the state TTL
    * @param rejects the side output for conflicts
    */
   public DropDuplicates(DedupHorizon horizon, OutputTag<Reject> rejects) {
@@ -74,7 +73,7 @@ public final class DropDuplicates
         StateTtlConfig.newBuilder(horizon.stateTtl())
             .setUpdateType(UpdateType.OnCreateAndWrite)
             .setStateVisibility(StateVisibility.NeverReturnExpired)
-            .cleanupInRocksdbCompactFilter(CLEANUP_QUERIES)
+            .cleanupInRocksdbCompactFilter(CLEANUP_QUERY_TIME_AFTER_ENTRIES)
             .build());
     first = getRuntimeContext().getState(descriptor);
     droppedTotal = getRuntimeContext().getMetricGroup().counter(DROPPED_COUNTER);

@@ -6,14 +6,13 @@ import dev.hookline.provider.NormalizedEvent;
 import java.util.Map;
 
 /**
- * What one event adds to one hour of one person, without the event's payload.
+ * What one event adds to a person's hourly totals. It does not carry the payload.
  *
- * @param org the organisation's name
  * @param source the provider that sent the event
  * @param personId never empty
- * @param hour start of the event's hour, in milliseconds since 1970 UTC
+ * @param hour start of the event's hour, in epoch millis
  * @param amounts what to add to each metric; not empty
- * @param origin identifies the event in a reject
+ * @param origin identifies the event if it is rejected
  */
 public record Contribution(
     String org,
@@ -24,23 +23,18 @@ public record Contribution(
     Origin origin) {
 
   /**
-   * The event of a contribution.
+   * Identifies the event that a contribution came from.
    *
-   * @param eventType the provider's event type
-   * @param eventId the identity's last part
-   * @param receivedAt milliseconds since 1970 UTC
+   * @param eventId the last segment of the identity
+   * @param receivedAt epoch millis
    * @param partition of the main topic
-   * @param offset in the partition
    */
   public record Origin(
       String eventType, String eventId, long receivedAt, int partition, long offset) {}
 
   /**
-   * Returns whether the windows count an event: it adds to a metric of a person and is not late.
-   * This depends only on the record.
-   *
-   * @param event not null
-   * @return false for late events, which the reading view adds from the events' table
+   * Returns whether the windows count an event: it adds to a person's metric and is not late. This
+   * depends only on the record. The reading view adds late events from {@code normalized_events}.
    */
   public static boolean isWindowed(NormalizedEvent event) {
     return !event.time().late()
@@ -48,12 +42,7 @@ public record Contribution(
         && !event.credit().contributions().isEmpty();
   }
 
-  /**
-   * Returns the contribution of an event.
-   *
-   * @param event one that {@link #isWindowed}
-   * @return never null
-   */
+  /** Returns the contribution of an event for which {@link #isWindowed} is true. */
   public static Contribution of(NormalizedEvent event) {
     return new Contribution(
         event.identity().org(),

@@ -5,22 +5,17 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /**
- * The totals of a person's hour.
+ * The totals of one person in one hour.
  *
  * @param events the number of events
- * @param sums of each metric that any event had
+ * @param sums by metric; absent if no event contributed to it
  */
 public record HourTotals(long events, Map<Metric, Long> sums) {
 
   /** The totals of an hour without events. */
   public static final HourTotals NONE = new HourTotals(0, Map.of());
 
-  /**
-   * Adds one event.
-   *
-   * @param amounts the event's contributions
-   * @return new totals
-   */
+  /** Returns new totals that include one more event with these contributions. */
   public HourTotals plus(Map<Metric, Long> amounts) {
     Map<Metric, Long> added = new EnumMap<>(Metric.class);
     added.putAll(sums);
@@ -28,12 +23,7 @@ public record HourTotals(long events, Map<Metric, Long> sums) {
     return new HourTotals(events + 1, added);
   }
 
-  /**
-   * Returns the sum of one metric.
-   *
-   * @param metric not null
-   * @return 0 if no event had it
-   */
+  /** Returns the sum of one metric; 0 if no event contributed to it. */
   public long sum(Metric metric) {
     return sums.getOrDefault(metric, 0L);
   }

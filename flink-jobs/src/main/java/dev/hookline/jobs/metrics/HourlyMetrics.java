@@ -23,18 +23,17 @@ import org.apache.flink.util.Collector;
 import org.apache.flink.util.OutputTag;
 
 /**
- * Sums up each person's hours; keyed by (org, source, person).
+ * Aggregates hourly activity per person; keyed by (org, source, person).
  *
- * <p>If an hour has changed, its full sums are written at the next multiple of the firing interval,
- * by the TaskManager's clock. A change that is not yet written is written before the hour's state
- * is removed. The clock decides only when a row is written, never its contents. The row's version
- * is the number of events, so the row with all events wins, whatever was written before a crash.
+ * <p>If an hour has changed, its full totals are emitted at the next multiple of the fire interval,
+ * in processing time. A pending change is also emitted before the hour's state is removed.
+ * Processing time decides only when a row is emitted, never its contents. The row's version is the
+ * number of events, so the complete row wins over any that was written before a crash.
  *
- * <p>An hour's state is removed when the watermark shows that no unread record can belong to the
- * hour. That is at its end + lateness + the time for which a record can be read. If a record still
- * arrives for a removed hour, it is reported as a reject, and the hour's row does not change.
- * Flink's own windows would drop it silently. The last removed hour is kept in state, because a
- * restart loses the watermark.
+ * <p>An hour's state is removed when the watermark shows that no unread record can belong to it: at
+ * its end + lateness + the maximum record age. If a record still arrives for a removed hour, it is
+ * rejected and the hour's row does not change. Flink's window operator would drop it silently. The
+ * last removed hour is kept in state, because a restart loses the watermark.
  */
 public final class HourlyMetrics
     extends KeyedProcessFunction<Tuple3<String, String, String>, Contribution, PersonHour> {
@@ -43,8 +42,8 @@ public final class HourlyMetrics
   /** Metric: contributions that arrived after their hour's state was removed. */
   public static final String EXPIRED_COUNTER = "windows_expired_total";
 
-  private final long keptMillis;
-  private final long fireMillis;
+  private final long retentionMillis;
+  private final long fireIntervalMillis;
   private final OutputTag<Reject> rejects;
 
   private transient MapState<Long, HourTotals> hours;
@@ -55,22 +54,17 @@ public final class HourlyMetrics
   /**
    * Creates the operator.
    *
-   * @param keptAfterEnd how long after its end an hour's state is kept, by the watermark
-   * @param fireInterval how often changed hours are written, by the clock
-   * @param rejects the side output
+   * @param stateRetention how long after its end an hour's state is kept, in event time
+   * @param fireInterval how often changed hours are emitted, in processing time
+   * @param rejects the side output for events of removed hours
    */
-  public HourlyMetrics(Duration keptAfterEnd, Duration fireInterval, OutputTag<Reject> rejects) {
-    this.keptMillis = keptAfterEnd.toMillis();
-    this.fireMillis = fireInterval.toMillis();
+  public HourlyMetrics(Duration stateRetention, Duration fireInterval, OutputTag<Reject> rejects) {
+    this.retentionMillis = stateRetention.toMillis();
+    this.fireIntervalMillis = fireInterval.toMillis();
     this.rejects = rejects;
   }
 
-  /**
-   * Returns the key of a contribution.
-   *
-   * @param contribution not null
-   * @return org, source and person
-   */
+  /** Returns the key of a contribution: org, source and person. */
   public static Tuple3<String, String, String> key(Contribution contribution) {
     return Tuple3.of(contribution.org(), contribution.source(), contribution.personId());
   }
@@ -103,13 +97,15 @@ public final class HourlyMetrics
     HourTotals totals = hours.get(hour);
     if (totals == null) {
       totals = HourTotals.NONE;
-      context.timerService().registerEventTimeTimer(Lateness.endOf(hour) + keptMillis);
+      context.timerService().registerEventTimeTimer(Lateness.endOf(hour) + retentionMillis);
     }
     hours.put(hour, totals.plus(contribution.amounts()));
     if (!changed.contains(hour)) {
       changed.put(hour, true);
       long now = context.timerService().currentProcessingTime();
-      context.timerService().registerProcessingTimeTimer((now / fireMillis + 1) * fireMillis);
+      context
+          .timerService()
+          .registerProcessingTimeTimer((now / fireIntervalMillis + 1) * fireIntervalMillis);
     }
   }
 
@@ -117,21 +113,21 @@ public final class HourlyMetrics
   public void onTimer(long time, OnTimerContext context, Collector<PersonHour> out)
       throws Exception {
     if (context.timeDomain() == TimeDomain.PROCESSING_TIME) {
-      List<Long> toWrite = new ArrayList<>();
-      changed.keys().forEach(toWrite::add);
-      for (Long hour : toWrite) {
-        write(hour, context, out);
+      List<Long> toEmit = new ArrayList<>();
+      changed.keys().forEach(toEmit::add);
+      for (Long hour : toEmit) {
+        emit(hour, context, out);
       }
       changed.clear();
     } else {
-      removeHour(Lateness.hourOf(time - keptMillis - 1), context, out);
+      removeHour(Lateness.hourOf(time - retentionMillis - 1), context, out);
     }
   }
 
   private void removeHour(long hour, OnTimerContext context, Collector<PersonHour> out)
       throws Exception {
     if (changed.contains(hour)) {
-      write(hour, context, out);
+      emit(hour, context, out);
       changed.remove(hour);
     }
     hours.remove(hour);
@@ -139,8 +135,7 @@ public final class HourlyMetrics
     removedThrough.update(removed == null ? hour : Math.max(removed, hour));
   }
 
-  private void write(long hour, OnTimerContext context, Collector<PersonHour> out)
-      throws Exception {
+  private void emit(long hour, OnTimerContext context, Collector<PersonHour> out) throws Exception {
     Tuple3<String, String, String> key = context.getCurrentKey();
     out.collect(new PersonHour(key.f0, key.f1, key.f2, hour, hours.get(hour)));
   }
@@ -157,7 +152,7 @@ public final class HourlyMetrics
         Topics.WEBHOOK_EVENTS,
         origin.partition(),
         origin.offset(),
-        new Reject.Label(
+        new Reject.Metadata(
             contribution.org(),
             contribution.source(),
             origin.eventType(),

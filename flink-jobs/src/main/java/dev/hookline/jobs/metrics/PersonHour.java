@@ -3,11 +3,8 @@ package dev.hookline.jobs.metrics;
 /**
  * A row of {@code employee_metrics_hourly}.
  *
- * @param org the organisation's name
  * @param source the provider that sent the events
- * @param personId the person
- * @param hour its start, in milliseconds since 1970 UTC
- * @param totals its sums
+ * @param hour start of the hour, in epoch millis
  */
 public record PersonHour(String org, String source, String personId, long hour, HourTotals totals) {
 

@@ -1,2 +1,2 @@
-/** Sums up what each person did in each hour, with the same result after any crash. */
+/** Aggregates hourly activity per person, with the same result after any crash. */
 package dev.hookline.jobs.metrics;

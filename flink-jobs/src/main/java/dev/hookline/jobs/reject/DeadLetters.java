@@ -18,7 +18,7 @@ import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.header.internals.RecordHeaders;
 
-/** The dead-letter topic. It has the original records and the reasons. */
+/** Writes rejected records to the dead-letter topic, with the reason in headers. */
 public final class DeadLetters {
 
   private static final int DELIVERY_TIMEOUT_MS = 60_000;
@@ -27,11 +27,8 @@ public final class DeadLetters {
   private DeadLetters() {}
 
   /**
-   * Returns the topic's sink. A checkpoint completes only after the brokers have confirmed every
-   * reject. If one is not confirmed in time, the job fails and reads the record again.
-   *
-   * @param kafka the cluster
-   * @return never null
+   * Returns the topic's sink. A checkpoint completes only after the brokers have acknowledged every
+   * reject. If one times out, the job fails and reads the record again.
    */
   public static Sink<Reject> sink(JobConfig.Kafka kafka) {
     return new WriterOnly(
@@ -75,7 +72,7 @@ public final class DeadLetters {
     }
   }
 
-  /** Adds the three headers of a reject. */
+  /** Copies the original record, and adds headers for reason, detail and origin. */
   static final class Serializer implements KafkaRecordSerializationSchema<Reject> {
     private static final long serialVersionUID = 1L;
 

@@ -10,23 +10,22 @@ import dev.hookline.contract.RejectReason;
 import dev.hookline.contract.Topics;
 import dev.hookline.contract.WebhookRecord;
 import dev.hookline.contract.WireRecord;
-import dev.hookline.jobs.source.LogRecord;
+import dev.hookline.jobs.source.KafkaRecord;
 import dev.hookline.provider.NormalizedEvent;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 
 /**
- * A record that is not counted, or an event made from one. It must not be modified, because it is
- * passed on without copying.
+ * A record or event that the job rejects and does not count. It must not be modified, because
+ * object reuse is enabled.
  *
- * @param reason the kind of error
- * @param detail what is wrong, for the operator; cut to {@link
- *     DecodeResult.Rejected#MAX_DETAIL_LENGTH} characters
+ * @param detail the error message; truncated to {@link DecodeResult.Rejected#MAX_DETAIL_LENGTH}
+ *     characters
  * @param topic of the original record
  * @param partition of the original record
  * @param offset of the original record
- * @param label the values of its headers, as far as they can be read
+ * @param metadata the header values that could be read
  * @param wire the original record; its value is empty if the body was no longer available; null if
  *     the event has a row and needs no dead letter
  * @param size of the body as received, in bytes
@@ -37,36 +36,32 @@ public record Reject(
     String topic,
     int partition,
     long offset,
-    Label label,
+    Metadata metadata,
     WireRecord wire,
     long size) {
 
   private static final byte[] NO_BODY = {};
 
-  /** Checks that the parts are present and cuts the detail. */
+  /** Checks the required fields and truncates the detail. */
   public Reject {
     Objects.requireNonNull(reason, "reason");
     Objects.requireNonNull(detail, "detail");
     Objects.requireNonNull(topic, "topic");
-    Objects.requireNonNull(label, "label");
+    Objects.requireNonNull(metadata, "metadata");
     if (detail.length() > DecodeResult.Rejected.MAX_DETAIL_LENGTH) {
       detail = detail.substring(0, DecodeResult.Rejected.MAX_DETAIL_LENGTH - 1) + "…";
     }
   }
 
   /**
-   * The values of a record's headers. A text is empty if its header is missing.
+   * The values of a record's headers. A string is empty if its header is missing.
    *
-   * @param org the organisation's name
    * @param source the provider that sent the event
-   * @param eventType the provider's event type
-   * @param eventId the last part of the record's key
-   * @param deliveryId the provider's id of the delivery
-   * @param hookId the provider's id of the hook
-   * @param receivedAt the epoch if the header cannot be read
+   * @param eventId the last segment of the record's key
+   * @param receivedAt the epoch if the header is invalid
    * @param contentHash as the gateway computed it
    */
-  public record Label(
+  public record Metadata(
       String org,
       String source,
       String eventType,
@@ -77,14 +72,9 @@ public record Reject(
       String contentHash) {}
 
   /**
-   * Returns the reject of a record that cannot become a row.
-   *
-   * @param record as read
-   * @param reason the kind of error
-   * @param detail what is wrong
-   * @return with the whole record
+   * Returns the reject for a record that cannot be decoded or normalized, with the whole record.
    */
-  public static Reject ofRecord(LogRecord record, RejectReason reason, String detail) {
+  public static Reject ofRecord(KafkaRecord record, RejectReason reason, String detail) {
     byte[] value = record.wire().value();
     return new Reject(
         reason,
@@ -92,18 +82,17 @@ public record Reject(
         record.topic(),
         record.partition(),
         record.offset(),
-        labelOf(record.wire()),
+        metadataOf(record.wire()),
         record.wire(),
         value == null ? 0 : value.length);
   }
 
   /**
-   * Returns the reject of an event whose identity already exists with a different body.
+   * Returns the reject for an event whose identity already exists with a different body. A body
+   * that is too large to store is omitted; it can still be read at the record's offset.
    *
    * @param event the later event
-   * @param detail names both bodies
-   * @return with the record; without the body if that is too large to be passed on, but it can
-   *     still be read at the record's position
+   * @param detail names the hashes of both bodies
    */
   public static Reject ofConflict(NormalizedEvent event, String detail) {
     NormalizedEvent.Receipt receipt = event.receipt();
@@ -125,27 +114,23 @@ public record Reject(
         Topics.WEBHOOK_EVENTS,
         receipt.kafkaPartition(),
         receipt.kafkaOffset(),
-        labelOf(wire),
+        metadataOf(wire),
         wire,
         event.payload().size());
   }
 
-  /**
-   * Returns the position of the original record.
-   *
-   * @return {@code topic/partition/offset}
-   */
+  /** Returns the position of the original record as {@code topic/partition/offset}. */
   public String origin() {
     return topic + "/" + partition + "/" + offset;
   }
 
-  private static Label labelOf(WireRecord wire) {
+  private static Metadata metadataOf(WireRecord wire) {
     Map<String, byte[]> headers = wire.headers();
     String org = text(headers.get(Headers.ORG));
     String source = text(headers.get(Headers.SOURCE));
     String key = text(wire.key());
     String prefix = org + ":" + source + ":";
-    return new Label(
+    return new Metadata(
         org,
         source,
         text(headers.get(Headers.EVENT_TYPE)),
@@ -156,16 +141,16 @@ public record Reject(
         text(headers.get(Headers.CONTENT_HASH)));
   }
 
-  /** Decodes a header and cuts it to the length of the longest identity. */
+  /** Decodes a header, truncated to the maximum length of an identity. */
   private static String text(byte[] bytes) {
-    int most = EventIdentity.MAX_ORG_LENGTH + EventIdentity.MAX_EVENT_ID_LENGTH + 16;
-    return bytes == null ? "" : new String(bytes, 0, Math.min(bytes.length, most), UTF_8);
+    int maxLength = EventIdentity.MAX_ORG_LENGTH + EventIdentity.MAX_EVENT_ID_LENGTH + 16;
+    return bytes == null ? "" : new String(bytes, 0, Math.min(bytes.length, maxLength), UTF_8);
   }
 
   private static Instant instant(String millis) {
     try {
       Instant instant = Instant.ofEpochMilli(Long.parseLong(millis));
-      return StorableTime.holds(instant) ? instant : Instant.EPOCH;
+      return StorableTime.contains(instant) ? instant : Instant.EPOCH;
     } catch (NumberFormatException e) {
       return Instant.EPOCH;
     }

@@ -9,13 +9,8 @@ public final class StorableTime {
 
   private StorableTime() {}
 
-  /**
-   * Returns whether a time can be stored.
-   *
-   * @param time not null
-   * @return true if it is after 1970-01-01T00:00Z and before 2100
-   */
-  public static boolean holds(Instant time) {
+  /** Returns whether a time is in the range. */
+  public static boolean contains(Instant time) {
     return time.isAfter(Instant.EPOCH) && time.isBefore(END);
   }
 }

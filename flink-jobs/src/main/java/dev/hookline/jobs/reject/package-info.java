@@ -1,2 +1,2 @@
-/** Records and events that are not counted, with the reason. */
+/** Rejected records and events, and the dead-letter topic. */
 package dev.hookline.jobs.reject;

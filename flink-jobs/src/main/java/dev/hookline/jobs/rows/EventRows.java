@@ -55,12 +55,7 @@ public final class EventRows {
 
   private EventRows() {}
 
-  /**
-   * Writes the row of an event.
-   *
-   * @param event not null
-   * @param row receives the values in the order of {@link #SCHEMA}
-   */
+  /** Writes the row of an event, in the order of {@link #SCHEMA}. */
   public static void write(NormalizedEvent event, RowWriter row) {
     NormalizedEvent.Receipt receipt = event.receipt();
     NormalizedEvent.Subject subject = event.subject();
@@ -94,33 +89,22 @@ public final class EventRows {
         .integer("version", version(receipt.receivedAt()));
   }
 
-  /**
-   * Returns the partition of a row.
-   *
-   * @param event not null
-   * @return year and month of the payload's time, such as 202511
-   */
+  /** Returns the partition of an event's row: the month of the payload's time, such as 202511. */
   public static Object partition(NormalizedEvent event) {
     return month(event.time().payloadTime());
   }
 
   /**
-   * Returns the version of a row: 2^63 − milliseconds of the receipt. The oldest delivery has the
-   * highest version, so FINAL always keeps it.
+   * Returns the version of a row: 2^63 − {@code receivedAt} in epoch millis. The oldest delivery
+   * has the highest version, so FINAL always keeps it.
    *
    * @param receivedAt after 1970
-   * @return below 2^63
    */
   static long version(Instant receivedAt) {
     return Long.MAX_VALUE - receivedAt.toEpochMilli() + 1;
   }
 
-  /**
-   * Returns the same as ClickHouse's {@code toYYYYMM}.
-   *
-   * @param time not null
-   * @return year times 100 plus month, in UTC
-   */
+  /** Returns the same as ClickHouse's {@code toYYYYMM}, in UTC. */
   static int month(Instant time) {
     ZonedDateTime utc = time.atZone(ZoneOffset.UTC);
     return utc.getYear() * 100 + utc.getMonthValue();

@@ -23,12 +23,7 @@ public final class HourRows {
 
   private HourRows() {}
 
-  /**
-   * Writes the row of a person's hour.
-   *
-   * @param hour not null
-   * @param row receives the values in the order of {@link #SCHEMA}
-   */
+  /** Writes the row of a person and hour, in the order of {@link #SCHEMA}. */
   public static void write(PersonHour hour, RowWriter row) {
     row.string("org", hour.org())
         .string("source", hour.source())
@@ -40,12 +35,7 @@ public final class HourRows {
     row.integer("events", hour.totals().events()).integer("version", hour.version());
   }
 
-  /**
-   * Returns the partition of a row.
-   *
-   * @param hour not null
-   * @return year and month of the hour, such as 202511
-   */
+  /** Returns the partition of a row: the month of its hour, such as 202511. */
   public static Object partition(PersonHour hour) {
     return EventRows.month(Instant.ofEpochMilli(hour.hour()));
   }

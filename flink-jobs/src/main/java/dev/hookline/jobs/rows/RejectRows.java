@@ -36,27 +36,22 @@ public final class RejectRows {
 
   private RejectRows() {}
 
-  /**
-   * Writes the row of a reject.
-   *
-   * @param reject not null
-   * @param row receives the values in the order of {@link #SCHEMA}
-   */
+  /** Writes the row of a reject, in the order of {@link #SCHEMA}. */
   public static void write(Reject reject, RowWriter row) {
-    Reject.Label label = reject.label();
+    Reject.Metadata metadata = reject.metadata();
     row.string("topic", reject.topic())
         .integer("kafka_partition", reject.partition())
         .integer("kafka_offset", reject.offset())
         .string("reason", reject.reason().wireName())
         .string("detail", Text.clean(reject.detail()))
-        .string("org", Text.clean(label.org()))
-        .string("source", Text.clean(label.source()))
-        .string("event_type", Text.clean(label.eventType()))
-        .string("event_id", Text.clean(label.eventId()))
-        .string("delivery_id", Text.clean(label.deliveryId()))
-        .string("hook_id", Text.clean(label.hookId()))
-        .timestamp("received_at", label.receivedAt())
-        .string("content_hash", Text.clean(label.contentHash()))
+        .string("org", Text.clean(metadata.org()))
+        .string("source", Text.clean(metadata.source()))
+        .string("event_type", Text.clean(metadata.eventType()))
+        .string("event_id", Text.clean(metadata.eventId()))
+        .string("delivery_id", Text.clean(metadata.deliveryId()))
+        .string("hook_id", Text.clean(metadata.hookId()))
+        .timestamp("received_at", metadata.receivedAt())
+        .string("content_hash", Text.clean(metadata.contentHash()))
         .value("payload", payload(reject))
         .integer("payload_size", reject.size())
         .integer("version", 0);
@@ -68,8 +63,9 @@ public final class RejectRows {
    */
   private static String payload(Reject reject) {
     WireRecord wire = reject.wire();
-    boolean isWhole = wire != null && wire.value() != null && wire.value().length == reject.size();
-    return isWhole && reject.size() <= NormalizedEvent.Payload.MAX_STORED_BYTES
+    boolean isComplete =
+        wire != null && wire.value() != null && wire.value().length == reject.size();
+    return isComplete && reject.size() <= NormalizedEvent.Payload.MAX_STORED_BYTES
         ? Text.ofUtf8(wire.value())
         : null;
   }

@@ -9,9 +9,9 @@ import org.apache.kafka.common.TopicPartition;
 /**
  * Starts each partition at the offset of its first record.
  *
- * <p>The connector's own {@code earliest()} stores a marker instead of an offset and lets the
- * consumer reset. If retention has deleted the next record, the consumer then continues at the
- * log's start and skips the gap silently. Here that is an error.
+ * <p>The connector's {@code earliest()} stores a marker instead of an offset and lets the consumer
+ * reset. If retention has deleted the next record, the consumer then skips the gap silently. This
+ * class disables the reset, so a gap is an error.
  */
 @SuppressWarnings("deprecation") // the connector's interface uses a deprecated type of the client
 final class BeginningOffsets implements OffsetsInitializer {

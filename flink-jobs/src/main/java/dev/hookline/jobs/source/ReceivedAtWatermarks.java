@@ -11,42 +11,39 @@ import org.apache.flink.api.common.eventtime.WatermarkOutput;
 import org.apache.flink.api.common.eventtime.WatermarkStrategy;
 
 /**
- * Watermarks from the time of receipt, with one generator per partition. They only decide when
- * state is removed. No count depends on them.
+ * Generates watermarks from {@code received_at}, per partition. They only decide when state is
+ * removed. No count depends on them.
  */
 public final class ReceivedAtWatermarks {
 
-  /** How far the times of receipt in a partition may be out of order. */
+  /** How far {@code received_at} may be out of order within a partition. */
   public static final Duration OUT_OF_ORDERNESS = Duration.ofMinutes(1);
 
   /** After this time without records, a partition no longer holds back the watermark. */
   public static final Duration IDLENESS = Duration.ofSeconds(30);
 
-  /** How far a time of receipt may be ahead of the TaskManager's clock. Later ones are ignored. */
-  public static final Duration FUTURE_LIMIT = Duration.ofHours(1);
+  /**
+   * How far {@code received_at} may be ahead of the TaskManager's clock. Later times are ignored.
+   */
+  public static final Duration MAX_CLOCK_SKEW = Duration.ofHours(1);
 
   private ReceivedAtWatermarks() {}
 
-  /**
-   * Returns the job's watermark strategy.
-   *
-   * @return never null
-   */
-  public static WatermarkStrategy<LogRecord> strategy() {
-    return WatermarkStrategy.<LogRecord>forGenerator(
+  /** Returns the job's watermark strategy. */
+  public static WatermarkStrategy<KafkaRecord> strategy() {
+    return WatermarkStrategy.<KafkaRecord>forGenerator(
             context -> new Generator(System::currentTimeMillis))
         .withTimestampAssigner((record, kafkaTime) -> receivedAt(record))
         .withIdleness(IDLENESS);
   }
 
   /**
-   * Returns the time of receipt from the header.
+   * Returns {@code received_at} from the record's header, in epoch millis.
    *
-   * @param record as read; its headers may be missing or wrong
-   * @return milliseconds since 1970 UTC; {@link Long#MIN_VALUE}, which moves no watermark, if the
-   *     header is missing or invalid
+   * @return {@link Long#MIN_VALUE}, which advances no watermark, if the header is missing or
+   *     invalid
    */
-  static long receivedAt(LogRecord record) {
+  static long receivedAt(KafkaRecord record) {
     byte[] header = record.wire().headers().get(Headers.RECEIVED_AT);
     if (header == null) {
       return Long.MIN_VALUE;
@@ -59,9 +56,9 @@ public final class ReceivedAtWatermarks {
   }
 
   /** Bounded out-of-orderness that ignores times in the future. */
-  static final class Generator implements WatermarkGenerator<LogRecord> {
+  static final class Generator implements WatermarkGenerator<KafkaRecord> {
     private final LongSupplier clock;
-    private final BoundedOutOfOrdernessWatermarks<LogRecord> bounded =
+    private final BoundedOutOfOrdernessWatermarks<KafkaRecord> bounded =
         new BoundedOutOfOrdernessWatermarks<>(OUT_OF_ORDERNESS);
 
     Generator(LongSupplier clock) {
@@ -69,9 +66,9 @@ public final class ReceivedAtWatermarks {
     }
 
     @Override
-    public void onEvent(LogRecord record, long receivedAt, WatermarkOutput output) {
+    public void onEvent(KafkaRecord record, long receivedAt, WatermarkOutput output) {
       // A gateway whose clock is days ahead would close hours that still receive events.
-      if (receivedAt <= clock.getAsLong() + FUTURE_LIMIT.toMillis()) {
+      if (receivedAt <= clock.getAsLong() + MAX_CLOCK_SKEW.toMillis()) {
         bounded.onEvent(record, receivedAt, output);
       }
     }

@@ -21,15 +21,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Passes on all records of the source, and stops the job if the topic no longer fits the job's
+ * Forwards all records of the source, and fails the job if the topic no longer matches the job's
  * state. The state is the topic's id and each partition's next offset.
  *
  * <ul>
- *   <li>At the start it compares the state with the live topic, before the source of its task
- *       reads: Flink opens a chain from its end. It stops the job if the topic was recreated, if
- *       retention has deleted the next offset, or if the next offset is beyond the log's end.
+ *   <li>On startup it compares the state with the live topic, before the source of its task reads:
+ *       Flink opens chained operators in reverse order. It fails the job if the topic was
+ *       recreated, if retention has deleted the next offset, or if the next offset is beyond the
+ *       log's end.
  *   <li>At every checkpoint it compares the id again, so that no completed checkpoint has a record
- *       of a topic that was recreated in between. If the broker does not answer, the job continues.
+ *       of a topic that was recreated in between. If the broker does not respond, the job
+ *       continues.
  * </ul>
  *
  * <p>Barriers pass through this operator, so its offsets are those of the source in the same
@@ -39,15 +41,15 @@ import org.slf4j.LoggerFactory;
  * <p>This is an operator and not a process function, because a collector would hold the last record
  * until the next one arrives. An operator can also clear the source's reference to the record.
  */
-public final class TopicGuard extends AbstractStreamOperator<LogRecord>
-    implements OneInputStreamOperator<LogRecord, LogRecord> {
+public final class TopicGuard extends AbstractStreamOperator<KafkaRecord>
+    implements OneInputStreamOperator<KafkaRecord, KafkaRecord> {
   private static final long serialVersionUID = 1L;
 
-  /** How long the start waits for the broker. */
-  static final Duration START_LIMIT = Duration.ofSeconds(10);
+  /** Timeout of the broker request on startup. */
+  static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(10);
 
-  /** How long a checkpoint waits for the broker. */
-  static final Duration CHECKPOINT_LIMIT = Duration.ofSeconds(2);
+  /** Timeout of the broker request during a checkpoint. */
+  static final Duration CHECKPOINT_TIMEOUT = Duration.ofSeconds(2);
 
   private static final Logger LOGGER = LoggerFactory.getLogger(TopicGuard.class);
 
@@ -57,11 +59,11 @@ public final class TopicGuard extends AbstractStreamOperator<LogRecord>
       new ListStateDescriptor<>(
           "next-offsets", TypeInformation.of(new TypeHint<Tuple2<Integer, Long>>() {}));
 
-  private final TopicLog.Factory factory;
+  private final TopicInspector.Factory factory;
   private final String topic;
-  private final Duration expectedReadableFor;
+  private final Duration maxRecordAge;
 
-  private transient TopicLog log;
+  private transient TopicInspector inspector;
   private transient ListState<String> topicIdState;
   private transient ListState<Tuple2<Integer, Long>> offsetState;
   private transient String topicId;
@@ -70,14 +72,13 @@ public final class TopicGuard extends AbstractStreamOperator<LogRecord>
   /**
    * Creates the guard of a topic.
    *
-   * @param factory opens the live topic
    * @param topic its name, for messages
-   * @param expectedReadableFor the longest time that a record can be read, by the job's settings
+   * @param maxRecordAge how long the job's settings allow a record to stay in the topic
    */
-  public TopicGuard(TopicLog.Factory factory, String topic, Duration expectedReadableFor) {
+  public TopicGuard(TopicInspector.Factory factory, String topic, Duration maxRecordAge) {
     this.factory = factory;
     this.topic = topic;
-    this.expectedReadableFor = expectedReadableFor;
+    this.maxRecordAge = maxRecordAge;
   }
 
   @Override
@@ -97,20 +98,21 @@ public final class TopicGuard extends AbstractStreamOperator<LogRecord>
   @Override
   public void open() throws Exception {
     super.open();
-    log = factory.open();
-    TopicLog.Present live =
-        log.describe(START_LIMIT)
+    inspector = factory.open();
+    TopicInspector.Present live =
+        inspector
+            .describe(STARTUP_TIMEOUT)
             .match(
                 present -> present,
                 absent -> {
-                  throw new BrokenLogException(
+                  throw new TopicValidationException(
                       "topic " + topic + " does not exist; create it with 'hookline migrate'");
                 },
                 unknown -> {
-                  throw new BrokenLogException(
-                      "Kafka did not answer about topic " + topic + ": " + unknown.why());
+                  throw new TopicValidationException(
+                      "cannot describe topic " + topic + ": " + unknown.cause());
                 });
-    checkRetention(live.readableFor());
+    checkRetention(live.maxRecordAge());
     if (topicId == null) {
       topicId = live.id();
       LOGGER.info("reading topic {} with id {} from its beginning", topic, topicId);
@@ -120,30 +122,32 @@ public final class TopicGuard extends AbstractStreamOperator<LogRecord>
   }
 
   @Override
-  public void processElement(StreamRecord<LogRecord> element) {
-    LogRecord record = element.getValue();
+  public void processElement(StreamRecord<KafkaRecord> element) {
+    KafkaRecord record = element.getValue();
     nextOffsets.put(record.partition(), record.offset() + 1);
     output.collect(element);
-    // The source refers to this object until the partition's next record. With the largest records
-    // that would fill a small heap. All operators behind this one have processed the record by now.
+    // The source holds this object until the partition's next record, which could fill a small
+    // heap with large records. All chained operators have processed the record by now.
     element.replace(null);
   }
 
   @Override
   public void snapshotState(StateSnapshotContext context) throws Exception {
     super.snapshotState(context);
-    log.describeId(CHECKPOINT_LIMIT)
+    inspector
+        .describeId(CHECKPOINT_TIMEOUT)
         .match(
             present -> {
               checkId(present.id());
               return null;
             },
             absent -> {
-              throw new BrokenLogException(
+              throw new TopicValidationException(
                   "topic " + topic + " was deleted while the job was running");
             },
             unknown -> {
-              LOGGER.warn("topic {} was not checked in this checkpoint: {}", topic, unknown.why());
+              LOGGER.warn(
+                  "topic {} was not checked in this checkpoint: {}", topic, unknown.cause());
               return null;
             });
     topicIdState.update(List.of(topicId));
@@ -154,15 +158,15 @@ public final class TopicGuard extends AbstractStreamOperator<LogRecord>
 
   @Override
   public void close() throws Exception {
-    if (log != null) {
-      log.close();
+    if (inspector != null) {
+      inspector.close();
     }
     super.close();
   }
 
   private void checkId(String live) {
     if (!live.equals(topicId)) {
-      throw new BrokenLogException(
+      throw new TopicValidationException(
           "topic "
               + topic
               + " was recreated: the job's state belongs to id "
@@ -174,56 +178,56 @@ public final class TopicGuard extends AbstractStreamOperator<LogRecord>
     }
   }
 
-  private void checkOffset(int partition, long next, TopicLog.Present live) {
-    TopicLog.Extent extent = live.partitions().get(partition);
-    String place = topic + "/" + partition;
-    if (extent == null) {
-      throw new BrokenLogException(
+  private void checkOffset(int partition, long next, TopicInspector.Present live) {
+    TopicInspector.OffsetRange range = live.partitions().get(partition);
+    String topicPartition = topic + "/" + partition;
+    if (range == null) {
+      throw new TopicValidationException(
           "partition "
-              + place
-              + " is gone; its next offset was "
+              + topicPartition
+              + " no longer exists; its next offset was "
               + next
               + ". The job has stopped reading");
     }
-    if (next < extent.beginning()) {
-      throw new BrokenLogException(
+    if (next < range.beginning()) {
+      throw new TopicValidationException(
           "the next offset of "
-              + place
+              + topicPartition
               + " is "
               + next
               + ", but the log begins at "
-              + extent.beginning()
+              + range.beginning()
               + ": "
-              + (extent.beginning() - next)
-              + " records were deleted unread. The job has stopped reading. Start without state to"
-              + " read what is left");
+              + (range.beginning() - next)
+              + " records were deleted unread. The job has stopped reading. Start without state"
+              + " to read the remaining records");
     }
-    if (next > extent.end()) {
-      throw new BrokenLogException(
+    if (next > range.end()) {
+      throw new TopicValidationException(
           "the next offset of "
-              + place
+              + topicPartition
               + " is "
               + next
               + ", but the log ends at "
-              + extent.end()
+              + range.end()
               + ": records that the job has read were lost. The job has stopped reading. Start"
-              + " without state to read what is left");
+              + " without state to read the remaining records");
     }
   }
 
-  private void checkRetention(Duration readableFor) {
-    if (readableFor.compareTo(expectedReadableFor) > 0) {
-      throw new BrokenLogException(
+  private void checkRetention(Duration actual) {
+    if (actual.compareTo(maxRecordAge) > 0) {
+      throw new TopicValidationException(
           "topic "
               + topic
               + " keeps records "
-              + (readableFor.equals(TopicLog.Present.FOREVER)
+              + (actual.equals(TopicInspector.Present.FOREVER)
                   ? "forever"
-                  : "for up to " + Durations.format(readableFor))
+                  : "for up to " + Durations.format(actual))
               + " (retention.ms + segment.ms), but kafka.retention + kafka.segment allow "
-              + Durations.format(expectedReadableFor)
-              + ". A duplicate could be read after the state of its identity was removed. Lower the"
-              + " topic's settings or raise these");
+              + Durations.format(maxRecordAge)
+              + ". A duplicate could be read after the state of its identity was removed. Lower"
+              + " the topic's settings or raise the job's");
     }
   }
 }

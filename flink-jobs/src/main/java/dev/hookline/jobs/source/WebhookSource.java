@@ -38,59 +38,55 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
  *
  * <p>Kafka's fetch limits are soft: a single larger batch is still returned, alone. They apply to
  * compressed batches, and lz4 compresses a body of one repeated letter 250 to 1. So the limits are
- * small enough that a fetch unpacks to about one of the largest bodies. {@link OneFetchAtATime}
- * limits the fetches in the heap to one.
+ * small enough that a fetch decompresses to about one maximum-size body. {@link
+ * SingleFetchSplitReader} keeps only one fetch in the heap.
  */
 public final class WebhookSource
-    implements Source<LogRecord, KafkaPartitionSplit, KafkaSourceEnumState>,
-        ResultTypeQueryable<LogRecord> {
+    implements Source<KafkaRecord, KafkaPartitionSplit, KafkaSourceEnumState>,
+        ResultTypeQueryable<KafkaRecord> {
   private static final long serialVersionUID = 1L;
 
-  /** Limit of one answer from the broker, compressed, in bytes. */
-  private static final int FETCH_BYTES = 128 * 1024;
+  /** Maximum compressed size of a fetch response. */
+  private static final int MAX_FETCH_BYTES = 128 * 1024;
 
-  /** Limit of one partition in an answer, compressed, in bytes. */
-  private static final int PARTITION_FETCH_BYTES = 64 * 1024;
+  /** Maximum compressed size of one partition in a fetch response. */
+  private static final int MAX_PARTITION_FETCH_BYTES = 64 * 1024;
 
-  /** Buffer of the socket, where the next answer waits, in bytes. */
+  /** Size of the socket buffer, where the next response waits. */
   private static final int RECEIVE_BUFFER_BYTES = 256 * 1024;
 
-  /** The most records of a fetch that are passed on together. */
-  private static final int POLL_RECORDS = 200;
+  private static final int MAX_POLL_RECORDS = 200;
 
-  /** How often the source looks for new partitions. */
-  private static final int DISCOVERY_MS = 30_000;
+  private static final int PARTITION_DISCOVERY_INTERVAL_MS = 30_000;
 
-  private final KafkaSource<LogRecord> kafka;
+  private final KafkaSource<KafkaRecord> kafka;
   private final Properties consumer;
 
-  private WebhookSource(KafkaSource<LogRecord> kafka, Properties consumer) {
+  private WebhookSource(KafkaSource<KafkaRecord> kafka, Properties consumer) {
     this.kafka = kafka;
     this.consumer = consumer;
   }
 
-  /**
-   * Returns the source of a job.
-   *
-   * @param settings the cluster and the topic's limits
-   * @return never null
-   */
+  /** Creates the source. */
   public static WebhookSource of(JobConfig.Kafka settings) {
     Properties consumer = new Properties();
     settings.clientProperties().properties().forEach((key, value) -> set(consumer, key, value));
     set(consumer, ConsumerConfig.BOOTSTRAP_SERVERS_CONFIG, settings.bootstrapServers());
     set(consumer, ConsumerConfig.GROUP_ID_CONFIG, settings.groupId());
     set(consumer, KafkaSourceOptions.CLIENT_ID_PREFIX.key(), settings.groupId());
-    set(consumer, ConsumerConfig.FETCH_MAX_BYTES_CONFIG, FETCH_BYTES);
-    set(consumer, ConsumerConfig.MAX_PARTITION_FETCH_BYTES_CONFIG, PARTITION_FETCH_BYTES);
+    set(consumer, ConsumerConfig.FETCH_MAX_BYTES_CONFIG, MAX_FETCH_BYTES);
+    set(consumer, ConsumerConfig.MAX_PARTITION_FETCH_BYTES_CONFIG, MAX_PARTITION_FETCH_BYTES);
     set(consumer, ConsumerConfig.RECEIVE_BUFFER_CONFIG, RECEIVE_BUFFER_BYTES);
-    set(consumer, ConsumerConfig.MAX_POLL_RECORDS_CONFIG, POLL_RECORDS);
-    set(consumer, KafkaSourceOptions.PARTITION_DISCOVERY_INTERVAL_MS.key(), DISCOVERY_MS);
-    KafkaSource<LogRecord> kafka =
-        KafkaSource.<LogRecord>builder()
+    set(consumer, ConsumerConfig.MAX_POLL_RECORDS_CONFIG, MAX_POLL_RECORDS);
+    set(
+        consumer,
+        KafkaSourceOptions.PARTITION_DISCOVERY_INTERVAL_MS.key(),
+        PARTITION_DISCOVERY_INTERVAL_MS);
+    KafkaSource<KafkaRecord> kafka =
+        KafkaSource.<KafkaRecord>builder()
             .setTopics(Topics.WEBHOOK_EVENTS)
             .setStartingOffsets(new BeginningOffsets())
-            .setDeserializer(new LogRecordDeserializer())
+            .setDeserializer(new KafkaRecordDeserializer())
             .setProperties(consumer)
             .build();
     // The connector's builder sets these for its own readers.
@@ -102,20 +98,15 @@ public final class WebhookSource
     return new WebhookSource(kafka, consumer);
   }
 
-  /**
-   * Returns a factory for the live topic, which the guard checks.
-   *
-   * @param settings the cluster
-   * @return opens the topic on a TaskManager
-   */
-  public static TopicLog.Factory log(JobConfig.Kafka settings) {
+  /** Returns a factory for the inspector that {@link TopicGuard} uses. */
+  public static TopicInspector.Factory inspector(JobConfig.Kafka settings) {
     String bootstrapServers = settings.bootstrapServers();
     KafkaAccess access = settings.clientProperties();
-    return () -> new KafkaTopicLog(bootstrapServers, access, Topics.WEBHOOK_EVENTS);
+    return () -> new KafkaTopicInspector(bootstrapServers, access, Topics.WEBHOOK_EVENTS);
   }
 
   @Override
-  public SourceReader<LogRecord, KafkaPartitionSplit> createReader(SourceReaderContext context) {
+  public SourceReader<KafkaRecord, KafkaPartitionSplit> createReader(SourceReaderContext context) {
     KafkaSourceReaderMetrics metrics = new KafkaSourceReaderMetrics(context.metricGroup());
     FutureCompletingBlockingQueue<RecordsWithSplitIds<ConsumerRecord<byte[], byte[]>>> queue =
         new FutureCompletingBlockingQueue<>(1);
@@ -126,7 +117,7 @@ public final class WebhookSource
     return new KafkaSourceReader<>(
         queue,
         new KafkaSourceFetcherManager(
-            queue, () -> new OneFetchAtATime(consumer, context, metrics), finished -> {}) {
+            queue, () -> new SingleFetchSplitReader(consumer, context, metrics), finished -> {}) {
           /** Without the wake-up a commit waits for the running poll: 10 s on an idle topic. */
           @Override
           public void commitOffsets(
@@ -135,7 +126,7 @@ public final class WebhookSource
             fetchers.values().forEach(fetcher -> fetcher.getSplitReader().wakeUp());
           }
         },
-        new KafkaRecordEmitter<>(new LogRecordDeserializer()),
+        new KafkaRecordEmitter<>(new KafkaRecordDeserializer()),
         options,
         context,
         metrics);
@@ -170,7 +161,7 @@ public final class WebhookSource
   }
 
   @Override
-  public TypeInformation<LogRecord> getProducedType() {
+  public TypeInformation<KafkaRecord> getProducedType() {
     return kafka.getProducedType();
   }
 

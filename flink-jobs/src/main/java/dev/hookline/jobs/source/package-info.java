@@ -1,2 +1,2 @@
-/** Reads the topic from its first record. Stops the job at a gap or at a recreated topic. */
+/** Reads the topic from its first record. Fails the job on a gap or a recreated topic. */
 package dev.hookline.jobs.source;

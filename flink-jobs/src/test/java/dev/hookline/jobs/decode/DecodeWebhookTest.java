@@ -1,17 +1,17 @@
 package dev.hookline.jobs.decode;
 
-import static dev.hookline.jobs.Events.LATENESS;
-import static dev.hookline.jobs.Events.TIME;
-import static dev.hookline.jobs.Events.event;
+import static dev.hookline.jobs.TestEvent.LATENESS;
+import static dev.hookline.jobs.TestEvent.TIME;
+import static dev.hookline.jobs.TestEvent.event;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.contract.Headers;
 import dev.hookline.contract.RejectReason;
 import dev.hookline.contract.WireRecord;
-import dev.hookline.jobs.Events;
-import dev.hookline.jobs.MeasuredEnvironment;
+import dev.hookline.jobs.MetricsEnvironment;
+import dev.hookline.jobs.TestEvent;
 import dev.hookline.jobs.reject.Reject;
-import dev.hookline.jobs.source.LogRecord;
+import dev.hookline.jobs.source.KafkaRecord;
 import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.provider.Normalizer;
 import dev.hookline.provider.WebhookNormalizer;
@@ -34,8 +34,8 @@ class DecodeWebhookTest {
       new OutputTag<>("rejects", TypeInformation.of(Reject.class));
   private static final String BROKEN = "{\"broken\":";
 
-  private MeasuredEnvironment measured;
-  private OneInputStreamOperatorTestHarness<LogRecord, NormalizedEvent> harness;
+  private MetricsEnvironment metrics;
+  private OneInputStreamOperatorTestHarness<KafkaRecord, NormalizedEvent> harness;
 
   @BeforeEach
   void start() throws Exception {
@@ -48,35 +48,36 @@ class DecodeWebhookTest {
   }
 
   @Test
-  void aRecordBecomesAnEventWithItsPlaceInTheLog() throws Exception {
-    NormalizedEvent event = decode(event("a").offset(7).log());
+  void decodesARecordAndKeepsItsPartitionAndOffset() throws Exception {
+    NormalizedEvent event = decode(event("a").offset(7).kafkaRecord());
     assertThat(event.identity().eventId()).isEqualTo("a");
     assertThat(event.receipt().kafkaPartition()).isEqualTo(1);
     assertThat(event.receipt().kafkaOffset()).isEqualTo(7);
-    assertThat(measured.counter(DecodeWebhook.DECODED_COUNTER)).isEqualTo(1);
+    assertThat(metrics.counter(DecodeWebhook.DECODED_COUNTER)).isEqualTo(1);
   }
 
   @Test
-  void bytesThatAreNoRecordAreRejectedWhole() throws Exception {
-    LogRecord log =
-        new LogRecord("webhook-events", 2, 9, 0, new WireRecord(null, Map.of(), new byte[] {0, 1}));
-    Reject reject = reject(log);
+  void rejectsAnUndecodableRecordAndKeepsItsBytes() throws Exception {
+    KafkaRecord kafkaRecord =
+        new KafkaRecord(
+            "webhook-events", 2, 9, 0, new WireRecord(null, Map.of(), new byte[] {0, 1}));
+    Reject reject = reject(kafkaRecord);
     assertThat(reject.reason()).isEqualTo(RejectReason.MISSING_HEADER);
     assertThat(reject.origin()).isEqualTo("webhook-events/2/9");
-    assertThat(reject.wire().value()).isEqualTo(log.wire().value());
+    assertThat(reject.wire().value()).isEqualTo(kafkaRecord.wire().value());
     assertThat(reject.size()).isEqualTo(2);
-    assertThat(reject.label().receivedAt()).isEqualTo(Instant.EPOCH);
-    assertThat(measured.counter(DecodeWebhook.REJECTED_COUNTER)).isEqualTo(1);
+    assertThat(reject.metadata().receivedAt()).isEqualTo(Instant.EPOCH);
+    assertThat(metrics.counter(DecodeWebhook.REJECTED_COUNTER)).isEqualTo(1);
   }
 
   @Test
-  void aRejectSaysWhatItsHeadersSay() throws Exception {
-    Events broken = event("a").body(BROKEN);
-    Reject reject = reject(broken.log());
+  void copiesTheHeadersIntoTheReject() throws Exception {
+    TestEvent broken = event("a").body(BROKEN);
+    Reject reject = reject(broken.kafkaRecord());
     assertThat(reject.reason()).isEqualTo(RejectReason.MALFORMED_BODY);
-    assertThat(reject.label())
+    assertThat(reject.metadata())
         .isEqualTo(
-            new Reject.Label(
+            new Reject.Metadata(
                 "acme",
                 "github",
                 "pull_request",
@@ -88,66 +89,67 @@ class DecodeWebhookTest {
   }
 
   @Test
-  void aRecordWithoutAValueIsRejected() throws Exception {
-    LogRecord log = event("a").log();
-    WireRecord noValue = new WireRecord(log.wire().key(), log.wire().headers(), null);
-    Reject reject = reject(new LogRecord("webhook-events", 0, 0, 0, noValue));
+  void rejectsARecordWithoutAValue() throws Exception {
+    KafkaRecord kafkaRecord = event("a").kafkaRecord();
+    WireRecord noValue =
+        new WireRecord(kafkaRecord.wire().key(), kafkaRecord.wire().headers(), null);
+    Reject reject = reject(new KafkaRecord("webhook-events", 0, 0, 0, noValue));
     assertThat(reject.reason()).isEqualTo(RejectReason.MALFORMED_BODY);
     assertThat(reject.size()).isZero();
   }
 
   @Test
-  void aTimeOfReceiptThatNoTableHoldsIsRejected() throws Exception {
+  void rejectsAReceivedAtOutsideTheStorableRange() throws Exception {
     for (Instant impossible :
         List.of(Instant.EPOCH, TIME.plusSeconds(5_000_000_000L), Instant.ofEpochMilli(-1))) {
-      Reject reject = reject(event("a").received(impossible).log());
+      Reject reject = reject(event("a").received(impossible).kafkaRecord());
       assertThat(reject.reason()).isEqualTo(RejectReason.INVALID_HEADER);
       assertThat(reject.detail()).contains(Headers.RECEIVED_AT);
-      assertThat(reject.label().receivedAt()).isEqualTo(Instant.EPOCH);
+      assertThat(reject.metadata().receivedAt()).isEqualTo(Instant.EPOCH);
     }
   }
 
   @Test
-  void aHeaderOfMegabytesIsCutInTheLabel() throws Exception {
-    LogRecord log = event("a").log();
-    Map<String, byte[]> headers = new LinkedHashMap<>(log.wire().headers());
+  void truncatesAHugeHeaderInTheReject() throws Exception {
+    KafkaRecord kafkaRecord = event("a").kafkaRecord();
+    Map<String, byte[]> headers = new LinkedHashMap<>(kafkaRecord.wire().headers());
     headers.put(Headers.EVENT_TYPE, new byte[2_000_000]);
-    WireRecord wire = new WireRecord(log.wire().key(), headers, log.wire().value());
-    Reject reject = reject(new LogRecord("webhook-events", 0, 0, 0, wire));
-    assertThat(reject.label().eventType()).hasSizeLessThan(400);
+    WireRecord wire = new WireRecord(kafkaRecord.wire().key(), headers, kafkaRecord.wire().value());
+    Reject reject = reject(new KafkaRecord("webhook-events", 0, 0, 0, wire));
+    assertThat(reject.metadata().eventType()).hasSizeLessThan(400);
   }
 
   @Test
-  void aFaultOfTheNormalizerRejectsOneRecordAndTheJobGoesOn() throws Exception {
+  void aNormalizerExceptionRejectsOnlyThatRecord() throws Exception {
     harness.close();
     startWith(
         (record, partition, offset) -> {
           if (record.identity().eventId().equals("a")) {
-            throw new IllegalStateException("a fault");
+            throw new IllegalStateException("a bug");
           }
           return new WebhookNormalizer(LATENESS).normalize(record, partition, offset);
         });
-    Reject reject = reject(event("a").log());
+    Reject reject = reject(event("a").kafkaRecord());
     assertThat(reject.reason()).isEqualTo(RejectReason.UNREADABLE_PAYLOAD);
-    assertThat(reject.detail()).contains("a fault");
-    assertThat(decode(event("b").log())).isNotNull();
+    assertThat(reject.detail()).contains("a bug");
+    assertThat(decode(event("b").kafkaRecord())).isNotNull();
   }
 
   private void startWith(Normalizer normalizer) throws Exception {
-    measured = new MeasuredEnvironment();
+    metrics = new MetricsEnvironment();
     harness =
         new OneInputStreamOperatorTestHarness<>(
-            new ProcessOperator<>(new DecodeWebhook(normalizer, REJECTS)), measured.environment());
+            new ProcessOperator<>(new DecodeWebhook(normalizer, REJECTS)), metrics.environment());
     harness.open();
   }
 
-  private NormalizedEvent decode(LogRecord log) throws Exception {
-    harness.processElement(new StreamRecord<>(log));
+  private NormalizedEvent decode(KafkaRecord kafkaRecord) throws Exception {
+    harness.processElement(new StreamRecord<>(kafkaRecord));
     return harness.extractOutputValues().get(0);
   }
 
-  private Reject reject(LogRecord log) throws Exception {
-    harness.processElement(new StreamRecord<>(log));
+  private Reject reject(KafkaRecord kafkaRecord) throws Exception {
+    harness.processElement(new StreamRecord<>(kafkaRecord));
     assertThat(harness.extractOutputValues()).isEmpty();
     Reject last = null;
     for (StreamRecord<Reject> record : harness.getSideOutput(REJECTS)) {

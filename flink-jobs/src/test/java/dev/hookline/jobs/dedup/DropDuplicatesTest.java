@@ -1,13 +1,13 @@
 package dev.hookline.jobs.dedup;
 
-import static dev.hookline.jobs.Events.TIME;
-import static dev.hookline.jobs.Events.event;
+import static dev.hookline.jobs.TestEvent.TIME;
+import static dev.hookline.jobs.TestEvent.event;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.contract.RecordCodec;
 import dev.hookline.contract.RejectReason;
-import dev.hookline.jobs.Events;
-import dev.hookline.jobs.MeasuredEnvironment;
+import dev.hookline.jobs.MetricsEnvironment;
+import dev.hookline.jobs.TestEvent;
 import dev.hookline.jobs.reject.Reject;
 import dev.hookline.provider.NormalizedEvent;
 import java.time.Duration;
@@ -34,7 +34,7 @@ class DropDuplicatesTest {
 
   private KeyedOneInputStreamOperatorTestHarness<String, NormalizedEvent, NormalizedEvent> harness;
 
-  private MeasuredEnvironment measured;
+  private MetricsEnvironment metrics;
 
   @BeforeEach
   void start() throws Exception {
@@ -49,8 +49,8 @@ class DropDuplicatesTest {
   }
 
   @Test
-  void theFirstInTheOrderOfTheLogPassesAndCopiesAreCounted() throws Exception {
-    Events first = event("a").received(TIME.plusSeconds(9));
+  void emitsTheFirstDeliveryInTopicOrderAndDropsDuplicates() throws Exception {
+    TestEvent first = event("a").received(TIME.plusSeconds(9));
     send(first, first.received(TIME).offset(1), event("b").offset(2), first.offset(3));
     assertThat(harness.extractOutputValues())
         .containsExactly(first.normalized(), event("b").offset(2).normalized());
@@ -59,9 +59,9 @@ class DropDuplicatesTest {
   }
 
   @Test
-  void anotherContentFromTheSameHookIsAConflictAndTheFirstWins() throws Exception {
-    Events first = event("a");
-    Events other = event("a").body("{\"other\":1}").offset(7);
+  void aDifferentBodyFromTheSameHookIsAConflictAndTheFirstWins() throws Exception {
+    TestEvent first = event("a");
+    TestEvent other = event("a").body("{\"other\":1}").offset(7);
     send(first, other, first.offset(8));
     assertThat(harness.extractOutputValues()).containsExactly(first.normalized());
     assertThat(counter(DropDuplicates.CONFLICT_COUNTER)).isEqualTo(1);
@@ -69,16 +69,16 @@ class DropDuplicatesTest {
     Reject reject = rejects().get(0);
     assertThat(reject.reason()).isEqualTo(RejectReason.IDENTITY_CONFLICT);
     assertThat(reject.origin()).isEqualTo("webhook-events/1/7");
-    assertThat(reject.wire().value()).isEqualTo(other.log().wire().value());
-    assertThat(reject.wire().key()).isEqualTo(other.log().wire().key());
+    assertThat(reject.wire().value()).isEqualTo(other.kafkaRecord().wire().value());
+    assertThat(reject.wire().key()).isEqualTo(other.kafkaRecord().wire().key());
     assertThat(RecordCodec.decode(reject.wire()).<Boolean>match(d -> true, r -> false)).isTrue();
     assertThat(reject.detail())
         .contains(first.normalized().receipt().contentHash().substring(0, 16));
   }
 
   @Test
-  void aConflictTooLargeToBeCarriedKeepsItsPlaceAndSize() throws Exception {
-    Events large = event("a").body("x".repeat(2_000_000)).offset(7);
+  void anOversizedConflictKeepsItsOffsetAndSize() throws Exception {
+    TestEvent large = event("a").body("x".repeat(2_000_000)).offset(7);
     send(event("a"), large);
     Reject reject = rejects().get(0);
     assertThat(reject.wire().value()).isEmpty();
@@ -87,7 +87,7 @@ class DropDuplicatesTest {
   }
 
   @Test
-  void anotherContentFromAnotherHookIsAPlainCopy() throws Exception {
+  void aDifferentBodyFromAnotherHookIsADuplicate() throws Exception {
     send(event("a"), event("a").hook("other").form("payload=%7B%7D"));
     assertThat(harness.extractOutputValues()).containsExactly(event("a").normalized());
     assertThat(rejects()).isEmpty();
@@ -95,7 +95,7 @@ class DropDuplicatesTest {
   }
 
   @Test
-  void theStateLivesFromItsWritingAndACopyDoesNotProlongIt() throws Exception {
+  void aDuplicateDoesNotExtendTheStateTtl() throws Exception {
     send(event("a"));
     harness.setStateTtlProcessingTime(14 * DAY);
     send(event("a").offset(1));
@@ -107,10 +107,10 @@ class DropDuplicatesTest {
   }
 
   @Test
-  void anExpiredStateIsNeverReturnedAndTheNextDeliveryIsAFirst() throws Exception {
+  void treatsADeliveryAsNewAfterTheStateHasExpired() throws Exception {
     send(event("a"));
     harness.setStateTtlProcessingTime(15 * DAY + 1);
-    Events other = event("a").body("{\"other\":1}");
+    TestEvent other = event("a").body("{\"other\":1}");
     send(other, other.offset(1));
     assertThat(harness.extractOutputValues()).contains(other.normalized());
     assertThat(rejects()).isEmpty();
@@ -118,7 +118,7 @@ class DropDuplicatesTest {
   }
 
   @Test
-  void aCopyAfterARestoreIsDroppedAndTheLifeGoesOn() throws Exception {
+  void dropsDuplicatesAndKeepsTheTtlAfterARestore() throws Exception {
     send(event("a"));
     OperatorSubtaskState snapshot = harness.snapshot(1, 1);
     harness.close();
@@ -134,8 +134,8 @@ class DropDuplicatesTest {
     assertThat(harness.extractOutputValues()).hasSize(1);
   }
 
-  private void send(Events... events) throws Exception {
-    for (Events event : events) {
+  private void send(TestEvent... events) throws Exception {
+    for (TestEvent event : events) {
       harness.processElement(new StreamRecord<>(event.normalized()));
     }
   }
@@ -146,16 +146,16 @@ class DropDuplicatesTest {
   }
 
   private long counter(String name) {
-    return measured.counter(name);
+    return metrics.counter(name);
   }
 
   private KeyedOneInputStreamOperatorTestHarness<String, NormalizedEvent, NormalizedEvent>
       newHarness() throws Exception {
-    measured = new MeasuredEnvironment();
+    metrics = new MetricsEnvironment();
     return new KeyedOneInputStreamOperatorTestHarness<>(
         new KeyedProcessOperator<>(new DropDuplicates(HORIZON, REJECTS)),
         event -> event.identity().toString(),
         Types.STRING,
-        measured.environment());
+        metrics.environment());
   }
 }

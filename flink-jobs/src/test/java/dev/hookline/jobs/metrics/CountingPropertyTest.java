@@ -1,9 +1,9 @@
 package dev.hookline.jobs.metrics;
 
-import static dev.hookline.jobs.Events.TIME;
+import static dev.hookline.jobs.TestEvent.TIME;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.jobs.Events;
+import dev.hookline.jobs.TestEvent;
 import dev.hookline.jobs.dedup.DedupHorizon;
 import dev.hookline.jobs.dedup.DropDuplicates;
 import dev.hookline.jobs.reject.Reject;
@@ -32,30 +32,30 @@ import org.apache.flink.streaming.runtime.streamrecord.StreamRecord;
 import org.apache.flink.streaming.util.KeyedOneInputStreamOperatorTestHarness;
 import org.apache.flink.util.OutputTag;
 
-/** Dedup and windows together, as the pipeline joins them, over random histories. */
-@SuppressWarnings("try") // close() is the harness's and throws Exception
+/** Tests deduplication and windows together, as in the pipeline, with random histories. */
+@SuppressWarnings("try") // the harness's close() throws Exception
 class CountingPropertyTest {
 
   private static final OutputTag<Reject> REJECTS =
       new OutputTag<>("rejects", TypeInformation.of(Reject.class));
 
   @Property(seed = "1", tries = 60)
-  void anyOrderOfArrivalAnyCopiesAndACrashAnywhereGiveTheSameCells(
-      @ForAll("histories") List<Events> history, @ForAll Random random) throws Exception {
-    List<Events> arrivals = new ArrayList<>(history);
-    for (Events event : history) {
+  void totalsAreIndependentOfOrderDuplicatesAndCrashes(
+      @ForAll("histories") List<TestEvent> history, @ForAll Random random) throws Exception {
+    List<TestEvent> arrivals = new ArrayList<>(history);
+    for (TestEvent event : history) {
       if (random.nextInt(3) == 0) {
         arrivals.add(event);
       }
     }
     Collections.shuffle(arrivals, random);
-    assertThat(cells(arrivals, random.nextInt(arrivals.size() + 1), random))
+    assertThat(hourlyTotals(arrivals, random.nextInt(arrivals.size() + 1), random))
         .isEqualTo(expected(history));
   }
 
   @Provide
-  Arbitrary<List<Events>> histories() {
-    Arbitrary<Events> events =
+  Arbitrary<List<TestEvent>> histories() {
+    Arbitrary<TestEvent> events =
         Combinators.combine(
                 Arbitraries.integers().between(0, 9_999),
                 Arbitraries.integers().between(0, 3),
@@ -65,32 +65,32 @@ class CountingPropertyTest {
                 Arbitraries.integers().between(0, 9))
             .as(
                 (id, hour, person, metric, amount, days) ->
-                    Events.event("e" + id)
+                    TestEvent.event("e" + id)
                         .at(TIME.minus(Duration.ofHours(hour)))
                         .received(TIME.plus(Duration.ofDays(days)))
                         .person(person == 0 ? "" : "p" + person)
                         .counts(Map.of(metric, amount)));
-    return events.list().uniqueElements(Events::eventId).ofMinSize(1).ofMaxSize(30);
+    return events.list().uniqueElements(TestEvent::eventId).ofMinSize(1).ofMaxSize(30);
   }
 
-  /** The sums by plain arithmetic: what is not late and in a person's row, once. */
-  private static Map<String, HourTotals> expected(List<Events> history) {
-    Map<String, HourTotals> cells = new HashMap<>();
-    for (Events event : history) {
-      if (!Events.LATENESS.isLate(event.eventTime(), event.receivedAt())
+  /** Computes the expected totals directly: each on-time event with a person counts once. */
+  private static Map<String, HourTotals> expected(List<TestEvent> history) {
+    Map<String, HourTotals> hourlyTotals = new HashMap<>();
+    for (TestEvent event : history) {
+      if (!TestEvent.LATENESS.isLate(event.eventTime(), event.receivedAt())
           && !event.personId().isEmpty()) {
-        cells.merge(
+        hourlyTotals.merge(
             event.personId() + "@" + Lateness.hourOf(event.eventTime().toEpochMilli()),
             HourTotals.NONE.plus(event.contributions()),
             (a, b) -> a.plus(event.contributions()));
       }
     }
-    return cells;
+    return hourlyTotals;
   }
 
-  /** What the two steps write; the row with the highest version counts, as in the table. */
-  private static Map<String, HourTotals> cells(List<Events> arrivals, int checkpoint, Random random)
-      throws Exception {
+  /** Runs both operators with a crash and a restore. Keeps the highest version, like the table. */
+  private static Map<String, HourTotals> hourlyTotals(
+      List<TestEvent> arrivals, int checkpoint, Random random) throws Exception {
     Map<String, HourTotals> table = new HashMap<>();
     OperatorSubtaskState dedupState;
     OperatorSubtaskState hoursState;
@@ -103,7 +103,7 @@ class CountingPropertyTest {
       hours.setProcessingTime(random.nextInt(10_000));
       write(hours.extractOutputValues(), table);
     }
-    List<Events> replayed = new ArrayList<>(arrivals.subList(checkpoint, arrivals.size()));
+    List<TestEvent> replayed = new ArrayList<>(arrivals.subList(checkpoint, arrivals.size()));
     Collections.shuffle(replayed, random); // partitions are read in another order
     try (var dedup = dedup(dedupState);
         var hours = hours(hoursState)) {
@@ -115,18 +115,18 @@ class CountingPropertyTest {
   }
 
   private static void feed(
-      List<Events> arrivals,
+      List<TestEvent> arrivals,
       KeyedOneInputStreamOperatorTestHarness<String, NormalizedEvent, NormalizedEvent> dedup,
       KeyedOneInputStreamOperatorTestHarness<
               Tuple3<String, String, String>, Contribution, PersonHour>
           hours)
       throws Exception {
     int before = dedup.extractOutputValues().size();
-    for (Events event : arrivals) {
+    for (TestEvent event : arrivals) {
       dedup.processElement(new StreamRecord<>(event.normalized()));
     }
-    List<NormalizedEvent> once = dedup.extractOutputValues();
-    for (NormalizedEvent event : once.subList(before, once.size())) {
+    List<NormalizedEvent> deduplicated = dedup.extractOutputValues();
+    for (NormalizedEvent event : deduplicated.subList(before, deduplicated.size())) {
       if (Contribution.isWindowed(event)) {
         hours.processElement(new StreamRecord<>(Contribution.of(event)));
       }

@@ -1,12 +1,12 @@
 package dev.hookline.jobs.metrics;
 
-import static dev.hookline.jobs.Events.TIME;
-import static dev.hookline.jobs.Events.event;
+import static dev.hookline.jobs.TestEvent.TIME;
+import static dev.hookline.jobs.TestEvent.event;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.contract.RejectReason;
-import dev.hookline.jobs.Events;
-import dev.hookline.jobs.MeasuredEnvironment;
+import dev.hookline.jobs.MetricsEnvironment;
+import dev.hookline.jobs.TestEvent;
 import dev.hookline.jobs.reject.Reject;
 import dev.hookline.provider.Lateness;
 import dev.hookline.provider.Metric;
@@ -32,16 +32,16 @@ class HourlyMetricsTest {
 
   private static final OutputTag<Reject> REJECTS =
       new OutputTag<>("rejects", TypeInformation.of(Reject.class));
-  private static final Duration KEPT = Duration.ofDays(12);
-  private static final long FIRE = 5_000;
+  private static final Duration RETENTION = Duration.ofDays(12);
+  private static final long FIRE_INTERVAL = 5_000;
   private static final long HOUR = Instant.parse("2026-03-05T10:00:00Z").toEpochMilli();
-  private static final long PURGE = Lateness.endOf(HOUR) + KEPT.toMillis();
+  private static final long REMOVAL_TIME = Lateness.endOf(HOUR) + RETENTION.toMillis();
 
   private KeyedOneInputStreamOperatorTestHarness<
           Tuple3<String, String, String>, Contribution, PersonHour>
       harness;
 
-  private MeasuredEnvironment measured;
+  private MetricsEnvironment metrics;
 
   @BeforeEach
   void start() throws Exception {
@@ -56,17 +56,17 @@ class HourlyMetricsTest {
   }
 
   @Test
-  void aChangedHourIsWrittenAtTheNextFiringAndOnlyThen() throws Exception {
+  void emitsAChangedHourOnceAtTheNextFiring() throws Exception {
     send(event("a"), event("b").counts(Map.of(Metric.REVIEW_LATENCY_MS, 70L)));
-    harness.setProcessingTime(FIRE - 1);
+    harness.setProcessingTime(FIRE_INTERVAL - 1);
     assertThat(harness.extractOutputValues()).isEmpty();
-    harness.setProcessingTime(FIRE);
+    harness.setProcessingTime(FIRE_INTERVAL);
     assertThat(harness.extractOutputValues())
         .containsExactly(row(HOUR, 2, Map.of(Metric.PR_MERGED, 1L, Metric.REVIEW_LATENCY_MS, 70L)));
-    harness.setProcessingTime(3 * FIRE);
+    harness.setProcessingTime(3 * FIRE_INTERVAL);
     assertThat(harness.extractOutputValues()).hasSize(1);
     send(event("c"));
-    harness.setProcessingTime(4 * FIRE);
+    harness.setProcessingTime(4 * FIRE_INTERVAL);
     assertThat(harness.extractOutputValues()).hasSize(2);
     assertThat(last())
         .isEqualTo(row(HOUR, 3, Map.of(Metric.PR_MERGED, 2L, Metric.REVIEW_LATENCY_MS, 70L)));
@@ -74,13 +74,13 @@ class HourlyMetricsTest {
   }
 
   @Test
-  void hoursAndPersonsAreApart() throws Exception {
+  void aggregatesEachHourAndPersonSeparately() throws Exception {
     send(
         event("a"),
         event("b").at(TIME.plusSeconds(1_800)),
         event("c").person("8"),
         event("d").at(TIME.plusSeconds(1_799)));
-    harness.setProcessingTime(FIRE);
+    harness.setProcessingTime(FIRE_INTERVAL);
     assertThat(harness.extractOutputValues())
         .containsExactlyInAnyOrder(
             row(HOUR, 2, Map.of(Metric.PR_MERGED, 2L)),
@@ -90,96 +90,96 @@ class HourlyMetricsTest {
   }
 
   @Test
-  void aChangeThatWaitsForItsFiringSurvivesARestore() throws Exception {
+  void aPendingChangeSurvivesARestore() throws Exception {
     send(event("a"));
     restore(harness.snapshot(1, 1));
-    harness.setProcessingTime(FIRE);
+    harness.setProcessingTime(FIRE_INTERVAL);
     assertThat(harness.extractOutputValues())
         .containsExactly(row(HOUR, 1, Map.of(Metric.PR_MERGED, 1L)));
   }
 
   @Test
-  void aReplayAfterARestoreGivesTheSameCellAndVersion() throws Exception {
+  void aReplayAfterARestoreGivesTheSameTotalsAndVersion() throws Exception {
     send(event("a"));
     OperatorSubtaskState snapshot = harness.snapshot(1, 1);
     send(event("b"), event("c").counts(Map.of(Metric.REVIEWS, 1L)));
-    harness.setProcessingTime(FIRE);
+    harness.setProcessingTime(FIRE_INTERVAL);
     PersonHour before = last();
     restore(snapshot);
     send(event("c").counts(Map.of(Metric.REVIEWS, 1L)), event("b"));
-    harness.setProcessingTime(2 * FIRE);
+    harness.setProcessingTime(2 * FIRE_INTERVAL);
     assertThat(last()).isEqualTo(before);
     assertThat(last().version()).isEqualTo(before.version());
   }
 
   @Test
-  void anHourIsWrittenOnceMoreWhenItIsForgottenAndItsStateGoes() throws Exception {
+  void emitsAPendingChangeBeforeRemovingTheHoursState() throws Exception {
     send(event("a"));
-    harness.processWatermark(PURGE - 1);
+    harness.processWatermark(REMOVAL_TIME - 1);
     assertThat(harness.extractOutputValues()).isEmpty();
-    harness.processWatermark(PURGE);
+    harness.processWatermark(REMOVAL_TIME);
     assertThat(harness.extractOutputValues())
         .containsExactly(row(HOUR, 1, Map.of(Metric.PR_MERGED, 1L)));
     assertThat(harness.numEventTimeTimers()).isZero();
-    harness.setProcessingTime(FIRE);
+    harness.setProcessingTime(FIRE_INTERVAL);
     assertThat(harness.extractOutputValues()).hasSize(1);
-    // what is left is how far hours were forgotten
+    // Only the "removed-through" state remains.
     assertThat(harness.numKeyedStateEntries()).isEqualTo(1);
   }
 
   @Test
-  void anEventOfARemovedHourIsCountedAndReportedAndChangesNothing() throws Exception {
+  void rejectsAnEventOfARemovedHour() throws Exception {
     send(event("a"));
-    harness.processWatermark(PURGE);
+    harness.processWatermark(REMOVAL_TIME);
     assertThat(harness.extractOutputValues()).hasSize(1);
-    restore(harness.snapshot(1, 1)); // which forgets the watermark
+    restore(harness.snapshot(1, 1)); // loses the watermark
     send(event("b").offset(5));
-    harness.setProcessingTime(FIRE);
-    harness.processWatermark(PURGE + 1);
+    harness.setProcessingTime(FIRE_INTERVAL);
+    harness.processWatermark(REMOVAL_TIME + 1);
     assertThat(harness.extractOutputValues()).isEmpty();
-    assertThat(measured.counter(HourlyMetrics.EXPIRED_COUNTER)).isEqualTo(1);
+    assertThat(metrics.counter(HourlyMetrics.EXPIRED_COUNTER)).isEqualTo(1);
     Reject reject = rejects().get(0);
     assertThat(reject.reason()).isEqualTo(RejectReason.WINDOW_EXPIRED);
     assertThat(reject.origin()).isEqualTo("webhook-events/1/5");
-    assertThat(reject.label().eventId()).isEqualTo("b");
+    assertThat(reject.metadata().eventId()).isEqualTo("b");
     assertThat(reject.wire()).isNull();
   }
 
   @Test
-  void aLateEventReplayedAfterItsHourWasForgottenChangesNothing() throws Exception {
+  void aLateEventReplayedAfterItsHourWasRemovedChangesNothing() throws Exception {
     Instant tooLate = Instant.ofEpochMilli(Lateness.endOf(HOUR)).plus(Duration.ofDays(4));
-    Events late = event("late").received(tooLate);
+    TestEvent late = event("late").received(tooLate);
     send(event("a"), late, event("just").received(tooLate.minusMillis(1)));
-    harness.processWatermark(PURGE);
+    harness.processWatermark(REMOVAL_TIME);
     PersonHour closed = last();
     assertThat(closed.totals().events()).isEqualTo(2);
     send(late);
-    harness.setProcessingTime(FIRE);
-    harness.processWatermark(PURGE + 1);
+    harness.setProcessingTime(FIRE_INTERVAL);
+    harness.processWatermark(REMOVAL_TIME + 1);
     assertThat(harness.extractOutputValues()).containsExactly(closed);
     assertThat(rejects()).isEmpty();
   }
 
   @Test
-  void whatCountsForNothingOrNobodyDoesNotEnter() throws Exception {
+  void ignoresEventsWithoutAPersonOrContributions() throws Exception {
     send(event("a").person(""), event("b").counts(Map.of()));
-    harness.setProcessingTime(FIRE);
+    harness.setProcessingTime(FIRE_INTERVAL);
     assertThat(harness.extractOutputValues()).isEmpty();
     assertThat(harness.numKeyedStateEntries()).isZero();
   }
 
   @Test
-  void aPartitionThatWasIdleIsCountedThoughOthersRanAhead() throws Exception {
+  void countsEventsOfALaggingPartition() throws Exception {
     send(event("a"));
-    harness.processWatermark(PURGE - 1);
+    harness.processWatermark(REMOVAL_TIME - 1);
     send(event("b"));
-    harness.setProcessingTime(FIRE);
+    harness.setProcessingTime(FIRE_INTERVAL);
     assertThat(last()).isEqualTo(row(HOUR, 2, Map.of(Metric.PR_MERGED, 2L)));
   }
 
-  /** As the pipeline does: only what is windowed enters. */
-  private void send(Events... events) throws Exception {
-    for (Events event : events) {
+  /** Sends only the events that the pipeline's filter would pass. */
+  private void send(TestEvent... events) throws Exception {
+    for (TestEvent event : events) {
       NormalizedEvent normalized = event.normalized();
       if (Contribution.isWindowed(normalized)) {
         harness.processElement(new StreamRecord<>(Contribution.of(normalized)));
@@ -212,11 +212,12 @@ class HourlyMetricsTest {
   private KeyedOneInputStreamOperatorTestHarness<
           Tuple3<String, String, String>, Contribution, PersonHour>
       newHarness() throws Exception {
-    measured = new MeasuredEnvironment();
+    metrics = new MetricsEnvironment();
     return new KeyedOneInputStreamOperatorTestHarness<>(
-        new KeyedProcessOperator<>(new HourlyMetrics(KEPT, Duration.ofMillis(FIRE), REJECTS)),
+        new KeyedProcessOperator<>(
+            new HourlyMetrics(RETENTION, Duration.ofMillis(FIRE_INTERVAL), REJECTS)),
         HourlyMetrics::key,
         Types.TUPLE(Types.STRING, Types.STRING, Types.STRING),
-        measured.environment());
+        metrics.environment());
   }
 }

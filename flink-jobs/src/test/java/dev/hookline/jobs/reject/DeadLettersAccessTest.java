@@ -11,11 +11,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 class DeadLettersAccessTest {
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
-  void theProducerIsLetInAsTheFileSaysAndKeepsWhatTheGuaranteeRestsOn() throws Exception {
-    Path file = Files.writeString(folder.resolve("c.properties"), "security.protocol=SSL");
+  void theProducerUsesTheClientPropertiesAndKeepsAcksAll() throws Exception {
+    Path file = Files.writeString(directory.resolve("c.properties"), "security.protocol=SSL");
     Properties producer = DeadLetters.producer(KafkaAccess.read("", file.toString()));
     assertThat(producer).containsEntry("security.protocol", "SSL").containsEntry("acks", "all");
   }

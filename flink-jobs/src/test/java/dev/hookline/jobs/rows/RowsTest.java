@@ -1,18 +1,18 @@
 package dev.hookline.jobs.rows;
 
-import static dev.hookline.jobs.Events.TIME;
-import static dev.hookline.jobs.Events.event;
+import static dev.hookline.jobs.TestEvent.TIME;
+import static dev.hookline.jobs.TestEvent.event;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.contract.ContentType;
 import dev.hookline.contract.RejectReason;
 import dev.hookline.contract.WireRecord;
-import dev.hookline.jobs.Events;
+import dev.hookline.jobs.TestEvent;
 import dev.hookline.jobs.metrics.HourTotals;
 import dev.hookline.jobs.metrics.PersonHour;
 import dev.hookline.jobs.reject.Reject;
-import dev.hookline.jobs.source.LogRecord;
+import dev.hookline.jobs.source.KafkaRecord;
 import dev.hookline.provider.Metric;
 import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.provider.NormalizedEvent.Payload;
@@ -43,7 +43,7 @@ class RowsTest {
   }
 
   @Test
-  void theOlderCopyHasTheHigherVersion() {
+  void theEarlierDeliveryHasTheHigherVersion() {
     assertThat(EventRows.version(TIME)).isGreaterThan(EventRows.version(TIME.plusMillis(1)));
     assertThat(EventRows.version(Instant.ofEpochMilli(1))).isEqualTo(Long.MAX_VALUE);
     assertThat(rowOf(event("a").received(TIME)).get("version"))
@@ -69,19 +69,19 @@ class RowsTest {
   }
 
   @Test
-  void aFormIsStoredAsItsJsonAndMeasuredAsReceived() {
+  void aFormIsStoredAsJsonWithItsOriginalSize() {
     Map<String, Object> row = rowOf(event("a").form("x=1&payload=%7B%22b%22%3A+1%7D"));
     assertThat(row).containsEntry("payload", "{\"b\": 1}").containsEntry("payload_size", 30L);
   }
 
   @Test
-  void whatIsNotTextBecomesTheReplacementCharacter() {
+  void invalidUtf8AndNulBecomeTheReplacementCharacter() {
     byte[] body = {'{', '"', (byte) 0xC3, 0, '"', '}'};
     assertThat(payloadOf(body)).isEqualTo("{\"\uFFFD\uFFFD\"}");
   }
 
   @Test
-  void aPayloadOverOneMebibyteIsLeftOutWithItsSize() {
+  void omitsAPayloadOverOneMebibyteButKeepsItsSize() {
     byte[] body = new byte[Payload.MAX_STORED_BYTES + 1];
     assertThat(payloadOf(body)).isNull();
   }
@@ -102,11 +102,12 @@ class RowsTest {
   }
 
   @Test
-  void aRejectFillsEveryColumnAndKeepsWhatItCan() {
-    LogRecord log =
-        new LogRecord(
+  void aRejectFillsEveryColumn() {
+    KafkaRecord kafkaRecord =
+        new KafkaRecord(
             "webhook-events", 2, 9, 0, new WireRecord(null, Map.of(), new byte[] {'a', 0, 'b'}));
-    Map<String, Object> row = reject(Reject.ofRecord(log, RejectReason.MISSING_HEADER, "d\0"));
+    Map<String, Object> row =
+        reject(Reject.ofRecord(kafkaRecord, RejectReason.MISSING_HEADER, "d\0"));
     assertThat(row)
         .containsEntry("topic", "webhook-events")
         .containsEntry("kafka_partition", 2L)
@@ -119,8 +120,8 @@ class RowsTest {
   }
 
   @Test
-  void aConflictWhoseBodyWasNotCarriedHasNoPayloadButASize() {
-    Events large = event("a").body("x".repeat(Payload.MAX_STORED_BYTES + 1));
+  void anOversizedConflictHasASizeButNoPayload() {
+    TestEvent large = event("a").body("x".repeat(Payload.MAX_STORED_BYTES + 1));
     Map<String, Object> row = reject(Reject.ofConflict(large.normalized(), "d"));
     assertThat(row)
         .containsEntry("payload", null)
@@ -142,7 +143,7 @@ class RowsTest {
     return row.get("payload");
   }
 
-  private static Map<String, Object> rowOf(Events event) {
+  private static Map<String, Object> rowOf(TestEvent event) {
     return written(EventRows.SCHEMA, out -> EventRows.write(event.normalized(), out));
   }
 
@@ -150,7 +151,9 @@ class RowsTest {
     return written(RejectRows.SCHEMA, out -> RejectRows.write(reject, out));
   }
 
-  /** What a mapper gives, column by column; the order must be the schema's. */
+  /**
+   * Returns the row that a mapper writes, and asserts that its columns are in the schema's order.
+   */
   private static Map<String, Object> written(TableSchema schema, Consumer<RowWriter> mapper) {
     Map<String, Object> row = new LinkedHashMap<>();
     RowWriter writer =

@@ -1,7 +1,7 @@
 package dev.hookline.jobs.source;
 
-import static dev.hookline.jobs.Events.TIME;
-import static dev.hookline.jobs.Events.event;
+import static dev.hookline.jobs.TestEvent.TIME;
+import static dev.hookline.jobs.TestEvent.event;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.contract.Headers;
@@ -20,14 +20,14 @@ class ReceivedAtWatermarksTest {
       new ReceivedAtWatermarks.Generator(TIME::toEpochMilli);
 
   @Test
-  void followsTheTimeOfReceiptAMinuteBehind() {
+  void lagsReceivedAtByOneMinute() {
     read(TIME.minusSeconds(10));
     read(TIME.minusSeconds(40));
     assertThat(watermark()).isEqualTo(TIME.minusSeconds(70).toEpochMilli() - 1);
   }
 
   @Test
-  void ignoresWhatIsMoreThanAnHourAheadOfTheClock() {
+  void ignoresTimesMoreThanAnHourInTheFuture() {
     read(TIME.minusSeconds(10));
     read(TIME.plus(Duration.ofHours(1)).plusMillis(1));
     assertThat(watermark()).isEqualTo(TIME.minusSeconds(70).toEpochMilli() - 1);
@@ -36,20 +36,20 @@ class ReceivedAtWatermarksTest {
   }
 
   @Test
-  void aRecordWithoutAReadableTimeMovesNothing() {
+  void ignoresAMissingOrInvalidReceivedAt() {
     read(TIME);
     long before = watermark();
     List<Map<String, byte[]>> unreadable =
         List.of(Map.of(), Map.of(Headers.RECEIVED_AT, new byte[] {'x'}));
     for (Map<String, byte[]> headers : unreadable) {
-      LogRecord broken = new LogRecord("t", 0, 0, 0, new WireRecord(null, headers, null));
+      KafkaRecord broken = new KafkaRecord("t", 0, 0, 0, new WireRecord(null, headers, null));
       generator.onEvent(broken, ReceivedAtWatermarks.receivedAt(broken), new Output());
     }
     assertThat(watermark()).isEqualTo(before);
   }
 
   private void read(Instant receivedAt) {
-    LogRecord record = event("a").received(receivedAt).log();
+    KafkaRecord record = event("a").received(receivedAt).kafkaRecord();
     long time = ReceivedAtWatermarks.receivedAt(record);
     assertThat(time).isEqualTo(receivedAt.toEpochMilli());
     generator.onEvent(record, time, new Output());

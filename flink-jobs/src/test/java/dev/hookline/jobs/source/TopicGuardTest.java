@@ -1,13 +1,13 @@
 package dev.hookline.jobs.source;
 
-import static dev.hookline.jobs.Events.event;
+import static dev.hookline.jobs.TestEvent.event;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.hookline.jobs.source.TopicLog.Absent;
-import dev.hookline.jobs.source.TopicLog.Extent;
-import dev.hookline.jobs.source.TopicLog.Present;
-import dev.hookline.jobs.source.TopicLog.Unknown;
+import dev.hookline.jobs.source.TopicInspector.Absent;
+import dev.hookline.jobs.source.TopicInspector.OffsetRange;
+import dev.hookline.jobs.source.TopicInspector.Present;
+import dev.hookline.jobs.source.TopicInspector.Unknown;
 import java.time.Duration;
 import java.util.Map;
 import org.apache.flink.runtime.checkpoint.OperatorSubtaskState;
@@ -19,9 +19,9 @@ import org.junit.jupiter.api.Test;
 
 class TopicGuardTest {
 
-  private static final Duration READABLE = Duration.ofDays(8);
+  private static final Duration MAX_RECORD_AGE = Duration.ofDays(8);
 
-  private OneInputStreamOperatorTestHarness<LogRecord, LogRecord> harness;
+  private OneInputStreamOperatorTestHarness<KafkaRecord, KafkaRecord> harness;
 
   @AfterEach
   void stop() throws Exception {
@@ -31,14 +31,14 @@ class TopicGuardTest {
   }
 
   @Test
-  void everyRecordPasses() throws Exception {
+  void forwardsEveryRecord() throws Exception {
     start(null, topic("id", 0, 100));
     read(4, 5);
     assertThat(harness.extractOutputValues()).hasSize(2);
   }
 
   @Test
-  void goesOnFromWhereItWas() throws Exception {
+  void resumesFromTheRestoredOffsets() throws Exception {
     OperatorSubtaskState state = stateAfterReading(4, 5);
     start(state, topic("id", 6, 6));
     read(6);
@@ -46,89 +46,91 @@ class TopicGuardTest {
   }
 
   @Test
-  void stopsAtATopicThatWasRecreated() throws Exception {
+  void failsOnARecreatedTopic() throws Exception {
     OperatorSubtaskState state = stateAfterReading(4, 5);
     assertThatThrownBy(() -> start(state, topic("other", 0, 100)))
-        .isInstanceOf(BrokenLogException.class)
+        .isInstanceOf(TopicValidationException.class)
         .hasMessageContaining("webhook-events was recreated")
         .hasMessageContaining("belongs to id id")
         .hasMessageContaining("has id other");
   }
 
   @Test
-  void stopsAtATopicThatWasRecreatedBeforeTheFirstRecord() throws Exception {
+  void failsOnATopicRecreatedBeforeTheFirstRecord() throws Exception {
     OperatorSubtaskState state = stateAfterReading();
     assertThatThrownBy(() -> start(state, topic("other", 0, 0)))
-        .isInstanceOf(BrokenLogException.class)
+        .isInstanceOf(TopicValidationException.class)
         .hasMessageContaining("recreated");
   }
 
   @Test
-  void neverJumpsAGapThatRetentionHasMade() throws Exception {
+  void failsWhenRetentionDeletedUnreadRecords() throws Exception {
     OperatorSubtaskState state = stateAfterReading(4, 5);
     assertThatThrownBy(() -> start(state, topic("id", 9, 100)))
-        .isInstanceOf(BrokenLogException.class)
+        .isInstanceOf(TopicValidationException.class)
         .hasMessageContaining("next offset of webhook-events/1 is 6")
         .hasMessageContaining("begins at 9: 3 records were deleted unread");
   }
 
   @Test
-  void stopsAtALogThatHasLostItsEnd() throws Exception {
+  void failsOnATruncatedLog() throws Exception {
     OperatorSubtaskState state = stateAfterReading(4, 5);
     assertThatThrownBy(() -> start(state, topic("id", 0, 5)))
-        .isInstanceOf(BrokenLogException.class)
+        .isInstanceOf(TopicValidationException.class)
         .hasMessageContaining("the log ends at 5");
   }
 
   @Test
-  void stopsAtAPartitionThatIsGone() throws Exception {
+  void failsOnAMissingPartition() throws Exception {
     OperatorSubtaskState state = stateAfterReading(4);
-    assertThatThrownBy(() -> start(state, new Present("id", Map.of(0, new Extent(0, 9)), READABLE)))
-        .isInstanceOf(BrokenLogException.class)
-        .hasMessageContaining("partition webhook-events/1 is gone");
+    assertThatThrownBy(
+            () -> start(state, new Present("id", Map.of(0, new OffsetRange(0, 9)), MAX_RECORD_AGE)))
+        .isInstanceOf(TopicValidationException.class)
+        .hasMessageContaining("partition webhook-events/1 no longer exists");
   }
 
   @Test
   void doesNotStartWithoutATopicOrABroker() {
     assertThatThrownBy(() -> start(null, new Absent()))
-        .isInstanceOf(BrokenLogException.class)
+        .isInstanceOf(TopicValidationException.class)
         .hasMessageContaining("topic webhook-events does not exist");
     assertThatThrownBy(() -> start(null, new Unknown("refused")))
-        .isInstanceOf(BrokenLogException.class)
-        .hasMessageContaining("did not answer about topic webhook-events: refused");
+        .isInstanceOf(TopicValidationException.class)
+        .hasMessageContaining("cannot describe topic webhook-events: refused");
   }
 
   @Test
-  void doesNotStartOnATopicThatKeepsRecordsLongerThanCopiesAreRemembered() {
-    Map<Integer, Extent> partitions = Map.of(1, new Extent(0, 0));
-    assertThatThrownBy(() -> start(null, new Present("id", partitions, READABLE.plusMillis(1))))
-        .isInstanceOf(BrokenLogException.class)
+  void doesNotStartIfTheTopicsRetentionExceedsTheSettings() {
+    Map<Integer, OffsetRange> partitions = Map.of(1, new OffsetRange(0, 0));
+    assertThatThrownBy(
+            () -> start(null, new Present("id", partitions, MAX_RECORD_AGE.plusMillis(1))))
+        .isInstanceOf(TopicValidationException.class)
         .hasMessageContaining("kafka.retention + kafka.segment allow 8d");
     assertThatThrownBy(() -> start(null, new Present("id", partitions, Present.FOREVER)))
         .hasMessageContaining("keeps records forever");
   }
 
   @Test
-  void noCheckpointCompletesAfterTheTopicWasRecreatedUnderTheJob() throws Exception {
+  void failsTheCheckpointAfterTheTopicWasRecreated() throws Exception {
     start(null, topic("id", 0, 100));
     read(1);
-    FakeTopicLog.show(topic("other", 0, 100));
+    FakeTopicInspector.set(topic("other", 0, 100));
     assertThatThrownBy(() -> harness.snapshot(1, 1))
         .hasStackTraceContaining("webhook-events was recreated");
   }
 
   @Test
-  void anOutageOfTheBrokerFailsNoCheckpoint() throws Exception {
+  void aBrokerOutageDoesNotFailTheCheckpoint() throws Exception {
     start(null, topic("id", 0, 100));
     read(1);
-    FakeTopicLog.show(new Unknown("refused"));
+    FakeTopicInspector.set(new Unknown("refused"));
     OperatorSubtaskState state = harness.snapshot(1, 1);
     harness.close();
     start(state, topic("id", 2, 2));
   }
 
   @Test
-  void afterRescalingTheHighestOffsetOfAPartitionCounts() throws Exception {
+  void usesTheHighestOffsetOfAPartitionAfterRescaling() throws Exception {
     OperatorSubtaskState behind = stateAfterReading(4);
     OperatorSubtaskState ahead = stateAfterReading(4, 5, 6);
     OperatorSubtaskState both = AbstractStreamOperatorTestHarness.repackageState(behind, ahead);
@@ -145,10 +147,12 @@ class TopicGuardTest {
     return state;
   }
 
-  private void start(OperatorSubtaskState state, TopicLog.TopicState sight) throws Exception {
+  private void start(OperatorSubtaskState state, TopicInspector.TopicState topicState)
+      throws Exception {
     harness =
         new OneInputStreamOperatorTestHarness<>(
-            new TopicGuard(FakeTopicLog.showing(sight), "webhook-events", READABLE));
+            new TopicGuard(
+                FakeTopicInspector.returning(topicState), "webhook-events", MAX_RECORD_AGE));
     if (state != null) {
       harness.initializeState(state);
     }
@@ -157,11 +161,11 @@ class TopicGuardTest {
 
   private void read(long... offsets) throws Exception {
     for (long offset : offsets) {
-      harness.processElement(new StreamRecord<>(event("e" + offset).offset(offset).log()));
+      harness.processElement(new StreamRecord<>(event("e" + offset).offset(offset).kafkaRecord()));
     }
   }
 
   private static Present topic(String id, long beginning, long end) {
-    return new Present(id, Map.of(1, new Extent(beginning, end)), READABLE);
+    return new Present(id, Map.of(1, new OffsetRange(beginning, end)), MAX_RECORD_AGE);
   }
 }

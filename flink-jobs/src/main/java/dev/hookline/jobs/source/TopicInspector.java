@@ -6,51 +6,33 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
 
-/** The state of the topic on the broker. */
-public interface TopicLog extends AutoCloseable {
+/** Reads a topic's metadata from the broker. */
+public interface TopicInspector extends AutoCloseable {
 
   /**
-   * Describes the topic. Calls the broker.
-   *
-   * @param within the longest time to wait
-   * @return the state; if the broker does not answer, {@link Unknown}
+   * Reads the topic's id, offsets and retention. Returns {@link Unknown} on a timeout or an error.
    */
-  TopicState describe(Duration within);
+  TopicState describe(Duration timeout);
 
-  /**
-   * Reads only the topic's id. Calls the broker.
-   *
-   * @param within the longest time to wait
-   * @return the state, without partitions and retention
-   */
-  TopicState describeId(Duration within);
+  /** Like {@link #describe}, but reads only the topic's id. */
+  TopicState describeId(Duration timeout);
 
   @Override
   void close();
 
-  /** Opens the topic on a TaskManager, to which Flink sends the factory. */
+  /** Creates an inspector on a TaskManager. Flink serializes the factory. */
   interface Factory extends Serializable {
 
-    /**
-     * Opens the topic.
-     *
-     * @return closed by the caller
-     */
-    TopicLog open();
+    /** Opens an inspector, which the caller closes. */
+    TopicInspector open();
   }
 
-  /** The state of the topic, as far as the broker answered. */
+  /** The result of describing a topic. */
   sealed interface TopicState {
 
     /**
-     * Calls the function for this state. If a case is added, callers do not compile until they
+     * Calls the function for this case. If a case is added, callers do not compile until they
      * handle it.
-     *
-     * @param present the topic exists
-     * @param absent the broker answers and has no such topic
-     * @param unknown the broker did not answer
-     * @param <T> the result's type
-     * @return the function's result
      */
     <T> T match(
         Function<Present, T> present, Function<Absent, T> absent, Function<Unknown, T> unknown);
@@ -59,12 +41,12 @@ public interface TopicLog extends AutoCloseable {
   /**
    * The topic exists.
    *
-   * @param id the topic's own; a recreated topic has a new one
-   * @param partitions number to extent
-   * @param readableFor retention plus one segment; null if it was not read; {@link #FOREVER} if
+   * @param id Kafka's topic id; a recreated topic has a new one
+   * @param partitions the offset range by partition number
+   * @param maxRecordAge retention plus one segment; null if it was not read; {@link #FOREVER} if
    *     records are never deleted
    */
-  record Present(String id, Map<Integer, Extent> partitions, Duration readableFor)
+  record Present(String id, Map<Integer, OffsetRange> partitions, Duration maxRecordAge)
       implements TopicState {
 
     /** Records are never deleted by age. */
@@ -92,12 +74,8 @@ public interface TopicLog extends AutoCloseable {
     }
   }
 
-  /**
-   * The broker did not answer.
-   *
-   * @param why the cause, for the log
-   */
-  record Unknown(String why) implements TopicState {
+  /** The request failed or timed out. */
+  record Unknown(String cause) implements TopicState {
     @Override
     public <T> T match(
         Function<Present, T> present, Function<Absent, T> absent, Function<Unknown, T> unknown) {
@@ -111,5 +89,5 @@ public interface TopicLog extends AutoCloseable {
    * @param beginning offset of the first record
    * @param end offset that the next record will get
    */
-  record Extent(long beginning, long end) {}
+  record OffsetRange(long beginning, long end) {}
 }

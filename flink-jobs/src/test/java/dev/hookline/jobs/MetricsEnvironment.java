@@ -10,8 +10,8 @@ import org.apache.flink.runtime.metrics.util.InterceptingTaskMetricGroup;
 import org.apache.flink.runtime.operators.testutils.MockEnvironment;
 import org.apache.flink.runtime.operators.testutils.MockEnvironmentBuilder;
 
-/** The surroundings of an operator in a harness, whose counters can be read. */
-public final class MeasuredEnvironment {
+/** An environment for an operator test harness that exposes the operator's counters. */
+public final class MetricsEnvironment {
 
   private final InterceptingOperatorMetricGroup metrics = new InterceptingOperatorMetricGroup();
   private final MockEnvironment environment =
@@ -31,7 +31,7 @@ public final class MeasuredEnvironment {
     return environment;
   }
 
-  /** The value of the counter that the operator registered under that name. */
+  /** Returns the value of the operator's counter with this name. */
   public long counter(String name) {
     return ((Counter) metrics.get(name)).getCount();
   }

@@ -9,18 +9,18 @@ import org.apache.flink.util.Collector;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
 
-/** Keeps all parts of a record. The arrays are the consumer's own, not copies. */
-final class LogRecordDeserializer implements KafkaRecordDeserializationSchema<LogRecord> {
+/** Keeps key, headers and value of a record, without copying the consumer's arrays. */
+final class KafkaRecordDeserializer implements KafkaRecordDeserializationSchema<KafkaRecord> {
   private static final long serialVersionUID = 1L;
 
   @Override
-  public void deserialize(ConsumerRecord<byte[], byte[]> record, Collector<LogRecord> out) {
+  public void deserialize(ConsumerRecord<byte[], byte[]> record, Collector<KafkaRecord> out) {
     Map<String, byte[]> headers = new LinkedHashMap<>();
     for (Header header : record.headers()) {
       headers.put(header.key(), header.value());
     }
     out.collect(
-        new LogRecord(
+        new KafkaRecord(
             record.topic(),
             record.partition(),
             record.offset(),
@@ -29,7 +29,7 @@ final class LogRecordDeserializer implements KafkaRecordDeserializationSchema<Lo
   }
 
   @Override
-  public TypeInformation<LogRecord> getProducedType() {
-    return TypeInformation.of(LogRecord.class);
+  public TypeInformation<KafkaRecord> getProducedType() {
+    return TypeInformation.of(KafkaRecord.class);
   }
 }

@@ -7,7 +7,7 @@ import dev.hookline.jobs.metrics.Contribution;
 import dev.hookline.jobs.metrics.HourTotals;
 import dev.hookline.jobs.metrics.PersonHour;
 import dev.hookline.jobs.reject.Reject;
-import dev.hookline.jobs.source.LogRecord;
+import dev.hookline.jobs.source.KafkaRecord;
 import dev.hookline.provider.Metric;
 import dev.hookline.provider.NormalizedEvent;
 import java.io.IOException;
@@ -22,12 +22,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class SerialisationTest {
+class SerializationTest {
 
   @ParameterizedTest
   @ValueSource(
       classes = {
-        LogRecord.class,
+        KafkaRecord.class,
         NormalizedEvent.class,
         Contribution.class,
         HourTotals.class,
@@ -35,37 +35,38 @@ class SerialisationTest {
         FirstDelivery.class,
         Reject.class
       })
-  void everyTypeInFlightOrInStateIsSerialisedFieldByFieldAndWithoutKryo(Class<?> type) {
+  void everyStreamAndStateTypeIsSerializedAsAPojoWithoutKryo(Class<?> type) {
     PojoTestUtils.assertSerializedAsPojoWithoutKryo(type);
   }
 
   @Test
-  void aRecordOfTheLogSurvives() throws IOException {
-    LogRecord log = Events.event("a").log();
-    LogRecord read = through(log, LogRecord.class);
-    assertThat(read.origin()).isEqualTo(log.origin());
-    assertThat(read.wire().value()).isEqualTo(log.wire().value());
-    assertThat(read.wire().key()).isEqualTo(log.wire().key());
-    assertThat(read.wire().headers()).containsExactlyInAnyOrderEntriesOf(log.wire().headers());
+  void aKafkaRecordRoundTrips() throws IOException {
+    KafkaRecord kafkaRecord = TestEvent.event("a").kafkaRecord();
+    KafkaRecord read = roundTrip(kafkaRecord, KafkaRecord.class);
+    assertThat(read.origin()).isEqualTo(kafkaRecord.origin());
+    assertThat(read.wire().value()).isEqualTo(kafkaRecord.wire().value());
+    assertThat(read.wire().key()).isEqualTo(kafkaRecord.wire().key());
+    assertThat(read.wire().headers())
+        .containsExactlyInAnyOrderEntriesOf(kafkaRecord.wire().headers());
   }
 
   @Test
-  void aRejectWithoutARecordSurvives() throws IOException {
-    Reject conflict = Reject.ofConflict(Events.event("a").normalized(), "detail");
+  void aRejectWithoutARecordRoundTrips() throws IOException {
+    Reject conflict = Reject.ofConflict(TestEvent.event("a").normalized(), "detail");
     Reject bare =
-        new Reject(conflict.reason(), "d", conflict.topic(), 1, 2, conflict.label(), null, 0);
-    assertThat(through(bare, Reject.class)).isEqualTo(bare);
+        new Reject(conflict.reason(), "d", conflict.topic(), 1, 2, conflict.metadata(), null, 0);
+    assertThat(roundTrip(bare, Reject.class)).isEqualTo(bare);
   }
 
   @Test
-  void aContributionAndTotalsSurvive() throws IOException {
-    Contribution contribution = Contribution.of(Events.event("a").normalized());
-    assertThat(through(contribution, Contribution.class)).isEqualTo(contribution);
+  void aContributionAndTotalsRoundTrip() throws IOException {
+    Contribution contribution = Contribution.of(TestEvent.event("a").normalized());
+    assertThat(roundTrip(contribution, Contribution.class)).isEqualTo(contribution);
     HourTotals totals = HourTotals.NONE.plus(Map.of(Metric.PR_MERGED, 1L, Metric.REVIEWS, 2L));
-    assertThat(through(totals, HourTotals.class)).isEqualTo(totals);
+    assertThat(roundTrip(totals, HourTotals.class)).isEqualTo(totals);
   }
 
-  private static <T> T through(T value, Class<T> type) throws IOException {
+  private static <T> T roundTrip(T value, Class<T> type) throws IOException {
     TypeSerializer<T> serializer =
         TypeInformation.of(type).createSerializer(new SerializerConfigImpl());
     DataOutputSerializer out = new DataOutputSerializer(256);

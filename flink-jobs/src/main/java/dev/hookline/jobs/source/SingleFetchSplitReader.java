@@ -19,58 +19,59 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
  * Fetches the next records only after the previous ones are processed.
  *
  * <p>The connector would hold four fetches: one in processing, two in its queue and one that waits
- * for the queue. With the largest records and two tasks per TaskManager, these fill most of a small
- * heap. The consumer has already requested the next records, but the answer waits in the socket and
- * not in the heap.
+ * for the queue. With maximum-size records and two tasks per TaskManager, these fill most of a
+ * small heap. The consumer still prefetches, but that response waits in the socket buffer and not
+ * in the heap.
  */
 @SuppressWarnings("try") // the connector's close() throws Exception
-final class OneFetchAtATime extends KafkaPartitionSplitReader {
+final class SingleFetchSplitReader extends KafkaPartitionSplitReader {
 
-  /** How long a fetch waits for its turn. Then it returns no records and is called again. */
-  private static final long TURN_MILLIS = 100;
+  /** How long a fetch waits for the permit. Then it returns no records and is called again. */
+  private static final long PERMIT_TIMEOUT_MILLIS = 100;
 
-  private final Semaphore turn = new Semaphore(1);
+  private final Semaphore permit = new Semaphore(1);
 
-  OneFetchAtATime(
+  SingleFetchSplitReader(
       Properties consumer, SourceReaderContext context, KafkaSourceReaderMetrics metrics) {
     super(consumer, context, metrics);
   }
 
   @Override
   public RecordsWithSplitIds<ConsumerRecord<byte[], byte[]>> fetch() throws IOException {
-    if (!isMyTurn()) {
+    if (!tryAcquirePermit()) {
       return new RecordsBySplits<>(Map.of(), Set.of());
     }
-    boolean handedOn = false;
+    boolean returned = false;
     try {
       RecordsWithSplitIds<ConsumerRecord<byte[], byte[]>> fetched = super.fetch();
-      handedOn = true;
-      return new InWork(fetched, turn);
+      returned = true;
+      return new InFlightRecords(fetched, permit);
     } finally {
-      if (!handedOn) {
-        turn.release();
+      if (!returned) {
+        permit.release();
       }
     }
   }
 
-  private boolean isMyTurn() {
+  private boolean tryAcquirePermit() {
     try {
-      return turn.tryAcquire(TURN_MILLIS, MILLISECONDS);
+      return permit.tryAcquire(PERMIT_TIMEOUT_MILLIS, MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return false;
     }
   }
 
-  /** Records that release {@code turn} when they are processed. */
-  private static final class InWork implements RecordsWithSplitIds<ConsumerRecord<byte[], byte[]>> {
+  /** Records that release the permit when they have been processed. */
+  private static final class InFlightRecords
+      implements RecordsWithSplitIds<ConsumerRecord<byte[], byte[]>> {
     private final RecordsWithSplitIds<ConsumerRecord<byte[], byte[]>> fetched;
-    private final Semaphore turn;
-    private final AtomicBoolean through = new AtomicBoolean();
+    private final Semaphore permit;
+    private final AtomicBoolean released = new AtomicBoolean();
 
-    InWork(RecordsWithSplitIds<ConsumerRecord<byte[], byte[]>> fetched, Semaphore turn) {
+    InFlightRecords(RecordsWithSplitIds<ConsumerRecord<byte[], byte[]>> fetched, Semaphore permit) {
       this.fetched = fetched;
-      this.turn = turn;
+      this.permit = permit;
     }
 
     @Override
@@ -91,8 +92,8 @@ final class OneFetchAtATime extends KafkaPartitionSplitReader {
     @Override
     public void recycle() {
       fetched.recycle();
-      if (through.compareAndSet(false, true)) {
-        turn.release();
+      if (released.compareAndSet(false, true)) {
+        permit.release();
       }
     }
   }

@@ -5,8 +5,8 @@ import dev.hookline.devstack.Server;
 import dev.hookline.devstack.container.ContainerExtension;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The log on the official image. */
-class KafkaTopicLogContainerTest extends KafkaTopicLogContract {
+/** Runs the inspector's tests against the official Kafka image. */
+class KafkaTopicInspectorContainerTest extends KafkaTopicInspectorContract {
 
   @RegisterExtension static final ContainerExtension KAFKA = ContainerExtension.of(Part.KAFKA);
 

@@ -8,7 +8,7 @@ import dev.hookline.contract.EventIdentity;
 import dev.hookline.contract.RecordCodec;
 import dev.hookline.contract.Topics;
 import dev.hookline.contract.WebhookRecord;
-import dev.hookline.jobs.source.LogRecord;
+import dev.hookline.jobs.source.KafkaRecord;
 import dev.hookline.provider.Actor;
 import dev.hookline.provider.ActorKind;
 import dev.hookline.provider.EventTimeSource;
@@ -24,8 +24,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 
-/** Events for tests: a merged pull request of ada's, unless said otherwise. */
-public record Events(
+/** Builds an event for tests. The default is a pull request that the user ada merged. */
+public record TestEvent(
     String eventId,
     String hookId,
     String body,
@@ -41,8 +41,8 @@ public record Events(
 
   public static final Lateness LATENESS = new Lateness(Duration.ofDays(4));
 
-  public static Events event(String eventId) {
-    return new Events(
+  public static TestEvent event(String eventId) {
+    return new TestEvent(
         eventId,
         "hook",
         "{}",
@@ -54,18 +54,18 @@ public record Events(
         0);
   }
 
-  public Events hook(String hook) {
-    return new Events(
+  public TestEvent hook(String hook) {
+    return new TestEvent(
         eventId, hook, body, contentType, eventTime, receivedAt, personId, contributions, offset);
   }
 
-  public Events body(String text) {
-    return new Events(
+  public TestEvent body(String text) {
+    return new TestEvent(
         eventId, hookId, text, contentType, eventTime, receivedAt, personId, contributions, offset);
   }
 
-  public Events form(String text) {
-    return new Events(
+  public TestEvent form(String text) {
+    return new TestEvent(
         eventId,
         hookId,
         text,
@@ -77,29 +77,37 @@ public record Events(
         offset);
   }
 
-  public Events at(Instant time) {
-    return new Events(
+  public TestEvent at(Instant time) {
+    return new TestEvent(
         eventId, hookId, body, contentType, time, receivedAt, personId, contributions, offset);
   }
 
-  public Events received(Instant time) {
-    return new Events(
+  public TestEvent received(Instant time) {
+    return new TestEvent(
         eventId, hookId, body, contentType, eventTime, time, personId, contributions, offset);
   }
 
-  public Events person(String person) {
-    return new Events(
+  public TestEvent person(String person) {
+    return new TestEvent(
         eventId, hookId, body, contentType, eventTime, receivedAt, person, contributions, offset);
   }
 
-  public Events counts(Map<Metric, Long> amounts) {
-    return new Events(
+  public TestEvent counts(Map<Metric, Long> amounts) {
+    return new TestEvent(
         eventId, hookId, body, contentType, eventTime, receivedAt, personId, amounts, offset);
   }
 
-  public Events offset(long place) {
-    return new Events(
-        eventId, hookId, body, contentType, eventTime, receivedAt, personId, contributions, place);
+  public TestEvent offset(long newOffset) {
+    return new TestEvent(
+        eventId,
+        hookId,
+        body,
+        contentType,
+        eventTime,
+        receivedAt,
+        personId,
+        contributions,
+        newOffset);
   }
 
   public NormalizedEvent normalized() {
@@ -116,9 +124,9 @@ public record Events(
         Payload.of(bytes, contentType));
   }
 
-  public LogRecord log() {
+  public KafkaRecord kafkaRecord() {
     byte[] bytes = body.getBytes(UTF_8);
-    return new LogRecord(
+    return new KafkaRecord(
         Topics.WEBHOOK_EVENTS,
         1,
         offset,

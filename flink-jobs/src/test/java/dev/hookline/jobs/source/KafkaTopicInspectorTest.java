@@ -5,7 +5,7 @@ import dev.hookline.devstack.Server;
 import dev.hookline.devstack.junit.DevStackExtension;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-class KafkaTopicLogTest extends KafkaTopicLogContract {
+class KafkaTopicInspectorTest extends KafkaTopicInspectorContract {
 
   @RegisterExtension static final DevStackExtension STACK = DevStackExtension.with(Part.KAFKA);
 

@@ -22,8 +22,8 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
-/** Reads the topic's state with Kafka's admin client. */
-final class KafkaTopicLog implements TopicLog {
+/** Reads the topic's metadata with Kafka's admin client. */
+final class KafkaTopicInspector implements TopicInspector {
 
   private static final int REQUEST_TIMEOUT_MS = 5_000;
   private static final int API_TIMEOUT_MS = 10_000;
@@ -31,7 +31,7 @@ final class KafkaTopicLog implements TopicLog {
   private final Admin admin;
   private final String topic;
 
-  KafkaTopicLog(String bootstrapServers, KafkaAccess access, String topic) {
+  KafkaTopicInspector(String bootstrapServers, KafkaAccess access, String topic) {
     this.topic = topic;
     this.admin = Admin.create(settings(bootstrapServers, access));
   }
@@ -46,13 +46,13 @@ final class KafkaTopicLog implements TopicLog {
   }
 
   @Override
-  public TopicState describe(Duration within) {
-    return asked(new Deadline(within), true);
+  public TopicState describe(Duration timeout) {
+    return request(new Deadline(timeout), true);
   }
 
   @Override
-  public TopicState describeId(Duration within) {
-    return asked(new Deadline(within), false);
+  public TopicState describeId(Duration timeout) {
+    return request(new Deadline(timeout), false);
   }
 
   @Override
@@ -60,27 +60,27 @@ final class KafkaTopicLog implements TopicLog {
     admin.close(Duration.ofSeconds(1));
   }
 
-  private TopicState asked(Deadline deadline, boolean all) {
+  private TopicState request(Deadline deadline, boolean withOffsetsAndRetention) {
     try {
       TopicDescription description =
           deadline.get(admin.describeTopics(List.of(topic)).topicNameValues().get(topic));
       String id = description.topicId().toString();
-      return all
-          ? new Present(id, extents(description, deadline), readableFor(deadline))
+      return withOffsetsAndRetention
+          ? new Present(id, offsetRanges(description, deadline), maxRecordAge(deadline))
           : new Present(id, Map.of(), null);
     } catch (ExecutionException e) {
       return e.getCause() instanceof UnknownTopicOrPartitionException
           ? new Absent()
           : new Unknown(String.valueOf(e.getCause()));
     } catch (TimeoutException e) {
-      return new Unknown("no answer within " + deadline.within.toMillis() + " ms");
+      return new Unknown("no response within " + deadline.timeout.toMillis() + " ms");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return new Unknown("interrupted");
     }
   }
 
-  private Map<Integer, Extent> extents(TopicDescription description, Deadline deadline)
+  private Map<Integer, OffsetRange> offsetRanges(TopicDescription description, Deadline deadline)
       throws ExecutionException, TimeoutException, InterruptedException {
     Map<TopicPartition, OffsetSpec> first = new HashMap<>();
     Map<TopicPartition, OffsetSpec> last = new HashMap<>();
@@ -92,14 +92,15 @@ final class KafkaTopicLog implements TopicLog {
     Map<TopicPartition, ListOffsetsResultInfo> beginnings =
         deadline.get(admin.listOffsets(first).all());
     Map<TopicPartition, ListOffsetsResultInfo> ends = deadline.get(admin.listOffsets(last).all());
-    Map<Integer, Extent> extents = new HashMap<>();
+    Map<Integer, OffsetRange> offsetRanges = new HashMap<>();
     beginnings.forEach(
         (key, beginning) ->
-            extents.put(key.partition(), new Extent(beginning.offset(), ends.get(key).offset())));
-    return extents;
+            offsetRanges.put(
+                key.partition(), new OffsetRange(beginning.offset(), ends.get(key).offset())));
+    return offsetRanges;
   }
 
-  private Duration readableFor(Deadline deadline)
+  private Duration maxRecordAge(Deadline deadline)
       throws ExecutionException, TimeoutException, InterruptedException {
     ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
     Config config = deadline.get(admin.describeConfigs(List.of(resource)).all()).get(resource);
@@ -112,12 +113,12 @@ final class KafkaTopicLog implements TopicLog {
 
   /** One timeout for several calls. */
   private static final class Deadline {
-    private final Duration within;
+    private final Duration timeout;
     private final long end;
 
-    Deadline(Duration within) {
-      this.within = within;
-      this.end = System.nanoTime() + within.toNanos();
+    Deadline(Duration timeout) {
+      this.timeout = timeout;
+      this.end = System.nanoTime() + timeout.toNanos();
     }
 
     <T> T get(KafkaFuture<T> future)

@@ -1,0 +1,26 @@
+package dev.hookline.jobs.source;
+
+import dev.hookline.contract.WireRecord;
+import java.util.Objects;
+
+/**
+ * A Kafka record and its position in the topic. It must not be modified, because object reuse is
+ * enabled.
+ *
+ * @param timestamp Kafka's timestamp of the record, in epoch millis
+ * @param wire key, headers and value as read
+ */
+public record KafkaRecord(
+    String topic, int partition, long offset, long timestamp, WireRecord wire) {
+
+  /** Checks that topic and record are not null. */
+  public KafkaRecord {
+    Objects.requireNonNull(topic, "topic");
+    Objects.requireNonNull(wire, "wire");
+  }
+
+  /** Returns the position as {@code topic/partition/offset}. */
+  public String origin() {
+    return topic + "/" + partition + "/" + offset;
+  }
+}

@@ -1,0 +1,61 @@
+package dev.hookline.jobs.source;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.hookline.contract.settings.KafkaAccess;
+import dev.hookline.devstack.Server;
+import dev.hookline.jobs.TestTopic;
+import dev.hookline.jobs.source.TopicInspector.Absent;
+import dev.hookline.jobs.source.TopicInspector.OffsetRange;
+import dev.hookline.jobs.source.TopicInspector.Present;
+import dev.hookline.jobs.source.TopicInspector.Unknown;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Tests the inspector against a real broker, in a process or a container. */
+abstract class KafkaTopicInspectorContract {
+
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+  /** Returns the broker; its endpoint is {@code host:port}. */
+  protected abstract Server kafka();
+
+  @Test
+  void describesIdOffsetsAndRetention() {
+    try (TestTopic topic = TestTopic.create(kafka().endpoint(), "seen", 2);
+        TopicInspector inspector =
+            new KafkaTopicInspector(kafka().endpoint(), KafkaAccess.NONE, "seen")) {
+      topic.append(1, 5);
+      topic.deleteBefore(1, 2);
+      Present present = (Present) inspector.describe(TIMEOUT);
+      assertThat(present.id()).isEqualTo(topic.id());
+      assertThat(present.partitions())
+          .isEqualTo(Map.of(0, new OffsetRange(0, 0), 1, new OffsetRange(2, 5)));
+      assertThat(present.maxRecordAge()).isEqualTo(Duration.ofDays(8));
+      assertThat(((Present) inspector.describeId(TIMEOUT)).id()).isEqualTo(topic.id());
+      topic.configure("retention.ms", "-1");
+      // A configuration change becomes visible shortly after the broker has acknowledged it.
+      await("records to be retained forever")
+          .atMost(TIMEOUT)
+          .until(
+              () ->
+                  inspector.describe(TIMEOUT) instanceof Present now
+                      && now.maxRecordAge().equals(Present.FOREVER));
+    }
+  }
+
+  @Test
+  void distinguishesAMissingTopicFromAnUnreachableBroker() {
+    try (TopicInspector inspector =
+        new KafkaTopicInspector(kafka().endpoint(), KafkaAccess.NONE, "nowhere")) {
+      assertThat(inspector.describe(TIMEOUT)).isInstanceOf(Absent.class);
+      assertThat(inspector.describeId(TIMEOUT)).isInstanceOf(Absent.class);
+    }
+    try (TopicInspector inspector =
+        new KafkaTopicInspector("127.0.0.1:1", KafkaAccess.NONE, "nowhere")) {
+      assertThat(inspector.describeId(Duration.ofMillis(300))).isInstanceOf(Unknown.class);
+    }
+  }
+}
