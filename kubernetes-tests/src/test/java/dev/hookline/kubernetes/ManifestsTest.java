@@ -219,7 +219,7 @@ class ManifestsTest {
 
     pod = job.at("/spec/podTemplate/spec");
     load(pod, pod.at("/containers/0"), "job.yaml", JobConfig.class)
-        .requireBelow(
+        .validateCheckpointTimeout(
             TimeUtils.parseDuration(job.findValue("execution.checkpointing.timeout").asText()));
     load(
         pod,
