@@ -21,7 +21,7 @@ x-ours: &ours
 
 x-job: &job
   <<: *ours
-  build: {context: ., dockerfile: ops/images/Dockerfile, target: job}
+  build: {context: ., dockerfile: deploy/docker/Dockerfile, target: job}
   environment:
     HOOKLINE_KAFKA: "${HOOKLINE_KAFKA:-kafka:9092}"
     HOOKLINE_KAFKA_PROPERTIES: /etc/hookline/kafka.properties
@@ -38,7 +38,7 @@ x-job: &job
 x-command: &command
   <<: *ours
   image: hookline/cli:0.1.0-SNAPSHOT
-  build: {context: ., dockerfile: ops/images/Dockerfile, target: cli}
+  build: {context: ., dockerfile: deploy/docker/Dockerfile, target: cli}
   environment:
     HOOKLINE_GATEWAY: http://gateway:8080
     HOOKLINE_ADMIN: http://gateway:8081
@@ -67,7 +67,7 @@ x-command: &command
     HOOKLINE_JIRA_SECRET: "${HOOKLINE_JIRA_SECRET:-}"
   volumes:
     - "${HOOKLINE_GATEWAY_CONFIG:-./conf/demo.yaml}:/etc/hookline/gateway.yaml:ro"
-    - ./conf/dispatcher.yaml:/opt/hookline/conf/dispatcher.yaml:ro
+    - ./conf/worker.yaml:/opt/hookline/conf/worker.yaml:ro
     - ./conf/rules:/opt/hookline/conf/rules:ro
     - "${HOOKLINE_KAFKA_PROPERTIES:-/dev/null}:/etc/hookline/kafka.properties:ro"
 
@@ -75,7 +75,7 @@ services:
   gateway:
     <<: *ours
     image: hookline/gateway:0.1.0-SNAPSHOT
-    build: {context: ., dockerfile: ops/images/Dockerfile, target: gateway}
+    build: {context: ., dockerfile: deploy/docker/Dockerfile, target: gateway}
     # in-flight requests have up to 19 s
     stop_grace_period: 30s
     environment:
@@ -100,7 +100,7 @@ services:
   console:
     <<: *ours
     image: hookline/console:0.1.0-SNAPSHOT
-    build: {context: ., dockerfile: ops/images/Dockerfile, target: console}
+    build: {context: ., dockerfile: deploy/docker/Dockerfile, target: console}
     environment:
       HOOKLINE_CONSOLE_HOST: 0.0.0.0
       # as under ports: any other address than loopback needs the password
@@ -159,7 +159,7 @@ services:
   dispatcher:
     <<: *ours
     image: hookline/dispatcher:0.1.0-SNAPSHOT
-    build: {context: ., dockerfile: ops/images/Dockerfile, target: dispatcher}
+    build: {context: ., dockerfile: deploy/docker/Dockerfile, target: dispatcher}
     profiles: [outbox]
     # in-flight requests have 15 s
     stop_grace_period: 30s
@@ -176,7 +176,7 @@ services:
       HOOKLINE_ALERT_SECRET: "${HOOKLINE_ALERT_SECRET:-}"
       HOOKLINE_ALERT_NETWORK: "${HOOKLINE_ALERT_NETWORK:-}"
     volumes:
-      - ./conf/dispatcher.yaml:/etc/hookline/dispatcher.yaml:ro
+      - ./conf/worker.yaml:/etc/hookline/dispatcher.yaml:ro
       - ./conf/rules:/etc/hookline/rules:ro
       - "${HOOKLINE_KAFKA_PROPERTIES:-/dev/null}:/etc/hookline/kafka.properties:ro"
     ports:

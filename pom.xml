@@ -4,7 +4,7 @@
 
   <groupId>dev.hookline</groupId>
   <artifactId>hookline</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
   <name>Hookline</name>
   <description>Webhooks of GitHub, GitLab, Jira and PagerDuty, counted exactly once in ClickHouse.</description>
@@ -17,27 +17,43 @@
   </licenses>
 
   <modules>
-    <module>runtime/kafka</module>
-    <module>runtime/flink</module>
-    <module>event-contract</module>
-    <module>dev-stack</module>
+    <module>standalone/kafka-jars</module>
+    <module>standalone/flink-jars</module>
+    <module>libs/config</module>
+    <module>libs/event-contract</module>
+    <module>standalone/servers</module>
+    <module>dev/test-support</module>
+    <module>dev/simulator/organisation</module>
+    <module>libs/providers</module>
+    <module>libs/outbox</module>
+    <module>libs/clients</module>
     <module>clickhouse-schema</module>
-    <module>providers</module>
     <module>sink-clickhouse</module>
-    <module>outbox</module>
     <module>ingest-gateway</module>
     <module>flink-jobs</module>
+    <module>libs/audit</module>
+    <module>libs/importer</module>
+    <module>worker</module>
     <module>console</module>
-    <module>benchmarks</module>
     <module>cli</module>
+    <module>standalone/supervisor</module>
+    <module>dev/simulator/commands</module>
+    <module>dev/benchmarks</module>
     <module>chaos-tests</module>
   </modules>
 
   <properties>
+    <!-- Hookline's version. It is written nowhere else. -->
+    <revision>0.1.0-SNAPSHOT</revision>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <hookline.dist>${maven.multiModuleProjectDirectory}/target/dist</hookline.dist>
+    <!-- true in the modules that may depend on dev/ and on standalone/ -->
+    <hookline.dev>false</hookline.dev>
+    <hookline.standalone>false</hookline.standalone>
+    <!-- A failed test runs once more, and is listed as a flake if it then passes. Modules that test exactness set 0. -->
+    <test.reruns>1</test.reruns>
     <test.heap>-Xmx512m</test.heap>
     <!-- The tests start some hundred JVMs. Verifying the same classes again takes a sixth of each start.
          Huge pages save about 4 % of CPU; a system without them ignores the option silently. -->
@@ -79,14 +95,7 @@
     <jqwik.version>1.9.3</jqwik.version>
     <assertj.version>3.27.7</assertj.version>
     <awaitility.version>4.3.0</awaitility.version>
-    <archunit.version>1.4.1</archunit.version>
     <testcontainers.version>2.0.5</testcontainers.version>
-    <!-- the validator of kubernetes-tests, with the libraries that it was built on -->
-    <operator.version>1.7.0</operator.version>
-    <operator.flink.version>1.17.1</operator.flink.version>
-    <operator.guava.version>30.1.1-jre-16.1</operator.guava.version>
-    <operator.sdk.version>4.4.4</operator.sdk.version>
-    <fabric8.version>6.8.1</fabric8.version>
     <errorprone.version>2.42.0</errorprone.version>
     <google.java.format.version>1.24.0</google.java.format.version>
   </properties>
@@ -96,16 +105,30 @@
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>${junit.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>${jackson.version}</version><type>pom</type><scope>import</scope></dependency>
 
+      <dependency><groupId>dev.hookline</groupId><artifactId>config</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>event-contract</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hookline</groupId><artifactId>standalone-servers</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hookline</groupId><artifactId>test-support</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hookline</groupId><artifactId>simulator-organisation</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>providers</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hookline</groupId><artifactId>ingest-gateway</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hookline</groupId><artifactId>sink-clickhouse</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hookline</groupId><artifactId>clickhouse-schema</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hookline</groupId><artifactId>flink-jobs</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hookline</groupId><artifactId>console</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>outbox</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hookline</groupId><artifactId>dev-stack</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hookline</groupId><artifactId>clients</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hookline</groupId><artifactId>clickhouse-schema</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hookline</groupId><artifactId>sink-clickhouse</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hookline</groupId><artifactId>ingest-gateway</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hookline</groupId><artifactId>flink-jobs</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hookline</groupId><artifactId>audit</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hookline</groupId><artifactId>importer</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hookline</groupId><artifactId>worker</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hookline</groupId><artifactId>console</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>cli</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hookline</groupId><artifactId>standalone-supervisor</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hookline</groupId><artifactId>simulator-commands</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hookline</groupId><artifactId>providers</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>dev.hookline</groupId><artifactId>outbox</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>dev.hookline</groupId><artifactId>audit</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>dev.hookline</groupId><artifactId>importer</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>dev.hookline</groupId><artifactId>cli</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
 
       <dependency><groupId>org.apache.flink</groupId><artifactId>flink-streaming-java</artifactId><version>${flink.version}</version></dependency>
       <dependency><groupId>org.apache.flink</groupId><artifactId>flink-clients</artifactId><version>${flink.version}</version></dependency>
@@ -148,7 +171,6 @@
       <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><version>${jqwik.version}</version></dependency>
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version></dependency>
       <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>${awaitility.version}</version></dependency>
-      <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><version>${archunit.version}</version></dependency>
       <dependency><groupId>org.testcontainers</groupId><artifactId>testcontainers-clickhouse</artifactId><version>${testcontainers.version}</version></dependency>
       <dependency><groupId>org.testcontainers</groupId><artifactId>testcontainers-kafka</artifactId><version>${testcontainers.version}</version></dependency>
 
@@ -163,15 +185,67 @@
     </dependencies>
   </dependencyManagement>
 
+  <dependencies>
+    <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><scope>test</scope></dependency>
+  </dependencies>
+
   <build>
+    <plugins>
+      <!-- An installed pom has the version in place of ${revision}. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <version>1.7.3</version>
+        <configuration>
+          <flattenMode>resolveCiFriendliesOnly</flattenMode>
+          <updatePomFile>true</updatePomFile>
+          <outputDirectory>${project.build.directory}</outputDirectory>
+        </configuration>
+        <executions><execution><phase>verify</phase><goals><goal>flatten</goal></goals></execution></executions>
+      </plugin>
+    </plugins>
     <pluginManagement>
       <plugins>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-clean-plugin</artifactId><version>3.4.1</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.3.1</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId><version>3.4.2</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId><version>3.4.2</version>
+          <!-- A build without tests still resolves the test jars, so it gets empty ones. -->
+          <configuration><skip>false</skip></configuration>
+        </plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-install-plugin</artifactId><version>3.1.4</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-deploy-plugin</artifactId><version>3.1.4</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.8.1</version></plugin>
+        <!-- A module that names this plugin gets target/dist/lib/${hookline.lib}, with its own jar and its dependencies. -->
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-dependency-plugin</artifactId>
+          <version>3.8.1</version>
+          <configuration>
+            <outputDirectory>${hookline.dist}/lib/${hookline.lib}</outputDirectory>
+            <silent>true</silent>
+          </configuration>
+          <executions>
+            <execution>
+              <id>lib-directory</id>
+              <phase>package</phase>
+              <goals><goal>copy-dependencies</goal></goals>
+              <configuration><includeScope>runtime</includeScope></configuration>
+            </execution>
+            <execution>
+              <id>own-jar</id>
+              <phase>package</phase>
+              <goals><goal>copy</goal></goals>
+              <configuration>
+                <artifactItems>
+                  <artifactItem><groupId>dev.hookline</groupId><artifactId>${project.artifactId}</artifactId><version>${project.version}</version></artifactItem>
+                </artifactItems>
+              </configuration>
+            </execution>
+          </executions>
+        </plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId><version>3.1.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-shade-plugin</artifactId><version>3.6.0</version></plugin>
         <plugin>
@@ -191,8 +265,7 @@
             <!-- tests start child JVMs on their own class path, so it must be whole in java.class.path -->
             <useManifestOnlyJar>false</useManifestOnlyJar>
             <trimStackTrace>false</trimStackTrace>
-            <!-- a test that fails and then passes is listed as a flake in the summary, and is to be fixed -->
-            <rerunFailingTestsCount>1</rerunFailingTestsCount>
+            <rerunFailingTestsCount>${test.reruns}</rerunFailingTestsCount>
             <forkCount>${test.forks}</forkCount>
             <properties>
               <!-- jqwik's record of former runs is one file that two JVMs would spoil; seeds are fixed -->
@@ -216,8 +289,7 @@
           <configuration>
             <useManifestOnlyJar>false</useManifestOnlyJar>
             <trimStackTrace>false</trimStackTrace>
-            <!-- as for surefire -->
-            <rerunFailingTestsCount>1</rerunFailingTestsCount>
+            <rerunFailingTestsCount>${test.reruns}</rerunFailingTestsCount>
             <forkCount>${it.forks}</forkCount>
             <!-- The test of the whole system starts first. The others use the time in which it waits. -->
             <runOrder>alphabetical</runOrder>
@@ -252,8 +324,6 @@
     <profile>
       <id>checks</id>
       <activation><property><name>!fast</name></property></activation>
-      <!-- Only tests: `./hookline build` does not download their dependencies. -->
-      <modules><module>kubernetes-tests</module></modules>
       <build>
         <plugins>
           <plugin>
@@ -324,11 +394,70 @@
                 </configuration>
               </execution>
               <execution>
+                <id>no-dev</id>
+                <goals><goal>enforce</goal></goals>
+                <configuration>
+                  <skip>${hookline.dev}</skip>
+                  <rules>
+                    <bannedDependencies>
+                      <excludes><exclude>dev.hookline:test-support</exclude><exclude>dev.hookline:simulator-*</exclude><exclude>dev.hookline:benchmarks</exclude><exclude>dev.hookline:chaos-tests</exclude></excludes>
+                      <includes><include>dev.hookline:*:*:*:test</include></includes>
+                      <message>The product uses dev/ only in tests.</message>
+                    </bannedDependencies>
+                  </rules>
+                </configuration>
+              </execution>
+              <execution>
+                <id>no-standalone</id>
+                <goals><goal>enforce</goal></goals>
+                <configuration>
+                  <skip>${hookline.standalone}</skip>
+                  <rules>
+                    <bannedDependencies>
+                      <excludes><exclude>dev.hookline:standalone-*</exclude></excludes>
+                      <includes><include>dev.hookline:*:*:*:test</include></includes>
+                      <message>Only the launcher puts standalone/ on the class path of the product.</message>
+                    </bannedDependencies>
+                  </rules>
+                </configuration>
+              </execution>
+              <execution>
                 <id>banned-imports</id>
                 <goals><goal>enforce</goal></goals>
                 <phase>process-sources</phase>
                 <configuration>
                   <rules>
+                    <RestrictImports>
+                      <includeTestCode>false</includeTestCode>
+                      <reason>These libraries do no I/O.</reason>
+                      <basePackages><basePackage>dev.hookline.contract.**</basePackage><basePackage>dev.hookline.config.**</basePackage><basePackage>dev.hookline.provider.**</basePackage></basePackages>
+                      <bannedImports><bannedImport>org.apache.kafka.**</bannedImport><bannedImport>org.apache.flink.**</bannedImport><bannedImport>com.clickhouse.**</bannedImport><bannedImport>io.javalin.**</bannedImport><bannedImport>redis.clients.**</bannedImport><bannedImport>java.net.http.**</bannedImport></bannedImports>
+                    </RestrictImports>
+                    <RestrictImports>
+                      <includeTestCode>false</includeTestCode>
+                      <reason>The sink knows nothing of Hookline.</reason>
+                      <basePackages><basePackage>dev.hookline.sink.**</basePackage></basePackages>
+                      <bannedImports><bannedImport>dev.hookline.**</bannedImport><bannedImport>org.apache.kafka.**</bannedImport></bannedImports>
+                      <allowedImports><allowedImport>dev.hookline.sink.**</allowedImport></allowedImports>
+                    </RestrictImports>
+                    <RestrictImports>
+                      <includeTestCode>false</includeTestCode>
+                      <reason>The gateway knows neither Flink nor ClickHouse.</reason>
+                      <basePackages><basePackage>dev.hookline.gateway.**</basePackage></basePackages>
+                      <bannedImports><bannedImport>org.apache.flink.**</bannedImport><bannedImport>com.clickhouse.**</bannedImport><bannedImport>dev.hookline.clients.**</bannedImport><bannedImport>dev.hookline.schema.**</bannedImport></bannedImports>
+                    </RestrictImports>
+                    <RestrictImports>
+                      <includeTestCode>false</includeTestCode>
+                      <reason>The job reads Kafka, and writes through the sink.</reason>
+                      <basePackages><basePackage>dev.hookline.jobs.**</basePackage></basePackages>
+                      <bannedImports><bannedImport>io.javalin.**</bannedImport><bannedImport>redis.clients.**</bannedImport><bannedImport>java.net.http.**</bannedImport><bannedImport>dev.hookline.clients.**</bannedImport><bannedImport>dev.hookline.schema.**</bannedImport></bannedImports>
+                    </RestrictImports>
+                    <RestrictImports>
+                      <includeTestCode>false</includeTestCode>
+                      <reason>Use libs/clients to reach Flink and ClickHouse. Other modules' internals are private.</reason>
+                      <basePackages><basePackage>dev.hookline.audit.**</basePackage><basePackage>dev.hookline.importer.**</basePackage><basePackage>dev.hookline.worker.**</basePackage><basePackage>dev.hookline.console.**</basePackage><basePackage>dev.hookline.cli.**</basePackage><basePackage>dev.hookline.standalone.supervisor.**</basePackage><basePackage>dev.hookline.simulator.**</basePackage></basePackages>
+                      <bannedImports><bannedImport>org.apache.flink.**</bannedImport><bannedImport>com.clickhouse.**</bannedImport><bannedImport>redis.clients.**</bannedImport><bannedImport>dev.hookline.jobs.**</bannedImport><bannedImport>dev.hookline.sink.**</bannedImport><bannedImport>dev.hookline.schema.internal.**</bannedImport></bannedImports>
+                    </RestrictImports>
                     <RestrictImports>
                       <includeTestCode>true</includeTestCode>
                       <reason>These are another library's private copies: they change without notice.</reason>

@@ -6,9 +6,10 @@ import dev.hookline.chaos.run.ChaosReport;
 import dev.hookline.chaos.run.ChaosRun;
 import dev.hookline.chaos.run.ChaosSettings;
 import dev.hookline.chaos.run.Schedule;
-import dev.hookline.cli.CliFailure;
-import dev.hookline.devstack.DevStackException;
-import dev.hookline.devstack.FolderLock;
+import dev.hookline.clients.ExitCode;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.standalone.servers.DirectoryLock;
+import dev.hookline.standalone.servers.StandaloneException;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.PrintWriter;
@@ -104,7 +105,7 @@ public final class ChaosMain implements Callable<Integer> {
     command.setOut(new PrintWriter(out, true, StandardCharsets.UTF_8));
     command.setExecutionExceptionHandler(
         (failure, line, parsed) -> {
-          if (failure instanceof CliFailure known) {
+          if (failure instanceof HooklineException known) {
             err.println("hookline: " + known.getMessage());
             return known.exitCode();
           }
@@ -113,7 +114,7 @@ public final class ChaosMain implements Callable<Integer> {
     command.setParameterExceptionHandler(
         (failure, given) -> {
           err.println("hookline: " + failure.getMessage());
-          return CliFailure.UNDECIDED;
+          return ExitCode.ERROR;
         });
     return command.execute(arguments);
   }
@@ -121,7 +122,7 @@ public final class ChaosMain implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     ChaosSettings settings = settings();
-    FolderLock lock = take(settings.folder());
+    DirectoryLock lock = take(settings.folder());
     try {
       ChaosReport result = run(settings);
       write(result);
@@ -134,11 +135,11 @@ public final class ChaosMain implements Callable<Integer> {
   }
 
   /** A second run would remove the first one's stack. */
-  static FolderLock take(Path folder) {
+  static DirectoryLock take(Path folder) {
     try {
-      return FolderLock.take(folder);
-    } catch (DevStackException e) {
-      throw CliFailure.undecided(
+      return DirectoryLock.take(folder);
+    } catch (StandaloneException e) {
+      throw HooklineException.error(
           "one chaos run at a time in a checkout; use another one: " + e.getMessage(), e);
     }
   }
@@ -154,7 +155,7 @@ public final class ChaosMain implements Callable<Integer> {
     } catch (InterruptedException e) {
       throw e;
     } catch (Exception e) {
-      throw CliFailure.undecided("the mutants could not be run: " + e, e);
+      throw HooklineException.error("the mutants could not be run: " + e, e);
     }
     report.complete();
     return report;
@@ -189,7 +190,7 @@ public final class ChaosMain implements Callable<Integer> {
 
   private static void require(String option, Integer value, int most) {
     if (value != null && (value < 1 || value > most)) {
-      throw CliFailure.undecided(option + " must be 1 to " + most + "; got " + value);
+      throw HooklineException.error(option + " must be 1 to " + most + "; got " + value);
     }
   }
 
@@ -203,7 +204,7 @@ public final class ChaosMain implements Callable<Integer> {
                 FaultKind.ofLabel(label)
                     .orElseThrow(
                         () ->
-                            CliFailure.undecided(
+                            HooklineException.error(
                                 "--faults knows no '"
                                     + label
                                     + "'; it knows "

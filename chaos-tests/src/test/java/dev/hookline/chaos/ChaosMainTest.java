@@ -3,8 +3,8 @@ package dev.hookline.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.hookline.cli.CliFailure;
-import dev.hookline.devstack.FolderLock;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.standalone.servers.DirectoryLock;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -57,10 +57,10 @@ class ChaosMainTest {
   @Test
   void aSecondRunIsRefusedUntilTheFirstHasEnded(@TempDir Path home) throws Exception {
     Path folder = home.resolve("target/chaos");
-    FolderLock first = ChaosMain.take(folder);
+    DirectoryLock first = ChaosMain.take(folder);
     Path stack = Files.createDirectory(folder.resolve("stack-1"));
     assertThatThrownBy(() -> ChaosMain.take(folder))
-        .isInstanceOf(CliFailure.class)
+        .isInstanceOf(HooklineException.class)
         .hasMessageContainingAll("one chaos run at a time", "another stack runs on " + folder);
     assertThat(stack).exists();
     first.close();

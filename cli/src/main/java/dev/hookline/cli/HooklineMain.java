@@ -4,12 +4,8 @@ import dev.hookline.cli.command.AlertsCommand;
 import dev.hookline.cli.command.AuditCommand;
 import dev.hookline.cli.command.CatalogCommand;
 import dev.hookline.cli.command.CommandFactory;
-import dev.hookline.cli.command.DemoCommand;
-import dev.hookline.cli.command.DownCommand;
 import dev.hookline.cli.command.ExplainCommand;
-import dev.hookline.cli.command.FreshnessCommand;
 import dev.hookline.cli.command.ImportCommand;
-import dev.hookline.cli.command.LogsCommand;
 import dev.hookline.cli.command.MigrateCommand;
 import dev.hookline.cli.command.OutboxCommand;
 import dev.hookline.cli.command.PanelCommand;
@@ -18,9 +14,9 @@ import dev.hookline.cli.command.ReconcileCommand;
 import dev.hookline.cli.command.RefillCommand;
 import dev.hookline.cli.command.RejectsCommand;
 import dev.hookline.cli.command.ReportCommand;
-import dev.hookline.cli.command.SendCommand;
 import dev.hookline.cli.command.StatusCommand;
-import dev.hookline.cli.command.UpCommand;
+import dev.hookline.clients.ExitCode;
+import dev.hookline.clients.HooklineException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import picocli.CommandLine;
@@ -41,13 +37,10 @@ import picocli.CommandLine.ScopeType;
       "Data, logs and state are kept in ${HOOKLINE_HOME:-.hookline}."
     },
     mixinStandardHelpOptions = true,
-    version = "hookline 0.1.0-SNAPSHOT",
+    versionProvider = Version.class,
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {
-      UpCommand.class,
-      DownCommand.class,
       StatusCommand.class,
-      SendCommand.class,
       ImportCommand.class,
       ReconcileCommand.class,
       PanelCommand.class,
@@ -60,10 +53,7 @@ import picocli.CommandLine.ScopeType;
       AlertsCommand.class,
       OutboxCommand.class,
       RefillCommand.class,
-      MigrateCommand.class,
-      LogsCommand.class,
-      DemoCommand.class,
-      FreshnessCommand.class
+      MigrateCommand.class
     })
 public final class HooklineMain {
 
@@ -97,6 +87,7 @@ public final class HooklineMain {
 
   private int execute(CliContext context, String... arguments) {
     CommandLine line = new CommandLine(this, new CommandFactory(context));
+    CliPlugin.all().forEach(plugin -> plugin.commands().forEach(line::addSubcommand));
     line.setOut(new PrintWriter(context.out(), true, StandardCharsets.UTF_8));
     line.setErr(new PrintWriter(context.err(), true, StandardCharsets.UTF_8));
     line.setParameterExceptionHandler(
@@ -108,7 +99,7 @@ public final class HooklineMain {
                   "Try '"
                       + failure.getCommandLine().getCommandSpec().qualifiedName()
                       + " --help'.");
-          return CliFailure.UNDECIDED;
+          return ExitCode.ERROR;
         });
     line.setExecutionExceptionHandler((failure, command, parsed) -> report(context, failure));
     line.setExecutionStrategy(HooklineMain::execute);
@@ -121,7 +112,7 @@ public final class HooklineMain {
         && !parsed.isVersionHelpRequested()) {
       CommandLine line = parsed.commandSpec().commandLine();
       line.usage(line.getErr());
-      return CliFailure.UNDECIDED;
+      return ExitCode.ERROR;
     }
     return new CommandLine.RunLast().execute(parsed);
   }
@@ -131,6 +122,6 @@ public final class HooklineMain {
     if (verbose) {
       failure.printStackTrace(context.err());
     }
-    return failure instanceof CliFailure known ? known.exitCode() : CliFailure.UNDECIDED;
+    return failure instanceof HooklineException known ? known.exitCode() : ExitCode.ERROR;
   }
 }

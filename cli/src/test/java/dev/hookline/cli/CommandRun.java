@@ -34,7 +34,7 @@ public record CommandRun(int exitCode, String out, String err) {
     return run(home, home.resolve("no-distribution"), environment, arguments);
   }
 
-  static CommandRun run(
+  public static CommandRun run(
       Path home, Path dist, Map<String, String> environment, String... arguments) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     ByteArrayOutputStream err = new ByteArrayOutputStream();
@@ -54,7 +54,7 @@ public record CommandRun(int exitCode, String out, String err) {
   }
 
   /** What starts the command as a process of its own, on the packaged distribution. */
-  static List<String> commandLine(String... arguments) {
+  public static List<String> commandLine(String... arguments) {
     return Stream.concat(
             Stream.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),

@@ -2,7 +2,7 @@ package dev.hookline.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.cli.deployment.Targets;
+import dev.hookline.cli.installation.Installations;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -59,13 +59,19 @@ class HooklineMainTest {
 
   @Test
   void anAddressThatIsNoneIsNamedByItsSetting() {
-    String file = Targets.FILE.toString();
+    String file = Installations.FILE.toString();
     CommandRun query =
         CommandRun.of(
-            home, Map.of("HOOKLINE_CLICKHOUSE", "nonsense"), "query", "--target", file, "SELECT 1");
+            home,
+            Map.of("HOOKLINE_CLICKHOUSE", "nonsense"),
+            "query",
+            "--installation",
+            file,
+            "SELECT 1");
     assertThat(query.exitCode()).isEqualTo(2);
     assertThat(query.err()).contains("compose.yaml: clickhouse.url", "http://", "'nonsense'");
-    CommandRun missing = CommandRun.of(home, Map.of("HOOKLINE_TARGET", "/none.yaml"), "audit");
+    CommandRun missing =
+        CommandRun.of(home, Map.of("HOOKLINE_INSTALLATION", "/none.yaml"), "audit");
     assertThat(missing.exitCode()).isEqualTo(2);
     assertThat(missing.err()).contains("/none.yaml does not exist");
   }

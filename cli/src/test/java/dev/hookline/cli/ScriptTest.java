@@ -227,10 +227,10 @@ class ScriptTest {
 
   @Test
   void onlyShortCommandsRunWithoutTheOptimizingCompiler() throws Exception {
-    for (String command : List.of("status", "query SELECT", "--target FILE send", "demo")) {
+    for (String command : List.of("status", "query SELECT", "--installation FILE send", "demo")) {
       assertThat(callOfJava(command.split(" "))).as(command).contains("-XX:TieredStopAtLevel=1");
     }
-    for (String command : List.of("audit", "--target FILE audit --json", "bench", "chaos")) {
+    for (String command : List.of("audit", "--installation FILE audit --json", "bench", "chaos")) {
       assertThat(callOfJava(command.split(" "))).as(command).doesNotContain("TieredStopAtLevel");
     }
   }

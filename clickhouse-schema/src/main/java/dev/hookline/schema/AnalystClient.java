@@ -10,7 +10,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.hookline.contract.settings.Secret;
+import dev.hookline.config.Secret;
 import java.net.URI;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;

@@ -1,7 +1,7 @@
 package dev.hookline.schema;
 
-import dev.hookline.contract.settings.Secret;
-import dev.hookline.contract.settings.Setting;
+import dev.hookline.config.Secret;
+import dev.hookline.config.Setting;
 import java.net.URI;
 import java.time.Duration;
 

@@ -1,5 +1,6 @@
 package dev.hookline.schema;
 
+import dev.hookline.clients.kafka.OffsetRanges;
 import dev.hookline.schema.internal.SqlFiles;
 import dev.hookline.schema.internal.SqlTemplate;
 import java.util.Collection;

@@ -2,8 +2,8 @@ package dev.hookline.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.devstack.Part;
-import dev.hookline.devstack.junit.DevStackExtension;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.testsupport.junit.ServersExtension;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
@@ -15,7 +15,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The sink searches for blocks that it has sent. An index keeps it from reading whole tables. */
 class BlockIndexTest {
 
-  @RegisterExtension static final DevStackExtension STACK = DevStackExtension.with(Part.CLICKHOUSE);
+  @RegisterExtension
+  static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
   private static final int GRANULE_ROWS = 8192;
   private static final int BLOCKS = 30;

@@ -2,7 +2,8 @@ package dev.hookline.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.devstack.clickhouse.ClickHouseServer;
+import dev.hookline.clients.kafka.OffsetRanges;
+import dev.hookline.standalone.servers.clickhouse.ClickHouseServer;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;

@@ -3,9 +3,9 @@ package dev.hookline.schema;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.devstack.Part;
-import dev.hookline.devstack.clickhouse.EmbeddedClickHouse;
-import dev.hookline.devstack.junit.DevStackExtension;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import dev.hookline.testsupport.junit.ServersExtension;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -24,7 +24,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Runs the commands of docs/materialized-views.md and compares their answers with the page. */
 class MaterializedViewsDocTest {
 
-  @RegisterExtension static final DevStackExtension STACK = DevStackExtension.with(Part.CLICKHOUSE);
+  @RegisterExtension
+  static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
   private static final String PAGE = Page.read("materialized-views.md");
 

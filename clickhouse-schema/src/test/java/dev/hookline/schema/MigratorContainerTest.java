@@ -2,9 +2,9 @@ package dev.hookline.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.devstack.Part;
-import dev.hookline.devstack.clickhouse.ClickHouseServer;
-import dev.hookline.devstack.container.ContainerExtension;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.standalone.servers.clickhouse.ClickHouseServer;
+import dev.hookline.testsupport.container.ContainerExtension;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -20,7 +20,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class MigratorContainerTest extends MigratorContract {
 
   @RegisterExtension
-  static final ContainerExtension CLICKHOUSE = ContainerExtension.of(Part.CLICKHOUSE);
+  static final ContainerExtension CLICKHOUSE = ContainerExtension.of(ServerType.CLICKHOUSE);
 
   private static final String ACCESS_DENIED = "Code: 497.";
   private static final String READ_ONLY = "Code: 164.";

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.hookline.devstack.clickhouse.ClickHouseServer;
 import dev.hookline.schema.internal.SqlFiles;
+import dev.hookline.standalone.servers.clickhouse.ClickHouseServer;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;

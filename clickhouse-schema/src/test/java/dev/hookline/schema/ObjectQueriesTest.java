@@ -2,8 +2,8 @@ package dev.hookline.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.devstack.Part;
-import dev.hookline.devstack.junit.DevStackExtension;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.testsupport.junit.ServersExtension;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -14,7 +14,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** A table of objects that two views fill, compared with the events and filled again. */
 class ObjectQueriesTest {
 
-  @RegisterExtension static final DevStackExtension STACK = DevStackExtension.with(Part.CLICKHOUSE);
+  @RegisterExtension
+  static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
   private static TestDatabase database;
   private static ObjectQueries queries;

@@ -2,8 +2,9 @@ package dev.hookline.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.devstack.Part;
-import dev.hookline.devstack.junit.DevStackExtension;
+import dev.hookline.clients.kafka.OffsetRanges;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.testsupport.junit.ServersExtension;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,7 +17,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Tables with bodies that were written by hand, and what the recount makes of them. */
 abstract class RecountedTables {
 
-  @RegisterExtension static final DevStackExtension STACK = DevStackExtension.with(Part.CLICKHOUSE);
+  @RegisterExtension
+  static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
   private static final OffsetRanges CUT =
       new OffsetRanges(Map.of(0, new OffsetRanges.Range(0, 1_000)));

@@ -2,8 +2,8 @@ package dev.hookline.schema;
 
 import com.clickhouse.client.api.Client;
 import com.clickhouse.client.api.query.GenericRecord;
-import dev.hookline.devstack.clickhouse.ClickHouseServer;
-import dev.hookline.devstack.clickhouse.EmbeddedClickHouse;
+import dev.hookline.standalone.servers.clickhouse.ClickHouseServer;
+import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import java.net.URI;
 import java.time.Clock;
 import java.util.List;

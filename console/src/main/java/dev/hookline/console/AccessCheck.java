@@ -2,7 +2,7 @@ package dev.hookline.console;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.hookline.contract.settings.Secret;
+import dev.hookline.config.Secret;
 import io.javalin.http.Context;
 import io.javalin.http.ForbiddenResponse;
 import io.javalin.http.UnauthorizedResponse;

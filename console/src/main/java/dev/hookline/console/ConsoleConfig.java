@@ -1,9 +1,9 @@
 package dev.hookline.console;
 
+import dev.hookline.config.Secret;
+import dev.hookline.config.Setting;
+import dev.hookline.config.SettingException;
 import dev.hookline.console.panel.People;
-import dev.hookline.contract.settings.Secret;
-import dev.hookline.contract.settings.Setting;
-import dev.hookline.contract.settings.SettingException;
 import dev.hookline.schema.AnalystConfig;
 import java.net.InetSocketAddress;
 import java.net.URI;

@@ -1,7 +1,7 @@
 package dev.hookline.console;
 
-import dev.hookline.contract.settings.SettingException;
-import dev.hookline.contract.settings.Settings;
+import dev.hookline.config.SettingException;
+import dev.hookline.config.Settings;
 import io.javalin.util.JavalinException;
 import java.nio.file.Path;
 

@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.clickhouse.client.api.Client;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.hookline.contract.settings.Settings;
-import dev.hookline.devstack.Part;
-import dev.hookline.devstack.clickhouse.EmbeddedClickHouse;
-import dev.hookline.devstack.junit.DevStackExtension;
+import dev.hookline.config.Settings;
 import dev.hookline.schema.AnalystClient;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import dev.hookline.testsupport.junit.ServersExtension;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -27,7 +27,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Who may read what, on the real engine. A browser tests the page itself in the module cli. */
 class ConsoleServerTest {
-  @RegisterExtension static final DevStackExtension STACK = DevStackExtension.with(Part.CLICKHOUSE);
+  @RegisterExtension
+  static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
   private static final String DATABASE = "console";
   private static final String LOCAL = "Host: localhost:8083";

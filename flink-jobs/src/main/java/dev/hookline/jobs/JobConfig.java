@@ -1,11 +1,11 @@
 package dev.hookline.jobs;
 
-import dev.hookline.contract.settings.Durations;
-import dev.hookline.contract.settings.KafkaAccess;
-import dev.hookline.contract.settings.Secret;
-import dev.hookline.contract.settings.Setting;
-import dev.hookline.contract.settings.SettingException;
-import dev.hookline.contract.settings.Size;
+import dev.hookline.config.Durations;
+import dev.hookline.config.KafkaAccess;
+import dev.hookline.config.Secret;
+import dev.hookline.config.Setting;
+import dev.hookline.config.SettingException;
+import dev.hookline.config.Size;
 import dev.hookline.jobs.dedup.DedupHorizon;
 import dev.hookline.provider.Lateness;
 import java.net.URI;

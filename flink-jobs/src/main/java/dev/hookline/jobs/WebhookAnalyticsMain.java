@@ -1,7 +1,7 @@
 package dev.hookline.jobs;
 
-import dev.hookline.contract.settings.SettingException;
-import dev.hookline.contract.settings.Settings;
+import dev.hookline.config.SettingException;
+import dev.hookline.config.Settings;
 import dev.hookline.jobs.source.WebhookSource;
 import dev.hookline.provider.WebhookNormalizer;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.hookline.jobs;
 
-import dev.hookline.contract.settings.Secret;
+import dev.hookline.config.Secret;
 import dev.hookline.jobs.metrics.PersonHour;
 import dev.hookline.jobs.reject.DeadLetters;
 import dev.hookline.jobs.reject.Reject;

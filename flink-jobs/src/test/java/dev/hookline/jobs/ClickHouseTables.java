@@ -2,9 +2,9 @@ package dev.hookline.jobs;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.hookline.devstack.clickhouse.EmbeddedClickHouse;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
+import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

@@ -4,13 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.hookline.config.Settings;
 import dev.hookline.contract.Headers;
 import dev.hookline.contract.Topics;
 import dev.hookline.contract.WireRecord;
-import dev.hookline.contract.settings.Settings;
-import dev.hookline.devstack.Part;
-import dev.hookline.devstack.junit.DevStackExtension;
 import dev.hookline.jobs.source.KafkaRecord;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.testsupport.junit.ServersExtension;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,7 +33,8 @@ import org.junit.jupiter.api.io.TempDir;
 class WebhookPipelineTest {
 
   @RegisterExtension
-  static final DevStackExtension STACK = DevStackExtension.with(Part.KAFKA, Part.CLICKHOUSE);
+  static final ServersExtension STACK =
+      ServersExtension.with(ServerType.KAFKA, ServerType.CLICKHOUSE);
 
   @RegisterExtension
   static final MiniClusterExtension CLUSTER =

@@ -1,12 +1,12 @@
 package dev.hookline.gateway;
 
+import dev.hookline.config.KafkaAccess;
+import dev.hookline.config.Secret;
+import dev.hookline.config.Setting;
+import dev.hookline.config.SettingException;
+import dev.hookline.config.Size;
 import dev.hookline.contract.EventIdentity;
-import dev.hookline.contract.settings.KafkaAccess;
-import dev.hookline.contract.settings.Secret;
-import dev.hookline.contract.settings.Setting;
-import dev.hookline.contract.settings.SettingException;
-import dev.hookline.contract.settings.Size;
-import dev.hookline.outbox.table.OutboxConfig;
+import dev.hookline.outbox.OutboxConfig;
 import dev.hookline.provider.Provider;
 import dev.hookline.provider.Providers;
 import java.net.InetSocketAddress;

@@ -1,7 +1,7 @@
 package dev.hookline.gateway;
 
-import dev.hookline.contract.settings.SettingException;
-import dev.hookline.contract.settings.Settings;
+import dev.hookline.config.SettingException;
+import dev.hookline.config.Settings;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;

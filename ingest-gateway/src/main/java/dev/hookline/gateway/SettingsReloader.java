@@ -3,7 +3,7 @@ package dev.hookline.gateway;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.hookline.contract.settings.SettingException;
+import dev.hookline.config.SettingException;
 import dev.hookline.gateway.http.GatewayMetrics;
 import dev.hookline.gateway.http.Organisations;
 import java.time.Clock;

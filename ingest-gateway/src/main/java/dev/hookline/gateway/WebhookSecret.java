@@ -1,8 +1,8 @@
 package dev.hookline.gateway;
 
-import dev.hookline.contract.settings.Secret;
-import dev.hookline.contract.settings.Setting;
-import dev.hookline.contract.settings.SettingException;
+import dev.hookline.config.Secret;
+import dev.hookline.config.Setting;
+import dev.hookline.config.SettingException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

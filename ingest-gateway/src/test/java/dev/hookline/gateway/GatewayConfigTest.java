@@ -3,12 +3,12 @@ package dev.hookline.gateway;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.hookline.contract.settings.KafkaAccess;
-import dev.hookline.contract.settings.Secret;
-import dev.hookline.contract.settings.SettingException;
-import dev.hookline.contract.settings.Settings;
-import dev.hookline.contract.settings.Size;
-import dev.hookline.outbox.table.OutboxConfig;
+import dev.hookline.config.KafkaAccess;
+import dev.hookline.config.Secret;
+import dev.hookline.config.SettingException;
+import dev.hookline.config.Settings;
+import dev.hookline.config.Size;
+import dev.hookline.outbox.OutboxConfig;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;

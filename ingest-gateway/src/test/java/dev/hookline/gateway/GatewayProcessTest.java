@@ -4,17 +4,17 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.hookline.config.Secret;
 import dev.hookline.contract.Topics;
-import dev.hookline.contract.settings.Secret;
-import dev.hookline.devstack.Part;
-import dev.hookline.devstack.junit.DevStackExtension;
-import dev.hookline.devstack.process.ChildProcess.Signal;
 import dev.hookline.gateway.testing.Admin;
 import dev.hookline.gateway.testing.Configs;
 import dev.hookline.gateway.testing.EventsTopic;
 import dev.hookline.gateway.testing.GatewayUnderTest;
 import dev.hookline.gateway.testing.ProviderClient;
 import dev.hookline.gateway.testing.ProviderClient.Response;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.standalone.servers.process.ChildProcess.Signal;
+import dev.hookline.testsupport.junit.ServersExtension;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -41,7 +41,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Runs the gateway as a separate process, with a settings file, a heap limit and signals. */
 class GatewayProcessTest {
 
-  @RegisterExtension static final DevStackExtension STACK = DevStackExtension.with(Part.KAFKA);
+  @RegisterExtension static final ServersExtension STACK = ServersExtension.with(ServerType.KAFKA);
 
   private static final List<String> SMALL_HEAP = List.of("-Xmx512m");
   private static final List<String> QUICK_START =

@@ -2,8 +2,8 @@ package dev.hookline.gateway;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.contract.settings.Secret;
-import dev.hookline.contract.settings.Settings;
+import dev.hookline.config.Secret;
+import dev.hookline.config.Settings;
 import dev.hookline.gateway.http.AdminServer;
 import dev.hookline.gateway.http.GatewayMetrics;
 import dev.hookline.gateway.http.GatewayServer;

@@ -2,8 +2,8 @@ package dev.hookline.chaos.checker;
 
 import dev.hookline.chaos.checker.Tables.EventRow;
 import dev.hookline.chaos.checker.Tables.PersonCell;
-import dev.hookline.cli.delivery.Intent;
-import dev.hookline.cli.delivery.Intent.Fate;
+import dev.hookline.simulator.traffic.Intent;
+import dev.hookline.simulator.traffic.Intent.Fate;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;

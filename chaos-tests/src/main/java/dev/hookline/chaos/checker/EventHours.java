@@ -1,6 +1,6 @@
 package dev.hookline.chaos.checker;
 
-import dev.hookline.cli.delivery.Intent;
+import dev.hookline.simulator.traffic.Intent;
 
 /**
  * What docs/hourly-metrics.md says about hours and lateness, written down once more for the

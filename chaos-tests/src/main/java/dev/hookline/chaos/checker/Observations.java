@@ -1,6 +1,6 @@
 package dev.hookline.chaos.checker;
 
-import dev.hookline.cli.delivery.History;
+import dev.hookline.simulator.traffic.History;
 import java.util.List;
 
 /**

@@ -1,7 +1,7 @@
 package dev.hookline.chaos.checker;
 
 import dev.hookline.chaos.checker.Tables.EventRow;
-import dev.hookline.cli.delivery.Intent;
+import dev.hookline.simulator.traffic.Intent;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.hookline.chaos.checker;
 
 import dev.hookline.chaos.checker.Tables.RejectedRow;
-import dev.hookline.cli.delivery.Attempt;
-import dev.hookline.cli.delivery.History;
-import dev.hookline.cli.delivery.Intent;
-import dev.hookline.cli.delivery.Intent.Fate;
-import dev.hookline.cli.delivery.Outcome;
+import dev.hookline.clients.gateway.Outcome;
+import dev.hookline.simulator.traffic.Attempt;
+import dev.hookline.simulator.traffic.History;
+import dev.hookline.simulator.traffic.Intent;
+import dev.hookline.simulator.traffic.Intent.Fate;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -1,9 +1,9 @@
 package dev.hookline.chaos.checker;
 
 import dev.hookline.chaos.checker.Tables.EventRow;
-import dev.hookline.cli.delivery.Attempt;
-import dev.hookline.cli.delivery.Intent;
-import dev.hookline.cli.delivery.Outcome;
+import dev.hookline.clients.gateway.Outcome;
+import dev.hookline.simulator.traffic.Attempt;
+import dev.hookline.simulator.traffic.Intent;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -7,18 +7,18 @@ import dev.hookline.chaos.checker.Violation;
 import dev.hookline.chaos.tables.Ledger;
 import dev.hookline.chaos.tables.MergeHold;
 import dev.hookline.chaos.tables.TablesReader;
-import dev.hookline.cli.delivery.History;
-import dev.hookline.cli.stack.ClickHouseHttp;
-import dev.hookline.devstack.clickhouse.EmbeddedClickHouse;
-import dev.hookline.devstack.proxy.FaultyProxy;
-import dev.hookline.devstack.proxy.OneTimeFault;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.jobs.rows.EventRows;
 import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
+import dev.hookline.simulator.traffic.History;
 import dev.hookline.sink.clickhouse.ClickHouseSink;
 import dev.hookline.sink.clickhouse.ClickHouseSinkBuilder;
 import dev.hookline.sink.clickhouse.DeliveryMode;
+import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import dev.hookline.testsupport.proxy.FaultyProxy;
+import dev.hookline.testsupport.proxy.OneTimeFault;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -42,7 +42,7 @@ final class Database implements AutoCloseable {
   private final EmbeddedClickHouse clickHouse;
   private final String name = "mutant_" + NUMBERS.incrementAndGet();
   private final FaultyProxy proxy;
-  private final ClickHouseHttp client;
+  private final ClickHouseClient client;
 
   Database(EmbeddedClickHouse clickHouse) {
     this.clickHouse = clickHouse;
@@ -53,7 +53,7 @@ final class Database implements AutoCloseable {
                     server, EmbeddedClickHouse.WRITER, password, clickHouse.analystPassword())
                 .withDatabase(name))
         .migrate();
-    client = new ClickHouseHttp(server, EmbeddedClickHouse.WRITER, password, name);
+    client = new ClickHouseClient(server, EmbeddedClickHouse.WRITER, password, name);
     Ledger.create(name).forEach(this::run);
     MergeHold.hold(name).forEach(this::run);
     proxy = FaultyProxy.to(clickHouse.port());

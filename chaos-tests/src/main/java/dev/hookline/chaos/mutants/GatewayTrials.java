@@ -1,23 +1,23 @@
 package dev.hookline.chaos.mutants;
 
 import dev.hookline.chaos.checker.Violation;
-import dev.hookline.cli.delivery.History;
-import dev.hookline.cli.delivery.HistoryLog;
-import dev.hookline.cli.delivery.Intent;
-import dev.hookline.cli.delivery.Intent.Fate;
-import dev.hookline.cli.delivery.Sender;
-import dev.hookline.cli.stack.TopicSetup;
+import dev.hookline.clients.kafka.TopicSetup;
 import dev.hookline.contract.RecordCodec;
 import dev.hookline.contract.Topics;
 import dev.hookline.contract.WireRecord;
-import dev.hookline.devstack.DataFolder;
-import dev.hookline.devstack.LoopbackPort;
-import dev.hookline.devstack.clickhouse.EmbeddedClickHouse;
-import dev.hookline.devstack.kafka.KafkaBroker;
-import dev.hookline.devstack.process.BoundedWait;
-import dev.hookline.devstack.proxy.FaultyProxy;
-import dev.hookline.devstack.redis.RedisServer;
 import dev.hookline.provider.NormalizedEvent;
+import dev.hookline.simulator.traffic.History;
+import dev.hookline.simulator.traffic.HistoryLog;
+import dev.hookline.simulator.traffic.Intent;
+import dev.hookline.simulator.traffic.Intent.Fate;
+import dev.hookline.simulator.traffic.Sender;
+import dev.hookline.standalone.servers.DataDirectory;
+import dev.hookline.standalone.servers.LoopbackPort;
+import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import dev.hookline.standalone.servers.kafka.KafkaBroker;
+import dev.hookline.standalone.servers.process.BoundedWait;
+import dev.hookline.standalone.servers.redis.RedisServer;
+import dev.hookline.testsupport.proxy.FaultyProxy;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -50,7 +50,8 @@ final class GatewayTrials {
 
   private GatewayTrials() {}
 
-  static List<Trial> run(EmbeddedClickHouse clickHouse, DataFolder data, Path dist, Random random)
+  static List<Trial> run(
+      EmbeddedClickHouse clickHouse, DataDirectory data, Path dist, Random random)
       throws Exception {
     int proxied = LoopbackPort.free();
     try (FaultyProxy proxy = FaultyProxy.to(proxied);

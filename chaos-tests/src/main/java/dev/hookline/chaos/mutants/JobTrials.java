@@ -2,10 +2,10 @@ package dev.hookline.chaos.mutants;
 
 import dev.hookline.chaos.checker.Violation;
 import dev.hookline.chaos.mutants.JobTask.Checkpoint;
-import dev.hookline.devstack.clickhouse.EmbeddedClickHouse;
-import dev.hookline.devstack.proxy.OneTimeFault;
 import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.sink.clickhouse.DeliveryMode;
+import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import dev.hookline.testsupport.proxy.OneTimeFault;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

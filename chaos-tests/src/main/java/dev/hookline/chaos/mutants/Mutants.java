@@ -1,7 +1,7 @@
 package dev.hookline.chaos.mutants;
 
-import dev.hookline.devstack.DataFolder;
-import dev.hookline.devstack.clickhouse.EmbeddedClickHouse;
+import dev.hookline.standalone.servers.DataDirectory;
+import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +22,7 @@ public final class Mutants {
    * @throws Exception when a part did not start or a fault did not bite
    */
   public static List<Trial> run(long seed, Path folder, Path dist) throws Exception {
-    DataFolder data = new DataFolder(folder);
+    DataDirectory data = new DataDirectory(folder);
     Random random = new Random(seed);
     try (EmbeddedClickHouse clickHouse = EmbeddedClickHouse.start(data.data("clickhouse"), 0)) {
       List<Trial> trials = new ArrayList<>(GatewayTrials.run(clickHouse, data, dist, random));

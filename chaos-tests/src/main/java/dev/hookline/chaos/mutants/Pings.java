@@ -2,11 +2,8 @@ package dev.hookline.chaos.mutants;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.hookline.cli.delivery.Attempt;
-import dev.hookline.cli.delivery.History;
-import dev.hookline.cli.delivery.Intent;
-import dev.hookline.cli.delivery.Outcome;
-import dev.hookline.cli.delivery.OutgoingDelivery;
+import dev.hookline.clients.gateway.Outcome;
+import dev.hookline.clients.gateway.OutgoingDelivery;
 import dev.hookline.contract.ContentHash;
 import dev.hookline.contract.ContentType;
 import dev.hookline.contract.WebhookRecord;
@@ -14,6 +11,9 @@ import dev.hookline.provider.Lateness;
 import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.provider.WebhookNormalizer;
 import dev.hookline.provider.github.GitHubProvider;
+import dev.hookline.simulator.traffic.Attempt;
+import dev.hookline.simulator.traffic.History;
+import dev.hookline.simulator.traffic.Intent;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

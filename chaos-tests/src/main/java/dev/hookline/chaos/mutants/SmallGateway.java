@@ -1,9 +1,8 @@
 package dev.hookline.chaos.mutants;
 
+import dev.hookline.config.Secret;
+import dev.hookline.config.Settings;
 import dev.hookline.contract.WebhookRecord;
-import dev.hookline.contract.settings.Secret;
-import dev.hookline.contract.settings.Settings;
-import dev.hookline.devstack.process.BoundedWait;
 import dev.hookline.gateway.GatewayConfig;
 import dev.hookline.gateway.WebhookSecret;
 import dev.hookline.gateway.http.GatewayMetrics;
@@ -17,8 +16,9 @@ import dev.hookline.gateway.publish.KafkaEventPublisher;
 import dev.hookline.gateway.publish.PublishOutcome;
 import dev.hookline.gateway.publish.PublishTimeouts;
 import dev.hookline.gateway.publish.TopicMonitor;
-import dev.hookline.outbox.table.OutboxConfig;
+import dev.hookline.outbox.OutboxConfig;
 import dev.hookline.provider.github.GitHubProvider;
+import dev.hookline.standalone.servers.process.BoundedWait;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Clock;

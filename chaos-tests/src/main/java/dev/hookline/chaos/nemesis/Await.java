@@ -1,6 +1,6 @@
 package dev.hookline.chaos.nemesis;
 
-import dev.hookline.devstack.flink.Reply;
+import dev.hookline.clients.flink.Reply;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package dev.hookline.chaos.nemesis;
 
 import dev.hookline.chaos.stack.BreakableView;
 import dev.hookline.chaos.stack.ChaosStack;
-import dev.hookline.devstack.flink.FlinkRest;
+import dev.hookline.clients.flink.FlinkClient;
 import java.util.Optional;
 
 /** A materialized view throws for a while, after the table has accepted the rows. */
@@ -10,14 +10,14 @@ final class BreakView implements Worker {
 
   private static final String ITS_MESSAGE = "broken on purpose";
 
-  private final FlinkRest flink;
+  private final FlinkClient flink;
   private final BreakableView view;
 
   BreakView(ChaosStack stack) {
     this(stack.flink(), new BreakableView(stack.sql()));
   }
 
-  BreakView(FlinkRest flink, BreakableView view) {
+  BreakView(FlinkClient flink, BreakableView view) {
     this.flink = flink;
     this.view = view;
   }

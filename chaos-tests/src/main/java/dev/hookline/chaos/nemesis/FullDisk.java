@@ -1,9 +1,9 @@
 package dev.hookline.chaos.nemesis;
 
-import dev.hookline.cli.CliFailure;
-import dev.hookline.cli.stack.ClickHouseHttp;
-import dev.hookline.devstack.proxy.AnswerWatch;
-import dev.hookline.devstack.proxy.FaultyProxy;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.testsupport.proxy.AnswerWatch;
+import dev.hookline.testsupport.proxy.FaultyProxy;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
@@ -24,7 +24,7 @@ final class FullDisk implements Worker {
 
   private final LongSupplier fill;
   private final Runnable empty;
-  private final ClickHouseHttp sql;
+  private final ClickHouseClient sql;
   private final FaultyProxy proxy;
   private AnswerWatch refused;
 
@@ -34,7 +34,7 @@ final class FullDisk implements Worker {
    * @param sql ClickHouse past the proxy
    * @param proxy the proxy for the job's inserts
    */
-  FullDisk(LongSupplier fill, Runnable empty, ClickHouseHttp sql, FaultyProxy proxy) {
+  FullDisk(LongSupplier fill, Runnable empty, ClickHouseClient sql, FaultyProxy proxy) {
     this.fill = fill;
     this.empty = empty;
     this.sql = sql;
@@ -56,7 +56,7 @@ final class FullDisk implements Worker {
     try {
       sql.text("INSERT INTO chaos_probe SELECT number FROM numbers(100000)", "TSV");
       return null;
-    } catch (CliFailure e) {
+    } catch (HooklineException e) {
       return e.getMessage().lines().findFirst().orElse("no message");
     }
   }

@@ -1,10 +1,10 @@
 package dev.hookline.chaos.nemesis;
 
-import dev.hookline.devstack.proxy.FaultyProxy;
-import dev.hookline.devstack.proxy.OneTimeFault;
 import dev.hookline.jobs.rows.EventRows;
 import dev.hookline.jobs.rows.HourRows;
 import dev.hookline.jobs.rows.RejectRows;
+import dev.hookline.testsupport.proxy.FaultyProxy;
+import dev.hookline.testsupport.proxy.OneTimeFault;
 import java.util.List;
 
 /** One insert of the job's is cut in the middle of its body, or done and its answer lost. */

@@ -2,10 +2,10 @@ package dev.hookline.chaos.nemesis;
 
 import dev.hookline.chaos.stack.ChaosStack;
 import dev.hookline.chaos.stack.JobCluster;
-import dev.hookline.devstack.DevStackException;
-import dev.hookline.devstack.flink.FlinkRest.Task;
-import dev.hookline.devstack.flink.SavepointOutcome;
-import dev.hookline.devstack.flink.SavepointOutcome.End;
+import dev.hookline.clients.flink.FlinkClient.Task;
+import dev.hookline.clients.flink.SavepointOutcome;
+import dev.hookline.clients.flink.SavepointOutcome.End;
+import dev.hookline.standalone.servers.StandaloneException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -98,7 +98,7 @@ final class JobWorkers {
           return outcome.text();
         }
         if (outcome.end() == End.UNKNOWN || stops == MOST_STOPS) {
-          throw new DevStackException("the job has not stopped with a savepoint: " + outcome);
+          throw new StandaloneException("the job has not stopped with a savepoint: " + outcome);
         }
       }
     }

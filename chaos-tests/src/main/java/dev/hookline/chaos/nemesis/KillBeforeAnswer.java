@@ -2,11 +2,11 @@ package dev.hookline.chaos.nemesis;
 
 import dev.hookline.chaos.stack.ChaosStack;
 import dev.hookline.chaos.stack.Log;
-import dev.hookline.cli.delivery.Attempt;
-import dev.hookline.cli.delivery.HistoryLog;
-import dev.hookline.devstack.Service;
-import dev.hookline.devstack.proxy.FaultyProxy;
-import dev.hookline.schema.OffsetRanges;
+import dev.hookline.clients.kafka.OffsetRanges;
+import dev.hookline.simulator.traffic.Attempt;
+import dev.hookline.simulator.traffic.HistoryLog;
+import dev.hookline.standalone.servers.Service;
+import dev.hookline.testsupport.proxy.FaultyProxy;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.time.Duration;

@@ -1,10 +1,10 @@
 package dev.hookline.chaos.nemesis;
 
 import dev.hookline.chaos.stack.ChaosStack;
-import dev.hookline.devstack.Service;
-import dev.hookline.devstack.flink.FlinkRest.CompletedCheckpoint;
-import dev.hookline.devstack.proxy.FaultyProxy;
-import dev.hookline.devstack.proxy.RequestHold;
+import dev.hookline.clients.flink.FlinkClient.CompletedCheckpoint;
+import dev.hookline.standalone.servers.Service;
+import dev.hookline.testsupport.proxy.FaultyProxy;
+import dev.hookline.testsupport.proxy.RequestHold;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,10 +1,10 @@
 package dev.hookline.chaos.nemesis;
 
 import dev.hookline.chaos.stack.ChaosStack;
-import dev.hookline.cli.CliFailure;
-import dev.hookline.cli.demo.CheckpointKill;
-import dev.hookline.devstack.Service;
-import dev.hookline.devstack.flink.FlinkRest;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.flink.FlinkClient;
+import dev.hookline.simulator.demo.CheckpointKill;
+import dev.hookline.standalone.servers.Service;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -30,7 +30,7 @@ final class KillInCheckpoint implements Worker {
   private static final String FAILED = "FAILED";
   private static final String COMPLETED = "COMPLETED";
 
-  private final FlinkRest flink;
+  private final FlinkClient flink;
   private final Service clickHouse;
   private final Function<String, Service> taskManagers;
   private final List<CheckpointKill.Strike> kills = new ArrayList<>();
@@ -50,7 +50,7 @@ final class KillInCheckpoint implements Worker {
    * @param clickHouse the service that the checkpoint waits for
    * @param taskManagers each by its resource id
    */
-  KillInCheckpoint(FlinkRest flink, Service clickHouse, Function<String, Service> taskManagers) {
+  KillInCheckpoint(FlinkClient flink, Service clickHouse, Function<String, Service> taskManagers) {
     this.flink = flink;
     this.clickHouse = clickHouse;
     this.taskManagers = taskManagers;
@@ -67,7 +67,7 @@ final class KillInCheckpoint implements Worker {
         var unused = kill.recovered(last());
         kills.add(kill.strike());
       }
-    } catch (CliFailure e) {
+    } catch (HooklineException e) {
       throw new DidNotBite(e.getMessage(), e);
     }
     return kills.stream()

@@ -1,7 +1,7 @@
 package dev.hookline.chaos.nemesis;
 
 import dev.hookline.chaos.stack.ChaosStack;
-import dev.hookline.devstack.Service;
+import dev.hookline.standalone.servers.Service;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.hookline.chaos.nemesis;
 
 import dev.hookline.chaos.stack.ChaosStack;
 import dev.hookline.chaos.stack.SmallDisk;
-import dev.hookline.cli.delivery.HistoryLog;
-import dev.hookline.devstack.Service;
+import dev.hookline.simulator.traffic.HistoryLog;
+import dev.hookline.standalone.servers.Service;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;

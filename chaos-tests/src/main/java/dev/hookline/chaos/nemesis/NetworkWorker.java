@@ -1,6 +1,6 @@
 package dev.hookline.chaos.nemesis;
 
-import dev.hookline.devstack.proxy.FaultyProxy;
+import dev.hookline.testsupport.proxy.FaultyProxy;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package dev.hookline.chaos.nemesis;
 
-import dev.hookline.cli.delivery.Attempt;
-import dev.hookline.cli.delivery.Outcome;
+import dev.hookline.clients.gateway.Outcome;
+import dev.hookline.simulator.traffic.Attempt;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

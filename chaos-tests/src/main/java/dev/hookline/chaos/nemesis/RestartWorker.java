@@ -1,6 +1,6 @@
 package dev.hookline.chaos.nemesis;
 
-import dev.hookline.devstack.Service;
+import dev.hookline.standalone.servers.Service;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package dev.hookline.chaos.nemesis;
 
-import dev.hookline.devstack.flink.FlinkRest;
+import dev.hookline.clients.flink.FlinkClient;
 import java.time.Duration;
 
 /**
@@ -9,17 +9,17 @@ import java.time.Duration;
  */
 final class Restore {
 
-  private final FlinkRest flink;
+  private final FlinkClient flink;
 
   /** The first restore that was seen. Later restores, after a failure of the job, do not count. */
   private String place;
 
-  Restore(FlinkRest flink) {
+  Restore(FlinkClient flink) {
     this.flink = flink;
   }
 
   /** Whether a job that is stopped now has a checkpoint to restore. */
-  static boolean isPossible(FlinkRest flink) {
+  static boolean isPossible(FlinkClient flink) {
     return flink.latestCheckpoint().value().isPresent() || flink.restoredFrom().value().isPresent();
   }
 

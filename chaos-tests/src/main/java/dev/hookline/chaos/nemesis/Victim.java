@@ -1,7 +1,7 @@
 package dev.hookline.chaos.nemesis;
 
 import dev.hookline.chaos.stack.ChaosStack;
-import dev.hookline.devstack.Service;
+import dev.hookline.standalone.servers.Service;
 
 /** Finds the process that a fault is aimed at, when it is aimed. */
 interface Victim {

@@ -8,7 +8,8 @@ import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import dev.hookline.chaos.mutants.Trial;
 import dev.hookline.chaos.nemesis.Done;
-import dev.hookline.cli.CliFailure;
+import dev.hookline.clients.ExitCode;
+import dev.hookline.clients.HooklineException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -179,10 +180,10 @@ public final class ChaosReport {
    */
   public int exitCode() {
     if (!failures.isEmpty()) {
-      return CliFailure.WRONG;
+      return ExitCode.CHECK_FAILED;
     }
     boolean something = schedules + mutants.total > 0;
-    return something && undecided.isEmpty() && complete ? CliFailure.GOOD : CliFailure.UNDECIDED;
+    return something && undecided.isEmpty() && complete ? ExitCode.OK : ExitCode.ERROR;
   }
 
   /** The report as JSON. */
@@ -197,17 +198,17 @@ public final class ChaosReport {
   /**
    * Writes the JSON.
    *
-   * @throws CliFailure when the file cannot be written
+   * @throws HooklineException when the file cannot be written
    */
   public void write(Path file) {
     if (Files.isDirectory(file)) {
-      throw CliFailure.undecided("--report " + file + " is a folder: name a file in it");
+      throw HooklineException.error("--report " + file + " is a folder: name a file in it");
     }
     try {
       Files.createDirectories(file.toAbsolutePath().getParent());
       Files.writeString(file, json() + "\n");
     } catch (IOException e) {
-      throw CliFailure.undecided("cannot write the report " + file + ": " + e.getMessage(), e);
+      throw HooklineException.error("cannot write the report " + file + ": " + e.getMessage(), e);
     }
   }
 

@@ -3,8 +3,8 @@ package dev.hookline.chaos.run;
 import dev.hookline.chaos.nemesis.FaultKind;
 import dev.hookline.chaos.stack.SmallDisk;
 import dev.hookline.chaos.stack.StackPlan;
-import dev.hookline.cli.CliFailure;
-import dev.hookline.devstack.FileTree;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.standalone.servers.FileTree;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.EnumSet;
@@ -164,7 +164,7 @@ public final class ChaosRun {
     try {
       FileTree.delete(folder);
     } catch (IOException e) {
-      throw CliFailure.undecided("cannot delete " + folder + ": " + e.getMessage(), e);
+      throw HooklineException.error("cannot delete " + folder + ": " + e.getMessage(), e);
     }
   }
 }

@@ -1,7 +1,7 @@
 package dev.hookline.chaos.run;
 
-import dev.hookline.devstack.flink.FlinkRest;
-import dev.hookline.devstack.flink.FlinkRest.CompletedCheckpoint;
+import dev.hookline.clients.flink.FlinkClient;
+import dev.hookline.clients.flink.FlinkClient.CompletedCheckpoint;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -19,12 +19,12 @@ final class CheckpointWatch implements AutoCloseable {
 
   private static final long LOOK_EVERY_MILLIS = 250;
 
-  private final FlinkRest flink;
+  private final FlinkClient flink;
   private final ScheduledExecutorService looks = Executors.newSingleThreadScheduledExecutor();
   private final ConcurrentSkipListSet<CompletedCheckpoint> seen =
       new ConcurrentSkipListSet<>(Comparator.comparing(CompletedCheckpoint::triggeredAt));
 
-  CheckpointWatch(FlinkRest flink) {
+  CheckpointWatch(FlinkClient flink) {
     this.flink = flink;
     var unused =
         looks.scheduleWithFixedDelay(this::look, 0, LOOK_EVERY_MILLIS, TimeUnit.MILLISECONDS);

@@ -2,7 +2,7 @@ package dev.hookline.chaos.run;
 
 import dev.hookline.chaos.stack.BreakableView;
 import dev.hookline.chaos.tables.Ledger;
-import dev.hookline.devstack.Service;
+import dev.hookline.standalone.servers.Service;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

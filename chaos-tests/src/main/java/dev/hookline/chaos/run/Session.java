@@ -5,8 +5,8 @@ import dev.hookline.chaos.stack.ChaosStack;
 import dev.hookline.chaos.stack.StackPlan;
 import dev.hookline.chaos.tables.Ledger;
 import dev.hookline.chaos.tables.MergeHold;
-import dev.hookline.cli.delivery.HistoryLog;
 import dev.hookline.schema.MigrationSettings;
+import dev.hookline.simulator.traffic.HistoryLog;
 import java.util.function.Consumer;
 
 /**

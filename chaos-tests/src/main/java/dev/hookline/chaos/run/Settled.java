@@ -1,11 +1,11 @@
 package dev.hookline.chaos.run;
 
+import dev.hookline.audit.Settling;
 import dev.hookline.chaos.stack.ChaosStack;
-import dev.hookline.cli.CliFailure;
-import dev.hookline.cli.Waiting;
-import dev.hookline.cli.audit.JobProgress;
-import dev.hookline.cli.audit.Settling;
-import dev.hookline.cli.deployment.WebhookLog;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.Sleeper;
+import dev.hookline.clients.kafka.WebhookLog;
+import dev.hookline.clients.progress.JobProgress;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -29,7 +29,7 @@ record Settled(ChaosStack stack) implements JobProgress {
    * @throws IOException when Kafka does not say where the log ends
    */
   Optional<String> await(Duration limit) throws IOException, InterruptedException {
-    Settling settling = new Settling(this, Waiting.REAL, FIRING_AND_FLUSH, step -> {});
+    Settling settling = new Settling(this, Sleeper.SYSTEM, FIRING_AND_FLUSH, step -> {});
     return settling.await(stack.log().now(), limit)
         ? Optional.empty()
         : Optional.of(settling.reason());
@@ -49,7 +49,7 @@ record Settled(ChaosStack stack) implements JobProgress {
   public String counts() throws IOException {
     try {
       return stack.sql().text(COUNTS, "TSV").strip();
-    } catch (CliFailure e) {
+    } catch (HooklineException e) {
       throw new IOException(e.getMessage(), e);
     }
   }

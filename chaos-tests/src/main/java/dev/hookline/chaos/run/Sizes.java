@@ -2,7 +2,7 @@ package dev.hookline.chaos.run;
 
 import dev.hookline.chaos.checker.Measures;
 import dev.hookline.chaos.nemesis.RedisKeys;
-import dev.hookline.devstack.Service;
+import dev.hookline.standalone.servers.Service;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.hookline.chaos.stack;
 
-import dev.hookline.cli.stack.ClickHouseHttp;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
 
 /**
  * A materialized view over the events that throws while a switch is on, keyed by block as a user's
@@ -14,14 +14,14 @@ public final class BreakableView {
 
   private static final String SWITCH = "chaos_switch";
 
-  private final ClickHouseHttp sql;
+  private final ClickHouseClient sql;
 
   /**
    * Does not connect yet.
    *
    * @param sql the writer
    */
-  public BreakableView(ClickHouseHttp sql) {
+  public BreakableView(ClickHouseClient sql) {
     this.sql = sql;
   }
 

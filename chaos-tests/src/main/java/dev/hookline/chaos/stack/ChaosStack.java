@@ -1,22 +1,22 @@
 package dev.hookline.chaos.stack;
 
-import dev.hookline.cli.stack.ClickHouseHttp;
-import dev.hookline.cli.stack.ServerProcess;
-import dev.hookline.cli.stack.TopicSetup;
-import dev.hookline.devstack.CloseInReverse;
-import dev.hookline.devstack.DataFolder;
-import dev.hookline.devstack.DevStack;
-import dev.hookline.devstack.DevStackException;
-import dev.hookline.devstack.LoopbackPort;
-import dev.hookline.devstack.Part;
-import dev.hookline.devstack.Service;
-import dev.hookline.devstack.flink.FlinkJob;
-import dev.hookline.devstack.flink.FlinkRest;
-import dev.hookline.devstack.flink.Reply;
-import dev.hookline.devstack.kafka.KafkaCluster;
-import dev.hookline.devstack.proxy.FaultyProxy;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.flink.FlinkClient;
+import dev.hookline.clients.flink.Reply;
+import dev.hookline.clients.kafka.TopicSetup;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
+import dev.hookline.standalone.flink.FlinkJob;
+import dev.hookline.standalone.servers.CloseInReverse;
+import dev.hookline.standalone.servers.DataDirectory;
+import dev.hookline.standalone.servers.LoopbackPort;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.standalone.servers.Service;
+import dev.hookline.standalone.servers.StandaloneException;
+import dev.hookline.standalone.servers.kafka.KafkaCluster;
+import dev.hookline.standalone.supervisor.ServerGroup;
+import dev.hookline.standalone.supervisor.ServerProcess;
+import dev.hookline.testsupport.proxy.FaultyProxy;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -53,23 +53,23 @@ public final class ChaosStack implements AutoCloseable {
 
   private final StackPlan plan;
   private final Consumer<String> progress;
-  private final DataFolder folder;
+  private final DataDirectory folder;
   private final Map<String, FaultyProxy> proxies = new LinkedHashMap<>();
   private final List<ServerProcess> gateways = new ArrayList<>();
 
   private final List<AutoCloseable> opened = new ArrayList<>();
 
-  private DevStack parts;
+  private ServerGroup parts;
   private KafkaCluster brokers;
   private SmallDisk disk;
   private JobCluster job;
-  private FlinkRest flink;
+  private FlinkClient flink;
   private Log log;
 
   private ChaosStack(StackPlan plan, Consumer<String> progress) {
     this.plan = plan;
     this.progress = progress;
-    this.folder = new DataFolder(plan.folder());
+    this.folder = new DataDirectory(plan.folder());
   }
 
   /**
@@ -78,10 +78,10 @@ public final class ChaosStack implements AutoCloseable {
    * @param plan what it is made of
    * @param prepare what to do with the tables before the job starts, such as adding a view
    * @param progress receives what is being started
-   * @throws DevStackException naming the part that did not start; nothing is left running
+   * @throws StandaloneException naming the part that did not start; nothing is left running
    */
   public static ChaosStack start(
-      StackPlan plan, Consumer<ClickHouseHttp> prepare, Consumer<String> progress) {
+      StackPlan plan, Consumer<ClickHouseClient> prepare, Consumer<String> progress) {
     ChaosStack stack = new ChaosStack(plan, progress);
     try {
       stack.startParts();
@@ -108,13 +108,14 @@ public final class ChaosStack implements AutoCloseable {
       try {
         disk = opened(SmallDisk.mount(folder.data("clickhouse"), SMALL_DISK_MIB));
       } catch (IOException e) {
-        throw new DevStackException("no small disk: " + e.getMessage(), e);
+        throw new StandaloneException("no small disk: " + e.getMessage(), e);
       }
     }
-    List<Part> chosen = new ArrayList<>(List.of(Part.REDIS, Part.CLICKHOUSE));
-    DevStack.Builder builder = DevStack.builder(plan.folder(), plan.dist()).progress(progress);
+    List<ServerType> chosen = new ArrayList<>(List.of(ServerType.REDIS, ServerType.CLICKHOUSE));
+    ServerGroup.Builder builder =
+        ServerGroup.builder(plan.folder(), plan.dist()).progress(progress);
     if (plan.brokers() == 1) {
-      chosen.add(Part.KAFKA);
+      chosen.add(ServerType.KAFKA);
       int proxied = LoopbackPort.free();
       FaultyProxy proxy = proxy("kafka", proxied);
       builder.broker(broker -> broker.proxied(proxied, proxy.port()));
@@ -211,17 +212,17 @@ public final class ChaosStack implements AutoCloseable {
    * Waits until every task of the job runs.
    *
    * @param limit for how long at most
-   * @throws DevStackException saying why it does not, when the limit passes
+   * @throws StandaloneException saying why it does not, when the limit passes
    */
   public void awaitJob(Duration limit) {
-    Reply<FlinkRest.Job> running = Reply.await(limit, flink::runningJob);
+    Reply<FlinkClient.Job> running = Reply.await(limit, flink::runningJob);
     if (running.value().isEmpty()) {
-      throw new DevStackException("the job does not run: " + running.reason());
+      throw new StandaloneException("the job does not run: " + running.reason());
     }
   }
 
   /** Where each part keeps its data and its log. */
-  public DataFolder folder() {
+  public DataDirectory folder() {
     return folder;
   }
 
@@ -273,7 +274,7 @@ public final class ChaosStack implements AutoCloseable {
   }
 
   /** A client of Flink. */
-  public FlinkRest flink() {
+  public FlinkClient flink() {
     return flink;
   }
 
@@ -283,8 +284,8 @@ public final class ChaosStack implements AutoCloseable {
   }
 
   /** ClickHouse as the writer, past the proxy. */
-  public ClickHouseHttp sql() {
-    return new ClickHouseHttp(
+  public ClickHouseClient sql() {
+    return new ClickHouseClient(
         URI.create(parts.clickHouse().httpUrl()),
         MigrationSettings.WRITER,
         parts.clickHouse().writerPassword(),

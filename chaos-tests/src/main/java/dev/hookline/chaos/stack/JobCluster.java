@@ -1,10 +1,10 @@
 package dev.hookline.chaos.stack;
 
-import dev.hookline.devstack.DataFolder;
-import dev.hookline.devstack.Service;
-import dev.hookline.devstack.flink.FlinkCluster;
-import dev.hookline.devstack.flink.FlinkJob;
-import dev.hookline.devstack.flink.SavepointOutcome;
+import dev.hookline.clients.flink.SavepointOutcome;
+import dev.hookline.standalone.flink.FlinkCluster;
+import dev.hookline.standalone.flink.FlinkJob;
+import dev.hookline.standalone.servers.DataDirectory;
+import dev.hookline.standalone.servers.Service;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,11 +22,11 @@ public final class JobCluster implements AutoCloseable {
   private static final Duration SAVEPOINT_LIMIT = Duration.ofMinutes(4);
 
   private final Path lib;
-  private final DataFolder folder;
+  private final DataDirectory folder;
   private final FlinkJob job;
   private volatile FlinkCluster cluster;
 
-  JobCluster(Path lib, DataFolder folder, FlinkJob job) {
+  JobCluster(Path lib, DataDirectory folder, FlinkJob job) {
     this.lib = lib;
     this.folder = folder;
     this.job = job;

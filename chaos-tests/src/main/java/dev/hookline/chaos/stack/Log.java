@@ -1,7 +1,7 @@
 package dev.hookline.chaos.stack;
 
+import dev.hookline.clients.kafka.OffsetRanges;
 import dev.hookline.contract.Topics;
-import dev.hookline.schema.OffsetRanges;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package dev.hookline.chaos.tables;
 
 import dev.hookline.chaos.checker.ObjectsAgree.Comparison;
-import dev.hookline.cli.deployment.ObjectTables;
-import dev.hookline.cli.stack.ClickHouseHttp;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.schema.ObjectQueries;
 import dev.hookline.schema.ObjectTable;
+import dev.hookline.schema.ObjectTables;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -19,7 +19,7 @@ public final class ObjectsReader {
    * @param writer must be allowed to create a table
    * @throws IllegalStateException if the database has no object table
    */
-  public static List<Comparison> read(ClickHouseHttp writer, String database) {
+  public static List<Comparison> read(ClickHouseClient writer, String database) {
     ObjectQueries queries = new ObjectQueries(database);
     String events = database + ".v_events";
     String copy = database + ".chaos_events";

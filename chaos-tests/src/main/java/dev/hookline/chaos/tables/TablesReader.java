@@ -9,7 +9,7 @@ import dev.hookline.chaos.checker.Tables.PersonCell;
 import dev.hookline.chaos.checker.Tables.RejectedRow;
 import dev.hookline.chaos.checker.Tables.TypeCell;
 import dev.hookline.chaos.checker.Tables.TypeCount;
-import dev.hookline.cli.stack.ClickHouseHttp;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -51,7 +51,7 @@ public final class TablesReader {
           + " toUnixTimestamp64Milli(event_time), toUnixTimestamp64Milli(received_at), late,"
           + " toString(ingest_block) FROM ";
 
-  private final ClickHouseHttp clickHouse;
+  private final ClickHouseClient clickHouse;
   private final int most;
 
   /**
@@ -60,7 +60,7 @@ public final class TablesReader {
    * @param clickHouse must be allowed to read its configured database
    * @param most how many rows one table may have here, such as {@link #MOST_ROWS}
    */
-  public TablesReader(ClickHouseHttp clickHouse, int most) {
+  public TablesReader(ClickHouseClient clickHouse, int most) {
     this.clickHouse = clickHouse;
     this.most = most;
   }
@@ -69,7 +69,7 @@ public final class TablesReader {
    * Reads.
    *
    * @throws IllegalStateException when a table has more rows than it may
-   * @throws dev.hookline.cli.CliFailure when ClickHouse refuses or does not answer
+   * @throws dev.hookline.clients.HooklineException when ClickHouse refuses or does not answer
    */
   public Tables read() {
     return new Tables(

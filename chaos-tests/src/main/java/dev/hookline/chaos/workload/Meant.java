@@ -1,7 +1,7 @@
 package dev.hookline.chaos.workload;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.hookline.cli.delivery.Intent.Fate;
+import dev.hookline.simulator.traffic.Intent.Fate;
 import java.util.Map;
 
 /**

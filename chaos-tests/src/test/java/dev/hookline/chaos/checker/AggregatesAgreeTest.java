@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.chaos.checker.Tables.PersonCell;
 import dev.hookline.chaos.checker.Tables.TypeCell;
-import dev.hookline.cli.delivery.Intent;
-import dev.hookline.cli.delivery.Intent.Fate;
-import dev.hookline.cli.delivery.Outcome;
+import dev.hookline.clients.gateway.Outcome;
+import dev.hookline.simulator.traffic.Intent;
+import dev.hookline.simulator.traffic.Intent.Fate;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

@@ -2,7 +2,7 @@ package dev.hookline.chaos.checker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.cli.delivery.Outcome;
+import dev.hookline.clients.gateway.Outcome;
 import org.junit.jupiter.api.Test;
 
 /** All checkers together, and the one that demands that there is something to check. */

@@ -2,10 +2,10 @@ package dev.hookline.chaos.checker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.cli.delivery.Attempt;
-import dev.hookline.cli.delivery.History;
-import dev.hookline.cli.delivery.Intent;
-import dev.hookline.cli.delivery.Outcome;
+import dev.hookline.clients.gateway.Outcome;
+import dev.hookline.simulator.traffic.Attempt;
+import dev.hookline.simulator.traffic.History;
+import dev.hookline.simulator.traffic.Intent;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

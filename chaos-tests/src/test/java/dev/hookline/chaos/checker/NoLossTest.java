@@ -3,7 +3,7 @@ package dev.hookline.chaos.checker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.chaos.checker.Tables.TypeCell;
-import dev.hookline.cli.delivery.Outcome;
+import dev.hookline.clients.gateway.Outcome;
 import org.junit.jupiter.api.Test;
 
 /** What is missing, hidden from readers, or refused for good. */

@@ -1,8 +1,8 @@
 package dev.hookline.chaos.checker;
 
-import dev.hookline.cli.delivery.Intent;
-import dev.hookline.cli.delivery.Intent.Fate;
-import dev.hookline.cli.delivery.Outcome;
+import dev.hookline.clients.gateway.Outcome;
+import dev.hookline.simulator.traffic.Intent;
+import dev.hookline.simulator.traffic.Intent.Fate;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

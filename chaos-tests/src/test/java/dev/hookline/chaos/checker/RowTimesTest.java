@@ -3,9 +3,9 @@ package dev.hookline.chaos.checker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.chaos.checker.Tables.EventRow;
-import dev.hookline.cli.delivery.Attempt;
-import dev.hookline.cli.delivery.Intent;
-import dev.hookline.cli.delivery.Outcome;
+import dev.hookline.clients.gateway.Outcome;
+import dev.hookline.simulator.traffic.Attempt;
+import dev.hookline.simulator.traffic.Intent;
 import org.junit.jupiter.api.Test;
 
 /** Times of receipt that no attempt explains, and those that one does. */

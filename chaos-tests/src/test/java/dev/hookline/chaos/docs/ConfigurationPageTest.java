@@ -2,15 +2,15 @@ package dev.hookline.chaos.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.cli.api.ApiConfig;
-import dev.hookline.cli.deployment.Target;
+import dev.hookline.cli.installation.Installation;
+import dev.hookline.config.KafkaAccess;
+import dev.hookline.config.Setting;
+import dev.hookline.config.Size;
 import dev.hookline.console.ConsoleConfig;
-import dev.hookline.contract.settings.KafkaAccess;
-import dev.hookline.contract.settings.Setting;
-import dev.hookline.contract.settings.Size;
 import dev.hookline.gateway.GatewayConfig;
+import dev.hookline.importer.api.ApiConfig;
 import dev.hookline.jobs.JobConfig;
-import dev.hookline.outbox.DispatcherConfig;
+import dev.hookline.worker.WorkerConfig;
 import java.io.IOException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -41,10 +41,10 @@ class ConfigurationPageTest {
     return List.of(
         Arguments.of("Gateway", GatewayConfig.class),
         Arguments.of("Job", JobConfig.class),
-        Arguments.of("Dispatcher", DispatcherConfig.class),
+        Arguments.of("Dispatcher", WorkerConfig.class),
         Arguments.of("Console", ConsoleConfig.class),
         Arguments.of("Providers' APIs", ApiConfig.class),
-        Arguments.of("Commands", Target.class));
+        Arguments.of("Commands", Installation.class));
   }
 
   @ParameterizedTest

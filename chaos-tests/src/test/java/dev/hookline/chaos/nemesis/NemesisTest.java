@@ -2,8 +2,8 @@ package dev.hookline.chaos.nemesis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.cli.delivery.HistoryLog;
-import dev.hookline.devstack.DevStackException;
+import dev.hookline.simulator.traffic.HistoryLog;
+import dev.hookline.standalone.servers.StandaloneException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -49,7 +49,7 @@ class NemesisTest {
 
     private String at(String step) {
       if (where.equals(step)) {
-        throw new DevStackException("the job does not run");
+        throw new StandaloneException("the job does not run");
       }
       return step;
     }

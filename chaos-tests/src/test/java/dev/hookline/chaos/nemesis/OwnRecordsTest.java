@@ -2,8 +2,8 @@ package dev.hookline.chaos.nemesis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.cli.delivery.Attempt;
-import dev.hookline.cli.delivery.Outcome;
+import dev.hookline.clients.gateway.Outcome;
+import dev.hookline.simulator.traffic.Attempt;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;

@@ -11,7 +11,7 @@ import dev.hookline.chaos.mutants.Trial;
 import dev.hookline.chaos.nemesis.Done;
 import dev.hookline.chaos.nemesis.Fault;
 import dev.hookline.chaos.nemesis.FaultKind;
-import dev.hookline.cli.CliFailure;
+import dev.hookline.clients.ExitCode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -49,10 +49,10 @@ class ChaosReportTest {
     for (long seed = 7; seed < 10; seed++) {
       report.add(result(seed, true, List.of(), List.of()), "again");
     }
-    assertThat(report.exitCode()).as("not complete yet").isEqualTo(CliFailure.UNDECIDED);
+    assertThat(report.exitCode()).as("not complete yet").isEqualTo(ExitCode.ERROR);
     report.complete();
 
-    assertThat(report.exitCode()).isEqualTo(CliFailure.GOOD);
+    assertThat(report.exitCode()).isEqualTo(ExitCode.OK);
     JsonNode json = json();
     assertThat(json.path("schedules").asInt()).isEqualTo(3);
     assertThat(json.path("seeds").toString()).isEqualTo("[7,8,9]");
@@ -71,7 +71,7 @@ class ChaosReportTest {
     report.add(result(7, true, List.of(loss, object), List.of()), "./hookline chaos --seed 7");
     report.complete();
 
-    assertThat(report.exitCode()).isEqualTo(CliFailure.WRONG);
+    assertThat(report.exitCode()).isEqualTo(ExitCode.CHECK_FAILED);
     assertThat(json().path("lost").asInt()).isEqualTo(1);
     assertThat(json().path("object_difference").asInt()).isEqualTo(1);
     assertThat(json().at("/failures/0/reproduce").asText()).isEqualTo("./hookline chaos --seed 7");
@@ -82,14 +82,14 @@ class ChaosReportTest {
   void aFaultThatDidNotBiteDecidesNothing() throws IOException {
     report.add(result(7, true, List.of(), List.of("kill-redis did not bite")), "again");
     report.complete();
-    assertThat(report.exitCode()).isEqualTo(CliFailure.UNDECIDED);
+    assertThat(report.exitCode()).isEqualTo(ExitCode.ERROR);
   }
 
   @Test
   void aRunInWhichNoFaultBitDecidesNothing() throws IOException {
     report.add(result(7, false, List.of(), List.of()), "again");
     report.complete();
-    assertThat(report.exitCode()).isEqualTo(CliFailure.UNDECIDED);
+    assertThat(report.exitCode()).isEqualTo(ExitCode.ERROR);
     assertThat(json().path("schedules").asInt()).isZero();
   }
 
@@ -98,7 +98,7 @@ class ChaosReportTest {
     report.complete();
     report.add(List.of(new Trial(Mutant.DEDUP_IN_MEMORY, List.of(), List.of())));
 
-    assertThat(report.exitCode()).isEqualTo(CliFailure.WRONG);
+    assertThat(report.exitCode()).isEqualTo(ExitCode.CHECK_FAILED);
     assertThat(json().at("/mutants/survivors/0").asText()).isEqualTo("dedup-in-memory");
   }
 }

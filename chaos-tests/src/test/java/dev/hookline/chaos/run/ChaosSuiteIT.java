@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.chaos.nemesis.FaultKind;
 import dev.hookline.chaos.nemesis.FaultKind.Needs;
 import dev.hookline.chaos.nemesis.Resource;
-import dev.hookline.cli.CliFailure;
+import dev.hookline.clients.ExitCode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalTime;
@@ -77,7 +77,7 @@ class ChaosSuiteIT {
             ROOT.resolve("chaos-tests/target/chaos"));
 
     ChaosReport report = run(settings);
-    for (int runs = 1; runs < MOST_RUNS && report.exitCode() == CliFailure.UNDECIDED; runs++) {
+    for (int runs = 1; runs < MOST_RUNS && report.exitCode() == ExitCode.ERROR; runs++) {
       print("undecided, so it is run again: " + report.text());
       report = run(settings);
     }

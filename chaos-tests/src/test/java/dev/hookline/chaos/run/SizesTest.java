@@ -7,7 +7,7 @@ import dev.hookline.chaos.checker.Observations;
 import dev.hookline.chaos.checker.StateBounded;
 import dev.hookline.chaos.checker.Tables;
 import dev.hookline.chaos.checker.Violation;
-import dev.hookline.cli.delivery.History;
+import dev.hookline.simulator.traffic.History;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

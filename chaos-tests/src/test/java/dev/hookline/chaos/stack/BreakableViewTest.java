@@ -3,13 +3,13 @@ package dev.hookline.chaos.stack;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.hookline.cli.CliFailure;
-import dev.hookline.cli.stack.ClickHouseHttp;
-import dev.hookline.devstack.Part;
-import dev.hookline.devstack.clickhouse.EmbeddedClickHouse;
-import dev.hookline.devstack.junit.DevStackExtension;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import dev.hookline.testsupport.junit.ServersExtension;
 import java.net.URI;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
@@ -20,9 +20,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** On the real engine, since it is the engine that decides what a view's error leaves behind. */
 class BreakableViewTest {
 
-  @RegisterExtension static final DevStackExtension STACK = DevStackExtension.with(Part.CLICKHOUSE);
+  @RegisterExtension
+  static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
-  private ClickHouseHttp sql;
+  private ClickHouseClient sql;
   private BreakableView view;
 
   @BeforeEach
@@ -35,7 +36,7 @@ class BreakableViewTest {
         .migrate();
     // the view names this database
     sql =
-        new ClickHouseHttp(
+        new ClickHouseClient(
             uri,
             EmbeddedClickHouse.WRITER,
             server.writerPassword(),
@@ -57,7 +58,7 @@ class BreakableViewTest {
 
     view.breakIt();
     assertThatThrownBy(() -> insert("two"))
-        .isInstanceOf(CliFailure.class)
+        .isInstanceOf(HooklineException.class)
         .hasMessageContaining("this view is broken on purpose");
     assertThat(rows()).as("rows in the table").isEqualTo(2);
     assertThat(view.counted()).isEqualTo(1);

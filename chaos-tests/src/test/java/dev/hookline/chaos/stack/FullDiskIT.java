@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.hookline.cli.CliFailure;
-import dev.hookline.cli.stack.ClickHouseHttp;
-import dev.hookline.devstack.clickhouse.EmbeddedClickHouse;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
+import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -45,7 +45,7 @@ class FullDiskIT {
   private SmallDisk disk;
   private MigrationSettings settings;
   private EmbeddedClickHouse server;
-  private ClickHouseHttp writer;
+  private ClickHouseClient writer;
 
   @BeforeEach
   void start() {
@@ -65,7 +65,7 @@ class FullDiskIT {
             server.analystPassword());
     Migrator.withoutObjects(settings).migrate();
     writer =
-        new ClickHouseHttp(
+        new ClickHouseClient(
             URI.create(server.httpUrl()),
             EmbeddedClickHouse.WRITER,
             server.writerPassword(),
@@ -141,7 +141,7 @@ class FullDiskIT {
               .formatted(block),
           "TSV");
       return true;
-    } catch (CliFailure e) {
+    } catch (HooklineException e) {
       assertThat(e).hasMessageContaining("NOT_ENOUGH_SPACE");
       return false;
     }

@@ -18,13 +18,13 @@ import dev.hookline.chaos.checker.Tables.TypeCell;
 import dev.hookline.chaos.checker.Tables.TypeCount;
 import dev.hookline.chaos.checker.ViewsAgree;
 import dev.hookline.chaos.checker.Violation;
-import dev.hookline.cli.delivery.History;
-import dev.hookline.cli.stack.ClickHouseHttp;
-import dev.hookline.devstack.Part;
-import dev.hookline.devstack.clickhouse.EmbeddedClickHouse;
-import dev.hookline.devstack.junit.DevStackExtension;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
+import dev.hookline.simulator.traffic.History;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import dev.hookline.testsupport.junit.ServersExtension;
 import java.net.URI;
 import java.time.Instant;
 import java.util.List;
@@ -39,7 +39,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 class TablesReaderIT {
 
-  @RegisterExtension static final DevStackExtension STACK = DevStackExtension.with(Part.CLICKHOUSE);
+  @RegisterExtension
+  static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
   private static final long HOUR = Instant.parse("2026-03-02T10:00:00Z").toEpochMilli();
   private static final String BLOCK = "00000000-0000-0001-0000-000000000001";
@@ -50,8 +51,8 @@ class TablesReaderIT {
   private static String database;
 
   private static MigrationSettings settings;
-  private static ClickHouseHttp writer;
-  private static ClickHouseHttp analyst;
+  private static ClickHouseClient writer;
+  private static ClickHouseClient analyst;
   private boolean definitionChanged;
 
   @BeforeEach
@@ -69,9 +70,10 @@ class TablesReaderIT {
                 uri, EmbeddedClickHouse.WRITER, server.writerPassword(), server.analystPassword())
             .withDatabase(database);
     Migrator.withoutObjects(settings).migrate();
-    writer = new ClickHouseHttp(uri, EmbeddedClickHouse.WRITER, server.writerPassword(), database);
+    writer =
+        new ClickHouseClient(uri, EmbeddedClickHouse.WRITER, server.writerPassword(), database);
     analyst =
-        new ClickHouseHttp(uri, EmbeddedClickHouse.ANALYST, server.analystPassword(), database);
+        new ClickHouseClient(uri, EmbeddedClickHouse.ANALYST, server.analystPassword(), database);
     run(Ledger.create(database));
     run(MergeHold.hold(database));
     definitionChanged = false;

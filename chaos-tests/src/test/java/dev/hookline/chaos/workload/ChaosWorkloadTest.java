@@ -2,11 +2,11 @@ package dev.hookline.chaos.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.cli.delivery.Intent;
-import dev.hookline.cli.delivery.Intent.Fate;
-import dev.hookline.cli.delivery.Shipment;
-import dev.hookline.cli.delivery.Shipment.Repeat;
-import dev.hookline.cli.delivery.Shipment.Start;
+import dev.hookline.simulator.traffic.Intent;
+import dev.hookline.simulator.traffic.Intent.Fate;
+import dev.hookline.simulator.traffic.Shipment;
+import dev.hookline.simulator.traffic.Shipment.Repeat;
+import dev.hookline.simulator.traffic.Shipment.Start;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,10 +2,7 @@ package dev.hookline.chaos.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.cli.delivery.Intent;
-import dev.hookline.cli.delivery.Intent.Fate;
-import dev.hookline.cli.delivery.Request;
-import dev.hookline.cli.delivery.Shipment;
+import dev.hookline.clients.gateway.Request;
 import dev.hookline.contract.ContentHash;
 import dev.hookline.contract.ContentType;
 import dev.hookline.contract.EventIdentity;
@@ -15,6 +12,9 @@ import dev.hookline.provider.Lateness;
 import dev.hookline.provider.NormalizeResult;
 import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.provider.WebhookNormalizer;
+import dev.hookline.simulator.traffic.Intent;
+import dev.hookline.simulator.traffic.Intent.Fate;
+import dev.hookline.simulator.traffic.Shipment;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,7 +1,7 @@
 package dev.hookline.cli.catalog;
 
-import dev.hookline.contract.settings.Setting;
-import dev.hookline.contract.settings.SettingException;
+import dev.hookline.config.Setting;
+import dev.hookline.config.SettingException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package dev.hookline.cli.catalog;
 
+import dev.hookline.config.NearestName;
 import dev.hookline.console.panel.KnownNames;
-import dev.hookline.contract.settings.NearestName;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.hookline.cli.catalog;
 
-import dev.hookline.cli.CliFailure;
-import dev.hookline.cli.deployment.Target;
+import dev.hookline.cli.installation.Installation;
+import dev.hookline.clients.HooklineException;
 import dev.hookline.schema.MigrationSettings;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -15,7 +15,7 @@ import java.util.Properties;
  *
  * @param target the deployment
  */
-public record CatalogTable(Target target) {
+public record CatalogTable(Installation target) {
 
   /**
    * A catalog and the number of its change.
@@ -28,10 +28,10 @@ public record CatalogTable(Target target) {
   /**
    * Reads an organisation's catalog.
    *
-   * @throws CliFailure if ClickHouse cannot be asked
+   * @throws HooklineException if ClickHouse cannot be asked
    */
   public Stored read(String org) {
-    Target.ClickHouse clickhouse = target.clickhouse();
+    Installation.ClickHouse clickhouse = target.clickhouse();
     try (Connection connection =
             connect(MigrationSettings.ANALYST, clickhouse.analystPassword().reveal());
         PreparedStatement select =
@@ -52,7 +52,7 @@ public record CatalogTable(Target target) {
    * Replaces an organisation's catalog.
    *
    * @param before what {@link #read} returned
-   * @throws CliFailure if the target has no password of the writer, or ClickHouse refuses
+   * @throws HooklineException if the target has no password of the writer, or ClickHouse refuses
    */
   public void replace(String org, Stored before, CatalogDocument document) {
     String password = target.requireWriterPassword().reveal();
@@ -78,8 +78,8 @@ public record CatalogTable(Target target) {
         properties);
   }
 
-  private CliFailure failure(SQLException e) {
-    return CliFailure.undecided(
+  private HooklineException failure(SQLException e) {
+    return HooklineException.error(
         "ClickHouse at " + target.clickhouse().url() + ": " + e.getMessage(), e);
   }
 }

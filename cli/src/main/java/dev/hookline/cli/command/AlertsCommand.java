@@ -3,14 +3,14 @@ package dev.hookline.cli.command;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hookline.cli.CliContext;
-import dev.hookline.cli.CliFailure;
 import dev.hookline.cli.Terminal;
-import dev.hookline.outbox.DispatcherConfig;
-import dev.hookline.outbox.rule.Rule;
-import dev.hookline.outbox.rule.RuleQuery;
-import dev.hookline.outbox.rule.RuleRunner;
-import dev.hookline.outbox.table.Message;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.outbox.Message;
 import dev.hookline.schema.AnalystClient;
+import dev.hookline.worker.WorkerConfig;
+import dev.hookline.worker.rule.Rule;
+import dev.hookline.worker.rule.RuleQuery;
+import dev.hookline.worker.rule.RuleRunner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -59,15 +59,15 @@ public final class AlertsCommand {
       @Option(
               names = "--config",
               paramLabel = "FILE",
-              description = "The dispatcher's settings; conf/dispatcher.yaml unless given.")
+              description = "The dispatcher's settings; conf/worker.yaml unless given.")
           Path settings,
-      @Mixin TargetOption target)
+      @Mixin InstallationOption target)
       throws IOException, InterruptedException {
     Instant now = Instant.now();
     Instant from = AuditCommand.time(since, now);
-    DispatcherConfig config =
-        DispatcherConfig.load(
-            settings == null ? context.root().resolve("conf/dispatcher.yaml") : settings,
+    WorkerConfig config =
+        WorkerConfig.load(
+            settings == null ? context.root().resolve("conf/worker.yaml") : settings,
             context.environment());
     Rule rule = Rule.read(find(name, Path.of(config.rules())));
     Terminal terminal = context.terminal(false);
@@ -98,7 +98,7 @@ public final class AlertsCommand {
                   now.plus(RuleRunner.CLOCK_SKEW),
                   batch -> batch.forEach(message -> later.add(message.id()))));
       if (!ids.isEmpty() && !later.isEmpty() && Collections.disjoint(ids, later)) {
-        throw CliFailure.wrong(
+        throw HooklineException.checkFailed(
             "this rule would send at every run: its subject or cause changes; build them without now() and rand()");
       }
     }
@@ -113,7 +113,7 @@ public final class AlertsCommand {
         return file;
       }
     }
-    throw CliFailure.undecided(
+    throw HooklineException.error(
         "no rule '"
             + name
             + "'; "

@@ -1,11 +1,11 @@
 package dev.hookline.cli.command;
 
 import dev.hookline.cli.CliContext;
-import dev.hookline.cli.CliFailure;
-import dev.hookline.cli.api.ApiConfig;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.config.SettingException;
+import dev.hookline.config.Settings;
 import dev.hookline.contract.EventIdentity;
-import dev.hookline.contract.settings.SettingException;
-import dev.hookline.contract.settings.Settings;
+import dev.hookline.importer.api.ApiConfig;
 import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;
@@ -28,7 +28,7 @@ final class ApiOptions {
           ApiConfig.class,
           context.environment());
     } catch (SettingException e) {
-      throw CliFailure.undecided(e.getMessage(), e);
+      throw HooklineException.error(e.getMessage(), e);
     }
   }
 
@@ -37,10 +37,10 @@ final class ApiOptions {
         org.or(config::org)
             .orElseThrow(
                 () ->
-                    CliFailure.undecided(
+                    HooklineException.error(
                         "the organisation is missing; use --org or set HOOKLINE_ORG"));
     if (!EventIdentity.isOrg(name)) {
-      throw CliFailure.undecided(
+      throw HooklineException.error(
           "--org must be 1 to 64 of a-z, 0-9, _ and -; got '"
               + name
               + "'. For another name at GitHub set HOOKLINE_GITHUB_OWNER");

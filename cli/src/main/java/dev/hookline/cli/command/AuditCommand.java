@@ -1,14 +1,15 @@
 package dev.hookline.cli.command;
 
+import dev.hookline.audit.Audit;
+import dev.hookline.audit.AuditLog;
+import dev.hookline.audit.AuditReport;
 import dev.hookline.cli.CliContext;
-import dev.hookline.cli.CliFailure;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
-import dev.hookline.cli.audit.Audit;
-import dev.hookline.cli.audit.AuditLog;
-import dev.hookline.cli.audit.AuditReport;
-import dev.hookline.cli.deployment.Target;
-import dev.hookline.contract.settings.Durations;
+import dev.hookline.cli.installation.Installation;
+import dev.hookline.clients.ExitCode;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.config.Durations;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -36,7 +37,7 @@ public final class AuditCommand implements Callable<Integer> {
 
   private final CliContext context;
 
-  @Mixin private TargetOption target;
+  @Mixin private InstallationOption target;
 
   @Option(
       names = "--json",
@@ -72,23 +73,29 @@ public final class AuditCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     if (wait < 0) {
-      throw CliFailure.undecided("--wait must be 0 or more; got " + wait);
+      throw HooklineException.error("--wait must be 0 or more; got " + wait);
     }
     Optional<Instant> from = Optional.ofNullable(since).map(text -> time(text, Instant.now()));
     Terminal terminal = context.terminal(json);
-    Target deployment = target.load(context);
+    Installation deployment = target.load(context);
     AuditReport report;
     try (Progress progress = terminal.progress("audit")) {
       report =
-          new Audit(deployment, from, Duration.ofSeconds(wait), afterReplay, progress::at).run();
+          new Audit(
+                  deployment.connections(),
+                  from,
+                  Duration.ofSeconds(wait),
+                  afterReplay,
+                  progress::at)
+              .run();
     }
-    AuditLog.add(deployment, report).ifPresent(terminal::note);
+    AuditLog.add(deployment.writer(), report).ifPresent(terminal::note);
     AuditText.of(report).forEach(terminal::say);
     terminal.result(report.toJson());
     return switch (report.verdict()) {
-      case GOOD -> CliFailure.GOOD;
-      case WRONG -> CliFailure.WRONG;
-      case NOTHING_COMPARED -> CliFailure.UNDECIDED;
+      case GOOD -> ExitCode.OK;
+      case WRONG -> ExitCode.CHECK_FAILED;
+      case NOTHING_COMPARED -> ExitCode.ERROR;
     };
   }
 
@@ -100,7 +107,7 @@ public final class AuditCommand implements Callable<Integer> {
               : now.minus(Durations.parse(text));
       return time.isBefore(Instant.EPOCH) ? Instant.EPOCH : time.truncatedTo(ChronoUnit.SECONDS);
     } catch (DateTimeException | IllegalArgumentException e) {
-      throw CliFailure.undecided(
+      throw HooklineException.error(
           "--since must be an age such as 90min, 6h or 2d, a day such as 2026-03-02, or a time such as 2026-03-02T14:00:00Z; got '"
               + text
               + "'",

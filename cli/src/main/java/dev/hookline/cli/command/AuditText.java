@@ -1,7 +1,7 @@
 package dev.hookline.cli.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.hookline.cli.audit.AuditReport;
+import dev.hookline.audit.AuditReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

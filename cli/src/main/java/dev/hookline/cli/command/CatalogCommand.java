@@ -6,9 +6,9 @@ import dev.hookline.cli.catalog.Catalog;
 import dev.hookline.cli.catalog.CatalogCheck;
 import dev.hookline.cli.catalog.CatalogDocument;
 import dev.hookline.cli.catalog.CatalogTable;
-import dev.hookline.cli.deployment.Target;
+import dev.hookline.cli.installation.Installation;
+import dev.hookline.config.Settings;
 import dev.hookline.console.panel.KnownNames;
-import dev.hookline.contract.settings.Settings;
 import dev.hookline.schema.AnalystClient;
 import java.nio.file.Path;
 import java.util.List;
@@ -37,10 +37,10 @@ public final class CatalogCommand {
   void apply(
       @Parameters(paramLabel = "FILE", description = "Such as conf/catalog.yaml.") Path file,
       @Option(names = "--dry-run", description = "Only print what it would change.") boolean dryRun,
-      @Mixin TargetOption target) {
+      @Mixin InstallationOption target) {
     Terminal terminal = context.terminal(false);
     Catalog catalog = Settings.load(file, Catalog.class, context.environment());
-    Target deployment = target.load(context);
+    Installation deployment = target.load(context);
     CatalogTable table = new CatalogTable(deployment);
     try (AnalystClient analyst = deployment.panelClient()) {
       CatalogCheck.warnings(catalog, new KnownNames(analyst))

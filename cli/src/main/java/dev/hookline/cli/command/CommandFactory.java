@@ -29,6 +29,7 @@ public final class CommandFactory implements IFactory {
     } catch (NoSuchMethodException none) {
       return others.create(type);
     }
+    constructor.setAccessible(true);
     try {
       return constructor.newInstance(context);
     } catch (InvocationTargetException e) {

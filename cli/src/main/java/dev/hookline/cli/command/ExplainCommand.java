@@ -1,10 +1,11 @@
 package dev.hookline.cli.command;
 
 import dev.hookline.cli.CliContext;
-import dev.hookline.cli.CliFailure;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.TextTable;
+import dev.hookline.clients.ExitCode;
+import dev.hookline.clients.HooklineException;
 import dev.hookline.console.panel.KnownNames;
 import dev.hookline.console.panel.MetricFacts;
 import dev.hookline.console.panel.PanelFilter;
@@ -29,7 +30,7 @@ public final class ExplainCommand implements Callable<Integer> {
 
   private final CliContext context;
 
-  @Mixin private TargetOption target;
+  @Mixin private InstallationOption target;
   @Mixin private FilterOptions filter;
 
   @Parameters(paramLabel = "METRIC", arity = "0..1", description = "Such as lead-time.")
@@ -59,10 +60,10 @@ public final class ExplainCommand implements Callable<Integer> {
       Panels.explanations()
           .values()
           .forEach(known -> terminal.say("%-24s %s".formatted(known.metric(), known.about())));
-      return CliFailure.GOOD;
+      return ExitCode.OK;
     }
     if (limit < 1 || limit > 5000) {
-      throw CliFailure.undecided("--limit must be 1 to 5000; got " + limit);
+      throw HooklineException.error("--limit must be 1 to 5000; got " + limit);
     }
     Explanation explanation =
         Panels.explanations()
@@ -86,6 +87,6 @@ public final class ExplainCommand implements Callable<Integer> {
                 .formatted(facts.table().rows().size(), facts.candidates()));
       }
     }
-    return CliFailure.GOOD;
+    return ExitCode.OK;
   }
 }

@@ -1,6 +1,6 @@
 package dev.hookline.cli.command;
 
-import dev.hookline.cli.CliFailure;
+import dev.hookline.clients.HooklineException;
 import dev.hookline.console.panel.KnownNames;
 import dev.hookline.console.panel.PanelFilter;
 import dev.hookline.console.panel.ParameterException;
@@ -51,7 +51,7 @@ final class FilterOptions {
    *
    * @param period such as week
    * @param parameters of the query: without repo_id or team it has no numbers of a part
-   * @throws CliFailure naming the option and the way out
+   * @throws HooklineException naming the option and the way out
    */
   PanelFilter load(AnalystClient analyst, String period, Set<String> parameters) {
     checkUse("--repo", repo, parameters.contains("repo_id"));
@@ -68,13 +68,13 @@ final class FilterOptions {
           names,
           Instant.now());
     } catch (ParameterException e) {
-      throw CliFailure.undecided("--" + e.getMessage(), e);
+      throw HooklineException.error("--" + e.getMessage(), e);
     }
   }
 
   private static void checkUse(String option, String value, boolean isUsed) {
     if (!value.isEmpty() && !isUsed) {
-      throw CliFailure.undecided(
+      throw HooklineException.error(
           option + ": these numbers are only about the whole organisation; leave it out");
     }
   }

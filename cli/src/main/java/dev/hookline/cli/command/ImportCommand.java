@@ -1,25 +1,27 @@
 package dev.hookline.cli.command;
 
-import static dev.hookline.cli.importer.Payloads.object;
+import static dev.hookline.importer.Payloads.object;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hookline.cli.CliContext;
-import dev.hookline.cli.CliFailure;
+import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
-import dev.hookline.cli.Waiting;
-import dev.hookline.cli.api.ApiConfig;
-import dev.hookline.cli.api.GitHubApi;
-import dev.hookline.cli.api.JiraApi;
-import dev.hookline.cli.audit.CatchUp;
-import dev.hookline.cli.delivery.WebhookClient;
-import dev.hookline.cli.deployment.Target;
-import dev.hookline.cli.importer.GatewaySender;
-import dev.hookline.cli.importer.ImportPlan;
-import dev.hookline.cli.importer.Importer;
-import dev.hookline.cli.importer.github.GitHubImport;
-import dev.hookline.cli.importer.jira.JiraImport;
+import dev.hookline.cli.installation.CatchUp;
+import dev.hookline.cli.installation.Installation;
+import dev.hookline.clients.ExitCode;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.Sleeper;
+import dev.hookline.clients.gateway.WebhookClient;
+import dev.hookline.config.Secret;
 import dev.hookline.contract.ContentHash;
-import dev.hookline.contract.settings.Secret;
+import dev.hookline.importer.GatewaySender;
+import dev.hookline.importer.ImportPlan;
+import dev.hookline.importer.Importer;
+import dev.hookline.importer.api.ApiConfig;
+import dev.hookline.importer.api.GitHubApi;
+import dev.hookline.importer.api.JiraApi;
+import dev.hookline.importer.github.GitHubImport;
+import dev.hookline.importer.jira.JiraImport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.LocalDate;
@@ -46,7 +48,7 @@ import picocli.CommandLine.Parameters;
 public final class ImportCommand implements Callable<Integer> {
   private final CliContext context;
 
-  @Mixin private TargetOption target;
+  @Mixin private InstallationOption target;
   @Mixin private ApiOptions options;
 
   @Parameters(paramLabel = "SOURCE", description = "github or jira.")
@@ -78,7 +80,7 @@ public final class ImportCommand implements Callable<Integer> {
     Terminal terminal = context.terminal(json);
     ApiConfig config = options.load(context);
     String org = options.org(config);
-    Target deployment = target.load(context);
+    Installation deployment = target.load(context);
     ImportPlan plan = plan(config, org, terminal);
     Secret secret = new Secret(deployment.webhookSecret(org, source, context.environment()));
     CatchUp.await(deployment, terminal);
@@ -89,9 +91,13 @@ public final class ImportCommand implements Callable<Integer> {
         context.home().resolve("imports").resolve(ContentHash.of(identity.getBytes(UTF_8)));
     GatewaySender gateway =
         new GatewaySender(
-            new WebhookClient(deployment.gateway()), secret, Waiting.REAL, terminal::note);
-    Importer.Result result =
-        new Importer(org, deployment.analyst(), gateway, journal, terminal).run(plan);
+            new WebhookClient(deployment.gateway()), secret, Sleeper.SYSTEM, terminal::note);
+    Importer.Result result;
+    try (Progress progress = terminal.progress("import")) {
+      result =
+          new Importer(org, deployment.analyst(), gateway, journal, terminal::note, progress::at)
+              .run(plan);
+    }
     terminal.say(
         "sent %s events, %s were there already; those since %s are left to webhooks"
             .formatted(result.sent(), result.present(), result.until()));
@@ -109,19 +115,20 @@ public final class ImportCommand implements Callable<Integer> {
             result.until(),
             "skipped",
             result.skipped()));
-    return result.skipped().isEmpty() ? CliFailure.GOOD : CliFailure.WRONG;
+    return result.skipped().isEmpty() ? ExitCode.OK : ExitCode.CHECK_FAILED;
   }
 
   private ImportPlan plan(ApiConfig config, String org, Terminal terminal) {
     return switch (source) {
       case "github" ->
           GitHubImport.plan(
-              new GitHubApi(config.github(), org, Waiting.REAL, terminal::note),
+              new GitHubApi(config.github(), org, Sleeper.SYSTEM, terminal::note),
               names,
               since.atStartOfDay(ZoneOffset.UTC).toInstant());
       case "jira" ->
-          JiraImport.plan(new JiraApi(config.jira(), Waiting.REAL, terminal::note), names, since);
-      default -> throw CliFailure.undecided("SOURCE must be github or jira; got '" + source + "'");
+          JiraImport.plan(new JiraApi(config.jira(), Sleeper.SYSTEM, terminal::note), names, since);
+      default ->
+          throw HooklineException.error("SOURCE must be github or jira; got '" + source + "'");
     };
   }
 }

@@ -4,13 +4,14 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.CliContext;
-import dev.hookline.cli.CliFailure;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
-import dev.hookline.cli.deployment.HealthChecks;
-import dev.hookline.cli.deployment.HealthChecks.Server;
-import dev.hookline.cli.deployment.Migrations;
-import dev.hookline.cli.deployment.Target;
+import dev.hookline.cli.installation.HealthChecks;
+import dev.hookline.cli.installation.HealthChecks.Server;
+import dev.hookline.cli.installation.Installation;
+import dev.hookline.cli.installation.Migrations;
+import dev.hookline.clients.ExitCode;
+import dev.hookline.clients.HooklineException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -27,7 +28,7 @@ public final class MigrateCommand implements Callable<Integer> {
 
   private final CliContext context;
 
-  @Mixin private TargetOption target;
+  @Mixin private InstallationOption target;
 
   @Option(names = "--json", description = "Print one JSON object: done[].")
   private boolean json;
@@ -45,10 +46,10 @@ public final class MigrateCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     if (wait < 0) {
-      throw CliFailure.undecided("--wait must be 0 or more; got " + wait);
+      throw HooklineException.error("--wait must be 0 or more; got " + wait);
     }
     Terminal terminal = context.terminal(json);
-    Target deployment = target.load(context);
+    Installation deployment = target.load(context);
     List<String> done;
     try (Progress progress = terminal.progress("migrating")) {
       if (wait > 0) {
@@ -67,6 +68,6 @@ public final class MigrateCommand implements Callable<Integer> {
     ArrayNode lines = result.putArray("done");
     done.forEach(lines::add);
     terminal.result(result);
-    return CliFailure.GOOD;
+    return ExitCode.OK;
   }
 }

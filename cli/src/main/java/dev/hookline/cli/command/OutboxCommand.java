@@ -4,12 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.CliContext;
-import dev.hookline.cli.CliFailure;
 import dev.hookline.cli.Terminal;
-import dev.hookline.outbox.table.MessageState;
-import dev.hookline.outbox.table.OutboxAdmin;
-import dev.hookline.outbox.table.OutboxAdmin.Selection;
-import dev.hookline.outbox.table.OutboxDatabase;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.outbox.MessageState;
+import dev.hookline.outbox.OutboxAdmin;
+import dev.hookline.outbox.OutboxAdmin.Selection;
+import dev.hookline.outbox.OutboxDatabase;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Function;
@@ -30,7 +30,7 @@ public final class OutboxCommand {
 
   /** Which messages a command works on. */
   static final class Options {
-    @Mixin private TargetOption target;
+    @Mixin private InstallationOption target;
 
     @Parameters(arity = "0..1", paramLabel = "ID", description = "One message.")
     private String id;
@@ -51,7 +51,7 @@ public final class OutboxCommand {
 
     Selection selection() {
       if (id != null && !id.matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}")) {
-        throw CliFailure.undecided(
+        throw HooklineException.error(
             "ID must be a whole id, as 'hookline outbox list' prints it; got '" + id + "'");
       }
       return new Selection(id == null ? null : UUID.fromString(id), org, to, state);
@@ -72,7 +72,7 @@ public final class OutboxCommand {
               description = "How many; 50 unless given.")
           int limit) {
     if (limit < 1 || limit > MOST_LISTED) {
-      throw CliFailure.undecided("--limit must be 1 to " + MOST_LISTED + "; got " + limit);
+      throw HooklineException.error("--limit must be 1 to " + MOST_LISTED + "; got " + limit);
     }
     Terminal terminal = context.terminal(options.json);
     List<ObjectNode> messages = ask(options, outbox -> outbox.list(options.selection(), limit));
@@ -106,7 +106,9 @@ public final class OutboxCommand {
                                 "body",
                                 masked(outbox.body(UUID.fromString(found.path("id").asText())))))
                     .orElseThrow(
-                        () -> CliFailure.wrong("no such message; see 'hookline outbox list'")));
+                        () ->
+                            HooklineException.checkFailed(
+                                "no such message; see 'hookline outbox list'")));
     message.forEachEntry(
         (name, value) -> {
           if (value.isValueNode() && !value.isNull()) {
@@ -147,11 +149,11 @@ public final class OutboxCommand {
   private void change(
       Options options, String done, String exception, Function<OutboxAdmin, Integer> change) {
     if (options.selection().equals(Selection.ALL)) {
-      throw CliFailure.undecided("name the messages by an ID, or by --state, --to or --org");
+      throw HooklineException.error("name the messages by an ID, or by --state, --to or --org");
     }
     int count = ask(options, change);
     if (count == 0) {
-      throw CliFailure.wrong(
+      throw HooklineException.checkFailed(
           "nothing matches: only failed, held and pending messages can be " + done + exception);
     }
     Terminal terminal = context.terminal(options.json);

@@ -1,10 +1,10 @@
 package dev.hookline.cli.command;
 
 import dev.hookline.cli.CliContext;
-import dev.hookline.cli.CliFailure;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.TextTable;
+import dev.hookline.clients.ExitCode;
 import dev.hookline.console.panel.KnownNames;
 import dev.hookline.console.panel.PanelFilter;
 import dev.hookline.console.panel.PanelReader;
@@ -29,7 +29,7 @@ public final class PanelCommand implements Callable<Integer> {
 
   private final CliContext context;
 
-  @Mixin private TargetOption target;
+  @Mixin private InstallationOption target;
   @Mixin private FilterOptions filter;
 
   @Parameters(paramLabel = "NAME", arity = "0..1", description = "The panel, such as dora.")
@@ -47,7 +47,7 @@ public final class PanelCommand implements Callable<Integer> {
     Terminal terminal = context.terminal(false);
     if (name == null) {
       list(terminal);
-      return CliFailure.GOOD;
+      return ExitCode.OK;
     }
     Panel panel = Panels.all().get(KnownNames.check("panel", name, Panels.all().keySet()));
     try (AnalystClient analyst = target.load(context).panelClient();
@@ -63,7 +63,7 @@ public final class PanelCommand implements Callable<Integer> {
     panel
         .explains()
         .ifPresent(metric -> terminal.say("\nWhat is behind it: hookline explain " + metric));
-    return CliFailure.GOOD;
+    return ExitCode.OK;
   }
 
   private static void list(Terminal terminal) {

@@ -1,10 +1,10 @@
 package dev.hookline.cli.command;
 
 import dev.hookline.cli.CliContext;
-import dev.hookline.cli.CliFailure;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
-import dev.hookline.cli.deployment.Target;
+import dev.hookline.cli.installation.Installation;
+import dev.hookline.clients.ExitCode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.concurrent.Callable;
@@ -23,7 +23,7 @@ public final class QueryCommand implements Callable<Integer> {
 
   private final CliContext context;
 
-  @Mixin private TargetOption target;
+  @Mixin private InstallationOption target;
 
   @Parameters(paramLabel = "SQL", description = "The statement.")
   private String sql;
@@ -44,10 +44,10 @@ public final class QueryCommand implements Callable<Integer> {
       answer.transferTo(context.out());
       context.out().flush();
     }
-    return CliFailure.GOOD;
+    return ExitCode.OK;
   }
 
-  private InputStream run(Terminal terminal, Target deployment) {
+  private InputStream run(Terminal terminal, Installation deployment) {
     try (Progress progress = terminal.progress("querying")) {
       progress.at("ClickHouse");
       return deployment.analyst().run(sql, format);

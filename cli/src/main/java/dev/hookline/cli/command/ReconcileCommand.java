@@ -1,16 +1,17 @@
 package dev.hookline.cli.command;
 
 import dev.hookline.cli.CliContext;
-import dev.hookline.cli.CliFailure;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
-import dev.hookline.cli.Waiting;
-import dev.hookline.cli.api.ApiConfig;
-import dev.hookline.cli.api.ApiException;
-import dev.hookline.cli.api.GitHubApi;
-import dev.hookline.cli.reconcile.HookCompleteness;
-import dev.hookline.cli.reconcile.Reconciler;
-import dev.hookline.cli.stack.ClickHouseHttp;
+import dev.hookline.clients.ExitCode;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.Sleeper;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.importer.api.ApiConfig;
+import dev.hookline.importer.api.ApiException;
+import dev.hookline.importer.api.GitHubApi;
+import dev.hookline.importer.reconcile.HookCompleteness;
+import dev.hookline.importer.reconcile.Reconciler;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -35,9 +36,9 @@ public final class ReconcileCommand implements Callable<Integer> {
   private static final int MAX_MINUTES = 24 * 60;
 
   private final CliContext context;
-  private final Waiting waiting;
+  private final Sleeper sleeper;
 
-  @Mixin private TargetOption target;
+  @Mixin private InstallationOption target;
   @Mixin private ApiOptions options;
 
   @Parameters(paramLabel = "SOURCE", description = "github.")
@@ -58,28 +59,28 @@ public final class ReconcileCommand implements Callable<Integer> {
   private Integer minutes;
 
   ReconcileCommand(CliContext context) {
-    this(context, Waiting.REAL);
+    this(context, Sleeper.SYSTEM);
   }
 
-  ReconcileCommand(CliContext context, Waiting waiting) {
+  ReconcileCommand(CliContext context, Sleeper sleeper) {
     this.context = context;
-    this.waiting = waiting;
+    this.sleeper = sleeper;
   }
 
   @Override
   public Integer call() throws InterruptedException {
     if (!source.equals("github")) {
-      throw CliFailure.undecided("SOURCE must be github; got '" + source + "'");
+      throw HooklineException.error("SOURCE must be github; got '" + source + "'");
     }
     if (minutes != null && (minutes < 1 || minutes > MAX_MINUTES)) {
-      throw CliFailure.undecided(
+      throw HooklineException.error(
           "--every must be 1 to " + MAX_MINUTES + " minutes; got " + minutes);
     }
     Terminal terminal = context.terminal(false);
     ApiConfig config = options.load(context);
     String org = options.org(config);
-    GitHubApi api = new GitHubApi(config.github(), org, waiting, terminal::note);
-    ClickHouseHttp writer = target.load(context).requireWriter();
+    GitHubApi api = new GitHubApi(config.github(), org, sleeper, terminal::note);
+    ClickHouseClient writer = target.load(context).requireWriter();
     if (minutes == null) {
       return once(api, org, writer, terminal);
     }
@@ -87,18 +88,18 @@ public final class ReconcileCommand implements Callable<Integer> {
       terminal.note("run of " + Instant.now().truncatedTo(ChronoUnit.SECONDS));
       try {
         once(api, org, writer, terminal);
-      } catch (ApiException | CliFailure e) {
+      } catch (ApiException | HooklineException e) {
         terminal.note(e.getMessage() + "; next run in " + minutes + " min");
       }
-      waiting.pause(Duration.ofMinutes(minutes));
+      sleeper.sleep(Duration.ofMinutes(minutes));
     }
   }
 
-  private int once(GitHubApi api, String org, ClickHouseHttp writer, Terminal terminal) {
+  private int once(GitHubApi api, String org, ClickHouseClient writer, Terminal terminal) {
     Reconciler.Result result;
     try (Progress progress = terminal.progress("reconcile")) {
       progress.at("asking GitHub");
-      result = new Reconciler(api, org, writer, waiting).run(repositories);
+      result = new Reconciler(api, org, writer, sleeper).run(repositories);
     }
     terminal.say(
         "compared %s deliveries, asked for %s redeliveries"
@@ -107,6 +108,6 @@ public final class ReconcileCommand implements Callable<Integer> {
         .filter(hook -> hook.org().equals(org))
         .forEach(hook -> terminal.say(hook.text()));
     result.problems().forEach(terminal::note);
-    return result.problems().isEmpty() ? CliFailure.GOOD : CliFailure.WRONG;
+    return result.problems().isEmpty() ? ExitCode.OK : ExitCode.CHECK_FAILED;
   }
 }

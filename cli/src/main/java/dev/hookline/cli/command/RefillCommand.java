@@ -4,13 +4,13 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.CliContext;
-import dev.hookline.cli.CliFailure;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
-import dev.hookline.cli.deployment.ObjectTables;
-import dev.hookline.cli.deployment.Target;
-import dev.hookline.cli.stack.ClickHouseHttp;
+import dev.hookline.cli.installation.Installation;
+import dev.hookline.clients.ExitCode;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.schema.ObjectQueries;
+import dev.hookline.schema.ObjectTables;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -32,7 +32,7 @@ public final class RefillCommand implements Callable<Integer> {
 
   private final CliContext context;
 
-  @Mixin private TargetOption target;
+  @Mixin private InstallationOption target;
 
   @Parameters(paramLabel = "TABLE", description = "The tables to fill; all unless given.")
   private List<String> tables = List.of();
@@ -47,8 +47,8 @@ public final class RefillCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     Terminal terminal = context.terminal(json);
-    Target deployment = target.load(context);
-    ClickHouseHttp writer = deployment.requireWriter();
+    Installation deployment = target.load(context);
+    ClickHouseClient writer = deployment.requireWriter();
     List<String> filled;
     try (Progress progress = terminal.progress("filling")) {
       ObjectQueries queries = new ObjectQueries(deployment.clickhouse().database());
@@ -62,6 +62,6 @@ public final class RefillCommand implements Callable<Integer> {
     ArrayNode names = result.putArray("filled");
     filled.forEach(names::add);
     terminal.result(result);
-    return CliFailure.GOOD;
+    return ExitCode.OK;
   }
 }

@@ -1,9 +1,9 @@
 package dev.hookline.cli.command;
 
-import dev.hookline.cli.CliFailure;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.rejects.RejectFilter;
 import dev.hookline.cli.rejects.RejectTable;
+import dev.hookline.clients.HooklineException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +39,7 @@ final class RejectOptions {
   /** The filter for a change, which must not affect all rejects by accident. */
   RejectFilter explicitFilter() {
     if (ids.isEmpty() && !all && reason == null && org == null) {
-      throw CliFailure.undecided("select the rejects: give IDs, --reason, --org or --all");
+      throw HooklineException.error("select the rejects: give IDs, --reason, --org or --all");
     }
     return filter();
   }

@@ -6,14 +6,14 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.CliContext;
-import dev.hookline.cli.CliFailure;
 import dev.hookline.cli.Terminal;
-import dev.hookline.cli.deployment.Target;
+import dev.hookline.cli.installation.Installation;
 import dev.hookline.cli.rejects.RejectFilter;
 import dev.hookline.cli.rejects.RejectRow;
 import dev.hookline.cli.rejects.RejectTable;
 import dev.hookline.cli.rejects.RejectedRecords;
 import dev.hookline.cli.rejects.Replay;
+import dev.hookline.clients.ExitCode;
 import dev.hookline.contract.RejectReason;
 import dev.hookline.contract.WireRecord;
 import java.time.Instant;
@@ -38,7 +38,7 @@ public final class RejectsCommand {
   private final CliContext context;
 
   static final class Options {
-    @Mixin private TargetOption target;
+    @Mixin private InstallationOption target;
 
     @Option(names = "--json", description = "Print one JSON object.")
     private boolean json;
@@ -81,7 +81,7 @@ public final class RejectsCommand {
           String id) {
     Terminal terminal = context.terminal(options.json);
     RejectFilter filter = RejectFilter.of(id);
-    Target deployment = options.target.load(context);
+    Installation deployment = options.target.load(context);
     RejectTable table = RejectTable.forReading(deployment);
     RejectRow reject = table.find(filter).get(0);
     ObjectNode result = reject.toJson();
@@ -103,7 +103,7 @@ public final class RejectsCommand {
     terminal.result(result.put("payload", body.orElse(null)));
   }
 
-  private static Optional<String> fromKafka(Target deployment, RejectRow reject) {
+  private static Optional<String> fromKafka(Installation deployment, RejectRow reject) {
     try (RejectedRecords records = new RejectedRecords(deployment.kafka())) {
       return records.find(reject).map(WireRecord::value).map(body -> new String(body, UTF_8));
     }
@@ -116,7 +116,7 @@ public final class RejectsCommand {
   int replay(@Mixin Options options, @Mixin RejectOptions selection) throws InterruptedException {
     Terminal terminal = context.terminal(options.json);
     RejectFilter filter = selection.explicitFilter();
-    Target deployment = options.target.load(context);
+    Installation deployment = options.target.load(context);
     RejectTable table = RejectTable.forWriting(deployment);
     selection.noteLimit(table, terminal);
     ObjectNode result = JsonNodeFactory.instance.objectNode();
@@ -132,7 +132,7 @@ public final class RejectsCommand {
     }
     terminal.say(replayed.size() + " replayed, " + refused.size() + " refused");
     terminal.result(result);
-    return refused.isEmpty() ? CliFailure.GOOD : CliFailure.WRONG;
+    return refused.isEmpty() ? ExitCode.OK : ExitCode.CHECK_FAILED;
   }
 
   @Command(

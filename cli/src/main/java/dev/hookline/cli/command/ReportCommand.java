@@ -1,7 +1,8 @@
 package dev.hookline.cli.command;
 
 import dev.hookline.cli.CliContext;
-import dev.hookline.cli.CliFailure;
+import dev.hookline.clients.ExitCode;
+import dev.hookline.clients.HooklineException;
 import dev.hookline.console.HtmlReport;
 import dev.hookline.console.panel.PanelFilter;
 import dev.hookline.console.panel.PanelReader;
@@ -25,7 +26,7 @@ import picocli.CommandLine.Option;
 public final class ReportCommand implements Callable<Integer> {
   private final CliContext context;
 
-  @Mixin private TargetOption target;
+  @Mixin private InstallationOption target;
   @Mixin private FilterOptions filter;
 
   @Option(names = "--period", defaultValue = "week", description = FilterOptions.PERIOD_HELP)
@@ -48,9 +49,9 @@ public final class ReportCommand implements Callable<Integer> {
       PanelFilter asked = filter.load(analyst, period, Set.of("repo_id", "team"));
       Files.writeString(out, HtmlReport.of(new PanelReader(analyst, People.HIDDEN), asked));
       context.terminal(false).note("wrote " + out + ": " + asked);
-      return CliFailure.GOOD;
+      return ExitCode.OK;
     } catch (IOException e) {
-      throw CliFailure.undecided(
+      throw HooklineException.error(
           "--out: cannot write " + out + "; name a file in a folder that exists and is writable",
           e);
     }

@@ -4,16 +4,15 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.CliContext;
-import dev.hookline.cli.CliFailure;
+import dev.hookline.cli.LocalInstallation;
+import dev.hookline.cli.LocalInstallation.LocalProcess;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
-import dev.hookline.cli.deployment.Target;
-import dev.hookline.cli.deployment.TargetStatus;
-import dev.hookline.cli.deployment.WebhookLog;
-import dev.hookline.cli.reconcile.HookCompleteness;
-import dev.hookline.cli.stack.Home;
-import dev.hookline.cli.stack.StackState;
-import dev.hookline.cli.stack.StackState.StackProcess;
+import dev.hookline.cli.installation.Installation;
+import dev.hookline.cli.installation.TargetStatus;
+import dev.hookline.clients.ExitCode;
+import dev.hookline.clients.kafka.WebhookLog;
+import dev.hookline.importer.reconcile.HookCompleteness;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -33,7 +32,7 @@ public final class StatusCommand implements Callable<Integer> {
 
   private final CliContext context;
 
-  @Mixin private TargetOption target;
+  @Mixin private InstallationOption target;
 
   @Option(names = "--json", description = "Print one JSON object.")
   private boolean json;
@@ -45,33 +44,30 @@ public final class StatusCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     Terminal terminal = context.terminal(json);
-    Home home = new Home(context.home());
-    Optional<StackState> local =
-        target.given(context).isPresent()
-            ? Optional.empty()
-            : home.state().filter(StackState::supervised);
+    Optional<LocalInstallation> local =
+        target.given(context).isPresent() ? Optional.empty() : LocalInstallation.find(context);
     if (target.given(context).isEmpty() && local.isEmpty()) {
-      terminal.say("no stack is up in " + home.folder() + ": './hookline up --detach' starts one");
+      terminal.say("no stack is up in " + context.home() + ": './hookline up --detach' starts one");
       terminal.result(JsonNodeFactory.instance.objectNode().put("up", false));
-      return CliFailure.WRONG;
+      return ExitCode.CHECK_FAILED;
     }
-    Target deployment = target.load(context);
+    Installation deployment = target.load(context);
     TargetStatus status;
     try (Progress progress = terminal.progress("asking")) {
       progress.at("the gateway, Kafka, Flink and ClickHouse");
       status = TargetStatus.read(deployment);
     }
-    List<StackProcess> processes = local.map(StackState::processes).orElse(List.of());
+    List<LocalProcess> processes = local.map(LocalInstallation::processes).orElse(List.of());
     local
-        .filter(stack -> stack.phase() != StackState.Phase.READY)
-        .ifPresent(stack -> terminal.note("the stack is " + stack.phase().label()));
+        .filter(stack -> !stack.phase().equals("ready"))
+        .ifPresent(stack -> terminal.note("the stack is " + stack.phase()));
     print(terminal, deployment, status, processes);
     terminal.result(json(deployment, status, processes));
-    return status.good() ? CliFailure.GOOD : CliFailure.WRONG;
+    return status.good() ? ExitCode.OK : ExitCode.CHECK_FAILED;
   }
 
   private static void print(
-      Terminal terminal, Target target, TargetStatus status, List<StackProcess> processes) {
+      Terminal terminal, Installation target, TargetStatus status, List<LocalProcess> processes) {
     status
         .servers()
         .forEach(
@@ -118,7 +114,8 @@ public final class StatusCommand implements Callable<Integer> {
     return duration.toMillis() / 1000.0;
   }
 
-  private static ObjectNode json(Target target, TargetStatus status, List<StackProcess> processes) {
+  private static ObjectNode json(
+      Installation target, TargetStatus status, List<LocalProcess> processes) {
     ObjectNode result = JsonNodeFactory.instance.objectNode().put("up", true);
     ArrayNode parts = result.putArray("parts");
     status

@@ -1,6 +1,6 @@
 package dev.hookline.cli.rejects;
 
-import dev.hookline.cli.CliFailure;
+import dev.hookline.clients.HooklineException;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.contract.RejectReason;
 import dev.hookline.contract.Topics;
@@ -31,7 +31,7 @@ public record RejectFilter(
   /**
    * Checks the values, which also makes them safe in SQL.
    *
-   * @throws CliFailure naming the option
+   * @throws HooklineException naming the option
    */
   public RejectFilter {
     for (String id : ids) {
@@ -56,7 +56,7 @@ public record RejectFilter(
 
   private static void require(boolean holds, String rule, Object value) {
     if (!holds) {
-      throw CliFailure.undecided(rule + "; got '" + value + "'");
+      throw HooklineException.error(rule + "; got '" + value + "'");
     }
   }
 

@@ -2,9 +2,9 @@ package dev.hookline.cli.rejects;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.hookline.cli.CliFailure;
-import dev.hookline.cli.deployment.Target;
-import dev.hookline.cli.stack.ClickHouseHttp;
+import dev.hookline.cli.installation.Installation;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.contract.Topics;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,7 +14,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Reads rejects and stores the decisions about them. Every method can throw {@link CliFailure}. */
+/**
+ * Reads rejects and stores the decisions about them. Every method can throw {@link
+ * HooklineException}.
+ */
 public final class RejectTable {
 
   /** The state of a reject whose event is in the log again, or has a row. */
@@ -26,19 +29,19 @@ public final class RejectTable {
   /** Within a partition this is the order of the log, which decides what copy counts. */
   private static final String FIRST = " ORDER BY kafka_offset, kafka_partition, reason LIMIT ";
 
-  private final ClickHouseHttp tables;
+  private final ClickHouseClient tables;
 
-  private RejectTable(ClickHouseHttp tables) {
+  private RejectTable(ClickHouseClient tables) {
     this.tables = tables;
   }
 
   /** Opens it as the analyst. */
-  public static RejectTable forReading(Target target) {
+  public static RejectTable forReading(Installation target) {
     return new RejectTable(target.analyst());
   }
 
   /** Opens it as the writer, who can also {@link #mark}. */
-  public static RejectTable forWriting(Target target) {
+  public static RejectTable forWriting(Installation target) {
     return new RejectTable(target.requireWriter());
   }
 
@@ -51,7 +54,7 @@ public final class RejectTable {
     Set<String> found = rows.stream().map(RejectRow::id).collect(Collectors.toSet());
     for (String id : filter.ids()) {
       if (!found.contains(id)) {
-        throw CliFailure.undecided("no reject " + id + " matches: see 'hookline rejects list'");
+        throw HooklineException.error("no reject " + id + " matches: see 'hookline rejects list'");
       }
     }
     return rows;

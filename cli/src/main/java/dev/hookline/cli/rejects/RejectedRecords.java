@@ -2,11 +2,11 @@ package dev.hookline.cli.rejects;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.hookline.cli.deployment.Target;
-import dev.hookline.cli.deployment.WebhookLog;
+import dev.hookline.clients.kafka.KafkaConfig;
+import dev.hookline.clients.kafka.OffsetRanges;
+import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.contract.Headers;
 import dev.hookline.contract.WireRecord;
-import dev.hookline.schema.OffsetRanges;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,7 +19,7 @@ public final class RejectedRecords implements AutoCloseable {
   private final WebhookLog log;
 
   /** Opens a client. */
-  public RejectedRecords(Target.Kafka kafka) {
+  public RejectedRecords(KafkaConfig kafka) {
     log = new WebhookLog(kafka);
   }
 

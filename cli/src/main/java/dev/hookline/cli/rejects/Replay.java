@@ -1,7 +1,7 @@
 package dev.hookline.cli.rejects;
 
-import dev.hookline.cli.CliFailure;
-import dev.hookline.cli.deployment.Target;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.kafka.KafkaConfig;
 import dev.hookline.contract.RejectReason;
 import dev.hookline.contract.Topics;
 import dev.hookline.contract.WebhookRecord;
@@ -44,7 +44,7 @@ public final class Replay implements AutoCloseable {
   private final KafkaProducer<byte[], byte[]> producer;
 
   /** Opens the clients. The table must be open for writing. */
-  public Replay(Target.Kafka kafka, RejectTable table) {
+  public Replay(KafkaConfig kafka, RejectTable table) {
     this.table = table;
     Map<String, Object> settings = new HashMap<>(kafka.clientSettings());
     settings.put(ProducerConfig.ACKS_CONFIG, "all");
@@ -59,7 +59,7 @@ public final class Replay implements AutoCloseable {
   /**
    * Replays the selected rejects, and reports each at once.
    *
-   * @throws CliFailure if Kafka or ClickHouse fails; it is safe to run it again
+   * @throws HooklineException if Kafka or ClickHouse fails; it is safe to run it again
    */
   public void run(RejectFilter filter, Consumer<Result> each) throws InterruptedException {
     List<RejectRow> rejects = table.find(filter);
@@ -101,7 +101,7 @@ public final class Replay implements AutoCloseable {
       var sent = producer.send(KafkaEventPublisher.kafkaRecord(record)).get();
       return "sent %s as %d/%d".formatted(record.identity(), sent.partition(), sent.offset());
     } catch (ExecutionException | KafkaException e) {
-      throw CliFailure.undecided(
+      throw HooklineException.error(
           "Kafka did not confirm %s (%s): it is safe to run the command again"
               .formatted(reject.id(), e.getMessage()),
           e);

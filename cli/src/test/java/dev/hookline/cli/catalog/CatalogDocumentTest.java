@@ -3,7 +3,7 @@ package dev.hookline.cli.catalog;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.hookline.contract.settings.Settings;
+import dev.hookline.config.Settings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;

@@ -2,9 +2,9 @@ package dev.hookline.cli.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.cli.audit.AuditComparison.Findings;
-import dev.hookline.cli.audit.AuditReport;
-import dev.hookline.schema.OffsetRanges;
+import dev.hookline.audit.AuditComparison.Findings;
+import dev.hookline.audit.AuditReport;
+import dev.hookline.clients.kafka.OffsetRanges;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -3,12 +3,12 @@ package dev.hookline.cli.command;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.cli.CommandRun;
-import dev.hookline.cli.stack.ClickHouseHttp;
-import dev.hookline.devstack.Part;
-import dev.hookline.devstack.clickhouse.EmbeddedClickHouse;
-import dev.hookline.devstack.junit.DevStackExtension;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import dev.hookline.testsupport.junit.ServersExtension;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,11 +22,12 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code panel}, {@code explain} and {@code catalog} on a real engine with a few events. */
 class NumbersCommandsIT {
 
-  @RegisterExtension static final DevStackExtension STACK = DevStackExtension.with(Part.CLICKHOUSE);
+  @RegisterExtension
+  static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
   private static final String DATABASE = "numbers_commands";
 
-  private static ClickHouseHttp writer;
+  private static ClickHouseClient writer;
 
   @TempDir private static Path home;
 
@@ -42,7 +43,8 @@ class NumbersCommandsIT {
                     server.analystPassword())
                 .withDatabase(DATABASE))
         .migrate();
-    writer = new ClickHouseHttp(url, EmbeddedClickHouse.WRITER, server.writerPassword(), DATABASE);
+    writer =
+        new ClickHouseClient(url, EmbeddedClickHouse.WRITER, server.writerPassword(), DATABASE);
     writer.text(
         """
         INSERT INTO normalized_events
@@ -54,7 +56,7 @@ class NumbersCommandsIT {
     writer.text("SYSTEM REFRESH VIEW v_event_counts", "TSV");
     writer.text("SYSTEM WAIT VIEW v_event_counts", "TSV");
     Files.writeString(
-        home.resolve("target.yaml"),
+        home.resolve("installation.yaml"),
         """
         kafka: {bootstrapServers: "127.0.0.1:1"}
         gateway: http://127.0.0.1:1
@@ -164,6 +166,8 @@ class NumbersCommandsIT {
 
   private static CommandRun run(String... arguments) {
     return CommandRun.of(
-        home, Map.of("HOOKLINE_TARGET", home.resolve("target.yaml").toString()), arguments);
+        home,
+        Map.of("HOOKLINE_INSTALLATION", home.resolve("installation.yaml").toString()),
+        arguments);
   }
 }

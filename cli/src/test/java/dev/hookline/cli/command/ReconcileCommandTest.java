@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hookline.cli.CliContext;
-import dev.hookline.cli.Waiting;
-import dev.hookline.cli.deployment.Targets;
-import dev.hookline.cli.standin.ApiStandIn;
+import dev.hookline.cli.installation.Installations;
+import dev.hookline.clients.Sleeper;
+import dev.hookline.importer.standin.ApiStandIn;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -39,7 +39,7 @@ class ReconcileCommandTest {
         new ReconcileCommand(
             new CliContext(environment, root, home, home, stream, stream), new TwoRuns());
     new CommandLine(command)
-        .parseArgs("github", "--org=acme", "--every=10", "--target=" + Targets.FILE);
+        .parseArgs("github", "--org=acme", "--every=10", "--installation=" + Installations.FILE);
     api.fault = request -> request.status(502) != null;
 
     assertThatThrownBy(command::call).isInstanceOf(InterruptedException.class);
@@ -51,7 +51,7 @@ class ReconcileCommandTest {
   }
 
   /** Ends GitHub's outage after the first run, and the command after the second. */
-  private final class TwoRuns implements Waiting {
+  private final class TwoRuns implements Sleeper {
     private int runs;
 
     @Override
@@ -60,14 +60,14 @@ class ReconcileCommandTest {
     }
 
     @Override
-    public void pause(Duration length) throws InterruptedException {
+    public void sleep(Duration length) throws InterruptedException {
       if (length.toMinutes() == 10) {
         api.fault = request -> false;
         if (++runs == 2) {
           throw new InterruptedException();
         }
       }
-      api.pause(length);
+      api.sleep(length);
     }
   }
 }

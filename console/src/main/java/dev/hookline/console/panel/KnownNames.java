@@ -1,7 +1,7 @@
 package dev.hookline.console.panel;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.hookline.contract.settings.NearestName;
+import dev.hookline.config.NearestName;
 import dev.hookline.schema.AnalystClient;
 import java.util.Collection;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.hookline.console.panel;
 
-import dev.hookline.contract.settings.Durations;
+import dev.hookline.config.Durations;
 import java.time.DateTimeException;
 import java.time.DayOfWeek;
 import java.time.Duration;

@@ -2,11 +2,11 @@ package dev.hookline.console.pipeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.devstack.CacheFolder;
-import dev.hookline.devstack.MissingPrerequisiteException;
-import dev.hookline.devstack.debian.DebianPackage;
-import dev.hookline.devstack.process.ChildProcess;
-import dev.hookline.devstack.process.Executables;
+import dev.hookline.standalone.servers.CacheDirectory;
+import dev.hookline.standalone.servers.MissingPrerequisiteException;
+import dev.hookline.standalone.servers.debian.DebianPackage;
+import dev.hookline.standalone.servers.process.ChildProcess;
+import dev.hookline.standalone.servers.process.Executables;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Runs Prometheus's own checks on ops/prometheus. */
+/** Runs Prometheus's own checks on deploy/prometheus. */
 class AlertRulesTest {
   @TempDir private Path folder;
 
@@ -38,7 +38,7 @@ class AlertRulesTest {
           .orElseGet(
               () ->
                   new DebianPackage("prometheus", "install promtool")
-                      .unpacked(CacheFolder.path(), System.err::println)
+                      .unpacked(CacheDirectory.path(), System.err::println)
                       .resolve("usr/bin/promtool"));
     } catch (MissingPrerequisiteException e) {
       System.err.println("Skipped: " + e.getMessage());

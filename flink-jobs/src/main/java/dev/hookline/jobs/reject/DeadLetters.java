@@ -2,9 +2,9 @@ package dev.hookline.jobs.reject;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.hookline.config.KafkaAccess;
 import dev.hookline.contract.Headers;
 import dev.hookline.contract.Topics;
-import dev.hookline.contract.settings.KafkaAccess;
 import dev.hookline.jobs.JobConfig;
 import java.io.IOException;
 import java.util.Properties;

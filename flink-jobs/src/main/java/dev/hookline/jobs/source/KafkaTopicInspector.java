@@ -2,7 +2,7 @@ package dev.hookline.jobs.source;
 
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
-import dev.hookline.contract.settings.KafkaAccess;
+import dev.hookline.config.KafkaAccess;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package dev.hookline.jobs.source;
 
-import dev.hookline.contract.settings.Durations;
+import dev.hookline.config.Durations;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

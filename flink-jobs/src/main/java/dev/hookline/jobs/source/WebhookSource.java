@@ -1,7 +1,7 @@
 package dev.hookline.jobs.source;
 
+import dev.hookline.config.KafkaAccess;
 import dev.hookline.contract.Topics;
-import dev.hookline.contract.settings.KafkaAccess;
 import dev.hookline.jobs.JobConfig;
 import java.io.IOException;
 import java.util.Map;

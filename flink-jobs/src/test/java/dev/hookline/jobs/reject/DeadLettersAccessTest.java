@@ -2,7 +2,7 @@ package dev.hookline.jobs.reject;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.contract.settings.KafkaAccess;
+import dev.hookline.config.KafkaAccess;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Properties;

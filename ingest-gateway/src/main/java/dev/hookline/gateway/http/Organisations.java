@@ -2,7 +2,7 @@ package dev.hookline.gateway.http;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.hookline.contract.settings.Secret;
+import dev.hookline.config.Secret;
 import dev.hookline.gateway.GatewayConfig.Organisation;
 import dev.hookline.gateway.WebhookSecret;
 import dev.hookline.provider.Delivery;

@@ -1,11 +1,11 @@
 package dev.hookline.gateway.publish;
 
 import dev.hookline.contract.WebhookRecord;
-import dev.hookline.outbox.table.Message;
-import dev.hookline.outbox.table.Outbox;
-import dev.hookline.outbox.table.OutboxConfig;
-import dev.hookline.outbox.table.OutboxDatabase;
-import dev.hookline.outbox.table.OutboxException;
+import dev.hookline.outbox.Message;
+import dev.hookline.outbox.Outbox;
+import dev.hookline.outbox.OutboxConfig;
+import dev.hookline.outbox.OutboxDatabase;
+import dev.hookline.outbox.OutboxException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

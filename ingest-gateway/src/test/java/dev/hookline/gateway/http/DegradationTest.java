@@ -3,8 +3,6 @@ package dev.hookline.gateway.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.hookline.devstack.Part;
-import dev.hookline.devstack.junit.DevStackExtension;
 import dev.hookline.gateway.Gateway;
 import dev.hookline.gateway.GatewayConfig;
 import dev.hookline.gateway.testing.Admin;
@@ -12,6 +10,8 @@ import dev.hookline.gateway.testing.Configs;
 import dev.hookline.gateway.testing.EventsTopic;
 import dev.hookline.gateway.testing.ProviderClient;
 import dev.hookline.gateway.testing.ProviderClient.Response;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.testsupport.junit.ServersExtension;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class DegradationTest {
 
   @RegisterExtension
-  static final DevStackExtension STACK = DevStackExtension.with(Part.KAFKA, Part.REDIS);
+  static final ServersExtension STACK = ServersExtension.with(ServerType.KAFKA, ServerType.REDIS);
 
   private static final String BODY = "{\"n\":1}";
   private static final Duration TIMEOUT = Duration.ofMinutes(3);

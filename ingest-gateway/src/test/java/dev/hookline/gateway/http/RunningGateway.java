@@ -4,13 +4,13 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.hookline.devstack.Part;
-import dev.hookline.devstack.junit.DevStackExtension;
 import dev.hookline.gateway.Gateway;
 import dev.hookline.gateway.testing.Configs;
 import dev.hookline.gateway.testing.EventsTopic;
 import dev.hookline.gateway.testing.ProviderClient;
 import dev.hookline.gateway.testing.ProviderClient.Response;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.testsupport.junit.ServersExtension;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** Starts a gateway that publishes to a real topic, and an HTTP client for it. */
 abstract class RunningGateway {
 
-  @RegisterExtension static final DevStackExtension STACK = DevStackExtension.with(Part.KAFKA);
+  @RegisterExtension static final ServersExtension STACK = ServersExtension.with(ServerType.KAFKA);
 
   private static final Instant NOW = Instant.parse("2026-03-01T10:00:00.123456Z");
   static final String BODY = "{\"action\":\"opened\",\"number\":1}";

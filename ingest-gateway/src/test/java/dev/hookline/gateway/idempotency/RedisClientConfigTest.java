@@ -2,7 +2,7 @@ package dev.hookline.gateway.idempotency;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.contract.settings.Secret;
+import dev.hookline.config.Secret;
 import dev.hookline.gateway.GatewayConfig;
 import java.net.URI;
 import java.time.Duration;

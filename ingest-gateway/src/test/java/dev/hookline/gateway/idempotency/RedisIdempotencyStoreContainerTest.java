@@ -1,14 +1,15 @@
 package dev.hookline.gateway.idempotency;
 
-import dev.hookline.devstack.Part;
-import dev.hookline.devstack.Server;
-import dev.hookline.devstack.container.ContainerExtension;
+import dev.hookline.standalone.servers.Server;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.testsupport.container.ContainerExtension;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The store on the official image. */
 class RedisIdempotencyStoreContainerTest extends RedisIdempotencyStoreContract {
 
-  @RegisterExtension static final ContainerExtension REDIS = ContainerExtension.of(Part.REDIS);
+  @RegisterExtension
+  static final ContainerExtension REDIS = ContainerExtension.of(ServerType.REDIS);
 
   @Override
   protected Server redis() {

@@ -6,10 +6,10 @@ import static org.awaitility.Awaitility.await;
 
 import dev.hookline.contract.ContentHash;
 import dev.hookline.contract.EventIdentity;
-import dev.hookline.devstack.Server;
 import dev.hookline.gateway.GatewayConfig;
 import dev.hookline.gateway.idempotency.ClaimOutcome.Acquired;
 import dev.hookline.gateway.idempotency.ClaimOutcome.Unavailable;
+import dev.hookline.standalone.servers.Server;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;

@@ -3,13 +3,13 @@ package dev.hookline.gateway.idempotency;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.hookline.contract.settings.Settings;
-import dev.hookline.devstack.Part;
-import dev.hookline.devstack.Server;
-import dev.hookline.devstack.junit.DevStackExtension;
+import dev.hookline.config.Settings;
 import dev.hookline.gateway.GatewayConfig;
 import dev.hookline.gateway.idempotency.ClaimOutcome.Acquired;
 import dev.hookline.gateway.idempotency.ClaimOutcome.Unavailable;
+import dev.hookline.standalone.servers.Server;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.testsupport.junit.ServersExtension;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -17,7 +17,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 class RedisIdempotencyStoreTest extends RedisIdempotencyStoreContract {
 
-  @RegisterExtension static final DevStackExtension STACK = DevStackExtension.with(Part.REDIS);
+  @RegisterExtension static final ServersExtension STACK = ServersExtension.with(ServerType.REDIS);
 
   @Override
   protected Server redis() {

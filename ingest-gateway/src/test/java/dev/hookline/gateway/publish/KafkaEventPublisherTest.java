@@ -1,13 +1,13 @@
 package dev.hookline.gateway.publish;
 
-import dev.hookline.devstack.Part;
-import dev.hookline.devstack.Server;
-import dev.hookline.devstack.junit.DevStackExtension;
+import dev.hookline.standalone.servers.Server;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.testsupport.junit.ServersExtension;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 class KafkaEventPublisherTest extends KafkaEventPublisherContract {
 
-  @RegisterExtension static final DevStackExtension STACK = DevStackExtension.with(Part.KAFKA);
+  @RegisterExtension static final ServersExtension STACK = ServersExtension.with(ServerType.KAFKA);
 
   @Override
   protected Server kafka() {

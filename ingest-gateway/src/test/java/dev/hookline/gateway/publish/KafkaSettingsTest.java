@@ -2,7 +2,7 @@ package dev.hookline.gateway.publish;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.contract.settings.Settings;
+import dev.hookline.config.Settings;
 import dev.hookline.gateway.GatewayConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.hookline.contract.Topics;
-import dev.hookline.devstack.Part;
-import dev.hookline.devstack.junit.DevStackExtension;
 import dev.hookline.gateway.Gateway;
 import dev.hookline.gateway.GatewayConfig;
 import dev.hookline.gateway.StartException;
@@ -13,8 +11,10 @@ import dev.hookline.gateway.testing.Admin;
 import dev.hookline.gateway.testing.Configs;
 import dev.hookline.gateway.testing.EventsTopic;
 import dev.hookline.gateway.testing.ProviderClient;
-import dev.hookline.outbox.table.OutboxConfig;
-import dev.hookline.outbox.table.OutboxDatabase;
+import dev.hookline.outbox.OutboxConfig;
+import dev.hookline.outbox.OutboxDatabase;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.testsupport.junit.ServersExtension;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -23,7 +23,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 class OutboxFallbackPublisherTest {
   @RegisterExtension
-  static final DevStackExtension STACK = DevStackExtension.with(Part.KAFKA, Part.POSTGRES);
+  static final ServersExtension STACK =
+      ServersExtension.with(ServerType.KAFKA, ServerType.POSTGRES);
 
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
 

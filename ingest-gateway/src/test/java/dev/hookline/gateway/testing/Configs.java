@@ -1,15 +1,15 @@
 package dev.hookline.gateway.testing;
 
-import dev.hookline.contract.settings.Secret;
-import dev.hookline.contract.settings.Settings;
-import dev.hookline.contract.settings.Size;
+import dev.hookline.config.Secret;
+import dev.hookline.config.Settings;
+import dev.hookline.config.Size;
 import dev.hookline.gateway.GatewayConfig;
 import dev.hookline.gateway.GatewayConfig.Kafka;
 import dev.hookline.gateway.GatewayConfig.Limits;
 import dev.hookline.gateway.GatewayConfig.Organisation;
 import dev.hookline.gateway.GatewayConfig.Redis;
 import dev.hookline.gateway.WebhookSecret;
-import dev.hookline.outbox.table.OutboxConfig;
+import dev.hookline.outbox.OutboxConfig;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.hookline.gateway.testing;
 
-import dev.hookline.devstack.process.ChildProcess;
 import dev.hookline.gateway.GatewayMain;
+import dev.hookline.standalone.servers.process.ChildProcess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

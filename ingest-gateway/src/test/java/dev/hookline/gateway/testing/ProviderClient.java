@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.hookline.contract.settings.Secret;
+import dev.hookline.config.Secret;
 import dev.hookline.provider.HubSignature;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;

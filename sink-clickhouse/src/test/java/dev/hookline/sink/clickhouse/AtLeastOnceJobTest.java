@@ -3,7 +3,7 @@ package dev.hookline.sink.clickhouse;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.hookline.devstack.clickhouse.EmbeddedClickHouse;
+import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import java.time.Duration;
 import org.apache.flink.api.common.JobStatus;
 import org.junit.jupiter.api.Test;

@@ -2,9 +2,9 @@ package dev.hookline.sink.clickhouse;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.devstack.Part;
-import dev.hookline.devstack.junit.DevStackExtension;
 import dev.hookline.sink.clickhouse.SinkHarness.Checkpoint;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.testsupport.junit.ServersExtension;
 import java.nio.file.Path;
 import org.apache.flink.runtime.checkpoint.OperatorSubtaskState;
 import org.apache.flink.streaming.util.OperatorSnapshotUtil;
@@ -19,7 +19,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * new format gets a new file.
  */
 class CommitterStateTest {
-  @RegisterExtension static final DevStackExtension STACK = DevStackExtension.with(Part.CLICKHOUSE);
+  @RegisterExtension
+  static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
   private static final String GOLDEN = "/golden/committer-state-v1.bin";
   private static final int ROWS = 250;

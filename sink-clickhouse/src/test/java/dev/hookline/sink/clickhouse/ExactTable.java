@@ -2,7 +2,7 @@ package dev.hookline.sink.clickhouse;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.devstack.clickhouse.EmbeddedClickHouse;
+import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;

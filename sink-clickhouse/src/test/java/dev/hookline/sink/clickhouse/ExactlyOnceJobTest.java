@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.hookline.devstack.proxy.RequestHold;
+import dev.hookline.testsupport.proxy.RequestHold;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

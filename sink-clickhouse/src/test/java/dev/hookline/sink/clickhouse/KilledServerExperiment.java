@@ -2,8 +2,6 @@ package dev.hookline.sink.clickhouse;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.devstack.Part;
-import dev.hookline.devstack.junit.DevStackExtension;
 import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
 import dev.hookline.sink.clickhouse.internal.block.TestBlocks;
 import dev.hookline.sink.clickhouse.internal.check.ViewRepair;
@@ -11,6 +9,8 @@ import dev.hookline.sink.clickhouse.internal.client.InsertOutcome.Written;
 import dev.hookline.sink.clickhouse.internal.client.ServerConnection;
 import dev.hookline.sink.clickhouse.internal.client.VerifyingInserter;
 import dev.hookline.sink.clickhouse.internal.settings.TargetTable;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.testsupport.junit.ServersExtension;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -32,7 +32,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * and {@code -Dseed=…}.
  */
 class KilledServerExperiment {
-  @RegisterExtension static final DevStackExtension STACK = DevStackExtension.with(Part.CLICKHOUSE);
+  @RegisterExtension
+  static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
   private static final TableSchema NUMBERED = TableSchema.of(Column.of("n", "UInt32"));
   private static final int WRITERS = 6;

@@ -1,9 +1,9 @@
 package dev.hookline.sink.clickhouse;
 
-import dev.hookline.devstack.Part;
-import dev.hookline.devstack.clickhouse.EmbeddedClickHouse;
-import dev.hookline.devstack.junit.DevStackExtension;
-import dev.hookline.devstack.proxy.FaultyProxy;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import dev.hookline.testsupport.junit.ServersExtension;
+import dev.hookline.testsupport.proxy.FaultyProxy;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * <p>After each test the proxy passes all requests again.
  */
 final class ServerAndProxy implements BeforeAllCallback, AfterEachCallback, AfterAllCallback {
-  private final DevStackExtension stack = DevStackExtension.with(Part.CLICKHOUSE);
+  private final ServersExtension stack = ServersExtension.with(ServerType.CLICKHOUSE);
   private final AtomicInteger tables = new AtomicInteger();
   private TestServer server;
   private FaultyProxy proxy;

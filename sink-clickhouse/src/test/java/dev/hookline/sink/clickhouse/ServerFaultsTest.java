@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.hookline.devstack.clickhouse.EmbeddedClickHouse;
-import dev.hookline.devstack.proxy.FaultyProxy;
-import dev.hookline.devstack.proxy.OneTimeFault;
-import dev.hookline.devstack.proxy.RequestHold;
 import dev.hookline.sink.clickhouse.SinkHarness.Checkpoint;
+import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import dev.hookline.testsupport.proxy.FaultyProxy;
+import dev.hookline.testsupport.proxy.OneTimeFault;
+import dev.hookline.testsupport.proxy.RequestHold;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;

@@ -2,11 +2,11 @@ package dev.hookline.sink.clickhouse;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.devstack.Part;
-import dev.hookline.devstack.clickhouse.EmbeddedClickHouse;
-import dev.hookline.devstack.junit.DevStackExtension;
 import dev.hookline.sink.clickhouse.ClicksJob.Click;
 import dev.hookline.sink.clickhouse.internal.settings.ReservedSettings;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import dev.hookline.testsupport.junit.ServersExtension;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -39,7 +39,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Compares docs/sink.md with the code, and runs its example. */
 class SinkDocTest {
-  @RegisterExtension static final DevStackExtension STACK = DevStackExtension.with(Part.CLICKHOUSE);
+  @RegisterExtension
+  static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
   @RegisterExtension
   static final MiniClusterExtension FLINK =

@@ -2,7 +2,7 @@ package dev.hookline.sink.clickhouse;
 
 import static org.awaitility.Awaitility.await;
 
-import dev.hookline.devstack.proxy.FaultyProxy;
+import dev.hookline.testsupport.proxy.FaultyProxy;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.concurrent.TimeUnit;

@@ -3,12 +3,12 @@ package dev.hookline.sink.clickhouse;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.hookline.devstack.Part;
-import dev.hookline.devstack.clickhouse.EmbeddedClickHouse;
-import dev.hookline.devstack.junit.DevStackExtension;
-import dev.hookline.devstack.process.ChildProcess;
-import dev.hookline.devstack.proxy.FaultyProxy;
-import dev.hookline.devstack.proxy.RequestHold;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import dev.hookline.standalone.servers.process.ChildProcess;
+import dev.hookline.testsupport.junit.ServersExtension;
+import dev.hookline.testsupport.proxy.FaultyProxy;
+import dev.hookline.testsupport.proxy.RequestHold;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The memory for uncommitted blocks is bounded for any input. */
 class SmallHeapTest {
-  @RegisterExtension static final DevStackExtension STACK = DevStackExtension.with(Part.CLICKHOUSE);
+  @RegisterExtension
+  static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
   private static final int ROWS = 100;
   private static final Duration TIMEOUT = Duration.ofMinutes(3);

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.hookline.devstack.clickhouse.EmbeddedClickHouse;
 import dev.hookline.sink.clickhouse.SinkHarness.Checkpoint;
+import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

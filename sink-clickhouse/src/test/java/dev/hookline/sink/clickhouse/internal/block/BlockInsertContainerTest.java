@@ -1,15 +1,15 @@
 package dev.hookline.sink.clickhouse.internal.block;
 
-import dev.hookline.devstack.Part;
-import dev.hookline.devstack.clickhouse.ClickHouseServer;
-import dev.hookline.devstack.container.ContainerExtension;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.standalone.servers.clickhouse.ClickHouseServer;
+import dev.hookline.testsupport.container.ContainerExtension;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Runs the insert tests against the official ClickHouse image. */
 class BlockInsertContainerTest extends BlockInsertContract {
 
   @RegisterExtension
-  static final ContainerExtension CLICKHOUSE = ContainerExtension.of(Part.CLICKHOUSE);
+  static final ContainerExtension CLICKHOUSE = ContainerExtension.of(ServerType.CLICKHOUSE);
 
   @Override
   protected ClickHouseServer clickHouse() {

@@ -4,7 +4,6 @@ import static dev.hookline.sink.clickhouse.internal.block.TestTables.WINDOW;
 import static dev.hookline.sink.clickhouse.internal.block.TestTables.numbers;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.devstack.clickhouse.ClickHouseServer;
 import dev.hookline.sink.clickhouse.Column;
 import dev.hookline.sink.clickhouse.RowMapper;
 import dev.hookline.sink.clickhouse.TableSchema;
@@ -18,6 +17,7 @@ import dev.hookline.sink.clickhouse.internal.client.ServerConnection;
 import dev.hookline.sink.clickhouse.internal.client.VerifyingInserter;
 import dev.hookline.sink.clickhouse.internal.settings.BlockLimits;
 import dev.hookline.sink.clickhouse.internal.settings.TargetTable;
+import dev.hookline.standalone.servers.clickhouse.ClickHouseServer;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;

@@ -1,13 +1,14 @@
 package dev.hookline.sink.clickhouse.internal.block;
 
-import dev.hookline.devstack.Part;
-import dev.hookline.devstack.clickhouse.ClickHouseServer;
-import dev.hookline.devstack.junit.DevStackExtension;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.standalone.servers.clickhouse.ClickHouseServer;
+import dev.hookline.testsupport.junit.ServersExtension;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 class BlockInsertTest extends BlockInsertContract {
 
-  @RegisterExtension static final DevStackExtension STACK = DevStackExtension.with(Part.CLICKHOUSE);
+  @RegisterExtension
+  static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
   @Override
   protected ClickHouseServer clickHouse() {

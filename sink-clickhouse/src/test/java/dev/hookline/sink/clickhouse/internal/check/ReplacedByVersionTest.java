@@ -2,12 +2,12 @@ package dev.hookline.sink.clickhouse.internal.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.devstack.Part;
-import dev.hookline.devstack.junit.DevStackExtension;
 import dev.hookline.sink.clickhouse.Column;
 import dev.hookline.sink.clickhouse.DeliveryMode;
 import dev.hookline.sink.clickhouse.TableSchema;
 import dev.hookline.sink.clickhouse.TestServer;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.testsupport.junit.ServersExtension;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -18,7 +18,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The check of views that write each row into a table which keeps its newest version. */
 class ReplacedByVersionTest {
-  @RegisterExtension static final DevStackExtension STACK = DevStackExtension.with(Part.CLICKHOUSE);
+  @RegisterExtension
+  static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
   private static final TableSchema SCHEMA =
       TableSchema.of(Column.of("id", "String"), Column.of("payload", "String"));

@@ -2,8 +2,6 @@ package dev.hookline.sink.clickhouse.internal.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.devstack.Part;
-import dev.hookline.devstack.junit.DevStackExtension;
 import dev.hookline.sink.clickhouse.Column;
 import dev.hookline.sink.clickhouse.DeliveryMode;
 import dev.hookline.sink.clickhouse.TableSchema;
@@ -12,6 +10,8 @@ import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
 import dev.hookline.sink.clickhouse.internal.block.TestBlocks;
 import dev.hookline.sink.clickhouse.internal.client.InsertOutcome.Written;
 import dev.hookline.sink.clickhouse.internal.client.ServerConnection;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.testsupport.junit.ServersExtension;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,7 +20,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** The check of a table and of the materialized views behind it, on the real engine. */
 class ReplaySafetyTest {
-  @RegisterExtension static final DevStackExtension STACK = DevStackExtension.with(Part.CLICKHOUSE);
+  @RegisterExtension
+  static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
   private static final TableSchema SCHEMA =
       TableSchema.of(Column.of("id", "String"), Column.of("at", "DateTime('UTC')"));

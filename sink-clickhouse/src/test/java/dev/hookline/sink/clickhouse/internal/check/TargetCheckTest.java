@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.hookline.devstack.Part;
-import dev.hookline.devstack.junit.DevStackExtension;
 import dev.hookline.sink.clickhouse.Column;
 import dev.hookline.sink.clickhouse.DeliveryMode;
 import dev.hookline.sink.clickhouse.TableSchema;
@@ -17,6 +15,8 @@ import dev.hookline.sink.clickhouse.internal.settings.ConnectionSettings;
 import dev.hookline.sink.clickhouse.internal.settings.HiddenPassword;
 import dev.hookline.sink.clickhouse.internal.settings.RetryPolicy;
 import dev.hookline.sink.clickhouse.internal.settings.TargetTable;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.testsupport.junit.ServersExtension;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -33,7 +33,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each validation error of a table or a user's profile, and the ALTER in its message. */
 class TargetCheckTest {
-  @RegisterExtension static final DevStackExtension STACK = DevStackExtension.with(Part.CLICKHOUSE);
+  @RegisterExtension
+  static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
   private static final TableSchema SCHEMA =
       TableSchema.of(Column.of("id", "String"), Column.of("at", "DateTime64(3,'UTC')"));

@@ -3,11 +3,6 @@ package dev.hookline.sink.clickhouse.internal.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
-import dev.hookline.devstack.Part;
-import dev.hookline.devstack.clickhouse.EmbeddedClickHouse;
-import dev.hookline.devstack.junit.DevStackExtension;
-import dev.hookline.devstack.proxy.FaultyProxy;
-import dev.hookline.devstack.tls.ServerCertificate;
 import dev.hookline.sink.clickhouse.Column;
 import dev.hookline.sink.clickhouse.TableSchema;
 import dev.hookline.sink.clickhouse.TestServer;
@@ -16,6 +11,11 @@ import dev.hookline.sink.clickhouse.internal.client.InsertOutcome.Written;
 import dev.hookline.sink.clickhouse.internal.settings.ConnectionSettings;
 import dev.hookline.sink.clickhouse.internal.settings.HiddenPassword;
 import dev.hookline.sink.clickhouse.internal.settings.TargetTable;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import dev.hookline.testsupport.junit.ServersExtension;
+import dev.hookline.testsupport.proxy.FaultyProxy;
+import dev.hookline.testsupport.tls.ServerCertificate;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,7 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Inserts over TLS, through a proxy that terminates TLS in front of the real engine. */
 class TlsTest {
-  @RegisterExtension static final DevStackExtension STACK = DevStackExtension.with(Part.CLICKHOUSE);
+  @RegisterExtension
+  static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
   private static final TableSchema SCHEMA = TableSchema.of(Column.of("id", "String"));
 

@@ -1,8 +1,8 @@
 package dev.hookline.sink.clickhouse.internal.row;
 
-import dev.hookline.devstack.Part;
-import dev.hookline.devstack.clickhouse.ClickHouseServer;
-import dev.hookline.devstack.container.Containers;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.standalone.servers.clickhouse.ClickHouseServer;
+import dev.hookline.testsupport.container.Containers;
 import java.util.Optional;
 import net.jqwik.api.lifecycle.AddLifecycleHook;
 import net.jqwik.api.lifecycle.AfterContainer;
@@ -16,7 +16,7 @@ class EveryTypeContainerTest extends EveryTypeContract {
 
   @BeforeContainer
   static void start() {
-    connect((ClickHouseServer) Containers.get(Part.CLICKHOUSE));
+    connect((ClickHouseServer) Containers.get(ServerType.CLICKHOUSE));
   }
 
   @AfterContainer
@@ -28,7 +28,7 @@ class EveryTypeContainerTest extends EveryTypeContract {
   static final class RequiresContainer implements SkipExecutionHook {
     @Override
     public SkipResult shouldBeSkipped(LifecycleContext context) {
-      Optional<String> reason = Containers.whyNot(Part.CLICKHOUSE);
+      Optional<String> reason = Containers.whyNot(ServerType.CLICKHOUSE);
       reason.ifPresent(why -> System.err.println("Skipped: " + context.label() + ": " + why));
       return reason.map(SkipResult::skip).orElseGet(SkipResult::doNotSkip);
     }

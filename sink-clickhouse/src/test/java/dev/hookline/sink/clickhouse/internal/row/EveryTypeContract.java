@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.clickhouse.client.api.query.GenericRecord;
-import dev.hookline.devstack.clickhouse.ClickHouseServer;
 import dev.hookline.sink.clickhouse.Column;
 import dev.hookline.sink.clickhouse.InvalidRowException;
 import dev.hookline.sink.clickhouse.RowMapper;
@@ -18,6 +17,7 @@ import dev.hookline.sink.clickhouse.internal.client.InsertOutcome;
 import dev.hookline.sink.clickhouse.internal.client.ServerConnection;
 import dev.hookline.sink.clickhouse.internal.settings.BlockLimits;
 import dev.hookline.sink.clickhouse.internal.settings.TargetTable;
+import dev.hookline.standalone.servers.clickhouse.ClickHouseServer;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;

@@ -1,6 +1,6 @@
 package dev.hookline.sink.clickhouse.internal.row;
 
-import dev.hookline.devstack.clickhouse.EmbeddedClickHouse;
+import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import java.nio.file.Path;
 import net.jqwik.api.lifecycle.AfterContainer;
 import net.jqwik.api.lifecycle.BeforeContainer;

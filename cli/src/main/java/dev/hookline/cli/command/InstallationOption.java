@@ -1,0 +1,53 @@
+package dev.hookline.cli.command;
+
+import dev.hookline.cli.CliContext;
+import dev.hookline.cli.LocalInstallation;
+import dev.hookline.cli.installation.Installation;
+import dev.hookline.clients.HooklineException;
+import java.nio.file.Path;
+import java.util.Optional;
+import picocli.CommandLine.Option;
+
+/** {@code --installation}, for the commands that work on any deployment. */
+public final class InstallationOption {
+
+  private static final String VARIABLE = "HOOKLINE_INSTALLATION";
+
+  @Option(
+      names = "--installation",
+      paramLabel = "FILE",
+      description =
+          "The deployment, such as conf/compose.yaml; unless given $HOOKLINE_INSTALLATION, else the stack"
+              + " that 'up' started.")
+  private Path file;
+
+  /** The file that the user has named by the option or the variable. */
+  public Optional<Path> given(CliContext context) {
+    return Optional.ofNullable(file)
+        .or(
+            () ->
+                Optional.ofNullable(context.environment().get(VARIABLE))
+                    .filter(path -> !path.isBlank())
+                    .map(Path::of));
+  }
+
+  /**
+   * Loads the file that the user has named, else that of the local stack.
+   *
+   * @throws HooklineException when the file cannot be used, or none is named and no stack is up
+   */
+  public Installation load(CliContext context) {
+
+    Path found =
+        given(context)
+            .or(() -> LocalInstallation.find(context).map(LocalInstallation::file))
+            .orElseThrow(
+                () ->
+                    HooklineException.error(
+                        "no stack is up in "
+                            + context.home()
+                            + ": run './hookline up --detach', or name another deployment by"
+                            + " --installation FILE"));
+    return Installation.load(found, context.environment());
+  }
+}

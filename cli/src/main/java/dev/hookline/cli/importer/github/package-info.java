@@ -1,2 +1,0 @@
-/** Builds GitHub's webhooks from its API: one class for each kind of object. */
-package dev.hookline.cli.importer.github;

@@ -1,2 +1,0 @@
-/** Builds Jira's webhooks from its API. */
-package dev.hookline.cli.importer.jira;

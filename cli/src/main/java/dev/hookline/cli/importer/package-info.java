@@ -1,2 +1,0 @@
-/** Reads the past from a provider's API, and sends the events that are missing as webhooks. */
-package dev.hookline.cli.importer;

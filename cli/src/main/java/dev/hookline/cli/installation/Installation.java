@@ -1,0 +1,174 @@
+package dev.hookline.cli.installation;
+
+import dev.hookline.clients.Connections;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.flink.FlinkClient;
+import dev.hookline.clients.kafka.KafkaConfig;
+import dev.hookline.config.Secret;
+import dev.hookline.config.Setting;
+import dev.hookline.config.SettingException;
+import dev.hookline.config.Settings;
+import dev.hookline.gateway.GatewayConfig;
+import dev.hookline.outbox.OutboxConfig;
+import dev.hookline.schema.AnalystClient;
+import dev.hookline.schema.MigrationSettings;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A deployment, as its file describes it: {@code conf/compose.yaml}, or the one that {@code
+ * hookline up} writes.
+ *
+ * @param gateway where webhooks are sent
+ * @param admin where the gateway answers {@code /readyz}
+ * @param outbox the database of the outbox, if there is one
+ * @param kafka the cluster
+ * @param flink the JobManager's REST API
+ * @param clickhouse the server and its users
+ * @param console the web page
+ * @param gatewayConfig the gateway's file, for the secrets that sign what is sent; without it
+ *     nothing can be sent
+ */
+public record Installation(
+    @Setting(example = "http://127.0.0.1:8080") URI gateway,
+    @Setting(example = "http://127.0.0.1:8081") URI admin,
+    OutboxConfig outbox,
+    KafkaConfig kafka,
+    @Setting(example = "http://127.0.0.1:8082") URI flink,
+    ClickHouse clickhouse,
+    Optional<URI> console,
+    Optional<String> gatewayConfig) {
+
+  /**
+   * A ClickHouse server.
+   *
+   * @param url of the HTTP interface
+   * @param database with Hookline's tables
+   * @param analystPassword of {@code hookline_analyst}, who reads
+   * @param writerPassword of {@code hookline_writer}, for the commands that write
+   * @param migrationUser who runs the migrations and may create users
+   * @param migrationPassword of that user; the writer's unless set
+   */
+  public record ClickHouse(
+      @Setting(example = "http://127.0.0.1:8123") URI url,
+      @Setting(MigrationSettings.DEFAULT_DATABASE) String database,
+      Secret analystPassword,
+      Optional<Secret> writerPassword,
+      @Setting(MigrationSettings.WRITER) String migrationUser,
+      Optional<Secret> migrationPassword) {}
+
+  /**
+   * Loads the file.
+   *
+   * @param file such as {@code conf/compose.yaml}
+   * @param environment for the file's references
+   * @throws HooklineException with the file, the setting and the fix
+   */
+  public static Installation load(Path file, Map<String, String> environment) {
+    try {
+      Installation loaded = Settings.load(file, Installation.class, environment);
+      Path folder = file.toAbsolutePath().getParent();
+      return new Installation(
+          loaded.gateway,
+          loaded.admin,
+          loaded.outbox,
+          loaded.kafka,
+          loaded.flink,
+          loaded.clickhouse,
+          loaded.console,
+          loaded.gatewayConfig.map(path -> folder.resolve(path).toString()));
+    } catch (SettingException e) {
+      throw HooklineException.error(e.getMessage(), e);
+    }
+  }
+
+  /** A client for {@code hookline_analyst}, who reads the views and the tables. */
+  public ClickHouseClient analyst() {
+    return new ClickHouseClient(
+        clickhouse.url,
+        MigrationSettings.ANALYST,
+        clickhouse.analystPassword.reveal(),
+        clickhouse.database);
+  }
+
+  /** Returns the clients with which the audit reads. */
+  public Connections connections() {
+    return new Connections(kafka, new FlinkClient(flink), analyst());
+  }
+
+  /** The client with which the console reads panels. The caller closes it. */
+  public AnalystClient panelClient() {
+    return new AnalystClient(
+        clickhouse.url, clickhouse.database, clickhouse.analystPassword, Duration.ofMinutes(5));
+  }
+
+  /** A client for {@code hookline_writer}; empty if the file has no password for it. */
+  public Optional<ClickHouseClient> writer() {
+    return clickhouse.writerPassword.map(
+        password ->
+            new ClickHouseClient(
+                clickhouse.url, MigrationSettings.WRITER, password.reveal(), clickhouse.database));
+  }
+
+  /** The writer's client, for a command that cannot work without it. */
+  public ClickHouseClient requireWriter() {
+    return writer().orElseThrow(Installation::noWriter);
+  }
+
+  /** The writer's password, for a command that cannot work without it. */
+  public Secret requireWriterPassword() {
+    return clickhouse.writerPassword.orElseThrow(Installation::noWriter);
+  }
+
+  private static HooklineException noWriter() {
+    return HooklineException.error(
+        "the target's file has no clickhouse.writerPassword, and this command writes: add it");
+  }
+
+  /**
+   * What the migrations run with.
+   *
+   * @throws HooklineException when the file has no password for the writer
+   */
+  public MigrationSettings migration() {
+    Secret writer = requireWriterPassword();
+    return new MigrationSettings(
+        clickhouse.url,
+        clickhouse.migrationUser,
+        clickhouse.migrationPassword.orElse(writer).reveal(),
+        clickhouse.database,
+        writer.reveal(),
+        clickhouse.analystPassword.reveal(),
+        MigrationSettings.DEFAULT_STATEMENT_TIMEOUT);
+  }
+
+  /**
+   * The secret that signs an organisation's webhooks.
+   *
+   * @param environment for the references of the gateway's file
+   * @return for an organisation that is not configured some text, so that its refusal can be seen
+   * @throws HooklineException when the gateway's file is not named or cannot be used
+   */
+  public String webhookSecret(String org, String source, Map<String, String> environment) {
+    String file =
+        gatewayConfig.orElseThrow(
+            () ->
+                HooklineException.error(
+                    "the target's file has no gatewayConfig: name the gateway's file there, which"
+                        + " has the secrets that sign webhooks"));
+    try {
+      return Settings.load(
+              Path.of(file), "organisations." + org, GatewayConfig.Organisation.class, environment)
+          .flatMap(organisation -> organisation.secrets(source, Instant.now()).stream().findFirst())
+          .map(Secret::reveal)
+          .orElse("unconfigured");
+    } catch (SettingException e) {
+      throw HooklineException.error(e.getMessage(), e);
+    }
+  }
+}

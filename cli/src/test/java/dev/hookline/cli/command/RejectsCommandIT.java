@@ -1,0 +1,162 @@
+package dev.hookline.cli.command;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hookline.audit.AuditedLog;
+import dev.hookline.cli.CommandRun;
+import dev.hookline.cli.installation.Installation;
+import dev.hookline.clients.kafka.WebhookLog;
+import dev.hookline.contract.ContentHash;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code hookline rejects} on the parts of {@link AuditedLog}. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class RejectsCommandIT extends AuditedLog {
+
+  @TempDir private Path home;
+  private Path target;
+
+  @BeforeEach
+  void writeTarget() throws IOException {
+    target =
+        Files.writeString(
+            home.resolve("installation.yaml"),
+            """
+        gateway: http://127.0.0.1:1
+        admin: http://127.0.0.1:1
+        flink: http://127.0.0.1:1
+        kafka: {bootstrapServers: "%s"}
+        clickhouse: {url: "%s", database: %s, analystPassword: "%s", writerPassword: "%s"}
+        """
+                .formatted(
+                    STACK.kafka().bootstrapServers(),
+                    STACK.clickHouse().httpUrl(),
+                    DATABASE,
+                    STACK.clickHouse().analystPassword(),
+                    STACK.clickHouse().writerPassword()));
+  }
+
+  /** First, because it audits the whole log. */
+  @Test
+  @Order(1)
+  void aRepeatedReplayKeepsTheIdentityAndTheAuditWantsOneRow() throws Exception {
+    assertThat(rejects("replay 1/0").exitCode()).isZero();
+    run("TRUNCATE TABLE reject_decisions"); // as if it was killed after Kafka's confirmation
+    assertThat(rejects("replay --all").out()).contains("1 replayed, 1 refused");
+    assertThat(rejects("drop --all").out()).contains("1 dropped");
+    // the job reads the log again
+    run(
+        "INSERT INTO rejected_events SELECT * REPLACE (generateUUIDv7() AS ingest_block) FROM rejected_events");
+    assertThat(rejects("list").out()).contains("no open rejects");
+
+    var copies = records("odd");
+    assertThat(copies)
+        .hasSize(3)
+        .extracting(ConsumerRecord::headers)
+        .containsOnly(copies.get(0).headers());
+    var sent = copies.get(1);
+    commit(sent.partition() == 0 ? 7 : 5, sent.partition() == 0 ? 2 : 4);
+    assertThat(audit(LIMIT).wrongFields()).containsExactly("lost");
+    run(
+        """
+        INSERT INTO normalized_events (org, source, event_type, event_id, content_hash,
+          kafka_partition, kafka_offset, payload, ingest_block)
+        VALUES ('acme', 'github', 'pull_request', 'odd', '%s', %d, %d, '{}', generateUUIDv7())
+        """
+            .formatted(ContentHash.of(sent.value()), sent.partition(), sent.offset()));
+    assertThat(audit(LIMIT).good()).isTrue();
+  }
+
+  @Test
+  void eachRejectIsReplayedFromWhereItsBodyIsOrRefusedWithTheReason() throws Exception {
+    run("DELETE FROM normalized_events WHERE event_id = 'big'");
+    reject(0, "unreadable_payload", "of-an-older-topic", opened());
+    reject(1, "unreadable_payload", "b", opened());
+    reject(2, "window_expired", "c", opened());
+    reject(3, "identity_conflict", "a", "{}".getBytes(UTF_8));
+    reject(4, "unreadable_payload", "big", bigBody());
+    reject(90, "unreadable_payload", "gone", bigBody());
+    reject(91, "unreadable_payload", "bad", "{\"pull_request\": 1}".getBytes(UTF_8));
+    reject(92, "invalid_header", "form", "payload=%7B%7D".getBytes(UTF_8));
+    Instant start = Instant.now().truncatedTo(ChronoUnit.MILLIS);
+
+    CommandRun replay = rejects("replay --org acme");
+
+    assertThat(replay.exitCode()).as(replay.err()).isOne();
+    assertThat(replay.out())
+        .contains(
+            "0/1 already has a row",
+            "0/2 refused: it has a row",
+            "0/3 refused: another body",
+            "0/4 sent acme:github:big",
+            "0/90 refused: Kafka no longer has",
+            "0/91 refused: this version cannot read it",
+            "0/92 sent acme:github:form");
+    var old = records("of-an-older-topic").get(0);
+    assertThat(old.value()).isEqualTo(opened());
+    assertThat(
+            Long.parseLong(
+                new String(old.headers().lastHeader("hookline-received-at").value(), UTF_8)))
+        .as("its hour's state is removed, so it must be late")
+        .isGreaterThanOrEqualTo(start.toEpochMilli());
+    assertThat(rejects("list --json").json().findValuesAsText("id"))
+        .containsExactly("1/1", "0/2", "0/3", "0/90", "0/91");
+    assertThat(rejects("show 0/4").out()).contains("replayed", "{\"x\": \"xxx");
+  }
+
+  @Test
+  void aWrongSelectionChangesNothing() {
+    assertThat(rejects("drop").err()).contains("give IDs");
+    assertThat(rejects("drop 1/0 1/9").err()).contains("no reject 1/9");
+    assertThat(rejects("drop --reason x'").err()).contains("--reason must be one of");
+    assertThat(rejects("list --limit 1").err()).contains("only 1 of 2");
+  }
+
+  private static void reject(long offset, String reason, String id, byte[] body) {
+    String payload = body.length > 1 << 20 ? "NULL" : "'" + new String(body, UTF_8) + "'";
+    run(
+        """
+        INSERT INTO rejected_events (topic, kafka_partition, kafka_offset, reason, org, source,
+          event_id, event_type, received_at, content_hash, payload)
+        VALUES ('webhook-events', 0, %d, '%s', 'acme', 'github', '%s', 'pull_request',
+          '2024-05-01 12:00:00', '%s', %s)
+        """
+            .formatted(offset, reason, id, ContentHash.of(body), payload));
+  }
+
+  private CommandRun rejects(String arguments) {
+    return CommandRun.of(
+        home,
+        Map.of("HOOKLINE_INSTALLATION", target.toString()),
+        ("rejects " + arguments).split(" "));
+  }
+
+  /** The records of one identity, oldest first. */
+  private List<ConsumerRecord<byte[], byte[]>> records(String id) {
+    List<ConsumerRecord<byte[], byte[]>> all = new ArrayList<>();
+    try (WebhookLog log = new WebhookLog(Installation.load(target, Map.of()).kafka())) {
+      log.read(log.now(), all::add, read -> {});
+    }
+    return all.stream()
+        .filter(record -> record.key() != null)
+        .filter(record -> new String(record.key(), UTF_8).equals("acme:github:" + id))
+        .sorted(Comparator.comparingLong(ConsumerRecord::timestamp))
+        .toList();
+  }
+}

@@ -1,0 +1,87 @@
+package dev.hookline.cli.installation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.hookline.clients.HooklineException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class InstallationTest {
+
+  @TempDir private Path folder;
+
+  private Installation load(String clickhouse, String more) throws Exception {
+    String yaml =
+        """
+        gateway: http://127.0.0.1:1
+        admin: http://127.0.0.1:2
+        kafka: {bootstrapServers: "127.0.0.1:3", clientProperties: client.properties}
+        flink: http://127.0.0.1:4
+        clickhouse: {url: "http://127.0.0.1:5", analystPassword: a%s}
+        %s
+        """;
+    Files.writeString(folder.resolve("client.properties"), "security.protocol=SSL");
+    return Installation.load(
+        Files.writeString(folder.resolve("installation.yaml"), yaml.formatted(clickhouse, more)),
+        Map.of());
+  }
+
+  @Test
+  void theShippedFileIsDockerComposeOnThisMachine() {
+    Installation target = Installation.load(Installations.FILE, Map.of());
+    assertThat(target.gateway()).isEqualTo(URI.create("http://127.0.0.1:8080"));
+    assertThat(target.kafka().clientSettings())
+        .containsEntry("bootstrap.servers", "127.0.0.1:9092")
+        .doesNotContainKey("security.protocol");
+    assertThat(target.migration().user()).isEqualTo("hookline_admin");
+    assertThat(target.webhookSecret("acme", "jira", Map.of())).isEqualTo("demo-jira-secret");
+    assertThat(target.webhookSecret("other", "jira", Map.of())).isEqualTo("unconfigured");
+  }
+
+  @Test
+  void filesAreRelativeToTheTargetsFile() throws Exception {
+    Files.writeString(
+        folder.resolve("gateway.yaml"),
+        """
+        kafka: {bootstrapServers: "${UNSET}"}
+        organisations:
+          mine: {secrets: {github: ["${MINE}"]}}
+          other: {secrets: {github: ["${UNSET}"]}}
+        """);
+    Installation target = load("", "gatewayConfig: gateway.yaml");
+    assertThat(target.kafka().clientSettings()).containsEntry("security.protocol", "SSL");
+    assertThat(target.webhookSecret("mine", "github", Map.of("MINE", "geheim")))
+        .as("without the variables of the other settings")
+        .isEqualTo("geheim");
+  }
+
+  @Test
+  void whatACommandNeedsAndTheFileLacksIsNamed() throws Exception {
+    Installation target = load("", "");
+    assertThat(target.analyst()).isNotNull();
+    assertThatThrownBy(target::migration)
+        .isInstanceOf(HooklineException.class)
+        .hasMessageContaining("no clickhouse.writerPassword");
+    assertThatThrownBy(() -> target.webhookSecret("acme", "github", Map.of()))
+        .isInstanceOf(HooklineException.class)
+        .hasMessageContaining("no gatewayConfig");
+    assertThatThrownBy(() -> load("", "flnk: x"))
+        .isInstanceOf(HooklineException.class)
+        .hasMessageContaining("installation.yaml: flnk");
+  }
+
+  @Test
+  void theWriterMigratesUnlessAnotherUserIsNamed() throws Exception {
+    assertThat(load(", writerPassword: w", "").migration())
+        .extracting("user", "password")
+        .containsExactly("hookline_writer", "w");
+    assertThat(load(", writerPassword: w, migrationUser: m, migrationPassword: p", "").migration())
+        .extracting("user", "password")
+        .containsExactly("m", "p");
+  }
+}

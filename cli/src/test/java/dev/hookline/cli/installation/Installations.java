@@ -1,0 +1,28 @@
+package dev.hookline.cli.installation;
+
+import java.nio.file.Path;
+import java.util.Map;
+
+/** Installations for tests, by the file that is shipped. */
+public final class Installations {
+
+  /** The file for docker-compose, which takes every address from the environment. */
+  public static final Path FILE =
+      Path.of(System.getProperty("hookline.root"), "conf", "compose.yaml");
+
+  private Installations() {}
+
+  /** The servers at the addresses of these variables; nothing listens at the others. */
+  public static Installation of(Map<String, String> environment) {
+    Map<String, String> nowhere =
+        new java.util.HashMap<>(
+            Map.of(
+                "HOOKLINE_GATEWAY", "http://127.0.0.1:1",
+                "HOOKLINE_ADMIN", "http://127.0.0.1:1",
+                "HOOKLINE_KAFKA", "127.0.0.1:1",
+                "HOOKLINE_FLINK", "http://127.0.0.1:1",
+                "HOOKLINE_CLICKHOUSE", "http://127.0.0.1:1"));
+    nowhere.putAll(environment);
+    return Installation.load(FILE, nowhere);
+  }
+}

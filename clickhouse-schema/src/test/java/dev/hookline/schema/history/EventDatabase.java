@@ -1,0 +1,145 @@
+package dev.hookline.schema.history;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.provider.NormalizedEvent;
+import dev.hookline.schema.MigrationSettings;
+import dev.hookline.schema.Migrator;
+import dev.hookline.schema.RefreshableViews;
+import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+
+/** A migrated database with events that no job wrote. */
+public final class EventDatabase {
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private final HttpClient http = HttpClient.newHttpClient();
+  private final EmbeddedClickHouse server;
+  private final String name;
+
+  /** Creates the database and migrates it. */
+  public EventDatabase(EmbeddedClickHouse server, String name) {
+    this.server = server;
+    this.name = name;
+    new Migrator(
+            MigrationSettings.of(
+                    URI.create(server.httpUrl()),
+                    EmbeddedClickHouse.WRITER,
+                    server.writerPassword(),
+                    server.analystPassword())
+                .withDatabase(name))
+        .migrate();
+  }
+
+  /** The row of an event as JSON, with the columns that views read. */
+  public static String row(NormalizedEvent event) {
+    NormalizedEvent.Subject subject = event.subject();
+    ObjectNode row = JSON.createObjectNode();
+    row.put("org", event.identity().org())
+        .put("source", event.identity().source())
+        .put("event_type", event.receipt().eventType())
+        .put("action", subject.action())
+        .put("event_id", event.identity().eventId())
+        .put("repo_id", subject.repoId())
+        .put("repo_name", subject.repoName())
+        .put("actor_id", subject.actor().id())
+        .put("actor_login", subject.actor().login())
+        .put("actor_kind", subject.actor().kind().wireName())
+        .put("entity_id", subject.entityId())
+        .put("payload_time", time(event.time().payloadTime()))
+        .put("event_time", time(event.time().eventTime()))
+        .put("received_at", time(event.receipt().receivedAt()))
+        .put("person_id", event.credit().personId())
+        .put("person_login", event.credit().personLogin())
+        .put("payload", new String(event.payload().body(), UTF_8))
+        .put("version", Long.MAX_VALUE - event.receipt().receivedAt().toEpochMilli() + 1);
+    ObjectNode contributions = row.putObject("contributions");
+    event.credit().contributions().forEach((metric, n) -> contributions.put(metric.column(), n));
+    return row.toString();
+  }
+
+  /** Inserts rows of JSON into a table, as one block. */
+  public void insert(String table, List<String> rows) {
+    ask("INSERT INTO " + table + " FORMAT JSONEachRow", String.join("\n", rows));
+  }
+
+  /** Brings the tables up to date that are refreshed from time to time. */
+  public void refreshFacts() {
+    RefreshableViews.refresh(name).forEach(this::run);
+  }
+
+  /** Drops the database, so that its views are not refreshed during later tests. */
+  public void drop() {
+    run("DROP DATABASE " + name);
+  }
+
+  /** Runs a statement and returns its lines, with blanks between the columns and - for NULL. */
+  public List<String> run(String sql) {
+    return ask(sql, "").lines().map(line -> line.replace('\t', ' ')).toList();
+  }
+
+  /** Runs a query as the analyst, who can only read, and returns the columns of its rows. */
+  public List<List<String>> read(String sql, Map<String, String> parameters) {
+    StringBuilder bound = new StringBuilder();
+    parameters.forEach(
+        (parameter, value) ->
+            bound
+                .append("&param_")
+                .append(parameter)
+                .append('=')
+                .append(URLEncoder.encode(value, UTF_8)));
+    return ask(EmbeddedClickHouse.ANALYST, server.analystPassword(), bound.toString(), sql)
+        .lines()
+        .map(line -> List.of(line.split("\t", -1)))
+        .toList();
+  }
+
+  private static String time(Instant time) {
+    return time.toString().replace("T", " ").replace("Z", "");
+  }
+
+  private String ask(String sql, String data) {
+    return ask(
+        EmbeddedClickHouse.WRITER,
+        server.writerPassword(),
+        "&query=" + URLEncoder.encode(sql, UTF_8),
+        data);
+  }
+
+  private String ask(String user, String password, String parameters, String body) {
+    URI address =
+        URI.create(
+            server.httpUrl() + "/?format_tsv_null_representation=-&database=" + name + parameters);
+    HttpRequest request =
+        HttpRequest.newBuilder(address)
+            .header("X-ClickHouse-User", user)
+            .header("X-ClickHouse-Key", password)
+            .timeout(Duration.ofMinutes(2))
+            .POST(HttpRequest.BodyPublishers.ofString(body))
+            .build();
+    try {
+      HttpResponse<String> answer = http.send(request, HttpResponse.BodyHandlers.ofString());
+      assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+      return answer.body();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException(e);
+    }
+  }
+}

@@ -1,0 +1,33 @@
+package dev.hookline.schema.history;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** All histories, by what each one shows. */
+final class Histories {
+
+  private final Map<String, GoldenHistory> byName = new LinkedHashMap<>();
+
+  static Map<String, GoldenHistory> all() {
+    Histories histories = new Histories();
+    DeploymentHistories.addTo(histories);
+    PullRequestHistories.addTo(histories);
+    IssueHistories.addTo(histories);
+    PeriodHistories.addTo(histories);
+    PayloadHistories.addTo(histories);
+    GitLabHistories.addTo(histories);
+    PagerDutyHistories.addTo(histories);
+    return histories.byName;
+  }
+
+  /** Lets the story happen in an organisation of its own. */
+  void add(String name, Consumer<GoldenHistory> story) {
+    int id = byName.size() + 1;
+    GoldenHistory history = new GoldenHistory("company" + id, id);
+    story.accept(history);
+    if (byName.put(name, history) != null) {
+      throw new IllegalArgumentException("two histories are called " + name);
+    }
+  }
+}

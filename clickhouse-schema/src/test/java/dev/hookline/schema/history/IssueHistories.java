@@ -1,0 +1,155 @@
+package dev.hookline.schema.history;
+
+import static dev.hookline.schema.history.GoldenHistory.at;
+
+import dev.hookline.simulator.organisation.Issue;
+import dev.hookline.simulator.organisation.JiraIssue;
+import dev.hookline.simulator.organisation.JiraStatus;
+import dev.hookline.simulator.organisation.WorkflowRun;
+
+/** Issues of GitHub and Jira, and runs of workflows. */
+final class IssueHistories {
+
+  private static final String ISSUES =
+      "SELECT category, resolved_at, reopened, lead_seconds FROM v_issues ORDER BY created_at";
+
+  private IssueHistories() {}
+
+  static void addTo(Histories histories) {
+    addIssues(histories);
+    addIncidents(histories);
+    addRuns(histories);
+  }
+
+  private static void addIssues(Histories histories) {
+    histories.add(
+        "an issue that was reopened twice is resolved by its last end",
+        h -> {
+          Issue issue = h.shop.issue(h.ada, at("2 09:00"), "Bug");
+          for (int day = 3; day <= 4; day++) {
+            issue.close(h.bob, at(day + " 09:00"));
+            issue.reopen(h.ada, at(day + " 10:00"));
+          }
+          issue.close(h.bob, at("5 09:00"));
+          JiraIssue story =
+              h.company.jiraProject("SHOP").issue(h.ada, at("2 10:00"), "Story", "High");
+          for (int day = 3; day <= 4; day++) {
+            story.resolve(h.bob, at(day + " 10:00"));
+            story.reopen(h.ada, at(day + " 11:00"));
+          }
+          story.resolve(h.bob, at("5 10:00"));
+          h.expect(ISSUES, "done 5 09:00 2 259200", "done 5 10:00 2 259200");
+          h.expect(
+              "SELECT issue_key, project, type, priority, assignee_id FROM v_issues ORDER BY created_at",
+              h.org() + "/shop#1 " + h.org() + "/shop Bug - -",
+              "SHOP-1 SHOP Story High -");
+        });
+    histories.add(
+        "an open issue has no resolution",
+        h -> {
+          Issue issue = h.shop.issue(h.ada, at("2 09:00"), null);
+          issue.close(h.bob, at("2 10:00"));
+          issue.reopen(h.ada, at("2 11:00"));
+          h.expect(ISSUES, "new - 1 -");
+        });
+    histories.add(
+        "a Jira workflow without resolutions resolves by its status",
+        h -> {
+          JiraIssue story =
+              h.company.jiraProject("SHOP").issue(h.ada, at("2 09:00"), "Story", "High");
+          story.transition(h.ada, at("2 10:00"), JiraStatus.IN_PROGRESS);
+          story.transition(h.ada, at("2 13:00"), JiraStatus.DONE);
+          story.assign(h.ada, at("4 09:00"), h.bob);
+          h.expect(ISSUES, "done 2 13:00 0 14400");
+          h.expect("SELECT assignee_id FROM v_issues", h.bob.accountId());
+          h.expect(
+              "SELECT from_name, from_category, to_category, from_seconds FROM v_issue_transitions ORDER BY at",
+              "To Do - indeterminate 3600",
+              "In Progress indeterminate done 10800");
+          h.expectPanel(
+              "time-in-status", "status, median_seconds", "In Progress 10800", "To Do 3600");
+          h.expectExplanation("time-in-status", "value, why_not = ''", "3600 1", "10800 1");
+        });
+  }
+
+  private static void addIncidents(Histories histories) {
+    histories.add(
+        "an incident in Jira belongs to the service of its project",
+        h -> {
+          h.catalog(
+              "{'services': [{'name': 'cart', 'repository': '%s/shop', 'project': 'OPS'}]}"
+                  .formatted(h.org()));
+          h.deploy("2 09:00", h.push("2 08:00"));
+          h.company
+              .jiraProject("OPS")
+              .issue(h.bob, at("2 10:00"), "Incident", "High")
+              .resolve(h.bob, at("2 12:05"));
+          h.company.jiraProject("HR").issue(h.bob, at("2 10:00"), "Incident", "High");
+          h.expect(
+              "SELECT issue_key, services, link_method FROM v_incidents ORDER BY issue_key",
+              "HR-1 [] -",
+              "OPS-1 ['cart'] time");
+          h.expect(
+              "SELECT service, incidents, recovery_seconds FROM v_deployments", "cart 1 10800");
+          h.expectExplanation(
+              "incidents",
+              "object, counted, why_not",
+              "HR-1 false project has no service",
+              "OPS-1 true ");
+        });
+    histories.add(
+        "an incident before the first deployment does not count",
+        h -> {
+          h.shop.issue(h.bob, at("2 08:30"), null, "incident");
+          h.deploy("2 09:00", h.push("2 08:00"));
+          h.expect(
+              "SELECT counted, why_not FROM v_incidents",
+              "false no production deployment before it");
+        });
+  }
+
+  private static void addRuns(Histories histories) {
+    histories.add(
+        "a re-run is flaky only if an attempt failed",
+        h -> {
+          h.push("2 08:00");
+          for (String first : new String[] {"failure", "timed_out", "cancelled", "success"}) {
+            WorkflowRun run = h.shop.workflowRun(h.ada, at("2 09:00"), "ci", "push", "main");
+            run.complete(at("2 09:05"), first);
+            run.rerun(at("2 10:00"));
+            run.complete(at("2 10:05"), "success");
+          }
+          h.expectPanel("workflows", "runs, flaky_share", "4 0.5");
+        });
+    histories.add(
+        "a skipped job does not end the wait for a machine",
+        h -> {
+          h.push("2 08:00");
+          WorkflowRun run = h.shop.workflowRun(h.ada, at("2 09:00"), "ci", "push", "main");
+          WorkflowRun.Job skipped = run.job(at("2 09:00"), "publish");
+          skipped.start(at("2 09:00"));
+          skipped.complete(at("2 09:00"), "skipped");
+          run.job(at("2 09:00"), "test").start(at("2 09:10"));
+          run.complete(at("2 09:15"), "success");
+          h.expect("SELECT queued_seconds, run_seconds FROM v_workflow_runs", "600 300");
+        });
+    histories.add(
+        "a re-run that passes is another attempt",
+        h -> {
+          h.push("2 08:00");
+          WorkflowRun run = h.shop.workflowRun(h.ada, at("2 09:00"), "ci", "push", "main");
+          WorkflowRun.Job job = run.job(at("2 09:00"), "test");
+          job.start(at("2 09:01"));
+          job.complete(at("2 09:05"), "failure");
+          run.complete(at("2 09:06"), "failure");
+          run.rerun(at("2 10:00"));
+          run.complete(at("2 10:04"), "success");
+          run.rerun(at("2 11:00"));
+          h.expect(
+              "SELECT attempt, conclusion, queued_seconds, run_seconds, finished_at FROM v_workflow_runs ORDER BY attempt",
+              "1 failure 60 300 2 09:06",
+              "2 success - 240 2 10:04",
+              "3 - - - -");
+        });
+  }
+}

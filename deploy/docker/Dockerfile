@@ -1,0 +1,59 @@
+# Hookline's images, built from source by `docker compose build`. Nothing is compiled where target/dist is newer than
+# the sources, as `./hookline build` leaves it.
+
+# GitHub's example bodies, which `send --examples` and `demo` send.
+FROM node:22.12.0-bookworm-slim AS examples
+WORKDIR /examples
+RUN npm pack --silent @octokit/webhooks-examples@7.6.1 && tar -xzf *.tgz --strip-components=1 && rm *.tgz
+
+FROM maven:3.9.11-eclipse-temurin-17 AS dist
+# Node and npm: the build downloads the web page's chart library
+COPY --from=examples /usr/local /usr/local
+WORKDIR /hookline
+COPY . .
+RUN MAVEN_ARGS="-pl ingest-gateway,flink-jobs,cli -am" ./hookline build
+
+FROM eclipse-temurin:17.0.16_8-jre-jammy AS gateway
+COPY --from=dist /hookline/target/dist/lib/gateway /opt/hookline/lib
+USER 10001:10001
+WORKDIR /tmp
+ENTRYPOINT ["java", "-Xmx512m", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError", \
+  "-cp", "/opt/hookline/lib/*", "dev.hookline.gateway.GatewayMain", "--config", "/etc/hookline/gateway.yaml"]
+
+FROM eclipse-temurin:17.0.16_8-jre-jammy AS dispatcher
+COPY --from=dist /hookline/target/dist/lib/dispatcher /opt/hookline/lib
+USER 10001:10001
+WORKDIR /tmp
+ENTRYPOINT ["java", "-Xmx512m", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError", \
+  "-cp", "/opt/hookline/lib/*", "dev.hookline.worker.WorkerMain", "--config", "/etc/hookline/dispatcher.yaml"]
+
+FROM eclipse-temurin:17.0.16_8-jre-jammy AS console
+COPY --from=dist /hookline/target/dist/lib/console /opt/hookline/lib
+USER 10001:10001
+WORKDIR /tmp
+ENTRYPOINT ["java", "-Xmx96m", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError", \
+  "-cp", "/opt/hookline/lib/*", "dev.hookline.console.ConsoleMain", "--config", "/etc/hookline/console.yaml"]
+
+FROM eclipse-temurin:17.0.16_8-jre-jammy AS cli
+COPY --from=dist /hookline/target/dist/lib/cli /opt/hookline/lib
+COPY --from=examples /examples /opt/hookline/cache/npm/octokit-webhooks-examples-7.6.1-0dee94dd707a
+COPY conf/compose.yaml /etc/hookline/installation.yaml
+COPY conf/apis.yaml /opt/hookline/conf/
+ENV HOOKLINE_INSTALLATION=/etc/hookline/installation.yaml HOOKLINE_CACHE=/opt/hookline/cache HOOKLINE_HOME=/tmp/hookline
+USER 10001:10001
+WORKDIR /tmp
+ENTRYPOINT ["java", "-Xms64m", "-Xmx3g", "-XX:+UseSerialGC", "-Dhookline.root=/opt/hookline", \
+  "-cp", "/opt/hookline/lib/*", "dev.hookline.cli.HooklineMain"]
+
+FROM flink:2.2.1-java17 AS job
+COPY --from=dist /hookline/target/dist/job/flink-jobs.jar /opt/flink/usrlib/
+COPY deploy/docker/flink deploy/docker/start-flink deploy/docker/log4j2.properties \
+  /opt/hookline/flink/
+# 9999 is the user flink of the base. The new volumes become that user's.
+USER root
+RUN mkdir -p /var/lib/hookline/flink /var/lib/hookline/temp && chown -R 9999:9999 /var/lib/hookline \
+  && sed -i -e 's/{{rpcPort}}/6123/; s/{{restPort}}/8081/; s/{{slots}}/2/; s/{{parallelism}}/2/' \
+    -e 's/{{taskHeapMib}}/256/; s/{{heartbeatTimeoutMs}}/5000/' /opt/hookline/flink/config.yaml
+USER 9999:9999
+WORKDIR /tmp
+ENTRYPOINT ["/opt/hookline/flink/start-flink"]

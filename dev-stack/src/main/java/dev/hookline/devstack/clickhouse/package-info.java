@@ -1,2 +1,0 @@
-/** ClickHouse for the local stack and for tests. */
-package dev.hookline.devstack.clickhouse;

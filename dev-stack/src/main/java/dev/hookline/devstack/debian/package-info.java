@@ -1,2 +1,0 @@
-/** Debian packages in the cache folder. */
-package dev.hookline.devstack.debian;

@@ -1,2 +1,0 @@
-/** A Flink cluster in application mode, as processes. */
-package dev.hookline.devstack.flink;

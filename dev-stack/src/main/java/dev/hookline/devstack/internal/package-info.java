@@ -1,2 +1,0 @@
-/** Shared code of this module. */
-package dev.hookline.devstack.internal;

@@ -1,2 +1,0 @@
-/** The parts for JUnit tests. */
-package dev.hookline.devstack.junit;

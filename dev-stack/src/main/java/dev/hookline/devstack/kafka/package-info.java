@@ -1,2 +1,0 @@
-/** Kafka brokers as processes. */
-package dev.hookline.devstack.kafka;

@@ -1,2 +1,0 @@
-/** npm packages in the cache folder. */
-package dev.hookline.devstack.npm;

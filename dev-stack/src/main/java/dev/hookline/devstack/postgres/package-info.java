@@ -1,2 +1,0 @@
-/** PostgreSQL as a process. */
-package dev.hookline.devstack.postgres;

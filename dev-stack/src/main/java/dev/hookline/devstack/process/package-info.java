@@ -1,2 +1,0 @@
-/** Child processes that end with this JVM. */
-package dev.hookline.devstack.process;

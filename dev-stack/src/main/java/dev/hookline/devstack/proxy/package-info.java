@@ -1,2 +1,0 @@
-/** A TCP proxy that causes network faults. */
-package dev.hookline.devstack.proxy;

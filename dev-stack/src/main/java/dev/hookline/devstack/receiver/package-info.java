@@ -1,2 +1,0 @@
-/** A receiver of outgoing webhooks, for the demo and the tests. */
-package dev.hookline.devstack.receiver;

@@ -1,2 +1,0 @@
-/** A Redis server as a process. */
-package dev.hookline.devstack.redis;

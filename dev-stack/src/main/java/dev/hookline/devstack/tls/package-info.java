@@ -1,2 +1,0 @@
-/** A TLS server with its own certificate, to test clients. */
-package dev.hookline.devstack.tls;

@@ -1,0 +1,127 @@
+package dev.hookline.bench;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.hookline.config.Settings;
+import dev.hookline.contract.ContentHash;
+import dev.hookline.contract.ContentType;
+import dev.hookline.contract.EventIdentity;
+import dev.hookline.contract.WebhookRecord;
+import dev.hookline.gateway.GatewayConfig;
+import dev.hookline.gateway.publish.KafkaEventPublisher;
+import dev.hookline.gateway.publish.PublishTimeouts;
+import dev.hookline.simulator.examples.GitHubExamples;
+import dev.hookline.standalone.servers.npm.NpmPackage;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+
+/** Deliveries with GitHub's published example bodies, moved to yesterday. Each is a new event. */
+public final class Deliveries {
+  private static final int NEAREST = 16;
+  private final List<Body> bodies;
+
+  /** One of the examples. */
+  public record Body(String eventType, byte[] bytes, String contentHash) {}
+
+  private Deliveries(List<Body> bodies) {
+    this.bodies = bodies;
+  }
+
+  /** The 16 examples whose size is nearest to the given one. */
+  public static Deliveries near(int bytes) throws IOException {
+    return new Deliveries(
+        examples().stream()
+            .sorted(Comparator.comparingInt(body -> Math.abs(body.bytes.length - bytes)))
+            .limit(NEAREST)
+            .toList());
+  }
+
+  /** All examples, and the smaller ones again until the average has the given size. */
+  public static Deliveries averaging(int bytes) throws IOException {
+    List<Body> bodies = examples();
+    Deliveries deliveries = new Deliveries(bodies);
+    for (int i = 0; deliveries.averageBytes() > bytes; i++) {
+      if (bodies.get(i).bytes.length < bytes) {
+        bodies.add(bodies.get(i));
+      }
+    }
+    Collections.shuffle(bodies, new Random(1));
+    return deliveries;
+  }
+
+  private static List<Body> examples() throws IOException {
+    Instant yesterday = Instant.now().minus(Duration.ofDays(1));
+    List<Body> bodies = new ArrayList<>();
+    for (GitHubExamples.Example example :
+        GitHubExamples.read(NpmPackage.OCTOKIT_WEBHOOKS_EXAMPLES.fetch())) {
+      byte[] bytes =
+          example
+              .body()
+              .toString()
+              .replaceAll(
+                  "\\d{4}-\\d\\d-\\d\\dT", LocalDate.ofInstant(yesterday, ZoneOffset.UTC) + "T")
+              .replaceAll("_at\":\\d{10}", "_at\":" + yesterday.getEpochSecond())
+              .getBytes(UTF_8);
+      bodies.add(new Body(example.eventType(), bytes, ContentHash.of(bytes)));
+    }
+    return bodies;
+  }
+
+  /** The different bodies. */
+  public List<Body> bodies() {
+    return bodies;
+  }
+
+  /** The average size of a body. */
+  public double averageBytes() {
+    return bodies.stream().mapToInt(body -> body.bytes.length).average().orElseThrow();
+  }
+
+  /** A random delivery id, without the cost of a secure generator. */
+  public static String newId() {
+    return new UUID(ThreadLocalRandom.current().nextLong(), ThreadLocalRandom.current().nextLong())
+        .toString();
+  }
+
+  /** A record as the gateway writes it. The number chooses its body. */
+  public ProducerRecord<byte[], byte[]> record(int number) {
+    Body body = bodies.get(number % bodies.size());
+    String id = newId();
+    return KafkaEventPublisher.kafkaRecord(
+        new WebhookRecord(
+            new EventIdentity("acme", "github", id),
+            "1",
+            id,
+            body.eventType,
+            ContentType.JSON,
+            Instant.now().truncatedTo(ChronoUnit.MILLIS),
+            body.contentHash,
+            body.bytes));
+  }
+
+  /** A producer with the gateway's settings, but with time to wait for a busy broker. */
+  public static KafkaProducer<byte[], byte[]> producer(String bootstrapServers) {
+    Map<String, Object> settings =
+        KafkaEventPublisher.settings(
+            Settings.of(GatewayConfig.Kafka.class, Map.of("bootstrapServers", bootstrapServers)),
+            PublishTimeouts.within(Duration.ofMinutes(2)));
+    settings.remove(ProducerConfig.MAX_BLOCK_MS_CONFIG);
+    return new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
+  }
+}

@@ -1,0 +1,45 @@
+package dev.hookline.bench.job;
+
+import dev.hookline.audit.Audit;
+import dev.hookline.audit.AuditReport;
+import dev.hookline.bench.BenchFailure;
+import dev.hookline.bench.Report;
+import dev.hookline.cli.installation.Installation;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Measures an audit. It also proves that the measured job was exact. */
+final class AuditCost {
+  private long heapBytes;
+
+  private AuditCost() {}
+
+  static void measure(Installation target, Report report) throws InterruptedException {
+    AuditCost cost = new AuditCost();
+    long heapBefore = liveHeap();
+    long start = System.nanoTime();
+    AuditReport audit =
+        new Audit(target.connections(), Optional.empty(), Duration.ofMinutes(5), false, cost::at)
+            .run();
+    double seconds = (System.nanoTime() - start) / 1e9;
+    if (!audit.good()) {
+      throw new BenchFailure("the audit failed: " + audit.toJson());
+    }
+    long records = audit.cut().size();
+    report.add("audit: exact, records", (double) records);
+    report.atLeast("audit, records/s", records / seconds, 12_000);
+    report.atMost(
+        "audit, bytes of heap/record", (double) (cost.heapBytes - heapBefore) / records, 200);
+  }
+
+  private void at(String step) {
+    if (step.equals(Audit.COMPARING)) {
+      heapBytes = liveHeap();
+    }
+  }
+
+  private static long liveHeap() {
+    System.gc();
+    return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
+  }
+}

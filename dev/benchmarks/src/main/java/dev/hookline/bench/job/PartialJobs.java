@@ -1,0 +1,87 @@
+package dev.hookline.bench.job;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.hookline.config.Settings;
+import dev.hookline.contract.ContentType;
+import dev.hookline.contract.EventIdentity;
+import dev.hookline.contract.Headers;
+import dev.hookline.jobs.JobConfig;
+import dev.hookline.jobs.WebhookAnalyticsMain;
+import dev.hookline.jobs.WebhookPipeline;
+import dev.hookline.jobs.WebhookSinks;
+import dev.hookline.jobs.source.KafkaRecord;
+import dev.hookline.jobs.source.WebhookSource;
+import dev.hookline.provider.Actor;
+import dev.hookline.provider.EventTimeSource;
+import dev.hookline.provider.NormalizedEvent;
+import dev.hookline.provider.WebhookNormalizer;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.function.UnaryOperator;
+import org.apache.flink.api.common.eventtime.WatermarkStrategy;
+import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
+import org.apache.flink.streaming.api.functions.sink.v2.DiscardingSink;
+
+/** Jobs that have only a part of the pipeline. The JobManager runs this main. */
+public final class PartialJobs {
+  static final String UNPARSED = "unparsed";
+  static final String WITHOUT_CLICKHOUSE = "without-clickhouse";
+
+  private PartialJobs() {}
+
+  /** Runs the job that the first argument names, with the settings file of the second. */
+  public static void main(String[] args) throws Exception {
+    var env =
+        StreamExecutionEnvironment.getExecutionEnvironment(WebhookAnalyticsMain.flinkSettings());
+    JobConfig config = Settings.load(Path.of(args[1]), JobConfig.class, System.getenv());
+    switch (args[0]) {
+      case UNPARSED ->
+          env.fromSource(
+                  WebhookSource.of(config.kafka()), WatermarkStrategy.noWatermarks(), "source")
+              .map(PartialJobs::unparsed)
+              .returns(NormalizedEvent.class)
+              .sinkTo(WebhookSinks.of(config).events())
+              .uid("sink");
+      case WITHOUT_CLICKHOUSE ->
+          WebhookPipeline.define(
+              env,
+              config,
+              WebhookSource.of(config.kafka()),
+              WebhookSource.inspector(config.kafka()),
+              new WebhookNormalizer(config.lateness()),
+              new WebhookSinks(
+                  new DiscardingSink<>(),
+                  new DiscardingSink<>(),
+                  new DiscardingSink<>(),
+                  new DiscardingSink<>()));
+      default -> throw new IllegalArgumentException("no such job: " + args[0]);
+    }
+    env.execute(args[0]);
+  }
+
+  private static NormalizedEvent unparsed(KafkaRecord record) {
+    UnaryOperator<String> header = name -> new String(record.wire().headers().get(name), UTF_8);
+    return event(
+        new NormalizedEvent.Receipt(
+            header.apply(Headers.EVENT_TYPE),
+            header.apply(Headers.DELIVERY_ID),
+            header.apply(Headers.HOOK_ID),
+            Instant.ofEpochMilli(record.timestamp()),
+            header.apply(Headers.CONTENT_HASH),
+            record.partition(),
+            record.offset()),
+        record.wire().value());
+  }
+
+  private static NormalizedEvent event(NormalizedEvent.Receipt receipt, byte[] body) {
+    return new NormalizedEvent(
+        new EventIdentity("acme", "github", receipt.deliveryId()),
+        receipt,
+        new NormalizedEvent.Subject("", 0, "", Actor.NONE, ""),
+        new NormalizedEvent.EventTime(
+            receipt.receivedAt(), receipt.receivedAt(), EventTimeSource.PAYLOAD, false),
+        NormalizedEvent.Credit.NOTHING,
+        NormalizedEvent.Payload.of(body, ContentType.JSON));
+  }
+}

@@ -1,0 +1,229 @@
+package dev.hookline.bench.job;
+
+import dev.hookline.bench.BenchFailure;
+import dev.hookline.bench.CpuTimes;
+import dev.hookline.bench.Deliveries;
+import dev.hookline.bench.Report;
+import dev.hookline.bench.StackBench;
+import dev.hookline.cli.installation.Installation;
+import dev.hookline.cli.installation.Migrations;
+import dev.hookline.clients.flink.Reply;
+import dev.hookline.clients.kafka.KafkaConfig;
+import dev.hookline.clients.kafka.WebhookLog;
+import dev.hookline.config.KafkaAccess;
+import dev.hookline.config.Settings;
+import dev.hookline.outbox.OutboxConfig;
+import dev.hookline.standalone.flink.FlinkCluster;
+import dev.hookline.standalone.flink.FlinkJob;
+import dev.hookline.standalone.servers.DataDirectory;
+import dev.hookline.standalone.servers.FileTree;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.standalone.servers.Service;
+import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import dev.hookline.standalone.supervisor.ServerGroup;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import org.apache.kafka.clients.admin.Admin;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code hookline bench pipeline}. */
+@Command(
+    name = "pipeline",
+    description =
+        "Drain a backlog with (a) the sink alone, (b) the whole job and (c) the job without ClickHouse. Then fail over, and audit.")
+public final class PipelineBench extends StackBench {
+  private static final Path SETTINGS = ROOT.resolve("conf/job.yaml");
+  private static final int BODY_BYTES = 8_500;
+  private static final Duration AFTER_FAILOVER = Duration.ofSeconds(30);
+
+  @Option(
+      names = "--events",
+      paramLabel = "N",
+      description = "Of the backlog. Its first half warms up the JVM.")
+  private int events = 300_000;
+
+  @Option(names = "--slots", paramLabel = "N", description = "The job's parallelism, 1 to 4.")
+  private int slots = 1;
+
+  private ServerGroup stack;
+  private Deliveries deliveries;
+  private Installation target;
+  private Report report;
+
+  @Override
+  protected void measure(DataDirectory folder, Report into)
+      throws IOException, InterruptedException {
+    requireAtLeast("--events", events, 100_000);
+    requireAtLeast("--slots", slots, 1);
+    report = into;
+    deliveries = Deliveries.averaging(BODY_BYTES);
+    report.add("bodies, bytes", deliveries.averageBytes());
+    try (ServerGroup parts =
+        ServerGroup.builder(folder.root(), DIST)
+            .parts(List.of(ServerType.KAFKA, ServerType.CLICKHOUSE))
+            .start()) {
+      stack = parts;
+      target = target();
+      Migrations.apply(target);
+      append(events);
+      try (WebhookLog log = new WebhookLog(target.kafka())) {
+        compare(() -> log.committed().values().stream().mapToLong(Long::longValue).sum());
+      }
+    }
+  }
+
+  private void compare(LongSupplier committed) throws IOException, InterruptedException {
+
+    try (FlinkCluster flink = start(partialJob(PartialJobs.WITHOUT_CLICKHOUSE))) {
+      drain("(c) job without ClickHouse", flink, committed);
+    }
+    reset();
+    double a;
+    try (FlinkCluster flink = start(partialJob(PartialJobs.UNPARSED))) {
+      a = drain("(a) sink alone", flink, committed);
+    }
+    reset();
+    try (FlinkCluster flink =
+        start(
+            FlinkJob.of(DIST.resolve("job/flink-jobs.jar"))
+                .withArgs("--config", SETTINGS.toString()))) {
+      double b = drain("(b) whole job", flink, committed);
+      report.atLeast("(b) / (a)", b / a, 0.5);
+      if (a >= 15_000) {
+        report.atLeast("(b) where (a) allows 15,000, events/s", b, 15_000);
+      }
+      failOver(flink, committed);
+      progress("audit");
+      AuditCost.measure(target, report);
+    }
+  }
+
+  /** Progress is what checkpoints cover. The sink's limit keeps its inserts close behind. */
+  private double drain(String variant, FlinkCluster flink, LongSupplier committed)
+      throws InterruptedException {
+    progress(variant);
+    List<Service> busy = new ArrayList<>(stack.services());
+    busy.addAll(flink.taskManagers());
+    Mark half = Mark.await(flink, committed, mark -> mark.events() >= events / 2);
+    CpuTimes before = CpuTimes.of(busy);
+    // The source commits its last offsets some 10 s late, so the last tenth is not measured.
+    Mark end = Mark.await(flink, committed, mark -> mark.events() >= events * 0.9);
+    if (end.events() == events) {
+      throw new BenchFailure("the backlog was too short for this machine; use more --events");
+    }
+    report.add(variant + ", events/s", end.perSecondSince(half));
+    CpuTimes.of(busy).reportSince(before, (double) (end.events() - half.events()), variant, report);
+    progress(Math.round(end.perSecondSince(half)) + " events/s");
+    return end.perSecondSince(half);
+  }
+
+  /** The worst failover: all of Flink is killed, so no JVM has compiled code. */
+  private void failOver(FlinkCluster flink, LongSupplier committed) throws InterruptedException {
+    Mark.await(flink, committed, mark -> mark.events() == events);
+    flink.kill();
+    append(events / 2);
+    long all = events + events / 2L;
+    progress("(b) after a failover");
+    long restarted = System.nanoTime();
+    flink.restart();
+    Reply.await(Duration.ofMinutes(3), flink.rest()::runningJob);
+    Mark start = new Mark(events, System.nanoTime());
+    report.add("(b) from the restart until the job runs, s", (start.nanos() - restarted) / 1e9);
+    Mark later =
+        Mark.await(
+            flink,
+            committed,
+            mark ->
+                mark.events() >= all - events / 15
+                    || mark.nanos() - start.nanos() >= AFTER_FAILOVER.toNanos());
+    report.add("(b) first 30 s after a failover, events/s", later.perSecondSince(start));
+    Mark.await(flink, committed, mark -> mark.events() == all);
+  }
+
+  private void append(int count) {
+    progress("writing " + count + " records");
+    try (var producer = Deliveries.producer(target.kafka().bootstrapServers())) {
+      for (int number = 0; number < count; number++) {
+        var unused =
+            producer.send(deliveries.record(number)); // if one fails, no job reaches the end
+      }
+    }
+  }
+
+  private FlinkCluster start(FlinkJob job) {
+    Map<String, String> environment =
+        Map.of(
+            "HOOKLINE_KAFKA",
+            target.kafka().bootstrapServers(),
+            "HOOKLINE_CLICKHOUSE",
+            stack.clickHouse().httpUrl());
+    return FlinkCluster.builder(
+            DIST.resolve("lib/flink"),
+            stack.folder(),
+            job.withEnvironment(environment).withParallelism(slots))
+        .start();
+  }
+
+  /** Removes the state, the offsets and the rows of a job. */
+  private void reset() throws IOException {
+    FileTree.delete(stack.folder().data("flink"));
+    try (Admin admin = Admin.create(target.kafka().clientSettings())) {
+      admin
+          .deleteConsumerGroups(List.of(WebhookLog.JOB_GROUP))
+          .all()
+          .toCompletionStage()
+          .toCompletableFuture()
+          .join();
+    }
+    target
+        .writer()
+        .orElseThrow()
+        .text("DROP DATABASE " + target.clickhouse().database() + " SYNC", "TSV");
+    Migrations.apply(target);
+  }
+
+  /** The stack has no gateway, and the audit needs none. */
+  private Installation target() {
+    EmbeddedClickHouse server = stack.clickHouse();
+    URI flink = URI.create("http://127.0.0.1:" + stack.folder().choosePort("flink", 0, ""));
+    return new Installation(
+        flink,
+        flink,
+        OutboxConfig.NONE,
+        new KafkaConfig(stack.kafka().bootstrapServers(), KafkaAccess.NONE),
+        flink,
+        Settings.of(
+            Installation.ClickHouse.class,
+            Map.of(
+                "url",
+                server.httpUrl(),
+                "analystPassword",
+                server.analystPassword(),
+                "writerPassword",
+                server.writerPassword())),
+        Optional.empty(),
+        Optional.empty());
+  }
+
+  /** One of the {@link PartialJobs}, with the classes of the real job's jar. */
+  static FlinkJob partialJob(String name) {
+    Path own =
+        Path.of(
+            URI.create(
+                PartialJobs.class.getProtectionDomain().getCodeSource().getLocation().toString()));
+    return new FlinkJob(
+        List.of(DIST.resolve("job/flink-jobs.jar"), own),
+        PartialJobs.class.getName(),
+        List.of(name, SETTINGS.toString()),
+        Map.of(),
+        1);
+  }
+}

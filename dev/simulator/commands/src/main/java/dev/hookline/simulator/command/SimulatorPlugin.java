@@ -1,0 +1,16 @@
+package dev.hookline.simulator.command;
+
+import dev.hookline.cli.CliPlugin;
+import java.util.List;
+
+/** Adds the commands that send simulated webhooks. */
+public final class SimulatorPlugin implements CliPlugin {
+
+  /** Called by {@link java.util.ServiceLoader}. */
+  public SimulatorPlugin() {}
+
+  @Override
+  public List<Class<?>> commands() {
+    return List.of(DemoCommand.class, SendCommand.class, FreshnessCommand.class);
+  }
+}

@@ -1,0 +1,172 @@
+package dev.hookline.simulator.demo;
+
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.flink.FlinkClient;
+import dev.hookline.clients.flink.Reply;
+import dev.hookline.standalone.servers.Service;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Kills the working TaskManager during a checkpoint. ClickHouse is paused, so the sink's flush and
+ * the checkpoint cannot finish. When Flink's REST API reports the checkpoint, the TaskManager gets
+ * a SIGKILL and ClickHouse resumes. The kill counts only if Flink then reports that this checkpoint
+ * failed.
+ */
+public final class CheckpointKill {
+
+  private static final Duration HELD = Duration.ofMillis(700);
+  private static final int MOST_KILLS = 3;
+  private static final Duration LIMIT = Duration.ofMinutes(5);
+
+  private final FlinkClient flink;
+  private final Service clickHouse;
+  private final Consumer<String> killTaskManager;
+
+  /**
+   * Nothing is done yet.
+   *
+   * @param flink a client of the cluster
+   * @param clickHouse what the checkpoint shall wait for
+   * @param killTaskManager kills the one of that resource id
+   */
+  public CheckpointKill(FlinkClient flink, Service clickHouse, Consumer<String> killTaskManager) {
+    this.flink = flink;
+    this.clickHouse = clickHouse;
+    this.killTaskManager = killTaskManager;
+  }
+
+  /**
+   * A kill whose effect is not known yet.
+   *
+   * @param taskManager the resource id of the one that was killed
+   * @param checkpoint the checkpoint that was in progress
+   * @param at just before
+   */
+  public record Strike(String taskManager, long checkpoint, Instant at) {}
+
+  /**
+   * What happened.
+   *
+   * @param taskManager the resource id of the one that was killed
+   * @param checkpoint the checkpoint that was in progress
+   * @param failed whether Flink lists that checkpoint as failed
+   * @param recovery from the kill to the end of the next completed checkpoint
+   */
+  public record Kill(String taskManager, long checkpoint, boolean failed, Duration recovery) {}
+
+  /**
+   * Waits for a checkpoint in progress, kills the TaskManager, and waits for the next completed
+   * checkpoint. If the checkpoint had ended just before the kill, it tries again, three times in
+   * all.
+   *
+   * @return every kill that was made; only the last one may have failed its checkpoint
+   * @throws HooklineException if a wait times out
+   */
+  public List<Kill> run() {
+    List<Kill> kills = new ArrayList<>();
+    do {
+      kills.add(once());
+    } while (!kills.get(kills.size() - 1).failed() && kills.size() < MOST_KILLS);
+    return kills;
+  }
+
+  private Kill once() {
+    Strike strike = strike();
+    Instant recovered = recovered(strike);
+    return new Kill(
+        strike.taskManager(),
+        strike.checkpoint(),
+        status(flink, strike.checkpoint()).filter("FAILED"::equals).value().isPresent(),
+        Duration.between(strike.at(), recovered));
+  }
+
+  /**
+   * Waits for a checkpoint in progress and kills the TaskManager. The checkpoint may have ended
+   * just before the kill; see {@link #status}.
+   *
+   * @return the kill
+   * @throws HooklineException if a wait times out; then nothing was killed
+   */
+  public Strike strike() {
+    await("the job to run", flink::runningJob);
+    long before = await("a completed checkpoint", flink::latestCheckpoint).id();
+    // Found before ClickHouse is paused, so that nothing delays the kill once a checkpoint is in
+    // progress.
+    String victim = await("a TaskManager at work", flink::workingTaskManager);
+    clickHouse.pause();
+    try {
+      long checkpoint = await("a checkpoint in progress", () -> inProgress(before));
+      Instant killed = Instant.now();
+      killTaskManager.accept(victim);
+      return new Strike(victim, checkpoint, killed);
+    } finally {
+      clickHouse.resume();
+    }
+  }
+
+  /**
+   * Waits for the next completed checkpoint that was triggered after a kill.
+   *
+   * @param strike the kill
+   * @return when it was completed
+   * @throws HooklineException when there is none within the limit
+   */
+  public Instant recovered(Strike strike) {
+    return await(
+            "the next completed checkpoint",
+            () -> flink.latestCheckpoint().filter(done -> done.triggeredAt().isAfter(strike.at())))
+        .completedAt();
+  }
+
+  /**
+   * Finds a checkpoint that waits for ClickHouse: it is still in progress after 700 ms. A
+   * checkpoint that had passed its flush when ClickHouse was paused ends sooner.
+   */
+  private Reply<Long> inProgress(long after) {
+    Reply<FlinkClient.Checkpoints> seen = flink.checkpoints();
+    Map<Long, String> statuses =
+        seen.value().map(FlinkClient.Checkpoints::statuses).orElse(Map.of());
+    for (Map.Entry<Long, String> first : statuses.entrySet()) {
+      if (first.getKey() > after && first.getValue().equals("IN_PROGRESS")) {
+        LockSupport.parkNanos(HELD.toNanos());
+        return status(flink, first.getKey()).value().filter("IN_PROGRESS"::equals).isPresent()
+            ? Reply.of(first.getKey())
+            : Reply.none("checkpoint " + first.getKey() + " has ended");
+      }
+    }
+    return Reply.none("none is in progress. " + seen.reason());
+  }
+
+  /**
+   * Flink's name of a checkpoint's state.
+   *
+   * @param flink a client of the cluster
+   * @param checkpoint its number; Flink remembers the last ten
+   * @return such as {@code FAILED}
+   */
+  public static Reply<String> status(FlinkClient flink, long checkpoint) {
+    Reply<FlinkClient.Checkpoints> known = flink.checkpoints();
+    return known
+        .value()
+        .map(all -> all.statuses().get(checkpoint))
+        .map(Reply::of)
+        .orElseGet(() -> Reply.none("checkpoint " + checkpoint + " is unknown. " + known.reason()));
+  }
+
+  private static <T> T await(String what, Supplier<Reply<T>> question) {
+    Reply<T> last = Reply.await(LIMIT, question);
+    return last.value()
+        .orElseThrow(
+            () ->
+                HooklineException.error(
+                    "waited up to %d s in vain for %s: %s"
+                        .formatted(LIMIT.toSeconds(), what, last.reason())));
+  }
+}

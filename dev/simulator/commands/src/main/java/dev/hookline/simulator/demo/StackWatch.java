@@ -1,0 +1,124 @@
+package dev.hookline.simulator.demo;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.cli.Terminal;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.kafka.WebhookLog;
+import dev.hookline.simulator.traffic.Traffic;
+import dev.hookline.standalone.servers.Service;
+import dev.hookline.standalone.supervisor.Supervisor;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * Kills the working TaskManager of a local stack in a checkpoint, and measures memory and lag every
+ * three seconds.
+ */
+final class StackWatch implements AutoCloseable {
+
+  private static final double KILL_AFTER_SHARE = 0.3;
+
+  private final Supervisor stack;
+  private final Terminal terminal;
+  private final WebhookLog log;
+  private final ScheduledExecutorService ticker = Executors.newSingleThreadScheduledExecutor();
+  private CompletableFuture<List<CheckpointKill.Kill>> killing;
+  private List<CheckpointKill.Kill> kills = List.of();
+  private volatile boolean closed;
+  private volatile long peakPssKib;
+  private volatile double maxLagSeconds;
+
+  StackWatch(Supervisor stack, Terminal terminal) {
+    this.stack = stack;
+    this.terminal = terminal;
+    this.log = new WebhookLog(stack.target().kafka());
+    var unused = ticker.scheduleWithFixedDelay(this::sample, 0, 3, TimeUnit.SECONDS);
+  }
+
+  private void sample() {
+    long pss = pssKib(ProcessHandle.current().pid());
+    for (Service service : stack.processes()) {
+      pss += pssKib(service.pid());
+    }
+    peakPssKib = Math.max(peakPssKib, pss);
+    try {
+      maxLagSeconds = Math.max(maxLagSeconds, log.lag().age().toMillis() / 1000.0);
+    } catch (HooklineException e) {
+      // The lag is unknown while the job restarts. The next sample may know it.
+    }
+  }
+
+  /**
+   * Proportional set size: memory that processes share is counted once (proc(5), {@code
+   * smaps_rollup}).
+   */
+  private static long pssKib(long pid) {
+    try {
+      for (String line : Files.readAllLines(Path.of("/proc/" + pid + "/smaps_rollup"))) {
+        if (line.startsWith("Pss:")) {
+          return Long.parseLong(line.replaceAll("\\D", ""));
+        }
+      }
+    } catch (IOException gone) {
+      // The process has ended and holds no memory.
+      return 0;
+    }
+    return 0;
+  }
+
+  /** Starts to kill once a share of the deliveries is answered. */
+  void killDuring(Traffic traffic, int events) {
+    terminal.note("a TaskManager will be killed on purpose");
+    killing =
+        CompletableFuture.supplyAsync(
+            () -> {
+              while (!closed && traffic.finished() < events * KILL_AFTER_SHARE) {
+                LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
+              }
+              return new CheckpointKill(
+                      stack.flinkRest(),
+                      stack.clickHouse(),
+                      taskManager -> stack.flink().taskManager(taskManager).kill())
+                  .run();
+            });
+  }
+
+  /** Waits until the job has recovered. All deliveries must have been answered. */
+  void awaitRecovery() {
+    try {
+      kills = killing.join();
+    } catch (CompletionException e) {
+      terminal.note("the kill failed: " + e.getCause().getMessage());
+    }
+  }
+
+  /** Adds what was measured. */
+  void into(ObjectNode json) {
+    CheckpointKill.Kill last = kills.isEmpty() ? null : kills.get(kills.size() - 1);
+    json.put("taskmanager_kills", kills.size());
+    json.put("checkpoint_in_progress_at_kill", last != null && last.failed());
+    json.put("recovery_seconds", last == null ? null : tenths(last.recovery().toMillis() / 1000.0));
+    json.put("peak_pss_mib", peakPssKib / 1024);
+    json.put("max_lag_seconds", tenths(maxLagSeconds));
+  }
+
+  private static Double tenths(double value) {
+    return Math.round(value * 10) / 10.0;
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    ticker.execute(log::close); // the client belongs to that thread
+    ticker.shutdown();
+  }
+}

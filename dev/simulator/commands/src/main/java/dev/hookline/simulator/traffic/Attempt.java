@@ -1,0 +1,25 @@
+package dev.hookline.simulator.traffic;
+
+import dev.hookline.clients.gateway.Outcome;
+
+/**
+ * One attempt to send a delivery, and its outcome.
+ *
+ * @param identity of the {@link Intent}
+ * @param number 1 for the first attempt of its identity
+ * @param gateway which gateway it was sent to: 1, 2 …
+ * @param startMillis before the first byte was sent, ms since 1970
+ * @param endMillis when the outcome was known, ms since 1970
+ * @param outcome what the sender knows
+ * @param status HTTP status; 0 when there was no answer
+ * @param detail the start of an answer that is no 2xx, or the reason why there was none
+ */
+public record Attempt(
+    String identity,
+    int number,
+    int gateway,
+    long startMillis,
+    long endMillis,
+    Outcome outcome,
+    int status,
+    String detail) {}

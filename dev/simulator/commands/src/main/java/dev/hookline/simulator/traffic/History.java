@@ -1,0 +1,99 @@
+package dev.hookline.simulator.traffic;
+
+import dev.hookline.clients.gateway.Outcome;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Everything that a sender did and saw. Immutable. */
+public final class History {
+
+  private final Map<String, Intent> intents;
+  private final Map<String, List<Attempt>> attempts;
+
+  private History(Map<String, Intent> intents, Map<String, List<Attempt>> attempts) {
+    this.intents = intents;
+    this.attempts = attempts;
+  }
+
+  /**
+   * A history.
+   *
+   * @param intents one for each identity
+   * @param attempts in any order
+   * @throws IllegalArgumentException for two intents of one identity, or an attempt without one
+   */
+  public static History of(List<Intent> intents, List<Attempt> attempts) {
+    Map<String, Intent> byIdentity = new LinkedHashMap<>();
+    for (Intent intent : intents) {
+      if (byIdentity.put(intent.identity(), intent) != null) {
+        throw new IllegalArgumentException("two intents of " + intent.identity());
+      }
+    }
+    Map<String, List<Attempt>> attemptsOf = new LinkedHashMap<>();
+    for (Attempt attempt : attempts) {
+      if (!byIdentity.containsKey(attempt.identity())) {
+        throw new IllegalArgumentException("an attempt without intent: " + attempt);
+      }
+      attemptsOf.computeIfAbsent(attempt.identity(), any -> new ArrayList<>()).add(attempt);
+    }
+    return new History(byIdentity, attemptsOf);
+  }
+
+  /** The intent of an identity; empty when it was never sent. */
+  public Optional<Intent> intent(String identity) {
+    return Optional.ofNullable(intents.get(identity));
+  }
+
+  /** All intents, also those without an attempt. */
+  public List<Intent> intents() {
+    return List.copyOf(intents.values());
+  }
+
+  /** The attempts of an identity, in their order; may be empty. */
+  public List<Attempt> attempts(String identity) {
+    return List.copyOf(attempts.getOrDefault(identity, List.of()));
+  }
+
+  /** All attempts, by identity. */
+  public List<Attempt> attempts() {
+    return attempts.values().stream().flatMap(List::stream).toList();
+  }
+
+  /** Identities with at least one attempt. */
+  public Set<String> sent() {
+    return new TreeSet<>(attempts.keySet());
+  }
+
+  /** Identities with at least one 2xx: each must be counted. */
+  public Set<String> acknowledged() {
+    return having(Outcome.OK);
+  }
+
+  /** Identities that may have been accepted: with a 2xx or an unknown outcome. */
+  public Set<String> possible() {
+    Set<String> possible = having(Outcome.OK);
+    possible.addAll(having(Outcome.UNKNOWN));
+    return possible;
+  }
+
+  /** How many attempts were made beyond the first of each delivery. */
+  public int redelivered() {
+    return attempts.values().stream().mapToInt(List::size).sum() - attempts.size();
+  }
+
+  private Set<String> having(Outcome outcome) {
+    Set<String> found = new TreeSet<>();
+    attempts.forEach(
+        (identity, all) -> {
+          if (all.stream().anyMatch(attempt -> attempt.outcome() == outcome)) {
+            found.add(identity);
+          }
+        });
+    return found;
+  }
+}

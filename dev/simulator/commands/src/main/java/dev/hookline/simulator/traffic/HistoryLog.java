@@ -1,0 +1,124 @@
+package dev.hookline.simulator.traffic;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/**
+ * Records what a sender does and sees, in memory and in a file with one JSON object a line. Each
+ * line is handed to the operating system before the call returns. Thread-safe.
+ */
+public final class HistoryLog implements AutoCloseable {
+
+  private static final String KIND = "kind";
+
+  private final ObjectMapper mapper = new ObjectMapper();
+  private final Path file;
+  private final Writer lines;
+  private final Map<String, Intent> intents = new LinkedHashMap<>();
+  private final List<Attempt> attempts = new ArrayList<>();
+
+  /** Attempts in flight: their start, ms since 1970, to their number. */
+  private final NavigableMap<Long, Integer> inFlight = new TreeMap<>();
+
+  /**
+   * Starts an empty history.
+   *
+   * @param file is overwritten; its folder is created
+   * @throws UncheckedIOException when it cannot be written
+   */
+  public HistoryLog(Path file) {
+    this.file = file;
+    try {
+      Files.createDirectories(file.toAbsolutePath().getParent());
+      this.lines = Files.newBufferedWriter(file);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot write the history " + file, e);
+    }
+  }
+
+  /** The file. */
+  public Path file() {
+    return file;
+  }
+
+  /** Records what a delivery means, before its first attempt. A second call changes nothing. */
+  public synchronized void intent(Intent intent) {
+    if (intents.putIfAbsent(intent.identity(), intent) == null) {
+      write("intent", mapper.valueToTree(intent));
+    }
+  }
+
+  /**
+   * Counts an attempt as in flight until {@link #attemptEnded}.
+   *
+   * @return its start, ms since 1970
+   */
+  synchronized long attemptStarts() {
+    long now = System.currentTimeMillis();
+    inFlight.merge(now, 1, Integer::sum);
+    return now;
+  }
+
+  /** Ends what {@link #attemptStarts} returned, after its outcome was recorded. */
+  synchronized void attemptEnded(long startMillis) {
+    inFlight.computeIfPresent(startMillis, (start, count) -> count == 1 ? null : count - 1);
+  }
+
+  /** Whether every attempt that started up to this moment has its outcome in the history. */
+  public synchronized boolean isCompleteUpTo(Instant moment) {
+    return inFlight.isEmpty() || inFlight.firstKey() > moment.toEpochMilli();
+  }
+
+  /** Records an attempt with its outcome. */
+  public synchronized void attempt(Attempt attempt) {
+    attempts.add(attempt);
+    write("attempt", mapper.valueToTree(attempt));
+  }
+
+  /**
+   * Records a fault in the file, between the attempts that it met.
+   *
+   * @param fields names to values that JSON knows
+   */
+  public synchronized void fault(Map<String, ?> fields) {
+    write("fault", mapper.valueToTree(fields));
+  }
+
+  /** Everything so far. */
+  public synchronized History history() {
+    return History.of(List.copyOf(intents.values()), attempts);
+  }
+
+  private void write(String kind, ObjectNode fields) {
+    ObjectNode line = JsonNodeFactory.instance.objectNode().put(KIND, kind);
+    line.setAll(fields);
+    try {
+      lines.write(mapper.writeValueAsString(line) + "\n");
+      lines.flush();
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot write the history " + file, e);
+    }
+  }
+
+  @Override
+  public synchronized void close() {
+    try {
+      lines.close();
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot close the history " + file, e);
+    }
+  }
+}

@@ -1,0 +1,71 @@
+package dev.hookline.simulator.traffic;
+
+import dev.hookline.clients.gateway.OutgoingDelivery;
+import dev.hookline.contract.ContentHash;
+import java.util.Map;
+
+/**
+ * What a delivery means, as its sender made it. The sender knows it without the product's code.
+ *
+ * @param identity {@code org:source:eventId}
+ * @param org the organisation in the URL
+ * @param source {@code github} or {@code jira}
+ * @param eventType the provider's event type
+ * @param bodyHash SHA-256 of the body as sent, lower-case hex
+ * @param payloadHash SHA-256 of the JSON in the body (of a form: its payload), lower-case hex
+ * @param payloadBytes size of the body as sent, in bytes
+ * @param payloadTimeMillis when the payload says that the event happened, ms since 1970; 0 when it
+ *     does not
+ * @param fate the required outcome
+ * @param person the person whose hour it counts in; empty for no person
+ * @param contributions metric to amount, by docs/hourly-metrics.md; empty for none
+ */
+public record Intent(
+    String identity,
+    String org,
+    String source,
+    String eventType,
+    String bodyHash,
+    String payloadHash,
+    long payloadBytes,
+    long payloadTimeMillis,
+    Fate fate,
+    String person,
+    Map<String, Long> contributions) {
+
+  /** The required outcome of a delivery. */
+  public enum Fate {
+    /** One row of {@code v_events}. */
+    ROW,
+    /** Accepted by the gateway, then one row of {@code v_rejected_events}. */
+    REJECTED,
+    /** Never accepted: no 2xx, no row anywhere. */
+    REFUSED
+  }
+
+  /** Copies the map. */
+  public Intent {
+    contributions = Map.copyOf(contributions);
+  }
+
+  /**
+   * The intent of a JSON delivery of which nothing else is known: no time and no person.
+   *
+   * @param fate the required outcome
+   */
+  public static Intent of(OutgoingDelivery delivery, Fate fate) {
+    String hash = ContentHash.of(delivery.body());
+    return new Intent(
+        delivery.identity().toString(),
+        delivery.org(),
+        delivery.source(),
+        delivery.eventType(),
+        hash,
+        hash,
+        delivery.body().length,
+        0,
+        fate,
+        "",
+        Map.of());
+  }
+}

@@ -1,0 +1,65 @@
+package dev.hookline.simulator.demo;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hookline.clients.gateway.Outcome;
+import dev.hookline.clients.gateway.OutgoingDelivery;
+import dev.hookline.simulator.traffic.Attempt;
+import dev.hookline.simulator.traffic.History;
+import dev.hookline.simulator.traffic.Intent;
+import dev.hookline.simulator.traffic.Intent.Fate;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class HistoryCheckTest {
+
+  private static final String ROW = "acme:github:row";
+  private static final String REFUSED = "acme:github:refused";
+  private static final String UNKNOWN = "acme:github:unknown";
+  private static final History HISTORY =
+      History.of(
+          List.of(intent("row"), intent("refused"), intent("unknown")),
+          List.of(
+              new Attempt(ROW, 1, 1, 1, 2, Outcome.OK, 202, ""),
+              new Attempt(REFUSED, 1, 1, 1, 2, Outcome.FAIL, 401, ""),
+              new Attempt(UNKNOWN, 1, 1, 1, 2, Outcome.UNKNOWN, 0, "timeout")));
+
+  private static Intent intent(String id) {
+    return Intent.of(
+        new OutgoingDelivery("github", "acme", "ping", id, "1", "application/json", new byte[] {1}),
+        Fate.ROW);
+  }
+
+  private static HistoryCheck check(Map<String, Long> rows) {
+    return HistoryCheck.compare(HISTORY, rows, 0, 0);
+  }
+
+  @Test
+  void everyAcknowledgedDeliveryOnceIsGoodAndAnUnknownOneMayBeARowOrNot() {
+    for (Map<String, Long> rows : List.of(Map.of(ROW, 1L), Map.of(ROW, 1L, UNKNOWN, 1L))) {
+      assertThat(check(rows).lost()).isEmpty();
+      assertThat(check(rows).hasTooMany()).isFalse();
+    }
+  }
+
+  @Test
+  void anAcknowledgedDeliveryWithoutARowIsLost() {
+    assertThat(check(Map.of()).lost()).containsExactly(ROW);
+    assertThat(check(Map.of()).hasTooMany()).isFalse();
+  }
+
+  @Test
+  void aRowThatNobodySentOrThatWasRefusedIsInvented() {
+    HistoryCheck check = check(Map.of(ROW, 1L, REFUSED, 1L, "acme:github:x", 1L));
+
+    assertThat(check.invented()).containsExactlyInAnyOrder(REFUSED, "acme:github:x");
+    assertThat(check.hasTooMany()).isTrue();
+  }
+
+  @Test
+  void aDeliveryWithTwoRowsIsDoubled() {
+    assertThat(check(Map.of(ROW, 2L)).doubled()).containsExactly(ROW);
+    assertThat(check(Map.of(ROW, 2L)).hasTooMany()).isTrue();
+  }
+}

@@ -1,0 +1,97 @@
+package dev.hookline.simulator.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hookline.cli.CommandRun;
+import dev.hookline.cli.Terminal;
+import dev.hookline.cli.installation.Installation;
+import dev.hookline.outbox.OutboxDatabase;
+import dev.hookline.simulator.demo.AlertsDemo;
+import dev.hookline.standalone.servers.process.Executables;
+import dev.hookline.standalone.supervisor.Home;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+
+/** The outbox in a whole stack. {@link StackChecks} runs these checks. */
+record AlertsChecks(Path home, AlertsDemo demo) {
+  private static final Duration LIMIT = Duration.ofMinutes(5);
+  private static final String TEXT = "The deployment of acme/checkout-demo to production failed";
+
+  private Installation target() {
+    return Installation.load(new Home(home).installationFile(), System.getenv());
+  }
+
+  void theDemoGivesOneMessageWhichTheCommandsShow() throws IOException {
+    assertThat(demo.play(target(), new Home(home), new Terminal(System.out, System.out, false)))
+        .startsWith("Exactly one message");
+    String id =
+        run("outbox", "list", "--state=sent", "--to=team", "--limit=1000")
+            .out()
+            .lines()
+            .filter(line -> line.contains(TEXT))
+            .findFirst()
+            .orElseThrow()
+            .substring(0, 36);
+    assertThat(run("outbox", "show", id).out())
+        .containsSubsequence("{\"text\":\"" + TEXT, "unknown", "HTTP 200");
+    assertThat(run("alerts", "test", "deployment-failed", "--since=1h").out())
+        .containsOnlyOnce(TEXT);
+    Path unstable =
+        Files.writeString(
+            home.resolve("now.sql"),
+            "-- rule: now\n-- to: team\n-- expire: 1h\n-- text: x\nSELECT {org:String} AS subject, toString(now()) AS cause");
+    assertThat(run("alerts", "test", unstable.toString()).err())
+        .contains("would send at every run");
+    assertThat(run("outbox", "retry", id).err()).contains("nothing matches");
+    assertThat(run("outbox", "drop").err()).contains("name the messages");
+    try (OutboxDatabase database = new OutboxDatabase(target().outbox())) {
+      database.update(
+          "UPDATE outbox SET state = 'failed', target = 'removed', body = '{\"routing_key\":\"k3y\"}' WHERE id = ?::uuid",
+          id);
+    }
+    assertThat(run("outbox", "show", id).out()).contains("routing_key").doesNotContain("k3y");
+    assertThat(run("status").err()).contains("1 failed or held messages for removed");
+    assertThat(run("outbox", "retry", "--state=failed").out()).isEqualTo("1 retried\n");
+    assertThat(run("outbox", "drop", id).out()).isEqualTo("1 dropped\n");
+  }
+
+  /** That includes the rule that waits for the lag of the real job. */
+  void everyShippedRuleRunsAndThePageShowsTheMessage() throws IOException {
+    URI console = target().console().orElseThrow();
+    await()
+        .atMost(LIMIT)
+        .pollInterval(Duration.ofSeconds(1))
+        .untilAsserted(
+            () -> {
+              try (InputStream json = console.resolve("/api/alerts").toURL().openStream()) {
+                JsonNode rules = new ObjectMapper().readTree(json).path("rules");
+                assertThat(rules.findValuesAsText("state"))
+                    .as(rules.toString())
+                    .isNotEmpty()
+                    .containsOnly("running");
+              }
+            });
+    Optional<Path> chromium = Executables.find("chromium");
+    if (chromium.isPresent()) {
+      try (Browser browser =
+          new Browser(chromium.get(), Files.createDirectories(home.resolve("alerts-browser")))) {
+        browser.open(console + "/?page=alerts");
+        browser.awaitText("#page", TEXT);
+        browser.awaitText("#page", "confirmed: HTTP 200");
+        assertThat(browser.takeErrors()).isEmpty();
+      }
+    }
+  }
+
+  private CommandRun run(String... arguments) {
+    return CommandRun.ofDistribution(home, arguments);
+  }
+}

@@ -1,0 +1,210 @@
+package dev.hookline.simulator.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.standalone.servers.process.ChildProcess;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.WebSocket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+
+/** A headless Chromium with one tab, controlled through its DevTools protocol. */
+final class Browser implements AutoCloseable, WebSocket.Listener {
+  private static final Duration LIMIT = Duration.ofMinutes(3);
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private final Map<Integer, CompletableFuture<JsonNode>> calls = new ConcurrentHashMap<>();
+  private final List<String> errors = new CopyOnWriteArrayList<>();
+  private final StringBuilder received = new StringBuilder();
+  private final ChildProcess process;
+  private final WebSocket socket;
+  private String tab;
+
+  /** Starts the program with its profile in a new folder. */
+  Browser(Path program, Path folder) throws IOException {
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                program.toString(),
+                "--headless",
+                "--disable-gpu",
+                "--disable-quic",
+                "--no-first-run",
+                "--disable-background-networking",
+                "--disable-component-update",
+                "--disable-sync",
+                "--disable-dev-shm-usage",
+                "--remote-debugging-port=0",
+                "--no-startup-window",
+                "--user-data-dir=" + folder));
+    if (System.getProperty("user.name").equals("root")) {
+      command.add("--no-sandbox");
+    }
+    process = ChildProcess.builder("chromium", command).log(folder.resolve("chromium.log")).start();
+    Path address = folder.resolve("DevToolsActivePort");
+    process.awaitReady("its port", () -> address.toFile().length() > 0, LIMIT);
+    socket =
+        HttpClient.newHttpClient()
+            .newWebSocketBuilder()
+            .connectTimeout(LIMIT)
+            .buildAsync(
+                URI.create("ws://127.0.0.1:" + String.join("", Files.readAllLines(address))), this)
+            .join();
+    JsonNode target = call("Target.createTarget", Map.of("url", "about:blank")).get("targetId");
+    tab =
+        call("Target.attachToTarget", Map.of("targetId", target, "flatten", true))
+            .get("sessionId")
+            .asText();
+    call("Runtime.enable", Map.of());
+    call("Log.enable", Map.of());
+  }
+
+  /** Sets the width in pixels, and the theme: light or dark. */
+  void emulate(int width, String theme) {
+    call(
+        "Emulation.setDeviceMetricsOverride",
+        Map.of("width", width, "height", 900, "deviceScaleFactor", 1, "mobile", false));
+    call(
+        "Emulation.setEmulatedMedia",
+        Map.of("features", List.of(Map.of("name", "prefers-color-scheme", "value", theme))));
+  }
+
+  /** Opens an address and waits until the page is drawn. */
+  void open(String address) {
+    evaluate("window.isOld = true");
+    call("Page.navigate", Map.of("url", address));
+    awaitTrue(
+        "!window.isOld && document.querySelector('main[aria-busy=false]')"
+            + " && !document.querySelector('hookline-chart:empty, #problem:not(:empty)')");
+  }
+
+  /** Waits until an expression is true. */
+  void awaitTrue(String expression) {
+    await()
+        .atMost(LIMIT)
+        .ignoreExceptions()
+        .untilAsserted(
+            () ->
+                assertThat(evaluate("!!(" + expression + ")").asBoolean())
+                    .as(() -> expression + " on " + texts("body") + " with the errors " + errors)
+                    .isTrue());
+  }
+
+  /** Waits until an element contains a text. */
+  void awaitText(String selector, String text) {
+    awaitTrue(
+        "document.querySelector(%s)?.textContent.includes(%s)"
+            .formatted(literal(selector), literal(text)));
+  }
+
+  /** The text of each element that a selector finds. */
+  List<String> texts(String selector) {
+    return strings(
+        "[...document.querySelectorAll(%s)].map(e => e.textContent)".formatted(literal(selector)));
+  }
+
+  /** The value of an expression that gives an array. */
+  List<String> strings(String expression) {
+    return evaluate(expression).valueStream().map(JsonNode::asText).toList();
+  }
+
+  /** Clicks with the mouse at the [x, y] that an expression gives. */
+  void clickAt(String expression) {
+    JsonNode point = evaluate(expression);
+    for (String type : List.of("mouseMoved", "mousePressed", "mouseReleased")) {
+      call(
+          "Input.dispatchMouseEvent",
+          Map.of(
+              "type",
+              type,
+              "x",
+              point.get(0),
+              "y",
+              point.get(1),
+              "button",
+              "left",
+              "clickCount",
+              1));
+    }
+  }
+
+  void click(String selector) {
+    evaluate("document.querySelector(%s).click()".formatted(literal(selector)));
+  }
+
+  JsonNode evaluate(String expression) {
+    JsonNode result =
+        call(
+            "Runtime.evaluate",
+            Map.of("expression", expression, "returnByValue", true, "awaitPromise", true));
+    assertThat(result.has("exceptionDetails")).as(result::toString).isFalse();
+    return result.at("/result/value");
+  }
+
+  /** Uncaught exceptions and violations of the Content-Security-Policy since the last call. */
+  List<String> takeErrors() {
+    List<String> taken = List.copyOf(errors);
+    errors.removeAll(taken);
+    return taken;
+  }
+
+  private static String literal(String text) {
+    return JSON.getNodeFactory().textNode(text).toString();
+  }
+
+  private synchronized JsonNode call(String method, Map<String, ?> parameters) {
+    int id = calls.size() + 1;
+    calls.put(id, new CompletableFuture<JsonNode>().orTimeout(LIMIT.toSeconds(), TimeUnit.SECONDS));
+    ObjectNode message = JSON.valueToTree(Map.of("id", id, "method", method, "params", parameters));
+    socket
+        .sendText((tab == null ? message : message.put("sessionId", tab)).toString(), true)
+        .join();
+    JsonNode answer = calls.get(id).join();
+    assertThat(answer.has("error")).as(answer::toString).isFalse();
+    return answer.get("result");
+  }
+
+  @Override
+  public CompletionStage<?> onText(WebSocket from, CharSequence part, boolean last) {
+    received.append(part);
+    if (last) {
+      try {
+        dispatch(JSON.readTree(received.toString()));
+      } catch (IOException e) {
+        errors.add(e.toString());
+      }
+      received.setLength(0);
+    }
+    return WebSocket.Listener.super.onText(from, part, last);
+  }
+
+  private void dispatch(JsonNode message) {
+    if (message.has("id")) {
+      calls.get(message.get("id").asInt()).complete(message);
+    } else if (message.path("method").asText().equals("Runtime.exceptionThrown")
+        || message.at("/params/entry/source").asText().equals("security")) {
+      errors.add(message.toString());
+    }
+  }
+
+  @Override
+  public void close() {
+    socket.abort();
+    process.close();
+  }
+}

@@ -1,0 +1,125 @@
+package dev.hookline.simulator.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.hookline.standalone.servers.npm.NpmPackage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.yaml.snakeyaml.LoaderOptions;
+import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.constructor.SafeConstructor;
+
+/** docker-compose.yml and the images, as far as no Docker engine is needed. */
+class ComposeFileTest {
+
+  private static final Path ROOT = Path.of(System.getProperty("hookline.root"));
+  private static final String COMPOSE = text("docker-compose.yml");
+  private static final String DOCKERFILE = text("deploy/docker/Dockerfile");
+
+  private static String text(String file) {
+    try {
+      return Files.readString(ROOT.resolve(file));
+    } catch (IOException e) {
+      throw new java.io.UncheckedIOException(e);
+    }
+  }
+
+  /** The program is fetched where it is missing; on Debian 12 that must work. */
+  @Test
+  void dockerComposeAcceptsTheFile() throws Exception {
+    Optional<DockerCompose> compose = DockerCompose.findOrFetch(Map.of());
+    boolean debian = Files.readString(Path.of("/etc/os-release")).contains("=bookworm\n");
+    assumeTrue(compose.isPresent() || debian, "docker-compose is not here and cannot be fetched");
+    compose.orElseThrow().run(Duration.ofMinutes(2), "config", "--quiet");
+  }
+
+  /** Docker builds them side by side, and the second one to finish would fail. */
+  @Test
+  void noTwoServicesOfAStartBuildOneImage() {
+    Map<String, Map<String, Map<String, Object>>> file =
+        new Yaml(new SafeConstructor(new LoaderOptions())).load(COMPOSE);
+    assertThat(file.get("services").values())
+        .filteredOn(service -> service.containsKey("build") && !service.containsKey("profiles"))
+        .hasSize(5)
+        .extracting(service -> service.get("image"))
+        .doesNotHaveDuplicates();
+  }
+
+  @Test
+  void everyPortIsOnLoopback() {
+    List<String> ports =
+        Pattern.compile("(?m)^ +- \"(.*):\\d+\"$")
+            .matcher(COMPOSE)
+            .results()
+            .map(found -> found.group(1))
+            .toList();
+    String host = "${HOOKLINE_CONSOLE_HOST:-127.0.0.1}";
+    assertThat(COMPOSE).contains("HOOKLINE_CONSOLE_PUBLISHED_ON: \"" + host);
+    assertThat(ports)
+        .hasSize(8)
+        .allMatch(
+            port ->
+                port.startsWith("127.0.0.1:${HOOKLINE_")
+                    || port.startsWith(host + ":${HOOKLINE_CONSOLE_PORT"));
+  }
+
+  @Test
+  void theExampleOfSettingsNamesEveryVariable() {
+    assertThat(names("(?m)^#(HOOKLINE_\\w+)=", text(".env.example")))
+        .isEqualTo(names("\\$\\{(HOOKLINE_\\w+)", COMPOSE));
+  }
+
+  private static Set<String> names(String regex, String text) {
+    Set<String> names = new TreeSet<>();
+    Pattern.compile(regex).matcher(text).results().forEach(found -> names.add(found.group(1)));
+    return names;
+  }
+
+  /** Else the tests on containers would show another server than the one that runs. */
+  @Test
+  void theServersAreThoseOfTheTestsOnContainers() throws Exception {
+    Properties images = new Properties();
+    String resource = "/dev/hookline/testsupport/container/images.properties";
+    try (var in = ComposeFileTest.class.getResourceAsStream(resource)) {
+      images.load(in);
+    }
+    assertThat(COMPOSE)
+        .contains("image: " + images.getProperty("kafka") + "\n")
+        .contains("image: " + images.getProperty("redis") + "\n")
+        .contains("image: " + images.getProperty("clickhouse") + "\n");
+  }
+
+  @Test
+  void theImagesHaveTheVersionsOfTheBuild() {
+    String java = pinned("maven.compiler.release");
+    assertThat(DOCKERFILE)
+        .contains("FROM flink:" + pinned("flink.version") + "-java" + java + " ")
+        .containsPattern("FROM eclipse-temurin:" + java + "\\.");
+    assertThat(names("image: hookline/\\w+:(.*)", COMPOSE)).containsExactly(pinned("version"));
+  }
+
+  @Test
+  void theImageOfTheCommandsHasTheExamplesInItsCache() {
+    String folder = NpmPackage.OCTOKIT_WEBHOOKS_EXAMPLES.fetch().getFileName().toString();
+    assertThat(DOCKERFILE).contains("HOOKLINE_CACHE=/opt/hookline/cache ", "/cache/npm/" + folder);
+  }
+
+  private static String pinned(String property) {
+    Matcher matcher =
+        Pattern.compile("<" + Pattern.quote(property) + ">([^<]+)<").matcher(text("pom.xml"));
+    assertThat(matcher.find()).as(property).isTrue();
+    return matcher.group(1);
+  }
+}

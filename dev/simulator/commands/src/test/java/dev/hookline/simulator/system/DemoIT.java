@@ -1,0 +1,155 @@
+package dev.hookline.simulator.system;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hookline.cli.CommandRun;
+import dev.hookline.standalone.servers.process.ChildProcess;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.ClassOrderer;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestClassOrder;
+
+/**
+ * The whole chain over processes. Set-up: an empty home. Timeline: everything is started;
+ * deliveries are sent, some twice, some at once, some of them bad; ClickHouse is held still until a
+ * checkpoint waits for it; the working TaskManager gets a SIGKILL; the job recovers; all is
+ * settled. Proves that what was acknowledged is counted exactly once, in rows, in people's hours
+ * and in the view that counts inserts, and lies there once, though a worker died in a checkpoint.
+ */
+@TestClassOrder(ClassOrderer.OrderAnnotation.class)
+class DemoIT {
+
+  static final int EVENTS = 600;
+
+  private static final Path HOME =
+      Path.of(System.getProperty("hookline.root"), "target", "demo-it");
+
+  private static ChildProcess process;
+
+  /** The demo stays up for the tests of its web page and of the commands. */
+  @BeforeAll
+  static void runTheDemo() throws IOException {
+    Homes.empty(HOME);
+    Files.createDirectories(HOME);
+    // A process that a shell starts in the background ignores Ctrl-C, and so do its children.
+    List<String> command = new ArrayList<>(List.of("env", "--default-signal=INT"));
+    command.addAll(CommandRun.commandLine("demo", "--events=" + EVENTS, "--seed=1", "--json"));
+    process =
+        ChildProcess.builder("demo", command)
+            .environment(Map.of("HOOKLINE_HOME", HOME.toString()))
+            .log(HOME.resolve("demo.log"))
+            .start();
+    process.awaitReady(
+        "its result", () -> output().contains("everything stays up"), Duration.ofMinutes(15));
+  }
+
+  @AfterAll
+  static void stop() {
+    process.close(Duration.ofMinutes(3));
+  }
+
+  private static String output() {
+    try {
+      return new String(Files.readAllBytes(process.log()), UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  @Nested
+  @Order(1)
+  class WebPage extends WebPageChecks {
+    WebPage() {
+      super(HOME);
+    }
+  }
+
+  @Nested
+  @Order(2)
+  class Completeness extends CompletenessChecks {
+    Completeness() {
+      super(HOME);
+    }
+  }
+
+  @Nested
+  @Order(3)
+  class Commands extends StackChecks {
+    Commands() throws IOException {
+      super(HOME, process);
+    }
+  }
+
+  @Test
+  void everyAcknowledgedDeliveryIsCountedOnceThoughAWorkerDiesInACheckpoint() throws IOException {
+    assertThat(output()).contains("demo: good;", "web page    http://127.0.0.1:");
+    JsonNode demo =
+        new ObjectMapper()
+            .readTree(
+                output().lines().filter(line -> line.startsWith("{")).findFirst().orElseThrow());
+    assertThat(demo.path("sent").asInt()).isGreaterThan(EVENTS);
+    assertThat(demo.path("acknowledged").asInt()).isEqualTo(EVENTS);
+    assertThat(demo.path("refused").asInt()).isEqualTo(7);
+    assertThat(demo.path("redelivered").asInt()).isGreaterThanOrEqualTo(EVENTS / 20);
+    assertThat(demo.path("lost").asInt()).isZero();
+    assertThat(demo.path("invented").asInt()).isZero();
+    assertThat(demo.path("windowed").asInt()).isPositive();
+    assertThat(demo.path("late").asInt()).isPositive();
+    assertThat(demo.path("taskmanager_kills").asInt()).isPositive();
+    assertThat(demo.path("checkpoint_in_progress_at_kill").asBoolean()).isTrue();
+    assertThat(demo.path("recovery_seconds").isNumber()).isTrue();
+    assertThat(demo.path("peak_pss_mib").asLong()).isPositive();
+
+    JsonNode weeks = demo.at("/delivery/weeks");
+    assertThat(weeks).hasSize(4);
+    assertThat(weeks.findValues("deployments")).anyMatch(count -> count.asInt() > 0);
+    assertThat(weeks.findValues("changes")).anyMatch(count -> count.asInt() > 0);
+    assertThat(weeks.findValues("lead_time_seconds")).anyMatch(time -> time.asDouble() > 0);
+    JsonNode leadTime = demo.at("/delivery/lead_time_seconds");
+    double parts = 0;
+    for (String part : List.of("coding", "pickup", "review", "deploy")) {
+      assertThat(leadTime.path(part).asDouble()).as(part).isPositive();
+      parts += leadTime.path(part).asDouble();
+    }
+    assertThat(parts).isCloseTo(leadTime.path("total").asDouble(), within(1.0));
+
+    JsonNode audit = demo.path("audit");
+    assertThat(audit.path("settled").asBoolean()).isTrue();
+    assertThat(audit.path("accepted").asInt()).isEqualTo(EVENTS);
+    assertThat(audit.path("rows").asInt()).isEqualTo(EVENTS);
+    assertThat(audit.path("aggregate_cells").asInt()).isPositive();
+    for (String field :
+        List.of(
+            "rejected",
+            "lost",
+            "invented",
+            "duplicates",
+            "payload_mismatch",
+            "physical_duplicates",
+            "expired",
+            "aggregate_difference",
+            "view_difference")) {
+      assertThat(audit.path(field).asInt(-1)).as(field).isZero();
+    }
+    assertThat(audit.path("view_cells").asInt()).isPositive();
+    assertThat(demo.path("physical_duplicates").asInt(-1)).isZero();
+    assertThat(demo.path("view_difference").asInt(-1)).isZero();
+    assertThat(Files.readAllLines(HOME.resolve("demo-history.jsonl")))
+        .hasSizeGreaterThanOrEqualTo(EVENTS + EVENTS / 20);
+  }
+}

@@ -1,0 +1,58 @@
+package dev.hookline.simulator.traffic;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hookline.clients.gateway.DeliveryResponse;
+import dev.hookline.clients.gateway.Request;
+import dev.hookline.clients.gateway.WebhookClient;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class WebhookClientTest {
+
+  private static final Request REQUEST =
+      new Request("/webhooks/github/acme", Map.of("X-Test", "1"), new byte[] {1}, 1);
+
+  @Test
+  void anAnswerHasItsStatus() {
+    try (FakeGateway gateway = new FakeGateway(request -> 202)) {
+      DeliveryResponse answer =
+          new WebhookClient(gateway.uri(), Duration.ofMinutes(2)).send(REQUEST).join();
+
+      assertThat(answer).isEqualTo(new DeliveryResponse(202, ""));
+      assertThat(answer.isAcknowledged()).isTrue();
+    }
+  }
+
+  @Test
+  void anAnswerThatStartsAndDoesNotEndIsNoneAndTheConnectionIsClosed() throws Exception {
+    String head = "HTTP/1.1 202 Accepted\r\nContent-Length: 2\r\n\r\n{";
+    try (MuteServer mute = new MuteServer(head)) {
+      DeliveryResponse answer =
+          new WebhookClient(mute.uri(), Duration.ofSeconds(2)).send(REQUEST).join();
+
+      assertThat(answer.isMissing()).isTrue();
+      assertThat(answer.body()).endsWith("no answer within 2000 ms");
+      mute.awaitHangUp();
+    }
+  }
+
+  @Test
+  void whereNobodyListensThereIsNoConnection() {
+    DeliveryResponse answer =
+        new WebhookClient(URI.create("http://127.0.0.1:1")).send(REQUEST).join();
+
+    assertThat(answer.isMissing()).isTrue();
+    assertThat(answer.body()).contains("no connection");
+  }
+
+  @Test
+  void only408And429AskForAnotherAttemptAmong4xx() {
+    assertThat(new DeliveryResponse(401, "").isRefused()).isTrue();
+    assertThat(new DeliveryResponse(429, "").isRefused()).isFalse();
+    assertThat(new DeliveryResponse(408, "").isRefused()).isFalse();
+    assertThat(new DeliveryResponse(503, "").isRefused()).isFalse();
+  }
+}

@@ -1,0 +1,2 @@
+/** GitHub's public example payloads. */
+package dev.hookline.simulator.examples;

@@ -1,0 +1,23 @@
+package dev.hookline.simulator.organisation;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** A branch that was pushed. */
+final class Branch {
+
+  static final String NO_COMMIT = "0".repeat(40);
+
+  final String name;
+  String head = NO_COMMIT;
+
+  /** What is not merged yet; always empty on the default branch. */
+  List<Commit> commits = new ArrayList<>();
+
+  /** The last pull request from this branch, or null. */
+  PullRequest pullRequest;
+
+  Branch(String name) {
+    this.name = name;
+  }
+}

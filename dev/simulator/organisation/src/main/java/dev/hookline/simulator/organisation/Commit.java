@@ -1,0 +1,70 @@
+package dev.hookline.simulator.organisation;
+
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+
+/** A commit, unknown to GitHub until it is pushed. */
+public final class Commit {
+
+  /** GitHub shows a commit's time with its author's offset. */
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ssxxx").withZone(ZoneOffset.ofHours(2));
+
+  final User author;
+  final List<String> files;
+  String message;
+  int additions;
+  int deletions;
+
+  private final String sha;
+  private final Instant authoredAt;
+  private boolean pushed;
+
+  Commit(String sha, User author, Instant authoredAt, List<String> files) {
+    this.sha = sha;
+    this.author = author;
+    this.authoredAt = authoredAt;
+    this.files = files;
+    this.message = "Change " + files.get(0);
+    lines(10 * files.size(), 2 * files.size());
+  }
+
+  /** Sets the message, by default that the first file changed. */
+  public Commit message(String newMessage) {
+    message = newMessage;
+    return this;
+  }
+
+  /** Sets the changed lines, by default 10 added and 2 deleted for each file. */
+  public Commit lines(int added, int deleted) {
+    additions = added;
+    deletions = deleted;
+    return this;
+  }
+
+  /** The id, 40 hexadecimal digits. */
+  public String sha() {
+    return sha;
+  }
+
+  /** The same change under another id, as a rebase makes it. */
+  Commit copy(String newSha) {
+    return new Commit(newSha, author, authoredAt, files)
+        .message(message)
+        .lines(additions, deletions);
+  }
+
+  /** The commit within a push; {@code distinct} is true in its first one only. */
+  Json pushed(String repositoryUrl) {
+    Json signature = author.signature();
+    Json json =
+        Json.of("id", sha, "distinct", !pushed, "message", message)
+            .put("timestamp", TIME.format(authoredAt), "url", repositoryUrl + "/commit/" + sha)
+            .put("author", signature, "committer", signature)
+            .put("added", List.of(), "removed", List.of(), "modified", files);
+    pushed = true;
+    return json;
+  }
+}

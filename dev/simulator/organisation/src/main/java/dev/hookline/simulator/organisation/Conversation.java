@@ -1,0 +1,130 @@
+package dev.hookline.simulator.organisation;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/** What GitHub's issues and pull requests have in common: a number, a title, labels, comments. */
+public abstract sealed class Conversation permits Issue, PullRequest {
+
+  final Repository repository;
+  final long issueId;
+  final User author;
+  String title;
+
+  private final long number;
+  private final Instant createdAt;
+  private final List<Json> labels = new ArrayList<>();
+  private Json assignee;
+  private Instant updatedAt;
+  private Instant closedAt;
+  private int comments;
+
+  Conversation(Repository repository, User author, Instant at, String title) {
+    this.repository = repository;
+    this.issueId = repository.organisation.nextId();
+    this.number = repository.nextNumber();
+    this.author = author;
+    this.createdAt = at;
+    this.updatedAt = at;
+    this.title = title;
+  }
+
+  /** The number within the repository. */
+  public long number() {
+    return number;
+  }
+
+  /** The page at GitHub. */
+  public abstract String url();
+
+  /** Writes a comment: the event {@code issue_comment} for both. */
+  public void comment(User who, Instant at) {
+    touch(at);
+    comments++;
+    long id = repository.organisation.nextId();
+    Json comment =
+        Json.of("id", id, "html_url", url() + "#issuecomment-" + id, "user", who.json())
+            .put("created_at", at, "updated_at", at, "body", "Looks plausible.");
+    Json body = Json.of("action", "created", "issue", issueJson(), "comment", comment);
+    repository.send("issue_comment", at, who, body);
+  }
+
+  /** Closes it; a pull request stays unmerged. */
+  public void close(User who, Instant at) {
+    requireOpen();
+    closedAt = at;
+    change(who, at, "closed");
+  }
+
+  /** Opens it again. */
+  public void reopen(User who, Instant at) {
+    if (isOpen()) {
+      throw new IllegalStateException(url() + " is open");
+    }
+    closedAt = null;
+    change(who, at, "reopened");
+  }
+
+  /** Changes the title. */
+  public void edit(User who, Instant at, String newTitle) {
+    Json changes = Json.of("title", Json.of("from", title));
+    title = newTitle;
+    change(who, at, "edited", "changes", changes);
+  }
+
+  /** Adds a label. */
+  public void label(User who, Instant at, String label) {
+    change(who, at, "labeled", "label", addLabel(label));
+  }
+
+  /** Assigns a person in place of the one before. */
+  public void assign(User who, Instant at, User to) {
+    assignee = to.json();
+    change(who, at, "assigned", "assignee", assignee);
+  }
+
+  /** Sends the event of an action, with the object as it is now. */
+  abstract void send(User who, Instant at, Json body);
+
+  /** The object as {@code issue_comment} shows it. */
+  abstract Json issueJson();
+
+  final void change(User who, Instant at, String action, Object... fields) {
+    touch(at);
+    send(who, at, Json.of("action", action).put(fields));
+  }
+
+  /** Refuses a history that runs backwards. */
+  final void touch(Instant at) {
+    if (at.isBefore(updatedAt)) {
+      throw new IllegalArgumentException(
+          url() + " was changed at " + updatedAt + " and cannot change at " + at + " again");
+    }
+    updatedAt = at;
+  }
+
+  final Json addLabel(String label) {
+    Json json = Json.of("id", repository.organisation.nextId(), "name", label, "color", "d73a4a");
+    labels.add(json);
+    return json;
+  }
+
+  final void requireOpen() {
+    if (!isOpen()) {
+      throw new IllegalStateException(url() + " is closed");
+    }
+  }
+
+  final boolean isOpen() {
+    return closedAt == null;
+  }
+
+  /** The fields that both have; the ids of an issue and of a pull request differ. */
+  final Json common(long id) {
+    return Json.of("id", id, "number", number, "html_url", url(), "title", title)
+        .put("user", author.json(), "state", isOpen() ? "open" : "closed", "labels", labels)
+        .put("assignee", assignee, "comments", comments)
+        .put("created_at", createdAt, "updated_at", updatedAt, "closed_at", closedAt);
+  }
+}

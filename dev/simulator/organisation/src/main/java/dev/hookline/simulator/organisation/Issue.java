@@ -1,0 +1,40 @@
+package dev.hookline.simulator.organisation;
+
+import java.time.Instant;
+
+/** An issue at GitHub. */
+public final class Issue extends Conversation {
+
+  private final String type;
+
+  Issue(Repository repository, User reporter, Instant at, String type, String... labels) {
+    super(
+        repository, reporter, at, (type == null ? "Question" : type) + " in " + repository.name());
+    this.type = type;
+    for (String label : labels) {
+      addLabel(label);
+    }
+  }
+
+  /** The numeric id. */
+  public long id() {
+    return issueId;
+  }
+
+  @Override
+  public String url() {
+    return repository.url() + "/issues/" + number();
+  }
+
+  @Override
+  void send(User who, Instant at, Json body) {
+    repository.send("issues", at, who, body.put("issue", issueJson()));
+  }
+
+  @Override
+  Json issueJson() {
+    return common(issueId)
+        .put("type", type == null ? null : Json.of("name", type))
+        .put("state_reason", isOpen() ? null : "completed");
+  }
+}

@@ -1,0 +1,42 @@
+package dev.hookline.simulator.organisation;
+
+import java.time.Instant;
+import java.util.List;
+
+/** A project in Jira Cloud. */
+public final class JiraProject {
+
+  private final Organisation organisation;
+  private final String key;
+  private final long id;
+  private long lastNumber;
+
+  JiraProject(Organisation organisation, String key) {
+    this.organisation = organisation;
+    this.key = key;
+    this.id = organisation.nextId();
+  }
+
+  /** The numeric id. */
+  public long id() {
+    return id;
+  }
+
+  /**
+   * Creates an issue.
+   *
+   * @param type such as Bug or Story
+   * @param priority such as High
+   */
+  public JiraIssue issue(
+      User reporter, Instant at, String type, String priority, String... labels) {
+    String issueKey = key + "-" + ++lastNumber;
+    Json fields =
+        Json.of("summary", type + " " + issueKey, "labels", List.of(labels))
+            .put("project", Json.of("id", Long.toString(id), "key", key, "name", key))
+            .put("issuetype", Json.of("name", type), "priority", Json.of("name", priority))
+            .put("created", JiraIssue.time(at))
+            .put("creator", reporter.jiraJson(), "reporter", reporter.jiraJson());
+    return new JiraIssue(organisation, reporter, at, issueKey, fields);
+  }
+}

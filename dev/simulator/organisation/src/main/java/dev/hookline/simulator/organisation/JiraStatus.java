@@ -1,0 +1,36 @@
+package dev.hookline.simulator.organisation;
+
+/** The statuses of the simulated Jira. Three of the four are open, in two categories. */
+public enum JiraStatus {
+  /** Not started. */
+  TO_DO("10000", "To Do", "new"),
+  /** Being worked on. */
+  IN_PROGRESS("10001", "In Progress", "indeterminate"),
+  /** Being reviewed. */
+  IN_REVIEW("10002", "In Review", "indeterminate"),
+  /** Finished. */
+  DONE("10003", "Done", "done");
+
+  private final String id;
+  private final String label;
+  private final String category;
+
+  JiraStatus(String id, String label, String category) {
+    this.id = id;
+    this.label = label;
+    this.category = category;
+  }
+
+  /** The id, which Jira writes as a string of digits. */
+  public String id() {
+    return id;
+  }
+
+  String label() {
+    return label;
+  }
+
+  Json json() {
+    return Json.of("id", id, "name", label, "statusCategory", Json.of("key", category));
+  }
+}

@@ -1,0 +1,66 @@
+package dev.hookline.simulator.organisation;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Collection;
+
+/**
+ * Writes a JSON object. The methods take names and values in turn, as {@code Map.of} does. Times
+ * are written as GitHub does, in whole seconds.
+ */
+final class Json {
+
+  private static final JsonStringEncoder ENCODER = JsonStringEncoder.getInstance();
+
+  private final StringBuilder text = new StringBuilder(512).append('{');
+
+  static Json of(Object... fields) {
+    return new Json().put(fields);
+  }
+
+  Json put(Object... fields) {
+    for (int i = 0; i < fields.length; i += 2) {
+      text.append(text.length() == 1 ? "\"" : ",\"").append(fields[i]).append("\":");
+      write(fields[i + 1]);
+    }
+    return this;
+  }
+
+  /** A copy with more fields. */
+  Json with(Object... fields) {
+    Json copy = new Json();
+    copy.text.setLength(0);
+    copy.text.append(text);
+    return copy.put(fields);
+  }
+
+  byte[] bytes() {
+    return (text + "}").getBytes(UTF_8);
+  }
+
+  private void write(Object value) {
+    if (value instanceof Json object) {
+      text.append(object.text).append('}');
+    } else if (value instanceof Collection<?> values) {
+      text.append('[');
+      String separator = "";
+      for (Object element : values) {
+        text.append(separator);
+        write(element);
+        separator = ",";
+      }
+      text.append(']');
+    } else if (value instanceof Instant time) {
+      text.append('"').append(time.truncatedTo(ChronoUnit.SECONDS)).append('"');
+    } else if (value instanceof String string) {
+      text.append('"');
+      ENCODER.quoteAsString(string, text);
+      text.append('"');
+    } else {
+      text.append(value);
+    }
+  }
+}

@@ -1,0 +1,93 @@
+package dev.hookline.simulator.organisation;
+
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.SplittableRandom;
+import java.util.UUID;
+import java.util.function.Consumer;
+
+/**
+ * A company with an organisation at GitHub and a Jira. All ids come from one counter, so the same
+ * calls give the same bytes. Not thread-safe.
+ */
+public final class Organisation {
+
+  /** Above 32 bits, as GitHub's newer ids are. */
+  private static final long FIRST_ID = 5_000_000_000L;
+
+  /** The largest id of an organisation. */
+  static final long MAX_ID = 10_000_000;
+
+  private static final long IDS_PER_ORGANISATION = 100_000_000L;
+
+  final String name;
+  final Json json;
+
+  /** The account that changes teams. */
+  final User owner;
+
+  /** The bot of GitHub Actions, which deploys. */
+  final User actions;
+
+  private final Consumer<Webhook> webhooks;
+  private long lastId;
+
+  /**
+   * Creates an organisation without people and repositories.
+   *
+   * @param name GitHub's login
+   * @param id from 0 to 10 million; organisations with different ids share no id of any object
+   * @param webhooks gets each webhook when its change is made
+   */
+  public Organisation(String name, long id, Consumer<Webhook> webhooks) {
+    this.name = name;
+    this.webhooks = webhooks;
+    this.lastId = FIRST_ID + id * IDS_PER_ORGANISATION;
+    this.json = Json.of("login", name, "id", nextId());
+    this.owner = user(name + "-owner");
+    this.actions = bot("github-actions[bot]");
+  }
+
+  /** Adds a person. */
+  public User user(String login) {
+    return new User(nextId(), login, false);
+  }
+
+  /** Adds a bot or an agent, such as {@code dependabot[bot]} or {@code Copilot}. */
+  public User bot(String login) {
+    return new User(nextId(), login, true);
+  }
+
+  /** Adds a team without members. */
+  public Team team(String slug) {
+    return new Team(this, slug);
+  }
+
+  /** Adds a repository whose default branch is {@code main}. */
+  public Repository repository(String repositoryName) {
+    return new Repository(this, repositoryName);
+  }
+
+  /** Adds a Jira project. */
+  public JiraProject jiraProject(String key) {
+    return new JiraProject(this, key);
+  }
+
+  long nextId() {
+    return ++lastId;
+  }
+
+  String nextSha() {
+    SplittableRandom random = new SplittableRandom(nextId());
+    HexFormat hex = HexFormat.of();
+    return hex.toHexDigits(random.nextLong())
+        + hex.toHexDigits(random.nextLong())
+        + hex.toHexDigits(random.nextInt());
+  }
+
+  void send(String source, String eventType, Instant at, Json body) {
+    SplittableRandom random = new SplittableRandom(nextId());
+    String deliveryId = new UUID(random.nextLong(), random.nextLong()).toString();
+    webhooks.accept(new Webhook(source, eventType, deliveryId, at, body.bytes()));
+  }
+}

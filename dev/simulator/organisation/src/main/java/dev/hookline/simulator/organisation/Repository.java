@@ -1,0 +1,210 @@
+package dev.hookline.simulator.organisation;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** A repository at GitHub. */
+public final class Repository {
+
+  static final String DEFAULT_BRANCH = "main";
+
+  private static final Instant CREATED = Instant.parse("2020-01-01T00:00:00Z");
+
+  final Organisation organisation;
+
+  private final long id;
+  private final Map<String, Branch> branches = new HashMap<>();
+  private String name;
+  private Instant pushedAt = CREATED;
+  private long lastNumber;
+
+  Repository(Organisation organisation, String name) {
+    this.organisation = organisation;
+    this.id = organisation.nextId();
+    this.name = name;
+    branch(DEFAULT_BRANCH).head = organisation.nextSha();
+  }
+
+  /** The numeric id. */
+  public long id() {
+    return id;
+  }
+
+  /** The name without the organisation's. */
+  public String name() {
+    return name;
+  }
+
+  /** The page at GitHub. */
+  public String url() {
+    return "https://github.com/" + organisation.name + "/" + name;
+  }
+
+  /** The newest commit of the default branch. */
+  public String head() {
+    return head(DEFAULT_BRANCH);
+  }
+
+  /**
+   * Makes a commit, which GitHub learns about when it is pushed.
+   *
+   * @param files at least one
+   */
+  public Commit commit(User author, Instant authoredAt, String... files) {
+    return new Commit(organisation.nextSha(), author, authoredAt, List.of(files));
+  }
+
+  /** Pushes commits, to a new branch too. If it has an open pull request, that changes as well. */
+  public void push(User who, Instant at, String branch, Commit... commits) {
+    push(who, at, branch(branch), false, commits);
+  }
+
+  /** Replaces a branch's commits, as after a rebase. */
+  public void forcePush(User who, Instant at, String branch, Commit... commits) {
+    branch(branch).commits.clear();
+    push(who, at, branch(branch), true, commits);
+  }
+
+  /** Deletes a branch: a push without commits. */
+  public void deleteBranch(User who, Instant at, String branch) {
+    Branch deleted = branches.remove(branch);
+    sendPush(who, at, deleted, deleted.head, false, List.of());
+  }
+
+  /**
+   * Opens a pull request into the default branch. Its title is the first commit's message.
+   *
+   * @param commits are pushed first; none if the branch has been pushed
+   */
+  public PullRequest pullRequest(User author, Instant at, String branch, Commit... commits) {
+    return open(author, at, branch, false, commits);
+  }
+
+  /** The same as a draft. */
+  public PullRequest draftPullRequest(User author, Instant at, String branch, Commit... commits) {
+    return open(author, at, branch, true, commits);
+  }
+
+  /**
+   * Opens an issue.
+   *
+   * @param type such as Bug; null where the organisation has no issue types
+   */
+  public Issue issue(User reporter, Instant at, String type, String... labels) {
+    Issue issue = new Issue(this, reporter, at, type, labels);
+    issue.change(reporter, at, "opened");
+    return issue;
+  }
+
+  /** Starts a deployment, which has no status yet. */
+  public Deployment deploy(Instant at, String environment, String sha) {
+    return new Deployment(this, at, environment, sha);
+  }
+
+  /**
+   * Requests a run of a workflow.
+   *
+   * @param event what caused it, such as {@code push}
+   */
+  public WorkflowRun workflowRun(
+      User who, Instant at, String workflow, String event, String branch) {
+    return new WorkflowRun(this, who, at, workflow, event, branch);
+  }
+
+  /** Publishes a release, about which GitHub sends three events. */
+  public void release(User who, Instant at, String tag) {
+    String page = url() + "/releases/tag/" + tag;
+    Json release =
+        Json.of("id", organisation.nextId(), "html_url", page, "tag_name", tag)
+            .put("target_commitish", DEFAULT_BRANCH, "name", tag, "draft", false)
+            .put("prerelease", false, "author", who.json(), "created_at", at, "published_at", at);
+    for (String action : List.of("created", "published", "released")) {
+      send("release", at, who, Json.of("action", action, "release", release));
+    }
+  }
+
+  /** Renames the repository, which keeps its id. */
+  public void rename(User who, Instant at, String newName) {
+    Json changes = Json.of("repository", Json.of("name", Json.of("from", name)));
+    name = newName;
+    send("repository", at, who, Json.of("action", "renamed", "changes", changes));
+  }
+
+  String head(String branch) {
+    return branch(branch).head;
+  }
+
+  /** Issues and pull requests are numbered together. */
+  long nextNumber() {
+    return ++lastNumber;
+  }
+
+  /** Forgets a branch without a webhook, to save memory in a long history. */
+  void forget(String branch) {
+    branches.remove(branch);
+  }
+
+  Json json() {
+    return Json.of("id", id, "name", name, "full_name", organisation.name + "/" + name)
+        .put("private", true, "html_url", url(), "default_branch", DEFAULT_BRANCH);
+  }
+
+  /**
+   * Sends an event of this repository. Only {@code push} writes the repository's times as numbers.
+   */
+  void send(String eventType, Instant at, User sender, Json body) {
+    boolean numbers = eventType.equals("push");
+    Json repository =
+        json()
+            .put("created_at", numbers ? CREATED.getEpochSecond() : CREATED)
+            .put("pushed_at", numbers ? pushedAt.getEpochSecond() : pushedAt);
+    body.put("repository", repository, "organization", organisation.json)
+        .put("sender", sender.json());
+    organisation.send("github", eventType, at, body);
+  }
+
+  private Branch branch(String branch) {
+    return branches.computeIfAbsent(branch, Branch::new);
+  }
+
+  private PullRequest open(User who, Instant at, String branch, boolean draft, Commit... commits) {
+    if (commits.length > 0) {
+      push(who, at, branch, commits);
+    }
+    return new PullRequest(this, who, at, branch(branch), draft);
+  }
+
+  private void push(User who, Instant at, Branch branch, boolean forced, Commit... commits) {
+    String before = branch.head;
+    List<Json> pushed = new ArrayList<>();
+    for (Commit commit : commits) {
+      pushed.add(commit.pushed(url()));
+      branch.head = commit.sha();
+      if (!branch.name.equals(DEFAULT_BRANCH)) {
+        branch.commits.add(commit);
+      }
+    }
+    pushedAt = at;
+    sendPush(who, at, branch, before, forced, pushed);
+    if (branch.pullRequest != null) {
+      branch.pullRequest.synchronize(who, at, before);
+    }
+  }
+
+  /** Sends a push; one without commits deletes the branch. */
+  private void sendPush(
+      User who, Instant at, Branch branch, String before, boolean forced, List<Json> commits) {
+    boolean deleted = commits.isEmpty();
+    Json body =
+        Json.of("ref", "refs/heads/" + branch.name, "before", before)
+            .put("after", deleted ? Branch.NO_COMMIT : branch.head, "base_ref", null)
+            .put("created", before.equals(Branch.NO_COMMIT), "deleted", deleted, "forced", forced)
+            .put("commits", commits)
+            .put("head_commit", deleted ? null : commits.get(commits.size() - 1))
+            .put("pusher", who.signature());
+    send("push", at, who, body);
+  }
+}

@@ -1,0 +1,47 @@
+package dev.hookline.simulator.organisation;
+
+import java.time.Instant;
+
+/** A team at GitHub. Its webhooks have no time of their own. */
+public final class Team {
+
+  private final Organisation organisation;
+  private final long id;
+  private final String slug;
+
+  Team(Organisation organisation, String slug) {
+    this.organisation = organisation;
+    this.id = organisation.nextId();
+    this.slug = slug;
+  }
+
+  /** The numeric id. */
+  public long id() {
+    return id;
+  }
+
+  /** Adds a member. */
+  public void add(User member, Instant at) {
+    membership("added", member, at);
+  }
+
+  /** Removes a member. */
+  public void remove(User member, Instant at) {
+    membership("removed", member, at);
+  }
+
+  /** Deletes the team. GitHub sends nothing about its members. */
+  public void delete(Instant at) {
+    send("team", at, Json.of("action", "deleted"));
+  }
+
+  private void membership(String action, User member, Instant at) {
+    send("membership", at, Json.of("action", action, "scope", "team", "member", member.json()));
+  }
+
+  private void send(String eventType, Instant at, Json body) {
+    body.put("team", Json.of("name", slug, "id", id, "slug", slug, "privacy", "closed"))
+        .put("organization", organisation.json, "sender", organisation.owner.json());
+    organisation.send("github", eventType, at, body);
+  }
+}

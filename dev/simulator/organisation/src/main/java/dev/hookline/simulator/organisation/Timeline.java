@@ -1,0 +1,90 @@
+package dev.hookline.simulator.organisation;
+
+import java.time.DayOfWeek;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
+import java.util.Comparator;
+import java.util.List;
+import java.util.PriorityQueue;
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+
+/** Runs planned steps in order of time and keeps only those that are still to come. */
+final class Timeline {
+
+  private record Step(Instant at, long order, Consumer<Instant> action) {}
+
+  private final PriorityQueue<Step> steps =
+      new PriorityQueue<>(Comparator.comparing(Step::at).thenComparing(Step::order));
+  private final SplittableRandom random;
+  private final Instant end;
+  private long planned;
+
+  Timeline(long seed, Instant end) {
+    this.random = new SplittableRandom(seed);
+    this.end = end;
+  }
+
+  /** Plans a step, which gets its time. One after the end is dropped. */
+  void at(Instant at, Consumer<Instant> action) {
+    if (at.isBefore(end)) {
+      steps.add(new Step(at.truncatedTo(ChronoUnit.SECONDS), planned++, action));
+    }
+  }
+
+  /** Plans what a machine does. Few take much longer than the median. */
+  void after(Instant from, Duration median, Consumer<Instant> action) {
+    double factor = Math.min(30, Math.exp(random.nextGaussian()));
+    at(from.plusMillis((long) (median.toMillis() * factor)), action);
+  }
+
+  /** Plans what a person does, which waits for working hours. */
+  void atWork(Instant from, Duration median, Consumer<Instant> action) {
+    after(
+        from,
+        median,
+        at -> {
+          if (isWorkingHour(at)) {
+            action.accept(at);
+          } else {
+            Instant morning = at;
+            while (!isWorkingHour(morning)) {
+              morning = morning.plus(1, ChronoUnit.HOURS);
+            }
+            at(morning.plusSeconds(below(3 * 3600)), action);
+          }
+        });
+  }
+
+  /** Runs the next step. Returns false if none is left. */
+  boolean runNext() {
+    Step step = steps.poll();
+    if (step != null) {
+      step.action.accept(step.at);
+    }
+    return step != null;
+  }
+
+  boolean chance(double probability) {
+    return random.nextDouble() < probability;
+  }
+
+  int below(int bound) {
+    return random.nextInt(bound);
+  }
+
+  /** One of a list; the first ones are more frequent. */
+  <T> T any(List<T> list) {
+    return list.get((int) (list.size() * Math.pow(random.nextDouble(), 1.5)));
+  }
+
+  static boolean isWorkingHour(Instant at) {
+    OffsetDateTime time = at.atOffset(ZoneOffset.UTC);
+    return time.getDayOfWeek().compareTo(DayOfWeek.SATURDAY) < 0
+        && time.getHour() >= 8
+        && time.getHour() < 18;
+  }
+}

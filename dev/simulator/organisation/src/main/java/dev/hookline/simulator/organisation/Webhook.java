@@ -1,0 +1,15 @@
+package dev.hookline.simulator.organisation;
+
+import java.time.Instant;
+
+/**
+ * A webhook as the provider would send it, unsigned.
+ *
+ * @param source {@code github} or {@code jira}
+ * @param eventType such as {@code pull_request} or {@code jira:issue_created}
+ * @param deliveryId a UUID; the same history gives the same ones
+ * @param at when the change happened
+ * @param body JSON in UTF-8; shared, not copied
+ */
+public record Webhook(
+    String source, String eventType, String deliveryId, Instant at, byte[] body) {}

@@ -1,0 +1,88 @@
+package dev.hookline.simulator.receiver;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+
+/**
+ * Records each request before it answers. It is two receivers at once: one that ignores ids, and
+ * one that honours them.
+ */
+public final class Receiver implements AutoCloseable {
+  private final List<Received> requests = new CopyOnWriteArrayList<>();
+  private final ExecutorService threads = Executors.newFixedThreadPool(32);
+  private final HttpServer server =
+      HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+  private volatile Behaviour behaviour = (request, answer) -> 200;
+
+  /** A request; its id is the header {@code webhook-id}. */
+  public record Received(String id, String path, Headers headers, String body) {}
+
+  /** Decides the answer, and may take its time. */
+  public interface Behaviour {
+    /** Returns the status. An exception cuts the connection. */
+    int answer(Received request, Headers answer) throws IOException, InterruptedException;
+  }
+
+  /** Listens on a free port, and answers 200. */
+  public Receiver() throws IOException {
+    server.createContext("/", this::handle);
+    server.setExecutor(threads);
+    server.start();
+  }
+
+  private void handle(HttpExchange exchange) throws IOException {
+    try (exchange) {
+      Headers headers = exchange.getRequestHeaders();
+      Received request =
+          new Received(
+              headers.getFirst("webhook-id"),
+              exchange.getRequestURI().getRawPath(),
+              headers,
+              new String(exchange.getRequestBody().readNBytes(4 << 20), UTF_8));
+      Behaviour now = behaviour;
+      requests.add(request);
+      exchange.sendResponseHeaders(now.answer(request, exchange.getResponseHeaders()), -1);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Changes the answer to later requests. */
+  public void answer(Behaviour next) {
+    behaviour = next;
+  }
+
+  /** Where it listens. */
+  public String url() {
+    return "http://127.0.0.1:" + server.getAddress().getPort();
+  }
+
+  /** What a receiver shows that ignores ids. */
+  public List<Received> requests() {
+    return List.copyOf(requests);
+  }
+
+  /** What a receiver shows that honours ids. */
+  public List<Received> messages() {
+    Set<String> seen = new HashSet<>();
+    return requests.stream().filter(request -> seen.add(request.id())).toList();
+  }
+
+  @Override
+  public void close() {
+    server.stop(0);
+    threads.shutdownNow();
+  }
+}

@@ -1,0 +1,34 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>dev.hookline</groupId>
+    <artifactId>hookline</artifactId>
+    <version>${revision}</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>test-support</artifactId>
+  <description>JUnit extensions for real servers, containers, and a proxy that injects faults.</description>
+
+  <properties>
+    <hookline.dev>true</hookline.dev>
+    <hookline.standalone>true</hookline.standalone>
+  </properties>
+
+  <dependencies>
+    <dependency><groupId>dev.hookline</groupId><artifactId>standalone-servers</artifactId></dependency>
+    <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><optional>true</optional></dependency>
+    <!-- A module whose tests run on containers adds these two itself. -->
+    <dependency><groupId>org.testcontainers</groupId><artifactId>testcontainers-clickhouse</artifactId><optional>true</optional></dependency>
+    <dependency><groupId>org.testcontainers</groupId><artifactId>testcontainers-kafka</artifactId><optional>true</optional></dependency>
+    <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-slf4j2-impl</artifactId><scope>test</scope></dependency>
+  </dependencies>
+
+  <build>
+    <resources>
+      <!-- images.properties takes versions from the parent -->
+      <resource><directory>src/main/resources</directory><filtering>true</filtering></resource>
+    </resources>
+  </build>
+</project>

@@ -1,0 +1,18 @@
+package dev.hookline.testsupport.container;
+
+import java.time.Duration;
+
+/** The Docker engine, for {@link Availability}. */
+interface ContainerEngine {
+
+  /** Whether the engine has the image. */
+  boolean has(String image);
+
+  /**
+   * Pulls the image, without retries.
+   *
+   * @return whether it was pulled within the limit
+   * @throws RuntimeException if the engine cannot pull it
+   */
+  boolean pull(String image, Duration limit) throws InterruptedException;
+}

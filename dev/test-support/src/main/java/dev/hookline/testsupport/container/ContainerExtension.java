@@ -1,0 +1,63 @@
+package dev.hookline.testsupport.container;
+
+import dev.hookline.standalone.servers.Server;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.standalone.servers.clickhouse.ClickHouseServer;
+import java.util.Optional;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.ConditionEvaluationResult;
+import org.junit.jupiter.api.extension.ExecutionCondition;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+/**
+ * Starts a part as a container for a test class, or skips the class and prints the reason:
+ *
+ * <pre>{@code
+ * @RegisterExtension
+ * static final ContainerExtension CONTAINER = ContainerExtension.of(ServerType.KAFKA);
+ * }</pre>
+ *
+ * <p>All test classes of a JVM share the container, so each class needs its own names for topics,
+ * keys and databases. A test that pauses it must resume it.
+ */
+public final class ContainerExtension implements ExecutionCondition, BeforeAllCallback {
+  private final ServerType part;
+
+  private ContainerExtension(ServerType part) {
+    this.part = part;
+  }
+
+  /** An extension for Kafka, Redis or ClickHouse. */
+  public static ContainerExtension of(ServerType part) {
+    ContainerImages.of(part);
+    return new ContainerExtension(part);
+  }
+
+  @Override
+  public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
+    Optional<String> reason = Containers.whyNot(part);
+    if (context.getTestMethod().isEmpty()) {
+      // Maven only writes the reason into its report files.
+      reason.ifPresent(
+          why -> System.err.println("Skipped: " + context.getDisplayName() + ": " + why));
+    }
+    return reason
+        .map(ConditionEvaluationResult::disabled)
+        .orElseGet(() -> ConditionEvaluationResult.enabled(ContainerImages.of(part) + " can run"));
+  }
+
+  @Override
+  public void beforeAll(ExtensionContext context) {
+    Containers.get(part);
+  }
+
+  /** The container. */
+  public Server server() {
+    return Containers.get(part);
+  }
+
+  /** The container, if the extension is for ClickHouse. */
+  public ClickHouseServer clickHouse() {
+    return (ClickHouseServer) server();
+  }
+}

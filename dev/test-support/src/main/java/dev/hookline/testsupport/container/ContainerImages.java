@@ -1,0 +1,44 @@
+package dev.hookline.testsupport.container;
+
+import dev.hookline.standalone.servers.ServerType;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Objects;
+import java.util.Properties;
+
+/** The images and their versions, from {@code images.properties}. */
+final class ContainerImages {
+  private static final Properties NAMES = read();
+
+  private ContainerImages() {}
+
+  /** The image of Kafka, Redis or ClickHouse. */
+  static String of(ServerType part) {
+    String name = NAMES.getProperty(part.label());
+    if (name == null) {
+      throw new IllegalArgumentException(part + " does not run as a container");
+    }
+    return name;
+  }
+
+  /** The image that removes containers after the end of the JVM. */
+  static String reaper() {
+    return Objects.requireNonNull(NAMES.getProperty("reaper"));
+  }
+
+  /** The image with which a JVM in a container finds the address of the engine's machine. */
+  static String gateway() {
+    return Objects.requireNonNull(NAMES.getProperty("gateway"));
+  }
+
+  private static Properties read() {
+    Properties names = new Properties();
+    try (InputStream in = ContainerImages.class.getResourceAsStream("images.properties")) {
+      names.load(in);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return names;
+  }
+}

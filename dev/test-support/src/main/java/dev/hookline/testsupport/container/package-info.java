@@ -1,0 +1,5 @@
+/**
+ * Kafka, Redis and ClickHouse as containers, for tests on the official images. A module that uses
+ * them needs Testcontainers as a test dependency.
+ */
+package dev.hookline.testsupport.container;

@@ -1,0 +1,56 @@
+package dev.hookline.testsupport.junit;
+
+import com.sun.net.httpserver.HttpServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** An HTTP server with ready answers: path and query to body; anything else is a 404. */
+public final class CannedServer implements AutoCloseable {
+
+  private final Map<String, String> answers = new ConcurrentHashMap<>();
+  private final Map<String, Integer> refusals = new ConcurrentHashMap<>();
+  private final HttpServer server;
+
+  public CannedServer() throws IOException {
+    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    server.createContext(
+        "/",
+        exchange -> {
+          String request = exchange.getRequestURI().toString();
+          String body = answers.get(request);
+          boolean unavailable = refusals.merge(request, -1, Integer::sum) >= 0;
+          byte[] bytes =
+              (body == null ? "{\"errors\":[\"not found\"]}" : body)
+                  .getBytes(StandardCharsets.UTF_8);
+          exchange.sendResponseHeaders(unavailable ? 503 : body == null ? 404 : 200, bytes.length);
+          exchange.getResponseBody().write(bytes);
+          exchange.close();
+        });
+    server.start();
+  }
+
+  public CannedServer answer(String pathAndQuery, String body) {
+    answers.put(pathAndQuery, body);
+    return this;
+  }
+
+  /** The next requests for this are answered 503. */
+  public CannedServer refuse(String pathAndQuery, int times) {
+    refusals.put(pathAndQuery, times);
+    return this;
+  }
+
+  public URI base() {
+    return URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+  }
+
+  @Override
+  public void close() {
+    server.stop(0);
+  }
+}

@@ -1,0 +1,73 @@
+package dev.hookline.testsupport.junit;
+
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import dev.hookline.standalone.servers.kafka.KafkaBroker;
+import dev.hookline.standalone.servers.postgres.PostgresServer;
+import dev.hookline.standalone.servers.redis.RedisServer;
+import java.util.EnumSet;
+import java.util.Set;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+/**
+ * Starts parts for a test class:
+ *
+ * <pre>{@code
+ * @RegisterExtension
+ * static final ServersExtension STACK = ServersExtension.with(ServerType.KAFKA, ServerType.REDIS);
+ * }</pre>
+ *
+ * <p>All test classes of a JVM share the parts, so each class needs its own names for topics, keys
+ * and databases. A test that kills or pauses a part must restart it. Logs stay in {@code
+ * target/dev-stack-<pid>}.
+ */
+public final class ServersExtension implements BeforeAllCallback {
+  private final Set<ServerType> parts;
+  private volatile SharedServers shared;
+
+  private ServersExtension(Set<ServerType> parts) {
+    this.parts = parts;
+  }
+
+  /** An extension that starts these parts. */
+  public static ServersExtension with(ServerType first, ServerType... more) {
+    return new ServersExtension(EnumSet.of(first, more));
+  }
+
+  @Override
+  public void beforeAll(ExtensionContext context) {
+    shared = SharedServers.ofThisJvm();
+    parts.forEach(shared::get);
+  }
+
+  /** The broker. */
+  public KafkaBroker kafka() {
+    return get(ServerType.KAFKA, KafkaBroker.class);
+  }
+
+  /** The PostgreSQL server. */
+  public PostgresServer postgres() {
+    return get(ServerType.POSTGRES, PostgresServer.class);
+  }
+
+  /** The Redis server. */
+  public RedisServer redis() {
+    return get(ServerType.REDIS, RedisServer.class);
+  }
+
+  /** The ClickHouse engine. */
+  public EmbeddedClickHouse clickHouse() {
+    return get(ServerType.CLICKHOUSE, EmbeddedClickHouse.class);
+  }
+
+  private <T> T get(ServerType part, Class<T> type) {
+    if (!parts.contains(part)) {
+      throw new IllegalStateException("add ServerType." + part + " to ServersExtension.with(...)");
+    }
+    if (shared == null) {
+      throw new IllegalStateException("register the extension in a static field");
+    }
+    return type.cast(shared.get(part));
+  }
+}

@@ -1,0 +1,2 @@
+/** The parts for JUnit tests. */
+package dev.hookline.testsupport.junit;

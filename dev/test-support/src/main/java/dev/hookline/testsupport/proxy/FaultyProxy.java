@@ -1,0 +1,293 @@
+package dev.hookline.testsupport.proxy;
+
+import dev.hookline.standalone.servers.StandaloneException;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import javax.net.ServerSocketFactory;
+
+/**
+ * A TCP proxy on 127.0.0.1 that causes network faults on request: it cuts or delays connections,
+ * cuts a request in its body, holds a request, or drops an answer. Thread-safe.
+ */
+public final class FaultyProxy implements AutoCloseable {
+  static final int MOST_CONNECTIONS = 64;
+  private static final Duration LONGEST_DELAY = Duration.ofSeconds(60);
+  private static final Duration LONGEST_HOLD = Duration.ofMinutes(5);
+  private static final int CONNECT_MILLIS = 3000;
+
+  private final ServerSocket listening;
+  private final int target;
+  private final int mostConnections;
+  private final Set<ProxiedConnection> connections = ConcurrentHashMap.newKeySet();
+  private final Queue<OneTimeFault> faults = new ConcurrentLinkedQueue<>();
+  private final CountDownLatch closed = new CountDownLatch(1);
+  private final Queue<RequestHold> holds = new ConcurrentLinkedQueue<>();
+  private final Queue<AnswerWatch> watches = new ConcurrentLinkedQueue<>();
+  private final AtomicLong accepted = new AtomicLong();
+  private final AtomicLong cut = new AtomicLong();
+  private final AtomicLong delayed = new AtomicLong();
+  private volatile boolean cutting;
+  private volatile Duration delay = Duration.ZERO;
+
+  private FaultyProxy(ServerSocket listening, int target, int mostConnections) {
+    this.listening = listening;
+    this.target = target;
+    this.mostConnections = mostConnections;
+  }
+
+  /**
+   * Opens a proxy on a free port.
+   *
+   * @param port the server's port on 127.0.0.1; the server may start later
+   */
+  public static FaultyProxy to(int port) {
+    return to(port, MOST_CONNECTIONS);
+  }
+
+  /**
+   * Opens a proxy with a limit for connections; further ones are closed at once.
+   *
+   * @param mostConnections at least 1
+   */
+  public static FaultyProxy to(int port, int mostConnections) {
+    return open(port, mostConnections, ServerSocketFactory.getDefault());
+  }
+
+  /** Opens a proxy that listens on a socket of this factory, such as one for TLS. */
+  public static FaultyProxy to(int port, ServerSocketFactory sockets) {
+    return open(port, MOST_CONNECTIONS, sockets);
+  }
+
+  private static FaultyProxy open(int port, int mostConnections, ServerSocketFactory sockets) {
+    try {
+      ServerSocket listening = sockets.createServerSocket(0, 50, InetAddress.getLoopbackAddress());
+      FaultyProxy proxy = new FaultyProxy(listening, port, mostConnections);
+      Thread accepting = new Thread(proxy::accept, "faulty-proxy-" + listening.getLocalPort());
+      accepting.setDaemon(true);
+      accepting.start();
+      return proxy;
+    } catch (IOException e) {
+      throw new StandaloneException("cannot open a proxy for port " + port, e);
+    }
+  }
+
+  /** The port of the proxy. */
+  public int port() {
+    return listening.getLocalPort();
+  }
+
+  /** The URL of the proxy, such as {@code http://127.0.0.1:18123}. */
+  public String httpUrl() {
+    return "http://127.0.0.1:" + port();
+  }
+
+  /** The number of connections so far, including those that were cut at once. */
+  public long connectionsMade() {
+    return accepted.get();
+  }
+
+  /** The number of connections that {@link #cut()} has closed. */
+  public long connectionsCut() {
+    return cut.get();
+  }
+
+  /** The number of pieces of data that {@link #delay(Duration)} has delayed. */
+  public long piecesDelayed() {
+    return delayed.get();
+  }
+
+  /** Ends {@link #cut()} and {@link #delay(Duration)}. One-time faults stay active. */
+  public void pass() {
+    delay = Duration.ZERO;
+    cutting = false;
+  }
+
+  /** Cuts all connections, and each new one. */
+  public void cut() {
+    cutting = true;
+    for (ProxiedConnection connection : connections) {
+      cut.incrementAndGet();
+      connection.cut();
+    }
+  }
+
+  /**
+   * Delays each piece of data, in both directions.
+   *
+   * @param delay at most 60 s
+   */
+  public void delay(Duration delay) {
+    if (delay.isNegative() || delay.compareTo(LONGEST_DELAY) > 0) {
+      throw new IllegalArgumentException("delay: 0 to 60 s, got " + delay);
+    }
+    this.delay = delay;
+    cutting = false;
+  }
+
+  /**
+   * Cuts the next request with a long enough body.
+   *
+   * @param marker a text in the request's head, such as {@code POST}
+   * @param bytes the position of the cut in the body, including the sizes of chunks
+   */
+  public OneTimeFault cutBodyAfter(String marker, long bytes) {
+    return arm(OneTimeFault.cutBody(marker, bytes));
+  }
+
+  /**
+   * Drops the next answer with status 200, and cuts the connection.
+   *
+   * @param marker a text in the request's head, such as {@code POST}
+   */
+  public OneTimeFault swallowAnswer(String marker) {
+    return arm(OneTimeFault.swallow(marker));
+  }
+
+  /**
+   * Holds each matching request until the hold is released, up to 5 minutes.
+   *
+   * @param marker a text in the request's head
+   */
+  public RequestHold hold(String marker) {
+    return add(new RequestHold(marker, LONGEST_HOLD, Long.MAX_VALUE));
+  }
+
+  /**
+   * Holds the next matching request until the hold is released, up to 5 minutes. The server gets it
+   * even if the client has closed the connection, but not if it has reset it.
+   *
+   * @param marker a text in the request's head
+   */
+  public RequestHold holdOne(String marker) {
+    return add(new RequestHold(marker, LONGEST_HOLD, 1));
+  }
+
+  /**
+   * Counts the answers to later requests.
+   *
+   * @param marker a text in the request's head
+   * @param text a text in the answer's head, in upper or lower case, such as {@code "HTTP/1.1 500"}
+   */
+  public AnswerWatch watch(String marker, String text) {
+    AnswerWatch watch = new AnswerWatch(marker, text);
+    watches.add(watch);
+    return watch;
+  }
+
+  private RequestHold add(RequestHold hold) {
+    holds.add(hold);
+    return hold;
+  }
+
+  private OneTimeFault arm(OneTimeFault fault) {
+    faults.add(fault);
+    return fault;
+  }
+
+  /** Finds what applies to a request. */
+  private final class Plans implements RequestWatch.Plans {
+    @Override
+    public OneTimeFault fault(String requestHead) {
+      faults.removeIf(OneTimeFault::isOver);
+      return faults.stream().filter(fault -> fault.claim(requestHead)).findFirst().orElse(null);
+    }
+
+    @Override
+    public RequestHold hold(String requestHead) {
+      holds.removeIf(RequestHold::isReleased);
+      return holds.stream().filter(hold -> hold.claim(requestHead)).findFirst().orElse(null);
+    }
+
+    @Override
+    public List<AnswerWatch> watches(String requestHead) {
+      watches.removeIf(AnswerWatch::isClosed);
+      return watches.stream().filter(watch -> watch.concerns(requestHead)).toList();
+    }
+  }
+
+  private void accept() {
+    while (!listening.isClosed()) {
+      try {
+        Socket client = listening.accept();
+        accepted.incrementAndGet();
+        if (cutting || connections.size() >= mostConnections) {
+          cut.addAndGet(cutting ? 1 : 0);
+          closeQuietly(client);
+        } else {
+          connect(client);
+        }
+      } catch (IOException e) {
+        // the proxy was closed, or the client is gone
+      }
+    }
+  }
+
+  private void connect(Socket client) {
+    Socket server = new Socket();
+    try {
+      client.setTcpNoDelay(true);
+      server.setTcpNoDelay(true);
+      server.connect(
+          new InetSocketAddress(InetAddress.getLoopbackAddress(), target), CONNECT_MILLIS);
+    } catch (IOException e) {
+      closeQuietly(client);
+      closeQuietly(server);
+      return;
+    }
+    ProxiedConnection[] self = new ProxiedConnection[1];
+    ProxiedConnection connection =
+        new ProxiedConnection(
+            client,
+            server,
+            new RequestWatch(new Plans()),
+            this::awaitDelay,
+            () -> connections.remove(self[0]));
+    self[0] = connection;
+    connections.add(connection);
+    connection.begin();
+    if (cutting || listening.isClosed()) {
+      connection.cut();
+    }
+  }
+
+  private void awaitDelay() throws InterruptedException {
+    Duration now = delay;
+    if (now.isZero()) {
+      return;
+    }
+    delayed.incrementAndGet();
+    if (closed.await(now.toMillis(), TimeUnit.MILLISECONDS)) {
+      throw new InterruptedException("the proxy is closed");
+    }
+  }
+
+  /** Closes the proxy and all connections. */
+  @Override
+  public void close() {
+    closed.countDown();
+    holds.forEach(RequestHold::release);
+    closeQuietly(listening);
+    connections.forEach(ProxiedConnection::cut);
+  }
+
+  static void closeQuietly(AutoCloseable socket) {
+    try {
+      Objects.requireNonNull(socket, "socket").close();
+    } catch (Exception e) {
+      // it is closed
+    }
+  }
+}

@@ -1,0 +1,50 @@
+package dev.hookline.testsupport.proxy;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+
+/** Collects the head of an HTTP/1.1 request or answer, up to its empty line. */
+final class HttpHead {
+  /** The rest of a longer head is ignored. */
+  private static final int MOST_BYTES = 64 << 10;
+
+  /** The last four bytes of a head. */
+  private static final int END = ('\r' << 24) | ('\n' << 16) | ('\r' << 8) | '\n';
+
+  private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+  private int lastFour;
+  private boolean complete;
+
+  /** Starts a new head. */
+  void begin() {
+    bytes.reset();
+    lastFour = 0;
+    complete = false;
+  }
+
+  /** Adds bytes up to the end of the head, and returns their number. */
+  int add(byte[] piece, int length) {
+    int at = 0;
+    while (at < length && !complete) {
+      byte next = piece[at++];
+      if (bytes.size() < MOST_BYTES) {
+        bytes.write(next);
+      }
+      lastFour = (lastFour << 8) | (next & 0xff);
+      complete = lastFour == END;
+    }
+    return at;
+  }
+
+  boolean isComplete() {
+    return complete;
+  }
+
+  int size() {
+    return bytes.size();
+  }
+
+  String text() {
+    return bytes.toString(StandardCharsets.ISO_8859_1);
+  }
+}

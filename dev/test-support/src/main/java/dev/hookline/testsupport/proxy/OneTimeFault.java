@@ -1,0 +1,80 @@
+package dev.hookline.testsupport.proxy;
+
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+
+/** A fault that a {@link FaultyProxy} applies to the first matching request. Thread-safe. */
+public final class OneTimeFault {
+
+  private enum State {
+    ARMED,
+    CLAIMED,
+    BIT,
+    DISARMED
+  }
+
+  private final String marker;
+  private final long bodyBytes;
+  private final AtomicReference<State> state = new AtomicReference<>(State.ARMED);
+
+  private OneTimeFault(String marker, long bodyBytes) {
+    this.marker = Objects.requireNonNull(marker, "marker");
+    this.bodyBytes = bodyBytes;
+  }
+
+  static OneTimeFault cutBody(String marker, long bodyBytes) {
+    if (bodyBytes < 0) {
+      throw new IllegalArgumentException("bodyBytes: at least 0, got " + bodyBytes);
+    }
+    return new OneTimeFault(marker, bodyBytes);
+  }
+
+  static OneTimeFault swallow(String marker) {
+    return new OneTimeFault(marker, Long.MAX_VALUE);
+  }
+
+  /** Whether the fault was applied. A test must check this, or it may have tested nothing. */
+  public boolean bit() {
+    return state.get() == State.BIT;
+  }
+
+  /** Cancels the fault unless it was applied. */
+  public void disarm() {
+    state.updateAndGet(now -> now == State.BIT ? State.BIT : State.DISARMED);
+  }
+
+  /** Whether the fault was applied or cancelled. */
+  boolean isOver() {
+    return state.get() == State.BIT || state.get() == State.DISARMED;
+  }
+
+  boolean swallowsAnswer() {
+    return bodyBytes == Long.MAX_VALUE;
+  }
+
+  /** The number of bytes of the body before the cut. */
+  long bodyBytes() {
+    return bodyBytes;
+  }
+
+  /** Reserves the fault for a request, if it matches and no other request has it. */
+  boolean claim(String requestHead) {
+    return requestHead.contains(marker) && state.compareAndSet(State.ARMED, State.CLAIMED);
+  }
+
+  /** Ends the reservation: the request ended without the fault. */
+  void giveBack() {
+    state.compareAndSet(State.CLAIMED, State.ARMED);
+  }
+
+  /** Marks the fault as applied; false if it was cancelled since the reservation. */
+  boolean bite() {
+    return state.compareAndSet(State.CLAIMED, State.BIT);
+  }
+
+  @Override
+  public String toString() {
+    String what = swallowsAnswer() ? "swallow the answer" : "cut after " + bodyBytes + " bytes";
+    return what + " of a request with '" + marker + "': " + state.get();
+  }
+}

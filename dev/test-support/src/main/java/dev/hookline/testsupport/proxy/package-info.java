@@ -1,0 +1,2 @@
+/** A TCP proxy that causes network faults. */
+package dev.hookline.testsupport.proxy;

@@ -1,0 +1,88 @@
+package dev.hookline.testsupport.tls;
+
+import dev.hookline.standalone.servers.StandaloneException;
+import dev.hookline.standalone.servers.launch.CommandOutput;
+import dev.hookline.testsupport.proxy.FaultyProxy;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+
+/**
+ * A self-signed certificate for tests, valid for two days.
+ *
+ * @param keyStore PKCS12 file with the key and the certificate
+ * @param certificate PEM file with the certificate
+ * @param trustStore PKCS12 file that trusts the certificate
+ */
+public record ServerCertificate(Path keyStore, Path certificate, Path trustStore) {
+
+  /** The password of both stores and the key. Not a secret. */
+  public static final String PASSWORD = "sesame-store";
+
+  private static final String ALIAS = "server";
+  private static final String TYPE = "PKCS12";
+  private static final Duration LIMIT = Duration.ofMinutes(1);
+
+  /**
+   * Creates a certificate with the JDK's keytool.
+   *
+   * @param folder for the files, in a new subfolder
+   * @param alternativeNames in keytool's form, such as {@code dns:kafka,ip:127.0.0.1}
+   * @throws StandaloneException if keytool fails
+   */
+  public static ServerCertificate make(Path folder, String alternativeNames) {
+    try {
+      Path own = Files.createTempDirectory(folder, "certificate");
+      Path keyStore = own.resolve("key.p12");
+      Path certificate = own.resolve("certificate.pem");
+      Path trustStore = own.resolve("trust.p12");
+      keytool(
+          keyStore,
+          List.of("-genkeypair", "-keyalg", "EC", "-dname", "CN=a server of a test"),
+          List.of("-ext", "SAN=" + alternativeNames, "-validity", "2"));
+      keytool(keyStore, List.of("-exportcert", "-rfc", "-file", certificate.toString()));
+      keytool(trustStore, List.of("-importcert", "-noprompt", "-file", certificate.toString()));
+      return new ServerCertificate(keyStore, certificate, trustStore);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /**
+   * Opens a proxy that accepts TLS with this certificate.
+   *
+   * @param port of a server without TLS on 127.0.0.1
+   */
+  public FaultyProxy proxyTo(int port) throws IOException, GeneralSecurityException {
+    char[] password = PASSWORD.toCharArray();
+    KeyManagerFactory keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+    keys.init(KeyStore.getInstance(keyStore.toFile(), password), password);
+    SSLContext context = SSLContext.getInstance("TLS");
+    context.init(keys.getKeyManagers(), null, null);
+    return FaultyProxy.to(port, context.getServerSocketFactory());
+  }
+
+  @SafeVarargs
+  private static void keytool(Path store, List<String>... arguments) {
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
+    command.add("-J-XX:TieredStopAtLevel=1");
+    for (List<String> some : arguments) {
+      command.addAll(some);
+    }
+    command.addAll(List.of("-alias", ALIAS, "-keystore", store.toString()));
+    command.addAll(List.of("-storetype", TYPE, "-storepass", PASSWORD));
+    CommandOutput output = CommandOutput.of(store.getParent(), LIMIT, command);
+    if (output.exitCode() != 0) {
+      throw new StandaloneException("keytool: " + output.text());
+    }
+  }
+}

@@ -1,0 +1,183 @@
+package dev.hookline.audit;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.clients.kafka.OffsetRanges;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What the audit found. docs/audit.md defines each number.
+ *
+ * @param settled whether the job had finished processing the cut when the rows were read
+ * @param since the time from which records were compared; empty for all
+ * @param cut the offsets that were compared
+ * @param findings from the comparison, identity by identity
+ * @param aggregates from the recount of people's hours
+ * @param views from the recount of what a materialized view counts while rows are inserted
+ * @param objects from the comparison of the tables of objects with the events
+ * @param afterReplay whether physical duplicates and view counts that are too high are permitted
+ * @param examples a few of what is wrong, bounded per field
+ */
+public record AuditReport(
+    boolean settled,
+    Optional<Instant> since,
+    OffsetRanges cut,
+    AuditComparison.Findings findings,
+    Aggregates aggregates,
+    Views views,
+    Objects objects,
+    boolean afterReplay,
+    List<Example> examples) {
+
+  /**
+   * The recount of the aggregates.
+   *
+   * @param cells cells that either side has a number for
+   * @param unverified those of them that could not be recounted
+   * @param differing those that differ
+   */
+  public record Aggregates(long cells, long unverified, long differing) {}
+
+  /**
+   * The recount of v_events_by_hour.
+   *
+   * @param cells cells that were compared
+   * @param differing those that differ
+   * @param fewer those of them whose view has fewer events than there are
+   */
+  public record Views(long cells, long differing, long fewer) {}
+
+  /**
+   * The comparison of the tables that keep the newest version of each object.
+   *
+   * @param rows objects that were compared
+   * @param differing those whose row is not the newest that the events give
+   * @param unreadablePayloads payloads that ClickHouse cannot read, whose objects are missing
+   */
+  public record Objects(long rows, long differing, long unreadablePayloads) {}
+
+  /**
+   * Something that is wrong.
+   *
+   * @param field the number that it counts in, as the JSON calls it
+   * @param detail which one, for a person
+   */
+  public record Example(String field, String detail) {}
+
+  /** Copies the examples. */
+  public AuditReport {
+    examples = List.copyOf(examples);
+  }
+
+  /** The result of the audit. */
+  public enum Verdict {
+    /** Settled, and nothing is wrong. */
+    GOOD,
+    /** Not settled, or something is wrong. */
+    WRONG,
+    /** There was nothing to compare, so the audit proves nothing. */
+    NOTHING_COMPARED
+  }
+
+  /**
+   * The verdict.
+   *
+   * @return never null
+   */
+  public Verdict verdict() {
+    if (!settled || !wrongFields().isEmpty()) {
+      return Verdict.WRONG;
+    }
+    return findings.accepted() == 0 ? Verdict.NOTHING_COMPARED : Verdict.GOOD;
+  }
+
+  /**
+   * Whether it is a success.
+   *
+   * @return true when it is settled, something was compared, and nothing is wrong
+   */
+  public boolean good() {
+    return verdict() == Verdict.GOOD;
+  }
+
+  /**
+   * The numbers that must be 0 and are not. After a replay, rows may be stored more than once and
+   * the view may count too many events. A view that counts too few is always wrong.
+   *
+   * @return their names as the JSON calls them
+   */
+  public List<String> wrongFields() {
+    List<String> wrong = new ArrayList<>();
+    addIf(wrong, "lost", findings.lost());
+    addIf(wrong, "invented", findings.invented());
+    addIf(wrong, "duplicates", findings.duplicates());
+    addIf(wrong, "payload_mismatch", findings.payloadMismatch());
+    addIf(wrong, "physical_duplicates", afterReplay ? 0 : findings.physicalDuplicates());
+    addIf(wrong, "expired", findings.expired());
+    addIf(wrong, "aggregate_difference", aggregates.differing());
+    addIf(wrong, "view_difference", afterReplay ? views.fewer() : views.differing());
+    addIf(wrong, "object_difference", objects.differing());
+    return wrong;
+  }
+
+  /**
+   * Whether an audit after a replay found physical duplicates or view differences.
+   *
+   * @return true only after a replay
+   */
+  public boolean leftByReplay() {
+    return afterReplay && (findings.physicalDuplicates() != 0 || views.differing() != 0);
+  }
+
+  private static void addIf(List<String> wrong, String field, long count) {
+    if (count != 0) {
+      wrong.add(field);
+    }
+  }
+
+  /**
+   * The report as {@code hookline audit --json} prints it.
+   *
+   * @return a new object
+   */
+  public ObjectNode toJson() {
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
+    json.put("settled", settled);
+    since.ifPresent(time -> json.put("since", time.toString()));
+    ObjectNode from = json.putObject("from_offsets");
+    ObjectNode to = json.putObject("to_offsets");
+    cut.ranges()
+        .forEach(
+            (partition, span) -> {
+              from.put(partition.toString(), span.from());
+              to.put(partition.toString(), span.to());
+            });
+    json.put("accepted", findings.accepted());
+    json.put("rejected", findings.rejected());
+    json.put("late", findings.late());
+    json.put("rows", findings.rows());
+    json.put("lost", findings.lost());
+    json.put("invented", findings.invented());
+    json.put("duplicates", findings.duplicates());
+    json.put("payload_mismatch", findings.payloadMismatch());
+    json.put("physical_duplicates", findings.physicalDuplicates());
+    json.put("expired", findings.expired());
+    json.put("aggregate_cells", aggregates.cells());
+    json.put("unverified_cells", aggregates.unverified());
+    json.put("aggregate_difference", aggregates.differing());
+    json.put("view_cells", views.cells());
+    json.put("view_difference", views.differing());
+    json.put("object_rows", objects.rows());
+    json.put("object_difference", objects.differing());
+    json.put("unreadable_payloads", objects.unreadablePayloads());
+    json.put("after_replay", afterReplay);
+    var list = json.putArray("examples");
+    for (Example example : examples) {
+      list.addObject().put("field", example.field()).put("detail", example.detail());
+    }
+    return json;
+  }
+}

@@ -1,0 +1,33 @@
+package dev.hookline.audit;
+
+/**
+ * A row of {@code normalized_events}, as far as the audit reads it.
+ *
+ * @param org the organisation
+ * @param source the source's name
+ * @param eventId the event's id
+ * @param partition its record's partition, as the row states it
+ * @param offset its record's offset, as the row states it
+ * @param contentHash the SHA-256 of the body, as the row states it
+ * @param late whether it is marked as late
+ * @param payloadHash the SHA-256 of its payload in hex; empty when it has none or the query does
+ *     not select it
+ */
+public record EventRow(
+    String org,
+    String source,
+    String eventId,
+    int partition,
+    long offset,
+    String contentHash,
+    boolean late,
+    String payloadHash) {
+
+  String identity() {
+    return org + ":" + source + ":" + eventId;
+  }
+
+  String place() {
+    return "partition " + partition + ", offset " + offset;
+  }
+}

@@ -1,0 +1,180 @@
+package dev.hookline.audit;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.clients.Sleeper;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.schema.AuditQueries;
+import dev.hookline.schema.ObjectQueries;
+import dev.hookline.schema.ObjectTable;
+import dev.hookline.schema.ObjectTables;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * The recounts by SQL. While deliveries arrive, a count can be ahead of its rows or behind them for
+ * the time of one firing and one flush. So cells that differ are counted again after that time, and
+ * only those that differ by the same numbers are reported.
+ */
+final class Recounts {
+
+  private final ClickHouseClient tables;
+  private final BooleanSupplier deliveriesGoOn;
+  private final Duration firingAndFlush;
+  private final Consumer<String> progress;
+
+  Recounts(
+      ClickHouseClient tables,
+      BooleanSupplier deliveriesGoOn,
+      Duration firingAndFlush,
+      Consumer<String> progress) {
+    this.tables = tables;
+    this.deliveriesGoOn = deliveriesGoOn;
+    this.firingAndFlush = firingAndFlush;
+    this.progress = progress;
+  }
+
+  /**
+   * Recounts people's hours.
+   *
+   * @param sql {@link AuditQueries#aggregateSummary}
+   */
+  Hours hours(String sql) throws InterruptedException {
+    return settled(
+        sql,
+        row -> new Hours(row.get(0).asLong(), row.get(1).asLong(), Cells.of(row, 2, 3)),
+        Hours::differing,
+        (hours, both) -> new Hours(hours.cells, hours.unverified, both));
+  }
+
+  /**
+   * Recounts the view.
+   *
+   * @param sql {@link AuditQueries#viewSummary}
+   */
+  View view(String sql) throws InterruptedException {
+    return settled(
+        sql,
+        row -> new View(row.get(0).asLong(), Cells.of(row, 1, 3), Cells.of(row, 2, 4)),
+        View::differing,
+        (view, both) -> new View(view.cells, both, view.fewer.alsoIn(both)));
+  }
+
+  /** Compares the tables of objects with the events, one after the other. */
+  Objects objects(ObjectQueries queries) throws InterruptedException {
+    long rows = 0;
+    long differing = 0;
+    List<String> messages = new ArrayList<>();
+    for (ObjectTable table : ObjectTables.read(tables, queries)) {
+      progress.accept("comparing " + table.name());
+      Compared found =
+          settled(
+              queries.comparison(table),
+              row -> new Compared(row.get(0).asLong(), Cells.of(row, 1, 2)),
+              Compared::differing,
+              (compared, both) -> new Compared(compared.rows, both));
+      rows += found.rows;
+      differing += found.differing.count;
+      if (found.differing.count > 0) {
+        messages.add(message(table.name(), found.differing));
+      }
+    }
+    return new Objects(rows, differing, messages);
+  }
+
+  private static String message(String table, Cells differing) {
+    return differing.texts.stream()
+        .limit(AuditComparison.EXAMPLES_PER_FIELD)
+        .collect(
+            Collectors.joining(
+                "; ",
+                "differences in %s: %d (run 'hookline refill %s'): "
+                    .formatted(table, differing.count, table),
+                ""));
+  }
+
+  private <T> T settled(
+      String sql, Function<JsonNode, T> read, Function<T, Cells> differing, Narrowed<T> narrowed)
+      throws InterruptedException {
+    T first = once(sql, read);
+    Cells before = differing.apply(first);
+    if (before.count == 0 || !deliveriesGoOn.getAsBoolean()) {
+      return first;
+    }
+    progress.accept("deliveries arrive: counting " + before.count + " cells again");
+    Sleeper.SYSTEM.sleep(firingAndFlush);
+    T second = once(sql, read);
+    Cells after = differing.apply(second);
+    return before.isWhole() && after.isWhole() ? narrowed.to(second, after.alsoIn(before)) : second;
+  }
+
+  private <T> T once(String sql, Function<JsonNode, T> read) {
+    List<T> answers = new ArrayList<>();
+    tables.rows(sql, row -> answers.add(read.apply(row)));
+    return answers.get(0);
+  }
+
+  private interface Narrowed<T> {
+    T to(T found, Cells differing);
+  }
+
+  /**
+   * People's hours.
+   *
+   * @param cells cells that either side has a number for
+   * @param unverified those of them that could not be recounted
+   * @param differing those that differ
+   */
+  record Hours(long cells, long unverified, Cells differing) {}
+
+  /**
+   * The view.
+   *
+   * @param cells cells that were compared
+   * @param differing those that differ
+   * @param fewer those of them whose view has fewer events
+   */
+  record View(long cells, Cells differing, Cells fewer) {}
+
+  private record Compared(long rows, Cells differing) {}
+
+  /**
+   * The tables of objects.
+   *
+   * @param rows objects that were compared
+   * @param differing those whose row is not the newest that the events give
+   * @param messages one for each table with such objects
+   */
+  record Objects(long rows, long differing, List<String> messages) {}
+
+  /**
+   * Some cells.
+   *
+   * @param count how many
+   * @param texts each as a text, up to {@link AuditQueries#MAX_CELLS} of them
+   */
+  record Cells(long count, Set<String> texts) {
+
+    static Cells of(JsonNode row, int count, int texts) {
+      Set<String> all = new TreeSet<>();
+      row.get(texts).forEach(cell -> all.add(cell.asText()));
+      return new Cells(row.get(count).asLong(), all);
+    }
+
+    boolean isWhole() {
+      return count <= AuditQueries.MAX_CELLS;
+    }
+
+    Cells alsoIn(Cells others) {
+      Set<String> both = new TreeSet<>(texts);
+      both.retainAll(others.texts);
+      return new Cells(both.size(), both);
+    }
+  }
+}

@@ -1,0 +1,40 @@
+package dev.hookline.audit;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.hookline.contract.ContentHash;
+import dev.hookline.contract.JsonBody;
+import dev.hookline.contract.MalformedBodyException;
+import dev.hookline.contract.WebhookRecord;
+import java.util.Arrays;
+
+/**
+ * What must stand in a row's column {@code payload}, by docs/hourly-metrics.md and the table's DDL.
+ */
+final class StoredPayload {
+
+  /** A body with more bytes is not stored: the column is NULL then. */
+  static final int MAX_BODY_BYTES = 1024 * 1024;
+
+  private StoredPayload() {}
+
+  /**
+   * The hash of a record's payload as stored: its JSON, decoded where a form carried it, with
+   * U+FFFD in place of what is not UTF-8.
+   *
+   * @return empty where nothing is stored
+   */
+  static String hashOf(WebhookRecord record) {
+    if (record.body().length > MAX_BODY_BYTES) {
+      return "";
+    }
+    try {
+      byte[] json = JsonBody.json(record.contentType(), record.body());
+      byte[] stored = new String(json, UTF_8).getBytes(UTF_8);
+      return Arrays.equals(stored, record.body()) ? record.contentHash() : ContentHash.of(stored);
+    } catch (MalformedBodyException e) {
+      // there is no JSON in it, so the job rejects it and there is no row
+      return "";
+    }
+  }
+}

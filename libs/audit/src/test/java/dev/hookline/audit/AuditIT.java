@@ -1,0 +1,198 @@
+package dev.hookline.audit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.hookline.clients.Connections;
+import dev.hookline.clients.HooklineException;
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Each planted fault must turn the audit red and name its field. */
+class AuditIT extends AuditedLog {
+
+  @Test
+  void rightRowsAreGood() throws Exception {
+    AuditReport report = audit(Duration.ofSeconds(60));
+    assertThat(report.examples()).isEmpty();
+    assertThat(report.good()).isTrue();
+    assertThat(report.toJson().toString().replaceAll("(object_rows.:)\\d+", "$1N"))
+        .isEqualTo(
+            "{'settled':true,'from_offsets':{'0':0,'1':0},'to_offsets':{'0':5,'1':2},'accepted':6,'rejected':2,'late':1,'rows':4,'lost':0,'invented':0,'duplicates':0,'payload_mismatch':0,'physical_duplicates':0,'expired':0,'aggregate_cells':1,'unverified_cells':0,'aggregate_difference':0,'view_cells':2,'view_difference':0,'object_rows':N,'object_difference':0,'unreadable_payloads':0,'after_replay':false,'examples':[]}"
+                .replace('\'', '"'));
+  }
+
+  @Test
+  void aDeletedRowIsLostAndItsCellDiffers() throws Exception {
+    run("DELETE FROM normalized_events WHERE event_id = 'b'");
+    AuditReport report = audit(Duration.ofSeconds(60));
+    assertThat(report.settled()).as("a row that is gone is not waited for").isTrue();
+    assertThat(report.wrongFields())
+        .containsExactly("lost", "aggregate_difference", "view_difference");
+    assertThat(report.examples().get(0).detail()).contains("partition 0, offset 1");
+  }
+
+  @Test
+  void aDoubleWithAnotherContentIsAMismatchWhicheverOfTheTwoReadersSee() throws Exception {
+    writeAgain("'b'", OTHER_CONTENT + ", 0 AS version");
+    AuditReport hidden = audit(Duration.ofSeconds(60));
+    assertThat(hidden.wrongFields())
+        .containsExactly("payload_mismatch", "physical_duplicates", "view_difference");
+    assertThat(hidden.findings().physicalDuplicates()).isEqualTo(1);
+
+    writeAgain("'c'", OTHER_CONTENT + ", payload_time + 1 AS payload_time");
+    assertThat(audit(Duration.ofSeconds(60)).wrongFields())
+        .containsExactly(
+            "duplicates",
+            "payload_mismatch",
+            "physical_duplicates",
+            "aggregate_difference",
+            "view_difference");
+  }
+
+  @Test
+  void aChangedPayloadIsAMismatchAlsoWhereNothingIsCountedFromIt() throws Exception {
+    writeAgain("'b'", "concat(payload, ' ') AS payload, generateUUIDv7() AS ingest_block");
+    assertThat(audit(Duration.ofSeconds(60)).wrongFields())
+        .containsExactly("payload_mismatch", "physical_duplicates", "view_difference");
+  }
+
+  @Test
+  void rowsThatWereReadAgainArePhysicalCopiesAndTheViewExceeds() throws Exception {
+    writeAgain("'b', 'c'", "toUUID('" + OTHER_BLOCK + "') AS ingest_block");
+    AuditReport report = audit(Duration.ofSeconds(60));
+    assertThat(report.wrongFields()).containsExactly("physical_duplicates", "view_difference");
+    assertThat(report.findings().physicalDuplicates()).isEqualTo(2);
+    assertThat(report.examples())
+        .containsExactly(
+            readAgain(1),
+            readAgain(2),
+            new AuditReport.Example(
+                "view_difference",
+                "2024-05-01T10:00Z acme github pull_request: the rows say 3 events of 90 bytes on"
+                    + " average, the view says 5 of 90"));
+  }
+
+  private static AuditReport.Example readAgain(long offset) {
+    return new AuditReport.Example(
+        "physical_duplicates",
+        "the event at partition 0, offset %d is stored 2 times, in 2 blocks: its record was read again"
+            .formatted(offset));
+  }
+
+  @Test
+  void aBlockThatWasTakenTwiceIsSeenInTheRowsAndTheViewIsExact() throws Exception {
+    run(
+        "INSERT INTO normalized_events SELECT * FROM v_events WHERE ingest_block = '%s' SETTINGS insert_deduplicate = 0"
+            .formatted(FIRST_BLOCK));
+    AuditReport report = audit(Duration.ofSeconds(60));
+    assertThat(report.wrongFields()).containsExactly("physical_duplicates");
+    assertThat(report.findings().physicalDuplicates()).isEqualTo(3);
+    assertThat(report.examples().get(0).detail()).contains("in one block: it was accepted again");
+  }
+
+  @Test
+  void aViewThatMissesABlockIsRedAfterAReplayToo() throws Exception {
+    run("TRUNCATE TABLE events_by_hour");
+    AuditReport report = audit(Optional.empty(), Duration.ofSeconds(60), true);
+    assertThat(report.wrongFields()).containsExactly("view_difference");
+  }
+
+  @Test
+  void aTableOfObjectsThatIsYoungerThanTheEventsDiffers() throws Exception {
+    run("CREATE TABLE things (id String, v UInt8) ENGINE = ReplacingMergeTree(v) ORDER BY id");
+    run(
+        "CREATE MATERIALIZED VIEW fill_things TO things AS SELECT event_id AS id, 1 AS v FROM"
+            + " normalized_events");
+    try {
+      AuditReport report = audit(Duration.ofSeconds(60));
+      assertThat(report.wrongFields()).containsExactly("object_difference");
+      assertThat(report.examples().get(0).detail()).contains("4 (run 'hookline refill things')");
+      run("INSERT INTO things VALUES ('big', 2), ('older', 1)");
+      assertThat(audit(Optional.of(afterB), LIMIT, false).objects().differing())
+          .as("c lacks its row; older events may explain the others")
+          .isOne();
+    } finally {
+      run("DROP VIEW fill_things");
+      run("DROP TABLE things");
+    }
+  }
+
+  @Test
+  void aChangedHourIsADifferentCell() throws Exception {
+    run(
+        "INSERT INTO employee_metrics_hourly SELECT * REPLACE (pr_opened + 1 AS pr_opened, version"
+            + " + 1 AS version) FROM v_employee_windows");
+    AuditReport report = audit(Duration.ofSeconds(60));
+    assertThat(report.wrongFields()).containsExactly("aggregate_difference");
+    assertThat(report.examples().get(0).detail())
+        .isEqualTo(
+            "2024-05-01T10:00Z acme github 7 pr_opened: the payloads say 3, the view says 4");
+  }
+
+  @Test
+  void rowsOfEventsThatNobodySentAreInvented() throws Exception {
+    String copy =
+        "INSERT INTO normalized_events SELECT * REPLACE (%s, generateUUIDv7() AS ingest_block,"
+            + " mapFilter((k, v) -> 0, contributions) AS contributions, '' AS payload) FROM (SELECT * FROM v_events WHERE event_id = 'b')";
+    run(copy.formatted("'x' AS event_id"));
+    run(copy.formatted("'y' AS event_id, 4711 AS kafka_offset"));
+    AuditReport report = audit(Duration.ofSeconds(60));
+    assertThat(report.wrongFields()).containsExactly("invented");
+    assertThat(report.findings().invented()).isEqualTo(2);
+  }
+
+  @Test
+  void sinceComparesLaterRecordsAndTheWholeHoursThatTheyChanged() throws Exception {
+    run(
+        "INSERT INTO employee_metrics_hourly (org, source, person_id, hour, pr_opened, version) VALUES ('acme', 'github', '7', '2020-01-01 10:00:00', 9, 9)");
+    AuditReport good = audit(Optional.of(afterB), LIMIT, false);
+    assertThat(good.examples())
+        .as("the copy of a has an older row; 2020 is not compared")
+        .isEmpty();
+    assertThat(good.cut().size()).isEqualTo(5);
+    assertThat(good.aggregates().cells()).isOne();
+
+    writeAgain("'a'", "3 AS kafka_offset, 0 AS version, generateUUIDv7() AS ingest_block");
+    assertThat(audit(Optional.of(afterB), LIMIT, false).wrongFields())
+        .contains("physical_duplicates");
+
+    run("DELETE FROM normalized_events WHERE event_id = 'a'");
+    assertThat(audit(Optional.of(afterB), LIMIT, false).wrongFields())
+        .containsExactly("lost", "view_difference");
+    run("DELETE FROM normalized_events WHERE event_id = 'b'");
+    assertThat(audit(Optional.of(afterB), LIMIT, false).wrongFields())
+        .contains("aggregate_difference");
+  }
+
+  @Test
+  void anExpiredEventIsRed() throws Exception {
+    run(
+        "INSERT INTO rejected_events (topic, kafka_partition, kafka_offset, reason, org, source,"
+            + " event_id) VALUES ('webhook-events', 0, 2, 'window_expired', 'acme', 'github', 'c')");
+    assertThat(audit(Duration.ofSeconds(60)).wrongFields()).containsExactly("expired");
+  }
+
+  @Test
+  void aJobThatIsBehindIsNotSettledAndSaysHowFarItIs() throws Exception {
+    commit(4, 2);
+    AuditReport report = audit(Duration.ofSeconds(2));
+    assertThat(report.good()).isFalse();
+    assertThat(report.settled()).isFalse();
+    assertThat(report.wrongFields()).isEmpty();
+    assertThat(report.examples().get(0))
+        .isEqualTo(
+            new AuditReport.Example(
+                "settled", "the job's source has committed, by partition, {0=4 of 5}"));
+  }
+
+  @Test
+  void aPartThatIsNotThereLeavesItUndecided() {
+    Connections target = connections("http://127.0.0.1:1");
+    assertThatThrownBy(
+            () -> new Audit(target, Optional.empty(), Duration.ZERO, false, step -> {}).run())
+        .isInstanceOfSatisfying(HooklineException.class, e -> assertThat(e.exitCode()).isEqualTo(2))
+        .hasMessageContaining("ClickHouse at http://127.0.0.1:1");
+  }
+}

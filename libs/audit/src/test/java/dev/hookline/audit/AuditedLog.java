@@ -1,0 +1,251 @@
+package dev.hookline.audit;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.awaitility.Awaitility.await;
+
+import com.clickhouse.client.api.Client;
+import dev.hookline.clients.Connections;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.flink.FlinkClient;
+import dev.hookline.clients.kafka.KafkaConfig;
+import dev.hookline.clients.kafka.WebhookLog;
+import dev.hookline.config.KafkaAccess;
+import dev.hookline.contract.ContentHash;
+import dev.hookline.contract.ContentType;
+import dev.hookline.contract.EventIdentity;
+import dev.hookline.contract.RecordCodec;
+import dev.hookline.contract.Topics;
+import dev.hookline.contract.WebhookRecord;
+import dev.hookline.contract.WireRecord;
+import dev.hookline.schema.MigrationSettings;
+import dev.hookline.schema.Migrator;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import dev.hookline.testsupport.junit.ServersExtension;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/**
+ * A real log and real tables to audit; SQL and a small server stand in for the job. Partition 0
+ * holds the openings a, b and c, a duplicate of a and a body of 5 MiB, more than one fetch;
+ * partition 1 a reject and a record that is none.
+ */
+public abstract class AuditedLog {
+  @RegisterExtension
+  protected static final ServersExtension STACK =
+      ServersExtension.with(ServerType.CLICKHOUSE, ServerType.KAFKA);
+
+  protected static final Duration LIMIT = Duration.ofMinutes(2);
+
+  /** A question that has no answer within 10 s leaves an audit undecided. */
+  static final int MOST_AUDITS = 3;
+
+  protected static final String DATABASE = "audited";
+  static final String FIRST_BLOCK = "018f0000-0000-7000-8000-000000000001";
+  static final String OTHER_BLOCK = "018f0000-0000-7000-8000-000000000002";
+  static final String OTHER_CONTENT =
+      "lower(hex(SHA256('x'))) AS content_hash, generateUUIDv7() AS ingest_block";
+  static final int BIG = 5 * 1024 * 1024;
+
+  static FakeFlink flink;
+  static Client clickHouse;
+  static Admin admin;
+  static Instant afterB;
+
+  @BeforeAll
+  static void fillTheLog() throws Exception {
+    EmbeddedClickHouse server = STACK.clickHouse();
+    URI url = URI.create(server.httpUrl());
+    MigrationSettings settings =
+        MigrationSettings.of(url, server.user(), server.password(), server.analystPassword());
+    Migrator.withoutObjects(settings.withDatabase(DATABASE)).migrate();
+    clickHouse =
+        new Client.Builder()
+            .addEndpoint(server.httpUrl())
+            .setUsername(EmbeddedClickHouse.WRITER)
+            .setPassword(server.writerPassword())
+            .setDefaultDatabase(DATABASE)
+            .setSocketTimeout(LIMIT.toMillis())
+            .build();
+    admin = Admin.create(Map.of("bootstrap.servers", STACK.kafka().bootstrapServers()));
+    NewTopic topic =
+        new NewTopic(Topics.WEBHOOK_EVENTS, 2, (short) 1)
+            .configs(Map.of("max.message.bytes", Integer.toString(Topics.MAX_RECORD_BYTES)));
+    await(admin.createTopics(List.of(topic)).all());
+    afterB = Instant.now().minus(Duration.ofHours(1));
+    produce();
+    flink = new FakeFlink();
+  }
+
+  @AfterAll
+  static void takeDown() throws Exception {
+    flink.close();
+    await(admin.deleteTopics(List.of(Topics.WEBHOOK_EVENTS)).all());
+    admin.close(Duration.ofSeconds(10));
+    run("DROP DATABASE " + DATABASE);
+    clickHouse.close();
+  }
+
+  static void produce() throws Exception {
+    Map<String, Object> settings = new HashMap<>();
+    settings.put("bootstrap.servers", STACK.kafka().bootstrapServers());
+    settings.put("max.request.size", Topics.MAX_RECORD_BYTES);
+    settings.put("buffer.memory", 2L * Topics.MAX_RECORD_BYTES);
+    try (var producer =
+        new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
+      for (String id : List.of("a", "b")) {
+        var old = kafkaRecord(0, id, opened());
+        await(
+            producer.send(
+                new ProducerRecord<>(
+                    old.topic(),
+                    0,
+                    afterB.toEpochMilli() - 1,
+                    old.key(),
+                    old.value(),
+                    old.headers())));
+      }
+      for (String id : List.of("c", "a")) {
+        await(producer.send(kafkaRecord(0, id, opened())));
+      }
+      await(producer.send(kafkaRecord(0, "big", bigBody())));
+      await(producer.send(kafkaRecord(1, "odd", "{}".getBytes(UTF_8))));
+      await(producer.send(new ProducerRecord<>(Topics.WEBHOOK_EVENTS, 1, null, new byte[] {1})));
+    }
+  }
+
+  static ProducerRecord<byte[], byte[]> kafkaRecord(int partition, String id, byte[] body) {
+    WireRecord wire =
+        RecordCodec.encode(
+            new WebhookRecord(
+                new EventIdentity("acme", "github", id),
+                "1",
+                id,
+                "pull_request",
+                ContentType.JSON,
+                Instant.parse("2024-05-01T12:00:00Z"),
+                ContentHash.of(body),
+                body));
+    var record = new ProducerRecord<>(Topics.WEBHOOK_EVENTS, partition, wire.key(), wire.value());
+    wire.headers().forEach((name, value) -> record.headers().add(name, value));
+    return record;
+  }
+
+  protected static byte[] opened() {
+    return """
+        {"action": "opened", "pull_request": {"created_at": "2024-05-01T10:20:00Z",
+         "user": {"id": 7, "login": "abbott", "type": "User"}}}"""
+        .getBytes(UTF_8);
+  }
+
+  protected static byte[] bigBody() {
+    return ("{\"x\": \"" + "x".repeat(BIG) + "\"}").getBytes(UTF_8);
+  }
+
+  /** What the job would have made of the log: a came late, b and c are in a window. */
+  @BeforeEach
+  void writeRightRows() throws Exception {
+    tables("engine = 'ReplacingMergeTree'").forEach(table -> run("TRUNCATE TABLE " + table));
+    run(
+        "INSERT INTO normalized_events (org, source, event_type, event_id, payload_time, event_time,"
+            + " received_at, late, content_hash, kafka_partition, kafka_offset, person_id,"
+            + " contributions, payload, payload_size, ingest_block, version) VALUES "
+            + String.join(", ", event("a", 0, 1), event("b", 1, 0), event("c", 2, 0)));
+    run(
+        "INSERT INTO normalized_events (org, source, event_type, event_id, content_hash,"
+            + " kafka_partition, kafka_offset, payload, payload_size, ingest_block) VALUES ('acme', 'github',"
+            + " 'pull_request', 'big', '%s', 0, 4, NULL, 20971530, generateUUIDv7())"
+                .formatted(ContentHash.of(bigBody())));
+    run(
+        "INSERT INTO employee_metrics_hourly (org, source, person_id, hour, pr_opened, version)"
+            + " VALUES ('acme', 'github', '7', '2024-05-01 10:00:00', 2, 2)");
+    run(
+        "INSERT INTO rejected_events (topic, kafka_partition, kafka_offset, reason, org, source,"
+            + " event_id) VALUES ('webhook-events', 1, 0, 'unreadable_payload', 'acme', 'github',"
+            + " 'odd'), ('webhook-events', 1, 1, 'missing_header', '', '', '')");
+    commit(5, 2);
+  }
+
+  static String event(String id, long offset, int late) {
+    return "('acme', 'github', 'pull_request', '%s', '2024-05-01 10:20:00', '2024-05-01 10:20:00', '2024-05-01 12:00:00', %d, '%s', 0, %d, '7', {'pr_opened': 1}, '%s', 90, '%s', 1)"
+        .formatted(
+            id, late, ContentHash.of(opened()), offset, new String(opened(), UTF_8), FIRST_BLOCK);
+  }
+
+  /** Adds a copy of each of these events' rows, changed as {@code replaced} says. */
+  static void writeAgain(String ids, String replaced) {
+    run(
+        "INSERT INTO normalized_events SELECT * REPLACE (%s) FROM v_events WHERE event_id IN (%s)"
+            .formatted(replaced, ids));
+  }
+
+  protected static AuditReport audit(Duration bound) throws InterruptedException {
+    return audit(Optional.empty(), bound, false);
+  }
+
+  protected static AuditReport audit(Optional<Instant> since, Duration bound, boolean afterReplay)
+      throws InterruptedException {
+    Connections target = connections(STACK.clickHouse().httpUrl());
+    for (int audits = 1; ; audits++) {
+      try {
+        return new Audit(target, since, bound, afterReplay, new FakeSleeper(), step -> {}).run();
+      } catch (HooklineException e) {
+        if (audits == MOST_AUDITS) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  static Connections connections(String clickHouseUrl) {
+    return new Connections(
+        new KafkaConfig(STACK.kafka().bootstrapServers(), KafkaAccess.NONE),
+        new FlinkClient(flink.address()),
+        new ClickHouseClient(
+            URI.create(clickHouseUrl),
+            MigrationSettings.ANALYST,
+            STACK.clickHouse().analystPassword(),
+            DATABASE));
+  }
+
+  protected static void commit(long first, long second) throws Exception {
+    Map<TopicPartition, OffsetAndMetadata> offsets =
+        Map.of(
+            new TopicPartition(Topics.WEBHOOK_EVENTS, 0), new OffsetAndMetadata(first),
+            new TopicPartition(Topics.WEBHOOK_EVENTS, 1), new OffsetAndMetadata(second));
+    await(admin.alterConsumerGroupOffsets(WebhookLog.JOB_GROUP, offsets).all());
+  }
+
+  static Stream<String> tables(String where) {
+    String sql = "SELECT name FROM system.tables WHERE database = currentDatabase() AND " + where;
+    return clickHouse.queryAll(sql).stream().map(row -> row.getString("name"));
+  }
+
+  static void await(Future<?> answer) throws Exception {
+    answer.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+  }
+
+  protected static void run(String sql) {
+    clickHouse.queryAll(sql);
+  }
+}

@@ -1,0 +1,24 @@
+package dev.hookline.audit;
+
+import dev.hookline.clients.Sleeper;
+import java.time.Duration;
+
+/** Time that passes only during a pause. */
+final class FakeSleeper implements Sleeper {
+
+  private long nanos;
+
+  @Override
+  public long nanoTime() {
+    return nanos;
+  }
+
+  @Override
+  public void sleep(Duration length) {
+    nanos += length.toNanos();
+  }
+
+  long seconds() {
+    return Duration.ofNanos(nanos).toSeconds();
+  }
+}

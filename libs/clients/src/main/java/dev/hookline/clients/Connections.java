@@ -1,0 +1,12 @@
+package dev.hookline.clients;
+
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.flink.FlinkClient;
+import dev.hookline.clients.kafka.KafkaConfig;
+
+/**
+ * The way to the three systems that an event passes through.
+ *
+ * @param clickHouse connects as the analyst
+ */
+public record Connections(KafkaConfig kafka, FlinkClient flink, ClickHouseClient clickHouse) {}

@@ -1,0 +1,37 @@
+package dev.hookline.clients;
+
+import org.jspecify.annotations.Nullable;
+
+/** An expected failure. Its message is one line that tells a user what is wrong and what to do. */
+public class HooklineException extends RuntimeException {
+
+  private static final long serialVersionUID = 1L;
+
+  private final int exitCode;
+
+  /** Creates an exception that ends a command with one of {@link ExitCode}. */
+  protected HooklineException(int exitCode, String message, @Nullable Throwable cause) {
+    super(message, cause);
+    this.exitCode = exitCode;
+  }
+
+  /** Reports that a check ran and failed. */
+  public static HooklineException checkFailed(String message) {
+    return new HooklineException(ExitCode.CHECK_FAILED, message, null);
+  }
+
+  /** Reports that the work could not be done. */
+  public static HooklineException error(String message) {
+    return new HooklineException(ExitCode.ERROR, message, null);
+  }
+
+  /** Reports that the work could not be done. {@code --verbose} prints the cause. */
+  public static HooklineException error(String message, Throwable cause) {
+    return new HooklineException(ExitCode.ERROR, message, cause);
+  }
+
+  /** Returns {@link ExitCode#CHECK_FAILED} or {@link ExitCode#ERROR}. */
+  public int exitCode() {
+    return exitCode;
+  }
+}

@@ -1,0 +1,38 @@
+package dev.hookline.clients;
+
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
+
+/** Sleeps and measures elapsed time. Tests replace it to skip the wait. */
+public interface Sleeper {
+
+  /** Uses the JVM's clock. */
+  Sleeper SYSTEM =
+      new Sleeper() {
+        @Override
+        public long nanoTime() {
+          return System.nanoTime();
+        }
+
+        @Override
+        public void sleep(Duration duration) throws InterruptedException {
+          TimeUnit.NANOSECONDS.sleep(duration.toNanos());
+        }
+      };
+
+  /** Returns a monotonic time, like {@link System#nanoTime}. */
+  long nanoTime();
+
+  /** Blocks for the duration. */
+  void sleep(Duration duration) throws InterruptedException;
+
+  /** Blocks for the duration, and turns an interrupt into a {@link HooklineException}. */
+  default void sleepOrFail(Duration duration) {
+    try {
+      sleep(duration);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw HooklineException.error("interrupted", e);
+    }
+  }
+}

@@ -1,0 +1,295 @@
+package dev.hookline.clients.flink;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hookline.clients.flink.SavepointOutcome.End;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A client of the REST API of a cluster in application mode (Flink 2.2, "REST API"). Every question
+ * is about its one job. Every request is bounded. Safe for use by several threads.
+ */
+public final class FlinkClient {
+  private static final Duration CONNECT_LIMIT = Duration.ofSeconds(2);
+  private static final Duration REQUEST_LIMIT = Duration.ofSeconds(10);
+  private static final int MOST_SHOWN = 300;
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private final HttpClient http = HttpClient.newBuilder().connectTimeout(CONNECT_LIMIT).build();
+  private final URI base;
+
+  /**
+   * Makes a client; nothing is asked yet.
+   *
+   * @param base such as {@code http://127.0.0.1:8082}
+   */
+  public FlinkClient(URI base) {
+    this.base = base;
+  }
+
+  /**
+   * The job.
+   *
+   * @param id 32 hex digits
+   * @param state Flink's name, such as {@code RUNNING}, {@code RESTARTING}, {@code INITIALIZING}
+   * @param runs whether every task of it runs, which a checkpoint needs
+   */
+  public record Job(String id, String state, boolean runs) {}
+
+  /**
+   * What the present JobManager knows of the job's checkpoints.
+   *
+   * @param completed how many it has seen completed
+   * @param statuses of the last ten: number to Flink's name, {@code IN_PROGRESS}, {@code COMPLETED}
+   *     or {@code FAILED}
+   */
+  public record Checkpoints(long completed, Map<Long, String> statuses) {}
+
+  /**
+   * A completed checkpoint.
+   *
+   * @param id its number
+   * @param triggeredAt when it was started
+   * @param completedAt when the last task had confirmed it
+   * @param stateBytes how large the whole state is
+   */
+  public record CompletedCheckpoint(
+      long id, Instant triggeredAt, Instant completedAt, long stateBytes) {}
+
+  /**
+   * One task of the job.
+   *
+   * @param subtask 0 and up
+   * @param state Flink's name, such as {@code RUNNING} or {@code INITIALIZING}
+   * @param taskManager the resource id of the TaskManager that has it; empty while none has
+   */
+  public record Task(int subtask, String state, String taskManager) {}
+
+  private interface Question<T> {
+    T ask() throws IOException;
+  }
+
+  /** Here, and only here, a failure becomes a reply. */
+  private static <T> Reply<T> reply(Question<T> question) {
+    try {
+      return Reply.of(question.ask());
+    } catch (IOException e) {
+      return Reply.none(e.getMessage());
+    }
+  }
+
+  /** The job, in whatever state. */
+  public Reply<Job> job() {
+    return reply(this::newestJob);
+  }
+
+  private Job newestJob() throws IOException {
+    JsonNode newest = JSON.nullNode();
+    for (JsonNode job : get("/jobs/overview").path("jobs")) {
+      if (job.path("start-time").asLong() >= newest.path("start-time").asLong()) {
+        newest = job;
+      }
+    }
+    if (newest.isNull()) {
+      throw new IOException("Flink at " + base + " has no job yet");
+    }
+    String state = newest.path("state").asText();
+    int tasks = newest.at("/tasks/total").asInt();
+    boolean runs = tasks > 0 && newest.at("/tasks/running").asInt() == tasks;
+    return new Job(newest.path("jid").asText(), state, state.equals("RUNNING") && runs);
+  }
+
+  /** The job once every task of it runs; until then the reason says what keeps it. */
+  public Reply<Job> runningJob() {
+    Reply<Job> job = job();
+    return job.value().isEmpty() || job.value().get().runs()
+        ? job
+        : Reply.none(
+            "the job is "
+                + job.value().get().state()
+                + latestFailure().value().map(text -> ": " + text).orElse(""));
+  }
+
+  /** The counts and states of the job's checkpoints. */
+  public Reply<Checkpoints> checkpoints() {
+    return reply(
+        () -> {
+          JsonNode answer = get(jobPath() + "/checkpoints");
+          Map<Long, String> statuses = new HashMap<>();
+          for (JsonNode one : answer.path("history")) {
+            statuses.put(one.path("id").asLong(), one.path("status").asText());
+          }
+          return new Checkpoints(answer.at("/counts/completed").asLong(), statuses);
+        });
+  }
+
+  /** The newest completed checkpoint. */
+  public Reply<CompletedCheckpoint> latestCheckpoint() {
+    return reply(
+        () -> {
+          JsonNode answer = get(jobPath() + "/checkpoints");
+          JsonNode latest = found(answer.at("/latest/completed"), "completed checkpoint");
+          return new CompletedCheckpoint(
+              latest.path("id").asLong(),
+              Instant.ofEpochMilli(latest.path("trigger_timestamp").asLong()),
+              Instant.ofEpochMilli(latest.path("latest_ack_timestamp").asLong()),
+              latest.path("state_size").asLong());
+        });
+  }
+
+  /** Where the checkpoint or savepoint is that the present JobManager has restored last. */
+  public Reply<String> restoredFrom() {
+    return reply(
+        () -> {
+          JsonNode answer = get(jobPath() + "/checkpoints");
+          return found(answer.at("/latest/restored/external_path"), "restored state").asText();
+        });
+  }
+
+  /** Every task of the job, one for each vertex and subtask. */
+  public Reply<List<Task>> tasks() {
+    return reply(
+        () -> {
+          List<Task> tasks = new ArrayList<>();
+          String job = jobPath();
+          for (JsonNode vertex : get(job).path("vertices")) {
+            String path = job + "/vertices/" + vertex.path("id").asText();
+            for (JsonNode one : get(path).path("subtasks")) {
+              tasks.add(
+                  new Task(
+                      one.path("subtask").asInt(),
+                      one.path("status").asText(),
+                      one.path("taskmanager-id").asText("").replace("(unassigned)", "")));
+            }
+          }
+          return tasks;
+        });
+  }
+
+  /** How many records all tasks together have received from other tasks. */
+  public Reply<Long> recordsReceived() {
+    return reply(
+        () -> get(jobPath()).findValues("read-records").stream().mapToLong(JsonNode::asLong).sum());
+  }
+
+  /** The resource id of a TaskManager that runs a task of the job. */
+  public Reply<String> workingTaskManager() {
+    Reply<List<Task>> tasks = tasks();
+    return tasks.value().orElse(List.of()).stream()
+        .filter(task -> task.state().equals("RUNNING"))
+        .findFirst()
+        .map(task -> Reply.of(task.taskManager()))
+        .orElseGet(() -> Reply.none("no task runs. " + tasks.reason()));
+  }
+
+  /** The registered TaskManagers: resource id to data port, which differs after a restart. */
+  public Reply<Map<String, Integer>> taskManagers() {
+    return reply(
+        () -> {
+          Map<String, Integer> dataPorts = new HashMap<>();
+          for (JsonNode one : get("/taskmanagers").path("taskmanagers")) {
+            dataPorts.put(one.path("id").asText(), one.path("dataPort").asInt());
+          }
+          return dataPorts;
+        });
+  }
+
+  /** The innermost cause of the failure that made the job restart last, in one line. */
+  public Reply<String> latestFailure() {
+    return reply(
+        () -> {
+          JsonNode trace =
+              get(jobPath() + "/exceptions").at("/exceptionHistory/entries/0/stacktrace");
+          return shortened(cause(found(trace, "failure").asText()));
+        });
+  }
+
+  /** The outer exceptions of a stack trace only say that a task failed. */
+  private static String cause(String stackTrace) {
+    String found = "";
+    for (String line : stackTrace.split("\\R", -1)) {
+      if (found.isEmpty() || line.startsWith("Caused by: ")) {
+        found = line.replace("Caused by: ", "").strip();
+      }
+    }
+    return found;
+  }
+
+  /**
+   * Stops the job with a savepoint, without drain: windows stay open.
+   *
+   * @param limit for the savepoint
+   */
+  public SavepointOutcome stopWithSavepoint(Duration limit) {
+    Reply<JsonNode> trigger =
+        reply(
+            () ->
+                send(
+                    HttpRequest.newBuilder(URI.create(base + jobPath() + "/stop"))
+                        .header("Content-Type", "application/json")
+                        .POST(HttpRequest.BodyPublishers.ofString("{\"drain\": false}"))));
+    if (trigger.value().isEmpty()) {
+      return new SavepointOutcome(End.UNKNOWN, trigger.reason());
+    }
+    String savepoint = "/savepoints/" + trigger.value().get().path("request-id").asText();
+    // A late or refused answer says nothing of the savepoint, which may still be made.
+    Reply<JsonNode> end =
+        Reply.await(
+            limit,
+            () ->
+                reply(() -> get(jobPath() + savepoint))
+                    .filter(answer -> answer.at("/status/id").asText().equals("COMPLETED")));
+    return end.value()
+        .map(answer -> SavepointOutcome.of(answer.path("operation")))
+        .orElseGet(() -> new SavepointOutcome(End.UNKNOWN, end.reason()));
+  }
+
+  private static JsonNode found(JsonNode node, String what) throws IOException {
+    if (node.isMissingNode() || node.isNull()) {
+      throw new IOException("the job has no " + what);
+    }
+    return node;
+  }
+
+  private String jobPath() throws IOException {
+    return "/jobs/" + newestJob().id();
+  }
+
+  private JsonNode get(String path) throws IOException {
+    return send(HttpRequest.newBuilder(URI.create(base + path)));
+  }
+
+  private JsonNode send(HttpRequest.Builder request) throws IOException {
+    HttpResponse<String> answer;
+    try {
+      answer =
+          http.send(request.timeout(REQUEST_LIMIT).build(), HttpResponse.BodyHandlers.ofString());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new InterruptedIOException("interrupted while asking Flink at " + base);
+    } catch (IOException e) {
+      throw new IOException("Flink at " + base + " does not answer: " + e, e);
+    }
+    if (answer.statusCode() / 100 != 2) {
+      throw new IOException(
+          "Flink answered %d to %s: %s"
+              .formatted(answer.statusCode(), answer.uri(), shortened(answer.body())));
+    }
+    return JSON.readTree(answer.body());
+  }
+
+  private static String shortened(String text) {
+    return text.length() > MOST_SHOWN ? text.substring(0, MOST_SHOWN) + "…" : text;
+  }
+}

@@ -1,0 +1,2 @@
+/** The client of Flink's REST API. */
+package dev.hookline.clients.flink;

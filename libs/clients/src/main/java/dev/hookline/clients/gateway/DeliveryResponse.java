@@ -1,0 +1,25 @@
+package dev.hookline.clients.gateway;
+
+/**
+ * A gateway's answer to one request.
+ *
+ * @param status the HTTP status; 0 when there was no answer
+ * @param body the answer's body; when there was no answer, the reason
+ */
+public record DeliveryResponse(int status, String body) {
+
+  /** Whether there was no answer, so that it is unknown if the delivery was received. */
+  public boolean isMissing() {
+    return status == 0;
+  }
+
+  /** Whether the delivery counts as received: 2xx. */
+  public boolean isAcknowledged() {
+    return Outcome.of(status) == Outcome.OK;
+  }
+
+  /** Whether the same delivery would be refused again: 4xx other than 408 and 429. */
+  public boolean isRefused() {
+    return Outcome.of(status) == Outcome.FAIL && status != 408 && status != 429;
+  }
+}

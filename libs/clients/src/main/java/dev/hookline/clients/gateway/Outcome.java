@@ -1,0 +1,23 @@
+package dev.hookline.clients.gateway;
+
+/** What a sender knows about one attempt. A timeout is neither a yes nor a no. */
+public enum Outcome {
+  /** 2xx: the delivery must be counted. */
+  OK,
+  /** 4xx: this attempt was not accepted. */
+  FAIL,
+  /** 5xx, timeout or broken connection: the delivery may have been accepted or not. */
+  UNKNOWN;
+
+  /**
+   * The outcome of an HTTP status.
+   *
+   * @param status 0 when there was no answer
+   */
+  public static Outcome of(int status) {
+    if (status >= 200 && status < 300) {
+      return OK;
+    }
+    return status >= 400 && status < 500 ? FAIL : UNKNOWN;
+  }
+}

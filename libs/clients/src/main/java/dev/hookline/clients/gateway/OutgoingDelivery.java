@@ -1,0 +1,61 @@
+package dev.hookline.clients.gateway;
+
+import dev.hookline.config.Secret;
+import dev.hookline.contract.ContentHash;
+import dev.hookline.contract.EventIdentity;
+import dev.hookline.provider.OutgoingWebhook;
+import dev.hookline.provider.Providers;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * One webhook as a provider would send it.
+ *
+ * @param source the provider's name
+ * @param org the organisation in the URL
+ * @param eventType the provider's event type
+ * @param deliveryId the provider's id of the delivery
+ * @param hookId the provider's id of the hook, where it gives one
+ * @param contentType the Content-Type header
+ * @param body the bytes to send and to sign
+ */
+public record OutgoingDelivery(
+    String source,
+    String org,
+    String eventType,
+    String deliveryId,
+    String hookId,
+    String contentType,
+    byte[] body) {
+
+  /**
+   * The identity that the gateway gives to this delivery.
+   *
+   * @return never null
+   */
+  public EventIdentity identity() {
+    String eventId = deliveryId.isEmpty() ? ContentHash.ofEvent(eventType, body) : deliveryId;
+    return new EventIdentity(org, source, eventId);
+  }
+
+  /**
+   * The signed request that the provider sends.
+   *
+   * @param secret the hook's secret
+   */
+  public Request request(String secret) {
+    Map<String, String> headers = new LinkedHashMap<>();
+    headers.put("Content-Type", contentType);
+    OutgoingWebhook webhook =
+        new OutgoingWebhook(eventType, deliveryId, hookId, body, Instant.now());
+    headers.putAll(Providers.all().get(source).sign(webhook, new Secret(secret)));
+    return new Request("/webhooks/" + source + "/" + org, headers, body, 1);
+  }
+
+  /** Identity, type and size; a body has no place in a log. */
+  @Override
+  public String toString() {
+    return identity() + " (" + eventType + ", " + body.length + " bytes)";
+  }
+}

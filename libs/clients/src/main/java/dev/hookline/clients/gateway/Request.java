@@ -1,0 +1,51 @@
+package dev.hookline.clients.gateway;
+
+import java.net.http.HttpRequest.BodyPublisher;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * An HTTP request to a gateway.
+ *
+ * @param path of the gateway
+ * @param headers name to value
+ * @param body the bytes; not to be changed
+ * @param times how often the bytes are repeated in the body, so that a body over the limit needs no
+ *     memory
+ */
+public record Request(String path, Map<String, String> headers, byte[] body, int times) {
+
+  /** The same with another value of a header. */
+  public Request with(String header, String value) {
+    Map<String, String> changed = new LinkedHashMap<>(headers);
+    changed.put(header, value);
+    return new Request(path, changed, body, times);
+  }
+
+  /** The same without a header. */
+  public Request without(String header) {
+    Map<String, String> changed = new LinkedHashMap<>(headers);
+    changed.remove(header);
+    return new Request(path, changed, body, times);
+  }
+
+  public Request to(String otherPath) {
+    return new Request(otherPath, headers, body, times);
+  }
+
+  BodyPublisher publisher() {
+    return times == 1
+        ? BodyPublishers.ofByteArray(body)
+        : BodyPublishers.fromPublisher(
+            BodyPublishers.ofByteArrays(Collections.nCopies(times, body)),
+            (long) times * body.length);
+  }
+
+  /** Without signature and body. */
+  @Override
+  public String toString() {
+    return "POST " + path + ", " + (long) times * body.length + " bytes";
+  }
+}

@@ -1,0 +1,93 @@
+package dev.hookline.clients.gateway;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/** Sends requests to a gateway and waits as long as GitHub does. Thread-safe. */
+public final class WebhookClient {
+
+  public static final Duration GITHUBS_PATIENCE = Duration.ofSeconds(10);
+
+  private static final Duration CONNECT_LIMIT = Duration.ofSeconds(5);
+
+  private final URI gateway;
+  private final Duration timeout;
+  private final HttpClient http;
+
+  /**
+   * Makes a client.
+   *
+   * @param gateway the gateway's base address, such as {@code http://127.0.0.1:8080}
+   */
+  public WebhookClient(URI gateway) {
+    this(gateway, GITHUBS_PATIENCE);
+  }
+
+  /** Creates a client with a timeout from the start of a request to the end of its response. */
+  public WebhookClient(URI gateway, Duration timeout) {
+    this.gateway = gateway;
+    this.timeout = timeout;
+    Duration half = timeout.dividedBy(2);
+    this.http =
+        HttpClient.newBuilder()
+            .version(HttpClient.Version.HTTP_1_1)
+            .connectTimeout(half.compareTo(CONNECT_LIMIT) > 0 ? half : CONNECT_LIMIT)
+            .build();
+  }
+
+  /**
+   * Sends a request once.
+   *
+   * @return the answer; fails only when the request could not be made at all
+   */
+  public CompletableFuture<DeliveryResponse> send(Request request) {
+    HttpRequest.Builder builder =
+        HttpRequest.newBuilder(gateway.resolve(request.path())).POST(request.publisher());
+    request.headers().forEach(builder::header);
+    CompletableFuture<HttpResponse<String>> exchange =
+        http.sendAsync(builder.build(), BodyHandlers.ofString());
+    // The timeout of HttpRequest ends with the answer's headers. A gateway may stop in the middle
+    // of an answer.
+    return exchange
+        .copy()
+        .orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS)
+        .handle(
+            (response, error) -> {
+              exchange.cancel(true); // closes the connection when there was no answer
+              return error == null
+                  ? new DeliveryResponse(response.statusCode(), response.body())
+                  : noAnswer(error instanceof CompletionException ? error.getCause() : error);
+            });
+  }
+
+  private DeliveryResponse noAnswer(Throwable cause) {
+    if (cause instanceof TimeoutException) {
+      return new DeliveryResponse(0, gateway + ": no answer within " + timeout.toMillis() + " ms");
+    } else if (cause instanceof IOException failure) {
+      return new DeliveryResponse(0, gateway + ": " + reason(failure));
+    }
+    throw new IllegalStateException("the request could not be sent", cause);
+  }
+
+  /** In two common cases the client's own message is empty or names its parser. */
+  private static String reason(IOException failure) {
+    String message = failure.getMessage() == null ? "" : failure.getMessage();
+    if (failure instanceof ConnectException) {
+      return "no connection" + (message.isEmpty() ? "" : ": " + message);
+    }
+    if (message.contains("received no bytes")) {
+      return "the connection ended without an answer";
+    }
+    return failure.getClass().getSimpleName() + (message.isEmpty() ? "" : ": " + message);
+  }
+}

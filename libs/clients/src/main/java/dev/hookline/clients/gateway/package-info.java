@@ -1,0 +1,2 @@
+/** Sends signed webhooks to the gateway. */
+package dev.hookline.clients.gateway;

@@ -1,0 +1,42 @@
+package dev.hookline.clients.kafka;
+
+import dev.hookline.config.KafkaAccess;
+import dev.hookline.config.Setting;
+import java.util.HashMap;
+import java.util.Map;
+import org.apache.kafka.clients.CommonClientConfigs;
+
+/**
+ * How to connect to Kafka.
+ *
+ * @param bootstrapServers {@code host:port}, separated by commas
+ * @param clientProperties authentication and TLS
+ * @param jobGroupId the job's {@code kafka.groupId}, under which it commits its offsets
+ */
+public record KafkaConfig(
+    @Setting(example = "kafka-1:9092,kafka-2:9092") String bootstrapServers,
+    KafkaAccess clientProperties,
+    @Setting(WebhookLog.JOB_GROUP) String jobGroupId) {
+
+  private static final int REQUEST_TIMEOUT_MILLIS = 10_000;
+
+  /** Creates a configuration with the job's default consumer group. */
+  public KafkaConfig(String bootstrapServers, KafkaAccess clientProperties) {
+    this(bootstrapServers, clientProperties, WebhookLog.JOB_GROUP);
+  }
+
+  /** Returns the address and credentials as client properties, in a new map. */
+  public Map<String, Object> access() {
+    Map<String, Object> settings = new HashMap<>(clientProperties.properties());
+    settings.put(CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, bootstrapServers);
+    return settings;
+  }
+
+  /** Returns {@link #access} with a timeout of 10 s for each request. */
+  public Map<String, Object> clientSettings() {
+    Map<String, Object> settings = access();
+    settings.put(CommonClientConfigs.REQUEST_TIMEOUT_MS_CONFIG, REQUEST_TIMEOUT_MILLIS);
+    settings.put(CommonClientConfigs.DEFAULT_API_TIMEOUT_MS_CONFIG, REQUEST_TIMEOUT_MILLIS);
+    return settings;
+  }
+}

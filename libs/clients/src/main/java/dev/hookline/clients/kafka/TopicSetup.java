@@ -1,0 +1,206 @@
+package dev.hookline.clients.kafka;
+
+import dev.hookline.clients.HooklineException;
+import dev.hookline.contract.Topics;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.apache.kafka.clients.CommonClientConfigs;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.config.TopicConfig;
+import org.apache.kafka.common.errors.InvalidReplicationFactorException;
+import org.apache.kafka.common.errors.TopicExistsException;
+
+/**
+ * Creates the Kafka topics that are missing, and corrects settings of existing ones that the
+ * guarantees do not allow. It never changes the number of partitions: a key would move to another
+ * partition, and duplicates of an event would no longer be read in order.
+ */
+public final class TopicSetup {
+
+  private static final Duration LIMIT = Duration.ofMinutes(1);
+  private static final int REPLICAS = 3;
+
+  /** Topic to its largest record. */
+  private static final Map<String, Integer> TOPICS =
+      new TreeMap<>(
+          Map.of(
+              Topics.WEBHOOK_EVENTS, Topics.MAX_RECORD_BYTES,
+              Topics.WEBHOOK_EVENTS_DLQ, Topics.MAX_DLQ_RECORD_BYTES));
+
+  private final String kafka;
+  private final Admin admin;
+
+  private TopicSetup(String kafka, Admin admin) {
+    this.kafka = kafka;
+    this.admin = admin;
+  }
+
+  /**
+   * As {@link #apply(KafkaConfig)}, for a cluster without authentication that is known to run. Each
+   * request may take 60 s.
+   */
+  public static List<String> apply(String kafka) {
+    int limit = Math.toIntExact(LIMIT.toMillis());
+    return apply(
+        kafka,
+        Map.of(
+            CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, kafka,
+            CommonClientConfigs.REQUEST_TIMEOUT_MS_CONFIG, limit,
+            CommonClientConfigs.DEFAULT_API_TIMEOUT_MS_CONFIG, limit));
+  }
+
+  /**
+   * Creates and corrects the topics.
+   *
+   * @return what was done, one line each; empty when nothing was to do
+   * @throws HooklineException when Kafka does not answer or refuses
+   */
+  public static List<String> apply(KafkaConfig kafka) {
+    return apply(kafka.bootstrapServers(), kafka.clientSettings());
+  }
+
+  private static List<String> apply(String kafka, Map<String, Object> clientSettings) {
+    try (Admin admin = Admin.create(clientSettings)) {
+      TopicSetup setup = new TopicSetup(kafka, admin);
+      Set<String> present = setup.await(admin.listTopics().names());
+      List<String> done = new ArrayList<>();
+      TOPICS.forEach(
+          (topic, maxRecordBytes) ->
+              done.addAll(
+                  present.contains(topic)
+                      ? setup.correct(topic, maxRecordBytes)
+                      : setup.create(topic, maxRecordBytes).stream().toList()));
+      return done;
+    }
+  }
+
+  /**
+   * Asks for fewer replicas until the controller agrees. It counts the registered brokers. A client
+   * would see only those that run, and a topic created during a restart would lack a replica.
+   *
+   * @return empty when another process has just created the topic
+   */
+  private Optional<String> create(String topic, int maxRecordBytes) {
+    for (int replicas = REPLICAS; ; replicas--) {
+      NewTopic wanted =
+          new NewTopic(topic, Topics.DEFAULT_PARTITIONS, (short) replicas)
+              .configs(settings(replicas, maxRecordBytes));
+      try {
+        await(admin.createTopics(List.of(wanted)).all());
+        return Optional.of(
+            "created topic %s with %d partitions, replication factor %d"
+                .formatted(topic, Topics.DEFAULT_PARTITIONS, replicas));
+      } catch (HooklineException e) {
+        if (e.getCause() instanceof TopicExistsException) {
+          return Optional.empty();
+        }
+        if (replicas == 1 || !(e.getCause() instanceof InvalidReplicationFactorException)) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  /**
+   * The settings of a new topic, which are also the bounds of an existing one.
+   *
+   * <p>With three replicas two must confirm a record. With two, one is enough: if both had to, the
+   * gateway would answer 503 to everything whenever either broker restarts.
+   */
+  static Map<String, String> settings(int replicas, int maxRecordBytes) {
+    return Map.of(
+        TopicConfig.RETENTION_MS_CONFIG, Long.toString(Topics.RETENTION_MS),
+        TopicConfig.SEGMENT_MS_CONFIG, Long.toString(Topics.SEGMENT_MS),
+        TopicConfig.MAX_MESSAGE_BYTES_CONFIG, Integer.toString(maxRecordBytes),
+        TopicConfig.CLEANUP_POLICY_CONFIG, TopicConfig.CLEANUP_POLICY_DELETE,
+        TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG, replicas >= REPLICAS ? "2" : "1");
+  }
+
+  /**
+   * Finds the settings that are out of bounds. What an operator has set more strictly stays.
+   *
+   * @param actual the topic's settings, with the broker's defaults
+   * @param bounds by {@link #settings}
+   * @return setting to the value that it must get
+   */
+  static Map<String, String> corrections(Map<String, String> actual, Map<String, String> bounds) {
+    Map<String, String> corrections = new TreeMap<>();
+    bounds.forEach(
+        (name, bound) -> {
+          String value = actual.get(name);
+          boolean allowed =
+              switch (name) {
+                case TopicConfig.CLEANUP_POLICY_CONFIG ->
+                    !value.contains(TopicConfig.CLEANUP_POLICY_COMPACT);
+                // records outlive their retention by up to one segment
+                case TopicConfig.SEGMENT_MS_CONFIG ->
+                    Long.parseLong(value) <= Long.parseLong(bound);
+                // -1: records are kept for ever
+                case TopicConfig.RETENTION_MS_CONFIG ->
+                    value.equals("-1") || Long.parseLong(value) >= Long.parseLong(bound);
+                default -> Long.parseLong(value) >= Long.parseLong(bound);
+              };
+          if (!allowed) {
+            corrections.put(name, bound);
+          }
+        });
+    return corrections;
+  }
+
+  private List<String> correct(String topic, int maxRecordBytes) {
+    ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
+    Map<String, String> actual = new TreeMap<>();
+    await(admin.describeConfigs(List.of(resource)).all())
+        .get(resource)
+        .entries()
+        .forEach(entry -> actual.put(entry.name(), entry.value() == null ? "" : entry.value()));
+    int replicas =
+        await(admin.describeTopics(List.of(topic)).allTopicNames())
+            .get(topic)
+            .partitions()
+            .get(0)
+            .replicas()
+            .size();
+    List<AlterConfigOp> changes = new ArrayList<>();
+    List<String> done = new ArrayList<>();
+    corrections(actual, settings(replicas, maxRecordBytes))
+        .forEach(
+            (name, value) -> {
+              changes.add(
+                  new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET));
+              done.add("set " + name + " of topic " + topic + " to " + value);
+            });
+    if (!changes.isEmpty()) {
+      await(admin.incrementalAlterConfigs(Map.of(resource, changes)).all());
+    }
+    return done;
+  }
+
+  private <T> T await(KafkaFuture<T> future) {
+    try {
+      return future.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+    } catch (ExecutionException e) {
+      throw HooklineException.error(
+          "Kafka at " + kafka + ": " + e.getCause().getMessage(), e.getCause());
+    } catch (TimeoutException e) {
+      throw HooklineException.error(
+          "Kafka at " + kafka + " has not answered within " + LIMIT.toSeconds() + " s", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw HooklineException.error("interrupted while setting up the topics", e);
+    }
+  }
+}

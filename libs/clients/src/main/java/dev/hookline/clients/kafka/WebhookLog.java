@@ -1,0 +1,247 @@
+package dev.hookline.clients.kafka;
+
+
+import dev.hookline.clients.HooklineException;
+import dev.hookline.contract.Topics;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.consumer.CloseOptions;
+import org.apache.kafka.clients.consumer.ConsumerConfig;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
+import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.PartitionInfo;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+
+/**
+ * The topic of the accepted deliveries, and how far the job has read it. Every method throws {@link
+ * HooklineException} when Kafka does not answer. Used by one thread at a time.
+ */
+public final class WebhookLog implements AutoCloseable {
+
+  /** The consumer group under which the job commits its offsets with every checkpoint. */
+  public static final String JOB_GROUP = "hookline-job";
+
+  private static final String TOPIC = Topics.WEBHOOK_EVENTS;
+
+  /** How long a read may bring no record before it fails. */
+  private static final Duration STALL_LIMIT = Duration.ofMinutes(1);
+
+  private static final Duration POLL = Duration.ofMillis(500);
+
+  /** A larger record is still fetched, alone. */
+  private static final int FETCH_BYTES = 4 << 20;
+
+  private final String servers;
+  private final KafkaConsumer<byte[], byte[]> consumer;
+
+  /**
+   * Opens a client.
+   *
+   * @param kafka the cluster
+   */
+  public WebhookLog(KafkaConfig kafka) {
+    this.servers = kafka.bootstrapServers();
+    Map<String, Object> settings = new HashMap<>(kafka.clientSettings());
+    // for committed() alone: the client assigns its partitions itself and joins no group
+    settings.put(ConsumerConfig.GROUP_ID_CONFIG, kafka.jobGroupId());
+    settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
+    settings.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
+    // an offset that retention has removed must be reported, not skipped
+    settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "none");
+    settings.put(ConsumerConfig.FETCH_MAX_BYTES_CONFIG, FETCH_BYTES);
+    settings.put(ConsumerConfig.MAX_PARTITION_FETCH_BYTES_CONFIG, FETCH_BYTES);
+    this.consumer =
+        new KafkaConsumer<>(settings, new ByteArrayDeserializer(), new ByteArrayDeserializer());
+  }
+
+  /**
+   * How far the job is behind, by the offsets of its newest checkpoint.
+   *
+   * @param records how many records no checkpoint covers
+   * @param age of the oldest of them; zero when there is none
+   */
+  public record Lag(long records, Duration age) {}
+
+  /** The offsets that the log holds now. */
+  public OffsetRanges now() {
+    try {
+      Collection<TopicPartition> partitions = partitions();
+      Map<TopicPartition, Long> from = consumer.beginningOffsets(partitions);
+      Map<TopicPartition, Long> to = consumer.endOffsets(partitions);
+      Map<Integer, OffsetRanges.Range> spans = new TreeMap<>();
+      for (TopicPartition partition : partitions) {
+        spans.put(
+            partition.partition(), new OffsetRanges.Range(from.get(partition), to.get(partition)));
+      }
+      return new OffsetRanges(spans);
+    } catch (KafkaException e) {
+      throw noAnswer(e);
+    }
+  }
+
+  /** The offsets that the log holds now, from each partition's first record at or after a time. */
+  public OffsetRanges since(Instant time) {
+    Map<Integer, OffsetRanges.Range> spans = new TreeMap<>(now().ranges());
+    Map<TopicPartition, Long> times = new HashMap<>();
+    spans
+        .keySet()
+        .forEach(
+            partition ->
+                times.put(new TopicPartition(TOPIC, partition), Math.max(0, time.toEpochMilli())));
+    try {
+      var firsts = consumer.offsetsForTimes(times);
+      spans.replaceAll(
+          (partition, all) -> {
+            var first = firsts.get(new TopicPartition(TOPIC, partition));
+            return new OffsetRanges.Range(
+                first == null ? all.to() : Math.min(first.offset(), all.to()), all.to());
+          });
+      return new OffsetRanges(spans);
+    } catch (KafkaException e) {
+      throw noAnswer(e);
+    }
+  }
+
+  /** What the job has committed: partition to the offset of the next record. */
+  public Map<Integer, Long> committed() {
+    try {
+      Map<Integer, Long> offsets = new TreeMap<>();
+      consumer
+          .committed(Set.copyOf(partitions()))
+          .forEach(
+              (partition, offset) -> {
+                if (offset != null) {
+                  offsets.put(partition.partition(), offset.offset());
+                }
+              });
+      return offsets;
+    } catch (KafkaException e) {
+      throw noAnswer(e);
+    }
+  }
+
+  /** Measures how far the job is behind. */
+  public Lag lag() {
+    Map<Integer, Long> committed = committed();
+    long records = 0;
+    Instant now = Instant.now();
+    Instant oldest = now;
+    for (Map.Entry<Integer, OffsetRanges.Range> entry : now().ranges().entrySet()) {
+      OffsetRanges.Range span = entry.getValue();
+      long next = Math.max(span.from(), committed.getOrDefault(entry.getKey(), span.from()));
+      if (next < span.to()) {
+        records += span.to() - next;
+        Instant written = timeOf(new TopicPartition(TOPIC, entry.getKey()), next).orElse(now);
+        oldest = written.isBefore(oldest) ? written : oldest;
+      }
+    }
+    return new Lag(records, Duration.between(oldest, now));
+  }
+
+  private Optional<Instant> timeOf(TopicPartition partition, long offset) {
+    try {
+      consumer.assign(List.of(partition));
+      consumer.seek(partition, offset);
+      for (ConsumerRecord<byte[], byte[]> record : consumer.poll(POLL)) {
+        return Optional.of(Instant.ofEpochMilli(record.timestamp()));
+      }
+      return Optional.empty();
+    } catch (KafkaException e) {
+      throw noAnswer(e);
+    }
+  }
+
+  private Collection<TopicPartition> partitions() {
+    List<PartitionInfo> infos = consumer.partitionsFor(TOPIC);
+    if (infos == null || infos.isEmpty()) {
+      throw HooklineException.error(
+          "Kafka at " + servers + " has no topic " + TOPIC + ": run 'hookline migrate' first");
+    }
+    return infos.stream().map(info -> new TopicPartition(TOPIC, info.partition())).toList();
+  }
+
+  /**
+   * Reads all records of a cut.
+   *
+   * @param progress gets the number of records read so far, from time to time
+   */
+  public void read(
+      OffsetRanges cut, Consumer<ConsumerRecord<byte[], byte[]>> each, LongConsumer progress) {
+    Map<TopicPartition, Long> ends =
+        cut.ranges().entrySet().stream()
+            .filter(entry -> entry.getValue().to() > entry.getValue().from())
+            .collect(
+                Collectors.toMap(
+                    entry -> new TopicPartition(TOPIC, entry.getKey()),
+                    entry -> entry.getValue().to()));
+    try {
+      consumer.assign(ends.keySet());
+      consumer.resume(ends.keySet()); // an earlier read has paused them
+      ends.keySet().forEach(p -> consumer.seek(p, cut.ranges().get(p.partition()).from()));
+      pollUntil(ends, cut, each, progress);
+    } catch (OffsetOutOfRangeException e) {
+      throw HooklineException.error(
+          "retention removed records while they were read: run it again (" + e.getMessage() + ")",
+          e);
+    } catch (KafkaException e) {
+      throw noAnswer(e);
+    }
+  }
+
+  private void pollUntil(
+      Map<TopicPartition, Long> ends,
+      OffsetRanges cut,
+      Consumer<ConsumerRecord<byte[], byte[]>> each,
+      LongConsumer progress) {
+    long read = 0;
+    long lastMove = System.nanoTime();
+    Map<TopicPartition, Long> left = new LinkedHashMap<>(ends);
+    while (!left.isEmpty()) {
+      long before = position(left.keySet());
+      for (ConsumerRecord<byte[], byte[]> record : consumer.poll(POLL)) {
+        if (cut.contains(record.partition(), record.offset())) {
+          each.accept(record);
+          read++;
+        }
+      }
+      if (position(left.keySet()) > before) {
+        lastMove = System.nanoTime();
+        progress.accept(read);
+      } else if (System.nanoTime() - lastMove > STALL_LIMIT.toNanos()) {
+        throw HooklineException.error(
+            "Kafka at " + servers + " sent no record of " + TOPIC + " within " + STALL_LIMIT);
+      }
+      // position() is past the end also where the last offsets hold no record
+      left.entrySet().removeIf(entry -> consumer.position(entry.getKey()) >= entry.getValue());
+      consumer.pause(ends.keySet().stream().filter(p -> !left.containsKey(p)).toList());
+    }
+  }
+
+  private long position(Collection<TopicPartition> partitions) {
+    return partitions.stream().mapToLong(consumer::position).sum();
+  }
+
+  private HooklineException noAnswer(KafkaException e) {
+    return HooklineException.error(
+        "Kafka at " + servers + " does not answer: " + e.getMessage(), e);
+  }
+
+  @Override
+  public void close() {
+    consumer.close(CloseOptions.timeout(Duration.ofSeconds(5)));
+  }
+}

@@ -1,0 +1,2 @@
+/** Reads and creates the Kafka topics. */
+package dev.hookline.clients.kafka;

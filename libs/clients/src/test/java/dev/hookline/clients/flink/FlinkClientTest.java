@@ -1,0 +1,157 @@
+package dev.hookline.clients.flink;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hookline.clients.flink.SavepointOutcome.End;
+import dev.hookline.testsupport.junit.CannedServer;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class FlinkClientTest {
+
+  private static final String OVERVIEW = "/jobs/overview";
+  private static final String CHECKPOINTS = "/jobs/j1/checkpoints";
+  private static final String SAVEPOINT = "/jobs/j1/savepoints/t";
+  private static final String SAVEPOINT_FAILED =
+      "{\"status\":{\"id\":\"COMPLETED\"},\"operation\":{\"failure-cause\":\"%s\"}}";
+  private static final Duration LIMIT = Duration.ofMinutes(1);
+
+  private CannedServer server;
+  private FlinkClient rest;
+
+  @BeforeEach
+  void start() throws IOException {
+    server = new CannedServer();
+    rest = new FlinkClient(server.base());
+    overview("RUNNING", 3);
+    server.answer(
+        "/jobs/j1",
+        """
+        {"state":"RUNNING","vertices":[
+          {"id":"v1","name":"Source: webhook-events -> decode"},
+          {"id":"v2","name":"dedup"}]}""");
+    server.answer(
+        "/jobs/j1/vertices/v1",
+        """
+        {"subtasks":[{"subtask":0,"status":"SCHEDULED","taskmanager-id":"(unassigned)"},
+                     {"subtask":1,"status":"RUNNING","taskmanager-id":"tm-1"}]}""");
+    server.answer("/jobs/j1/vertices/v2", "{\"subtasks\":[]}");
+  }
+
+  private void overview(String state, int running) {
+    server.answer(
+        OVERVIEW,
+        """
+        {"jobs":[{"jid":"old","state":"FAILED","start-time":1,"tasks":{"total":3,"running":0}},
+                 {"jid":"j1","state":"%s","start-time":2,"tasks":{"total":3,"running":%d}}]}"""
+            .formatted(state, running));
+  }
+
+  @AfterEach
+  void stop() {
+    server.close();
+  }
+
+  @Test
+  void theJobIsTheOneThatWasStartedLastAndRunsWhenAllItsTasksDo() {
+    assertThat(rest.job()).isEqualTo(Reply.of(new FlinkClient.Job("j1", "RUNNING", true)));
+    overview("RUNNING", 2);
+    assertThat(rest.job()).isEqualTo(Reply.of(new FlinkClient.Job("j1", "RUNNING", false)));
+  }
+
+  @Test
+  void aJobThatDoesNotRunIsNoneWithItsStateAndFailure() {
+    overview("RESTARTING", 0);
+    assertThat(rest.runningJob()).isEqualTo(Reply.none("the job is RESTARTING"));
+    server.answer(
+        "/jobs/j1/exceptions",
+        """
+        {"exceptionHistory":{"entries":[{"stacktrace":
+        "java.lang.Exception: task failed\\n\\tat a.B\\nCaused by: java.io.IOException: table missing\\n\\t... 3 more"}]}}""");
+    assertThat(rest.runningJob())
+        .isEqualTo(Reply.none("the job is RESTARTING: java.io.IOException: table missing"));
+  }
+
+  @Test
+  void aJobThatHasNotFailedHasNoFailure() {
+    server.answer("/jobs/j1/exceptions", "{\"exceptionHistory\":{\"entries\":[]}}");
+    assertThat(rest.latestFailure()).isEqualTo(Reply.none("the job has no failure"));
+  }
+
+  @Test
+  void checkpointsAreCountedAndTheLatestCompletedOneIsDated() {
+    server.answer(
+        CHECKPOINTS,
+        """
+        {"counts":{"restored":1,"total":9,"in_progress":1,"completed":7,"failed":1},
+         "history":[{"id":8,"status":"IN_PROGRESS"}],
+         "latest":{"completed":{"id":7,"trigger_timestamp":1000,"latest_ack_timestamp":1500,
+                                "state_size":99},
+                   "restored":{"id":3,"external_path":"file:/s/savepoint-1"}}}""");
+    assertThat(rest.checkpoints())
+        .isEqualTo(Reply.of(new FlinkClient.Checkpoints(7, Map.of(8L, "IN_PROGRESS"))));
+    assertThat(rest.latestCheckpoint())
+        .isEqualTo(
+            Reply.of(
+                new FlinkClient.CompletedCheckpoint(
+                    7, Instant.ofEpochMilli(1000), Instant.ofEpochMilli(1500), 99)));
+    assertThat(rest.restoredFrom()).isEqualTo(Reply.of("file:/s/savepoint-1"));
+  }
+
+  @Test
+  void aJobWithoutACheckpointHasNone() {
+    server.answer(CHECKPOINTS, "{\"latest\":{\"completed\":null,\"restored\":null}}");
+    assertThat(rest.latestCheckpoint().reason()).isEqualTo("the job has no completed checkpoint");
+    assertThat(rest.restoredFrom().value()).isEmpty();
+  }
+
+  @Test
+  void onlyATaskManagerWithARunningTaskIsWorking() {
+    assertThat(rest.workingTaskManager()).isEqualTo(Reply.of("tm-1"));
+    server.answer("/jobs/j1/vertices/v1", "{\"subtasks\":[]}");
+    assertThat(rest.workingTaskManager().value()).isEmpty();
+  }
+
+  @Test
+  void aRefusalNamesTheRequestAndASilentServerTheAddress() {
+    assertThat(rest.checkpoints().reason()).contains("404", CHECKPOINTS);
+    FlinkClient silent = new FlinkClient(URI.create("http://127.0.0.1:1"));
+    assertThat(silent.job().reason()).contains("http://127.0.0.1:1 does not answer");
+  }
+
+  private SavepointOutcome stopped(Duration limit, String end) {
+    server.answer("/jobs/j1/stop", "{\"request-id\":\"t\"}");
+    server.answer(SAVEPOINT, end);
+    return rest.stopWithSavepoint(limit);
+  }
+
+  @Test
+  void aStopIsFollowedUntilTheSavepointIsComplete() {
+    server.refuse(SAVEPOINT, 2);
+    String end = "{\"status\":{\"id\":\"COMPLETED\"},\"operation\":{\"location\":\"file:/s\"}}";
+    assertThat(stopped(LIMIT, end)).isEqualTo(new SavepointOutcome(End.STOPPED, "file:/s"));
+  }
+
+  @Test
+  void thatNoSavepointWasMadeIsToldApartFromAnUnknownEnd() {
+    SavepointOutcome none = stopped(LIMIT, SAVEPOINT_FAILED.formatted("Some tasks do not run"));
+    assertThat(none.end()).isEqualTo(End.NOT_MADE);
+    assertThat(none.text()).contains("Some tasks do not run");
+    String notStopped = SAVEPOINT_FAILED.formatted("StopWithSavepointStoppingException: created");
+    assertThat(stopped(LIMIT, notStopped).end()).isEqualTo(End.UNKNOWN);
+  }
+
+  @Test
+  void aSavepointThatIsNotCompleteInTimeHasAnUnknownEnd() {
+    server.refuse(SAVEPOINT, Integer.MAX_VALUE);
+    SavepointOutcome unknown = stopped(Duration.ofMillis(200), "{}");
+    assertThat(unknown.end()).isEqualTo(End.UNKNOWN);
+    assertThat(unknown.text()).contains("Flink answered 503");
+  }
+}

@@ -1,0 +1,174 @@
+package dev.hookline.config;
+
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Binds parsed YAML (maps, lists and strings) to a record. An empty string counts as not set. */
+record Binder(References references) {
+
+  /** A value that is absent or empty. */
+  static final String NOT_SET = "";
+
+  /** The default for a component without the annotation. */
+  private static final Setting REQUIRED =
+      Required.class.getRecordComponents()[0].getAnnotation(Setting.class);
+
+  private record Required(@Setting String component) {}
+
+  /** A string whose references are already resolved. */
+  private record Resolved(String text) {}
+
+  /** Joins two setting paths. Either may be empty. */
+  static String child(String path, String name) {
+    return path.isEmpty() || name.isEmpty() ? path + name : path + "." + name;
+  }
+
+  /**
+   * Binds a section. An absent section gets the defaults.
+   *
+   * @throws SettingException if a setting is unknown, missing or invalid
+   */
+  Object record(String path, Class<?> type, Object node) {
+    RecordComponent[] components = type.getRecordComponents();
+    List<String> known = Arrays.stream(components).map(RecordComponent::getName).toList();
+    Setting first = components[0].getAnnotation(Setting.class);
+    boolean shorthand = first != null && first.shorthand();
+    Map<?, ?> section = shorthand ? expandShorthand(path, node, known) : section(path, node);
+    section.keySet().forEach(name -> validateKey(path, name.toString(), known));
+    Object[] values = new Object[components.length];
+    Class<?>[] types = new Class<?>[components.length];
+    for (int i = 0; i < components.length; i++) {
+      Setting setting = components[i].getAnnotation(Setting.class);
+      types[i] = components[i].getType();
+      values[i] =
+          bind(
+              child(path, known.get(i)),
+              components[i].getGenericType(),
+              setting == null ? REQUIRED : setting,
+              section.get(known.get(i)));
+    }
+    try {
+      return type.getDeclaredConstructor(types).newInstance(values);
+    } catch (InvocationTargetException e) {
+      if (e.getCause() instanceof SettingException invalid) {
+        throw invalid.withParent(path);
+      }
+      throw new IllegalStateException(
+          type + " threw an exception in its constructor", e.getCause());
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException(type + " must be a public record", e);
+    }
+  }
+
+  /** Expands the shorthand form, in which a section is written as its first value. */
+  private static Map<?, ?> expandShorthand(String path, Object node, List<String> known) {
+    if (node.equals(NOT_SET)) {
+      throw new SettingException(path, "is missing; set it, or remove the entry");
+    }
+    if (node instanceof String text) {
+      return Map.of(known.get(0), new Resolved(text));
+    }
+    if (node instanceof Map<?, ?> section && known.containsAll(section.keySet())) {
+      return section;
+    }
+    // The unknown key is not shown: it may be part of a secret without quotes.
+    throw new SettingException(
+        path, "must be one value in quotes, or a section with only " + String.join(", ", known));
+  }
+
+  /** Resolves references, then binds the value. The node is null if the value is absent. */
+  private Object bind(String path, Type type, Setting setting, Object node) {
+    if (node == null) {
+      return bindResolved(path, type, setting, NOT_SET);
+    }
+    if (node instanceof Resolved resolved) {
+      return bindResolved(path, type, setting, resolved.text());
+    }
+    Object value = node instanceof String text ? references.resolve(path, text).strip() : node;
+    return bindResolved(path, type, setting, value);
+  }
+
+  private Object bindResolved(String path, Type type, Setting setting, Object node) {
+    if (type instanceof ParameterizedType generic) {
+      Type[] of = generic.getActualTypeArguments();
+      if (generic.getRawType() == Optional.class) {
+        return node.equals(NOT_SET)
+            ? Optional.empty()
+            : Optional.of(bindResolved(path, of[0], setting, node));
+      }
+      return generic.getRawType() == List.class
+          ? list(path, of[0], setting, node)
+          : map(path, of[1], setting, node);
+    }
+    Class<?> raw = (Class<?>) type;
+    ValueType<?> value = raw.isEnum() ? ValueType.ofEnum(raw) : ValueType.ALL.get(raw);
+    if (value == null && raw.isRecord()) {
+      return record(path, raw, node);
+    }
+    if (!(node instanceof String text)) {
+      throw new SettingException(path, "must be one value, not " + kind(node));
+    }
+    if (raw == KafkaAccess.class) {
+      return KafkaAccess.read(
+          path, text.isEmpty() ? text : references.directory().resolve(text).toString());
+    }
+    return value.read(path, text, setting);
+  }
+
+  private List<Object> list(String path, Type of, Setting setting, Object node) {
+    if (!(node instanceof List) && !node.equals(NOT_SET)) {
+      throw new SettingException(path, "must be a list such as [one, two], not " + kind(node));
+    }
+    List<Object> bound = new ArrayList<>();
+    for (Object element : node instanceof List<?> list ? list : List.of()) {
+      bound.add(bind(path + "[" + bound.size() + "]", of, REQUIRED, element));
+    }
+    ValueType.validateSize(path, bound.size(), setting);
+    return List.copyOf(bound);
+  }
+
+  private Map<String, Object> map(String path, Type of, Setting setting, Object node) {
+    Map<String, Object> bound = new LinkedHashMap<>();
+    section(path, node)
+        .forEach(
+            (key, value) -> {
+              String name = key.toString();
+              bound.put(name, bind(child(path, name), of, REQUIRED, value));
+            });
+    ValueType.validateSize(path, bound.size(), setting);
+    return Map.copyOf(bound);
+  }
+
+  private static Map<?, ?> section(String path, Object node) {
+    if (node instanceof Map<?, ?> section) {
+      return section;
+    }
+    if (node.equals(NOT_SET)) {
+      return Map.of();
+    }
+    throw new SettingException(path, "must be a section of 'name: value', not " + kind(node));
+  }
+
+  private static String kind(Object node) {
+    return node instanceof Map ? "a section" : node instanceof List ? "a list" : "one value";
+  }
+
+  private static void validateKey(String path, String name, List<String> known) {
+    if (!known.contains(name)) {
+      throw new SettingException(
+          child(path, name),
+          "is unknown; did you mean "
+              + NearestName.of(name, known).orElseThrow()
+              + "? Known here: "
+              + String.join(", ", known));
+    }
+  }
+}

@@ -1,0 +1,33 @@
+package dev.hookline.config;
+
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Optional;
+
+/** Suggests a correction for a misspelt name. */
+public final class NearestName {
+
+  private NearestName() {}
+
+  /** Returns the known name with the smallest edit distance; empty if no name is known. */
+  public static Optional<String> of(String name, Collection<String> known) {
+    return known.stream().min(Comparator.comparingInt(other -> distance(name, other)));
+  }
+
+  /** Returns the Levenshtein distance. */
+  static int distance(String one, String other) {
+    int[] row = new int[other.length() + 1];
+    Arrays.setAll(row, j -> j);
+    for (int i = 1; i <= one.length(); i++) {
+      int diagonal = row[0];
+      row[0] = i;
+      for (int j = 1; j <= other.length(); j++) {
+        int replaced = diagonal + (one.charAt(i - 1) == other.charAt(j - 1) ? 0 : 1);
+        diagonal = row[j];
+        row[j] = Math.min(replaced, 1 + Math.min(row[j], row[j - 1]));
+      }
+    }
+    return row[other.length()];
+  }
+}

@@ -1,0 +1,32 @@
+package dev.hookline.config;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * Declares the default and limits of a record component that {@link Settings} binds. Values use the
+ * file's syntax, such as {@code 8s}.
+ */
+@Documented
+@Retention(RetentionPolicy.RUNTIME)
+@Target(ElementType.RECORD_COMPONENT)
+public @interface Setting {
+
+  /** The default. If it is empty, the setting is required, unless its type is Optional. */
+  String value() default "";
+
+  /** The minimum value, or the minimum size of a list or map; inclusive. Empty means no limit. */
+  String min() default "";
+
+  /** The maximum value, or the maximum size of a list or map; inclusive. Empty means no limit. */
+  String max() default "";
+
+  /** A valid value, shown in error messages. */
+  String example() default "";
+
+  /** Whether this value may be written in place of its section. Only for the first component. */
+  boolean shorthand() default false;
+}

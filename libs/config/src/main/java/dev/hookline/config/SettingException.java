@@ -1,0 +1,37 @@
+package dev.hookline.config;
+
+import java.nio.file.Path;
+
+/**
+ * Thrown for an invalid setting. The message is one line with the setting, the error and the fix.
+ */
+public final class SettingException extends IllegalArgumentException {
+
+  private static final long serialVersionUID = 1L;
+
+  private final String setting;
+  private final String problem;
+
+  /**
+   * Creates an exception.
+   *
+   * @param setting an environment variable, or a path relative to the record that throws; empty for
+   *     the whole record
+   * @param problem the error and its fix; must not contain a secret
+   */
+  public SettingException(String setting, String problem) {
+    super((setting.isEmpty() ? problem : setting + ": " + problem).replaceAll("\\s*\\R\\s*", " "));
+    this.setting = setting;
+    this.problem = problem;
+  }
+
+  /** Returns a copy whose setting is prefixed with the parent's path. */
+  SettingException withParent(String path) {
+    return new SettingException(Binder.child(path, setting), problem);
+  }
+
+  /** Returns a copy whose message starts with the file. */
+  SettingException withFile(Path file) {
+    return new SettingException(file.toString(), getMessage());
+  }
+}

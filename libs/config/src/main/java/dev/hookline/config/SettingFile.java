@@ -1,0 +1,50 @@
+package dev.hookline.config;
+
+import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+
+/** Reads a text file that holds settings or a single value. */
+final class SettingFile {
+
+  private static final int MAX_BYTES = 1 << 20;
+
+  private SettingFile() {}
+
+  /**
+   * Reads the whole file.
+   *
+   * @param setting the setting that names the file; empty if the command line does
+   * @throws SettingException if the file is unreadable, larger than 1 MiB or not UTF-8
+   */
+  static String read(String setting, Path file) {
+    try {
+      if (Files.size(file) > MAX_BYTES) {
+        throw new SettingException(setting, file + " is larger than 1 MiB; check the path");
+      }
+      return Files.readString(file);
+    } catch (NoSuchFileException e) {
+      throw new SettingException(setting, file + " does not exist; check the path");
+    } catch (CharacterCodingException e) {
+      throw new SettingException(setting, file + " is not UTF-8 text; check the path");
+    } catch (IOException e) {
+      throw new SettingException(
+          setting, file + " cannot be read (" + e + "); check the path and permissions");
+    }
+  }
+
+  /**
+   * Reads a single value, such as a secret, and strips surrounding whitespace.
+   *
+   * @throws SettingException also if the file is empty
+   */
+  static String readValue(String setting, Path file) {
+    String value = read(setting, file).strip();
+    if (value.isEmpty()) {
+      throw new SettingException(setting, file + " is empty; write the value into it");
+    }
+    return value;
+  }
+}

@@ -1,0 +1,141 @@
+package dev.hookline.config;
+
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Parses and validates one type of scalar setting.
+ *
+ * @param description the type's name in error messages
+ * @param example a valid value; may be empty
+ * @param parse throws IllegalArgumentException if the format is invalid
+ */
+record ValueType<T>(String description, String example, Function<String, T> parse) {
+
+  private static final int MAX_QUOTED_LENGTH = 80;
+  private static final ValueType<Integer> WHOLE_NUMBER =
+      new ValueType<>("a whole number", "", Integer::valueOf);
+
+  /** The supported types. Only Comparable types can have a minimum or maximum. */
+  static final Map<Class<?>, ValueType<?>> ALL =
+      Map.of(
+          int.class, WHOLE_NUMBER,
+          double.class, new ValueType<>("a number", "", Double::valueOf),
+          String.class, new ValueType<>("text", "", text -> text),
+          Secret.class, new ValueType<>("a secret", "", Secret::new),
+          URI.class, new ValueType<>("a URL", "http://host:8123", ValueType::url),
+          InetSocketAddress.class,
+              new ValueType<>("an address and port", "127.0.0.1:8080", ValueType::address),
+          Duration.class, new ValueType<>("a duration", "500ms, 8s or 7d", Durations::parse),
+          Instant.class, new ValueType<>("a time", "2027-01-31T18:00:00Z", ValueType::time),
+          Size.class, new ValueType<>("a size", "96MiB", Size::parse));
+
+  /** Creates the type for an enum, whose constants are written in lower case. */
+  static <T> ValueType<T> ofEnum(Class<T> type) {
+    Map<String, T> constants = new LinkedHashMap<>();
+    for (T constant : type.getEnumConstants()) {
+      constants.put(constant.toString().toLowerCase(Locale.ROOT), constant);
+    }
+    return new ValueType<>(
+        String.join(" or ", constants.keySet()),
+        "",
+        text ->
+            Optional.ofNullable(constants.get(text)).orElseThrow(IllegalArgumentException::new));
+  }
+
+  /**
+   * Parses and validates a value.
+   *
+   * @param text empty for the default
+   * @throws SettingException if the value is missing, malformed or out of range
+   */
+  T read(String path, String text, Setting setting) {
+    String given = text.isEmpty() ? setting.value() : text;
+    String sample = setting.example().isEmpty() ? example : setting.example();
+    String expected =
+        description + (sample.isEmpty() ? "" : " such as " + sample) + limits(setting);
+    if (given.isEmpty()) {
+      throw new SettingException(path, "is missing; set it to " + expected);
+    }
+    // Only PEM keys may have several lines.
+    if (given.lines().count() > 1 && !given.startsWith("-----BEGIN ")) {
+      throw new SettingException(path, "contains a line break; write it on one line");
+    }
+    try {
+      T value = parse.apply(given);
+      if (isInRange(value, setting)) {
+        return value;
+      }
+    } catch (IllegalArgumentException e) {
+      // reported below, with the expected format and range
+    }
+    throw new SettingException(path, "must be " + expected + "; got " + quote(given));
+  }
+
+  /** Validates the size of a list or map. */
+  static void validateSize(String path, int entries, Setting setting) {
+    if (!WHOLE_NUMBER.isInRange(entries, setting)) {
+      throw new SettingException(
+          path, "has " + entries + " entries; must have " + limits(setting).substring(2));
+    }
+  }
+
+  private boolean isInRange(T value, Setting setting) {
+    return (setting.min().isEmpty() || compare(value, setting.min()) >= 0)
+        && (setting.max().isEmpty() || compare(value, setting.max()) <= 0);
+  }
+
+  @SuppressWarnings("unchecked") // see ALL
+  private int compare(T value, String limit) {
+    return ((Comparable<T>) value).compareTo(parse.apply(limit));
+  }
+
+  private static String limits(Setting setting) {
+    return (setting.min().isEmpty() ? "" : ", at least " + setting.min())
+        + (setting.max().isEmpty() ? "" : ", at most " + setting.max());
+  }
+
+  /** Quotes a value, unless it may be a URL with a password. Secrets never get here. */
+  private static String quote(String text) {
+    if (text.contains("@")) {
+      return "a value that is not shown";
+    }
+    return "'"
+        + (text.length() > MAX_QUOTED_LENGTH ? text.substring(0, MAX_QUOTED_LENGTH) + "…" : text)
+        + "'";
+  }
+
+  private static Instant time(String text) {
+    try {
+      return OffsetDateTime.parse(text).toInstant();
+    } catch (DateTimeException e) {
+      throw new IllegalArgumentException("not a time with an offset", e);
+    }
+  }
+
+  private static URI url(String text) {
+    URI url = URI.create(text);
+    if (url.getHost() == null) {
+      throw new IllegalArgumentException("no host");
+    }
+    return url;
+  }
+
+  private static InetSocketAddress address(String text) {
+    int colon = text.lastIndexOf(':');
+    if (colon < 1) {
+      throw new IllegalArgumentException("no address or no port");
+    }
+    return InetSocketAddress.createUnresolved(
+        text.substring(0, colon), Integer.parseInt(text.substring(colon + 1)));
+  }
+}

@@ -1,0 +1,77 @@
+package dev.hookline.importer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.clients.gateway.OutgoingDelivery;
+import java.time.Instant;
+import java.util.function.Consumer;
+
+/** Takes the events that an API shows, and sends those that Hookline does not have. */
+public final class MissingEvents {
+  private final String org;
+  private final EventKeys keys;
+  private final KnownEvents known;
+  private final Instant until;
+  private final Consumer<OutgoingDelivery> gateway;
+  private long sent;
+
+  /**
+   * Creates a filter that has sent nothing yet.
+   *
+   * @param until events from this time on are left out
+   * @param gateway returns when the event is stored
+   */
+  public MissingEvents(
+      String org,
+      EventKeys keys,
+      KnownEvents known,
+      Instant until,
+      Consumer<OutgoingDelivery> gateway) {
+    this.org = org;
+    this.keys = keys;
+    this.known = known;
+    this.until = until;
+    this.gateway = gateway;
+  }
+
+  /** Sends an event if it is missing. The payload is not kept. */
+  public void offer(String eventType, Instant at, JsonNode payload) {
+    if (!at.isBefore(until)) {
+      return;
+    }
+    EventKey key = keys.of(eventType, payload).get(0);
+    if (known.add(key)) {
+      gateway.accept(
+          new OutgoingDelivery(
+              keys.source(),
+              org,
+              eventType,
+              key.eventId(),
+              "import",
+              "application/json",
+              payload.toString().getBytes(UTF_8)));
+      sent++;
+    }
+  }
+
+  /** Whether an earlier import sent this event, and so everything that it offered before. */
+  public boolean wasImported(String eventType, JsonNode payload) {
+    return known.wasImported(keys.of(eventType, payload).get(0));
+  }
+
+  /** The time from which events are left out. */
+  public Instant until() {
+    return until;
+  }
+
+  /** The number of events that were missing. */
+  public long sent() {
+    return sent;
+  }
+
+  /** The number of events that were there already. */
+  public long present() {
+    return known.added() - sent;
+  }
+}

@@ -1,0 +1,34 @@
+package dev.hookline.importer;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.Collection;
+
+/** Builds the JSON of imported events. */
+public final class Payloads {
+  private Payloads() {}
+
+  /** An object from names and values in turn. A value that an answer lacks becomes null. */
+  public static ObjectNode object(Object... fields) {
+    ObjectNode object = JsonNodeFactory.instance.objectNode();
+    for (int i = 0; i < fields.length; i += 2) {
+      object.set((String) fields[i], value(fields[i + 1]));
+    }
+    return object;
+  }
+
+  private static JsonNode value(Object value) {
+    JsonNodeFactory json = JsonNodeFactory.instance;
+    if (value instanceof JsonNode node) {
+      return node.isMissingNode() ? json.nullNode() : node;
+    } else if (value instanceof Collection<?> items) {
+      return json.arrayNode().addAll(items.stream().map(Payloads::value).toList());
+    } else if (value instanceof Number number) {
+      return json.numberNode(number.longValue());
+    } else if (value instanceof Boolean flag) {
+      return json.booleanNode(flag);
+    }
+    return value == null ? json.nullNode() : json.textNode(value.toString());
+  }
+}

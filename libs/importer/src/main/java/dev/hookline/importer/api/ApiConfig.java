@@ -1,0 +1,63 @@
+package dev.hookline.importer.api;
+
+import dev.hookline.config.Secret;
+import dev.hookline.config.Setting;
+import dev.hookline.config.SettingException;
+import java.net.URI;
+import java.util.Optional;
+
+/**
+ * The access to the providers' APIs, described in docs/configuration.md.
+ *
+ * @param org the organisation in Hookline, unless a command names one
+ * @param github for import and reconcile
+ * @param jira for import
+ */
+public record ApiConfig(Optional<String> org, GitHub github, Jira jira) {
+
+  /**
+   * GitHub, with a token or as an App.
+   *
+   * @param url of the REST API; for an Enterprise Server {@code https://HOST/api/v3}
+   * @param owner the organisation at GitHub; empty: as in Hookline
+   * @param token a personal access token
+   * @param appId the App's id or client id
+   * @param appKey the App's private key as PEM
+   */
+  public record GitHub(
+      @Setting("https://api.github.com") URI url,
+      Optional<String> owner,
+      Optional<Secret> token,
+      Optional<String> appId,
+      Optional<Secret> appKey) {
+    /** Checks that an App has its id and its key. */
+    public GitHub {
+      if (appId.isPresent() != appKey.isPresent()) {
+        throw new SettingException(
+            appId.isEmpty() ? "appId" : "appKey", "is missing; an App needs appId and appKey");
+      }
+      checkToken(token);
+    }
+  }
+
+  /**
+   * Jira Cloud or Data Center.
+   *
+   * @param url such as {@code https://acme.atlassian.net}
+   * @param user Cloud: the mail address of the token's owner; Data Center: empty
+   * @param token an API token or a personal access token
+   */
+  public record Jira(Optional<URI> url, Optional<String> user, Optional<Secret> token) {
+    /** Checks the token's form. */
+    public Jira {
+      checkToken(token);
+    }
+  }
+
+  /** The HTTP client would print an invalid header with its value. */
+  private static void checkToken(Optional<Secret> token) {
+    if (token.isPresent() && !token.get().reveal().matches("[!-~]+")) {
+      throw new SettingException("token", "must be one word of ASCII characters; copy it again");
+    }
+  }
+}

@@ -1,0 +1,52 @@
+package dev.hookline.importer.api;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
+import java.util.regex.Pattern;
+
+/** Reads fields that an answer must have. Each method throws {@link ApiException} otherwise. */
+public final class ApiFields {
+  private static final Pattern OFFSET_WITHOUT_COLON = Pattern.compile("([+-]\\d\\d)(\\d\\d)$");
+
+  private ApiFields() {}
+
+  /** The text or number at a JSON pointer. */
+  public static String text(JsonNode node, String pointer) {
+    String text = node.at(pointer).asText("");
+    if (text.isEmpty()) {
+      throw ApiException.failed("an answer lacks the field " + pointer);
+    }
+    return text;
+  }
+
+  /** The id at a JSON pointer, written as a number or as text. */
+  public static long id(JsonNode node, String pointer) {
+    long id = node.at(pointer).asLong();
+    if (id <= 0) {
+      throw ApiException.failed("an answer has no id in the field " + pointer);
+    }
+    return id;
+  }
+
+  /** The time at a JSON pointer, as GitHub or Jira write it. */
+  public static Instant time(JsonNode node, String pointer) {
+    try {
+      return OffsetDateTime.parse(
+              OFFSET_WITHOUT_COLON.matcher(text(node, pointer)).replaceFirst("$1:$2"))
+          .toInstant();
+    } catch (DateTimeParseException e) {
+      throw ApiException.failed("an answer has no time in the field " + pointer);
+    }
+  }
+
+  /** A copy of an object, which may be changed. */
+  public static ObjectNode copy(JsonNode node) {
+    if (node instanceof ObjectNode object) {
+      return object.deepCopy();
+    }
+    throw ApiException.failed("an answer has " + node.getNodeType() + " in place of an object");
+  }
+}

@@ -1,0 +1,176 @@
+package dev.hookline.importer.api;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.Sleeper;
+import dev.hookline.config.Secret;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
+
+/** GitHub's REST and GraphQL API for one organisation. Requests fail with {@link ApiException}. */
+public final class GitHubApi {
+  /** Later versions have no merge_commit_sha and no assignee. */
+  private static final String VERSION = "2022-11-28";
+
+  private final String owner;
+  private final boolean enterpriseServer;
+  private final ApiClient client;
+  private final Optional<ApiClient> app;
+  private long installation;
+  private JsonNode installationToken;
+
+  /**
+   * Creates a client that has asked nothing yet.
+   *
+   * @param org the organisation at GitHub, unless the settings name another one
+   * @param notes gets a line for each wait
+   */
+  public GitHubApi(ApiConfig.GitHub config, String org, Sleeper sleeper, Consumer<String> notes) {
+    if (config.token().isPresent() == config.appKey().isPresent()) {
+      throw HooklineException.error(
+          "GitHub needs either a token or an App: set HOOKLINE_GITHUB_TOKEN, or"
+              + " HOOKLINE_GITHUB_APP_ID and HOOKLINE_GITHUB_APP_KEY_FILE (docs/import.md)");
+    }
+    owner = config.owner().orElse(org);
+    enterpriseServer = config.url().getPath().contains("/api/v3");
+    app =
+        config
+            .appKey()
+            .map(pem -> new AppKey(config.appId().orElseThrow(), pem))
+            .map(
+                key -> new ApiClient(config.url(), now -> headers(key.token(now)), sleeper, notes));
+    client =
+        new ApiClient(
+            config.url(),
+            now -> headers(config.token().map(Secret::reveal).orElseGet(this::installationToken)),
+            sleeper,
+            notes);
+  }
+
+  private static Map<String, String> headers(String token) {
+    return Map.of("Authorization", "Bearer " + token, "X-GitHub-Api-Version", VERSION);
+  }
+
+  private String installationToken() {
+    Instant soon = app.orElseThrow().now().plus(Duration.ofMinutes(5));
+    if (installationToken == null
+        || ApiFields.time(installationToken, "/expires_at").isBefore(soon)) {
+      installationToken =
+          app.orElseThrow()
+              .send(
+                  "POST",
+                  "/app/installations/" + installation().orElseThrow() + "/access_tokens",
+                  failures -> "",
+                  body -> body.hasNonNull("token") && body.hasNonNull("expires_at"))
+              .body();
+    }
+    return ApiFields.text(installationToken, "/token");
+  }
+
+  /** The id of the App's installation in the organisation; empty with a token. */
+  public Optional<Long> installation() {
+    if (app.isPresent() && installation == 0) {
+      installation =
+          ApiFields.id(
+              app.get().get(organisation() + "/installation", JsonNode::isObject).body(), "/id");
+    }
+    return app.map(any -> installation);
+  }
+
+  /** The organisation's path. */
+  public String organisation() {
+    return "/orgs/" + owner;
+  }
+
+  /** A repository's path. The owner may be left out of the name. */
+  public String repository(String name) {
+    return "/repos/" + (name.contains("/") ? name : owner + "/" + name);
+  }
+
+  /** The full names of the organisation's repositories. */
+  public List<String> repositories() {
+    return list(organisation() + "/repos?sort=created&direction=asc")
+        .map(repository -> ApiFields.text(repository, "/full_name"))
+        .toList();
+  }
+
+  /** GitHub's time. It is ours until the first answer. */
+  public Instant now() {
+    return client.now();
+  }
+
+  /** How long GitHub lists a delivery and can send it again. */
+  public Duration deliveryRetention() {
+    return Duration.ofDays(enterpriseServer ? 7 : 3);
+  }
+
+  /** Reads one object. */
+  public JsonNode get(String path) {
+    return clientOf(path).get(path, JsonNode::isObject).body();
+  }
+
+  /** Sends a POST without a body. */
+  public void post(String path) {
+    clientOf(path).send("POST", path, failures -> "", body -> true);
+  }
+
+  /** Reads a list. Each page is requested when the stream needs it. */
+  public Stream<JsonNode> list(String path) {
+    return list(path, "");
+  }
+
+  /** Reads a list that each page has at a JSON pointer. */
+  public Stream<JsonNode> list(String path, String pointer) {
+    Set<String> visited = new HashSet<>();
+    Function<String, ApiResponse> read =
+        page -> {
+          if (!visited.add(page) || visited.size() > ApiClient.MAX_PAGES) {
+            throw ApiException.failed("the pages of " + path + " do not end");
+          }
+          return clientOf(path).get(page, body -> body.at(pointer).isArray());
+        };
+    return Stream.iterate(
+            read.apply(path + (path.contains("?") ? "&" : "?") + "per_page=100"),
+            Objects::nonNull,
+            page -> page.nextPage().map(read).orElse(null))
+        .flatMap(page -> page.body().at(pointer).valueStream());
+  }
+
+  /**
+   * Runs a GraphQL query. An answer with errors is not used: it may have half of the data.
+   *
+   * @param request by the number of failed attempts, because GitHub answers a slow query with 502
+   * @return the object at the JSON pointer
+   */
+  public JsonNode query(IntFunction<String> request, String pointer) {
+    return client
+        .send(
+            "POST",
+            enterpriseServer ? "/../graphql" : "/graphql",
+            request,
+            body ->
+                body.path("errors").valueStream().allMatch(GitHubApi::isAboutFiles)
+                    && body.at(pointer).isObject())
+        .body()
+        .at(pointer);
+  }
+
+  /** The files of a huge pull request may never be listed. They only tell its service. */
+  private static boolean isAboutFiles(JsonNode error) {
+    return error.path("path").valueStream().anyMatch(field -> field.asText().equals("files"));
+  }
+
+  private ApiClient clientOf(String path) {
+    return path.startsWith("/app/") ? app.orElseThrow() : client;
+  }
+}

@@ -1,0 +1,214 @@
+package dev.hookline.importer.github;
+
+import static dev.hookline.importer.Payloads.object;
+import static dev.hookline.importer.api.ApiFields.copy;
+import static dev.hookline.importer.api.ApiFields.id;
+import static dev.hookline.importer.api.ApiFields.text;
+import static dev.hookline.importer.api.ApiFields.time;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The events of pull requests, their reviews and their review comments. Each has the state of its
+ * time, and the title and the size of today.
+ */
+final class PullRequestEvents {
+  private static final Map<String, String> ACTIONS =
+      Map.of(
+          "ReadyForReviewEvent",
+          "ready_for_review",
+          "ConvertToDraftEvent",
+          "converted_to_draft",
+          "ClosedEvent",
+          "closed",
+          "ReopenedEvent",
+          "reopened");
+
+  private final RepositoryEvents repository;
+  private final Map<String, ObjectNode> byNumber = new HashMap<>();
+
+  PullRequestEvents(RepositoryEvents repository) {
+    this.repository = repository;
+  }
+
+  void offerAll() {
+    new PullRequestPages(repository).forEach(this::pullRequest);
+    repository.list("/pulls/comments?" + repository.changedSince()).forEach(this::reviewComment);
+  }
+
+  private void pullRequest(JsonNode node) {
+    ObjectNode summary =
+        object(
+            "id",
+            id(node, "/fullDatabaseId"),
+            "number",
+            id(node, "/number"),
+            "html_url",
+            node.path("url"),
+            "user",
+            account(node.path("author")),
+            "created_at",
+            time(node, "/createdAt"));
+    byNumber.put(text(node, "/number"), summary);
+    firstCommit(node);
+    transitions(node, whole(node, summary));
+    for (JsonNode review : node.at("/reviews/nodes")) {
+      String state = text(review, "/state").toLowerCase(Locale.ROOT);
+      if (!state.equals("pending")) {
+        review("submitted", time(review, "/submittedAt"), review, state, summary);
+      }
+      if (state.equals("dismissed")) {
+        review("dismissed", time(review, "/updatedAt"), review, state, summary);
+      }
+    }
+  }
+
+  private static ObjectNode whole(JsonNode node, ObjectNode summary) {
+    ObjectNode whole = summary.deepCopy().put("state", "open").put("merged", false);
+    JsonNode headId = node.at("/headRepository/databaseId");
+    whole.set(
+        "head",
+        object(
+            "ref",
+            node.path("headRefName"),
+            "repo",
+            headId.isNumber() ? object("id", headId) : null));
+    whole.set("base", object("ref", node.path("baseRefName")));
+    whole.set("title", node.get("title"));
+    whole.set("additions", node.get("additions"));
+    whole.set("deletions", node.get("deletions"));
+    whole.set("changed_files", node.get("changedFiles"));
+    return whole;
+  }
+
+  private void transitions(JsonNode node, ObjectNode state) {
+    List<JsonNode> items = node.at("/timelineItems/nodes").valueStream().toList();
+    List<String> actions =
+        items.stream()
+            .map(item -> ACTIONS.getOrDefault(item.path("__typename").asText(), ""))
+            .toList();
+    state.put(
+        "draft",
+        actions.stream()
+            .filter(Set.of("ready_for_review", "converted_to_draft")::contains)
+            .findFirst()
+            .map("ready_for_review"::equals)
+            .orElse(node.path("isDraft").asBoolean()));
+    change("opened", time(node, "/createdAt"), node.path("author"), state);
+    JsonNode closer = node.path("mergedBy");
+    for (int i = 0; i < items.size(); i++) {
+      JsonNode item = items.get(i);
+      // The last closing comes from the pull request itself: a merge may have no such item.
+      if (actions.get(i).equals("closed") && i > actions.lastIndexOf("reopened")) {
+        closer = item.path("actor");
+      } else if (!actions.get(i).isEmpty()) {
+        change(actions.get(i), time(item, "/createdAt"), item.path("actor"), state);
+      }
+    }
+    if (node.path("closed").asBoolean()) {
+      state.put("merged", node.hasNonNull("mergedAt")).set("merged_at", node.get("mergedAt"));
+      state.put("merge_commit_sha", node.at("/mergeCommit/oid").textValue());
+      change("closed", time(node, "/closedAt"), closer, state);
+    }
+  }
+
+  private void change(String action, Instant at, JsonNode actor, ObjectNode state) {
+    switch (action) {
+      case "ready_for_review" -> state.put("draft", false);
+      case "converted_to_draft" -> state.put("draft", true);
+      case "closed" -> state.put("state", "closed").put("closed_at", at.toString());
+      default -> state.put("state", "open").putNull("closed_at");
+    }
+    state.put("updated_at", at.toString());
+    repository.offer(
+        "pull_request", at, account(actor), object("action", action, "pull_request", state));
+  }
+
+  /** The lead time starts with this commit. As with webhooks, pushes to forks stay unknown. */
+  private void firstCommit(JsonNode node) {
+    String branch = text(node, "/headRefName");
+    if (node.at("/headRepository/databaseId").asLong() != id(repository.repository(), "/id")
+        || branch.equals(text(repository.repository(), "/default_branch"))) {
+      return;
+    }
+    node.path("commits").findValues("commit").stream()
+        .min(Comparator.comparing(commit -> time(commit, "/authoredDate")))
+        .map(
+            commit ->
+                PushEvents.commit(
+                    text(commit, "/oid"),
+                    time(commit, "/authoredDate"),
+                    node.path("files").findValuesAsText("path")))
+        .ifPresent(
+            commit ->
+                repository.offer(
+                    "push",
+                    time(node, "/createdAt"),
+                    account(node.path("author")),
+                    PushEvents.push(branch, List.of(commit))));
+  }
+
+  private void review(String action, Instant at, JsonNode node, String state, ObjectNode summary) {
+    JsonNode reviewer = account(node.path("author"));
+    JsonNode review =
+        object(
+            "id",
+            id(node, "/fullDatabaseId"),
+            "state",
+            state,
+            "user",
+            reviewer,
+            "submitted_at",
+            node.path("submittedAt"));
+    repository.offer(
+        "pull_request_review",
+        at,
+        reviewer,
+        object(
+            "action",
+            action,
+            "review",
+            review,
+            "pull_request",
+            summary.deepCopy().put("updated_at", at.toString())));
+  }
+
+  private void reviewComment(JsonNode comment) {
+    JsonNode pullRequest = byNumber.get(RepositoryEvents.number(comment, "/pull_request_url"));
+    if (pullRequest != null) {
+      repository.offer(
+          "pull_request_review_comment",
+          time(comment, "/created_at"),
+          comment.path("user"),
+          object(
+              "action",
+              "created",
+              "comment",
+              copy(comment).without("diff_hunk"),
+              "pull_request",
+              pullRequest));
+    }
+  }
+
+  /** An account as webhooks show it; null if it was deleted. GraphQL has other names for bots. */
+  private static JsonNode account(JsonNode actor) {
+    if (!actor.hasNonNull("databaseId")) {
+      return JsonNodeFactory.instance.nullNode();
+    }
+    String type = text(actor, "/__typename");
+    String login = text(actor, "/login");
+    if (type.equals("Bot")) {
+      login = login.equals("copilot-swe-agent") ? "Copilot" : login + "[bot]";
+    }
+    return object("id", actor.get("databaseId"), "login", login, "type", type);
+  }
+}

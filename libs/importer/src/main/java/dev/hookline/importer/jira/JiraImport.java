@@ -1,0 +1,146 @@
+package dev.hookline.importer.jira;
+
+import static dev.hookline.importer.Payloads.object;
+import static dev.hookline.importer.api.ApiFields.copy;
+import static dev.hookline.importer.api.ApiFields.id;
+import static dev.hookline.importer.api.ApiFields.text;
+import static dev.hookline.importer.api.ApiFields.time;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.importer.ImportPlan;
+import dev.hookline.importer.MissingEvents;
+import dev.hookline.importer.api.JiraApi;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The events of Jira's issues: creation, changes and comments. Each has the status and the
+ * resolution of its time, and the other fields of today.
+ */
+public final class JiraImport {
+  private static final String FIELDS =
+      "summary,description,project,issuetype,priority,labels,status,resolution,resolutiondate,"
+          + "created,updated,duedate,creator,reporter,assignee,comment";
+
+  /** Jira Cloud repeats a failed delivery for some hours at most. */
+  private static final Duration REDELIVERY_WINDOW = Duration.ofDays(1);
+
+  private final JiraApi api;
+  private final Map<String, JsonNode> statuses;
+  private final MissingEvents events;
+
+  private JiraImport(JiraApi api, Map<String, JsonNode> statuses, MissingEvents events) {
+    this.api = api;
+    this.statuses = statuses;
+    this.events = events;
+  }
+
+  /**
+   * Lists the steps.
+   *
+   * @param projects their keys; empty: all
+   * @param since issues that have not changed since this day are left out
+   */
+  public static ImportPlan plan(JiraApi api, List<String> projects, LocalDate since) {
+    Map<String, JsonNode> statuses = new HashMap<>();
+    api.array("/status").forEach(status -> statuses.put(text(status, "/id"), status));
+    List<ImportPlan.Step> steps = new ArrayList<>();
+    for (String project : projects.isEmpty() ? api.projects() : projects) {
+      String jql =
+          "project = \"%s\" AND updated >= \"%s\" ORDER BY created ASC, key ASC"
+              .formatted(project, since);
+      steps.add(
+          new ImportPlan.Step(
+              "issues of " + project,
+              events ->
+                  api.search(jql, FIELDS).forEach(new JiraImport(api, statuses, events)::issue)));
+    }
+    return new ImportPlan(new JiraKeys(), api.now(), REDELIVERY_WINDOW, steps);
+  }
+
+  private void issue(JsonNode found) {
+    String path = "/issue/" + id(found, "/id");
+    List<JsonNode> changes =
+        whole(found.path("changelog"), "histories", path + "/changelog", "values");
+    ObjectNode fields = copy(found.path("fields")).without("comment");
+    ObjectNode issue = copy(found).retain("id", "key", "self").set("fields", fields);
+    statuses.put(text(fields, "/status/id"), fields.get("status"));
+    for (JsonNode comment :
+        whole(found.at("/fields/comment"), "comments", path + "/comment", "comments")) {
+      offer(
+          JiraKeys.COMMENTED,
+          time(comment, "/created"),
+          object("issue", issue, "comment", comment));
+    }
+    for (int i = changes.size() - 1; i >= 0; i--) {
+      apply(changes.get(i), "from", fields, fields.get("created"));
+    }
+    fields.set("updated", fields.get("created"));
+    offer(
+        JiraKeys.CREATED,
+        time(fields, "/created"),
+        object(
+            "issue_event_type_name",
+            "issue_created",
+            "user",
+            fields.path("creator"),
+            "issue",
+            issue));
+    for (JsonNode change : changes) {
+      apply(change, "to", fields, change.get("created"));
+      fields.set("updated", change.get("created"));
+      offer(
+          JiraKeys.UPDATED,
+          time(change, "/created"),
+          object(
+              "issue_event_type_name",
+              "issue_updated",
+              "user",
+              change.path("author"),
+              "issue",
+              issue,
+              "changelog",
+              copy(change).retain("id", "items")));
+    }
+  }
+
+  /** A list of an issue, the oldest item first. A search shows only a part of a long one. */
+  private List<JsonNode> whole(JsonNode part, String field, String path, String fieldOfPages) {
+    boolean cut = part.path("total").asInt() > part.path(field).size();
+    return (cut ? api.list(path, fieldOfPages) : part.path(field).valueStream())
+        .distinct()
+        .sorted(
+            Comparator.comparing((JsonNode item) -> time(item, "/created"))
+                .thenComparing(item -> id(item, "/id")))
+        .toList();
+  }
+
+  /** Sets status and resolution to one side of a change: from or to. */
+  private void apply(JsonNode change, String side, ObjectNode fields, JsonNode at) {
+    for (JsonNode item : change.path("items")) {
+      boolean custom = item.path("fieldtype").asText().equals("custom");
+      String field = custom ? "" : item.path("fieldId").asText(item.path("field").asText());
+      JsonNode value = object("id", item.path(side), "name", item.path(side + "String"));
+      if (field.equals("status")) {
+        fields.set("status", statuses.getOrDefault(item.path(side).asText(), value));
+      } else if (field.equals("resolution")) {
+        fields.set("resolution", item.hasNonNull(side) ? value : null);
+        fields.set("resolutiondate", item.hasNonNull(side) ? at : null);
+      }
+    }
+  }
+
+  private void offer(String eventType, Instant at, ObjectNode payload) {
+    events.offer(
+        eventType,
+        at,
+        object("webhookEvent", eventType, "timestamp", at.toEpochMilli()).setAll(payload));
+  }
+}

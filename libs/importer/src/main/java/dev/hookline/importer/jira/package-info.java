@@ -1,0 +1,2 @@
+/** Builds Jira's webhooks from its API. */
+package dev.hookline.importer.jira;

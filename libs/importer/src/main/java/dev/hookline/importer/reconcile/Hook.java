@@ -1,0 +1,93 @@
+package dev.hookline.importer.reconcile;
+
+import static dev.hookline.importer.api.ApiFields.id;
+import static dev.hookline.importer.api.ApiFields.time;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.importer.api.ApiException;
+import dev.hookline.importer.api.GitHubApi;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * A webhook at GitHub that points at this organisation.
+ *
+ * @param name its id, or {@code app}; it stays when a repository is renamed
+ * @param path in the API
+ * @param createdAt 1970 if GitHub does not say
+ */
+record Hook(String name, String path, Instant createdAt) {
+
+  /**
+   * Finds the hooks. Those of repositories cost a request each, so they are searched only if
+   * repositories are named or there is no other hook.
+   *
+   * @param problems gets a line for each hook that is switched off, and each repository that
+   *     refuses
+   */
+  static List<Hook> find(
+      GitHubApi api, String org, List<String> repositories, Consumer<String> problems) {
+    List<Hook> hooks = new ArrayList<>();
+    // A token often has the right for one kind of hook only.
+    List<String> refusals = new ArrayList<>();
+    unlessRefused(refusals::add, () -> hooks.addAll(list(api, api.organisation(), org, problems)));
+    if (api.installation().isPresent()) {
+      unlessRefused(
+          refusals::add,
+          () -> {
+            if (pointsAt(org, api.get("/app/hook/config"))) {
+              hooks.add(new Hook("app", "/app/hook", Instant.EPOCH));
+            }
+          });
+    }
+    for (String name :
+        hooks.isEmpty() && repositories.isEmpty() ? api.repositories() : repositories) {
+      unlessRefused(problems, () -> hooks.addAll(list(api, api.repository(name), org, problems)));
+    }
+    if (hooks.isEmpty()) {
+      refusals.forEach(problems);
+      problems.accept(
+          "found no active hook whose URL ends with /webhooks/github/"
+              + org
+              + "; add one, or give the token the permission Webhooks");
+    }
+    return hooks;
+  }
+
+  private static List<Hook> list(
+      GitHubApi api, String owner, String org, Consumer<String> problems) {
+    List<Hook> hooks = new ArrayList<>();
+    for (JsonNode hook :
+        api.list(owner + "/hooks").filter(found -> pointsAt(org, found.path("config"))).toList()) {
+      String name = Long.toString(id(hook, "/id"));
+      if (hook.path("active").asBoolean()) {
+        hooks.add(new Hook(name, owner + "/hooks/" + name, time(hook, "/created_at")));
+      } else {
+        problems.accept(
+            "hook "
+                + name
+                + " of "
+                + owner
+                + " is switched off; activate it, then run 'hookline import github'");
+      }
+    }
+    return hooks;
+  }
+
+  private static boolean pointsAt(String org, JsonNode config) {
+    return config.path("url").asText().matches(".*/webhooks/github/" + org + "/?(\\?.*)?");
+  }
+
+  private static void unlessRefused(Consumer<String> refusals, Runnable request) {
+    try {
+      request.run();
+    } catch (ApiException e) {
+      if (!e.isRefusal()) {
+        throw e;
+      }
+      refusals.accept(e.getMessage());
+    }
+  }
+}

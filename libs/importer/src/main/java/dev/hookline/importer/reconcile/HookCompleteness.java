@@ -1,0 +1,65 @@
+package dev.hookline.importer.reconcile;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+
+/** A row of {@code v_completeness}, whose columns describe the components. */
+public record HookCompleteness(
+    String org,
+    String source,
+    String hook,
+    Instant from,
+    Instant until,
+    long missing,
+    long redelivered,
+    long expired) {
+
+  /** Reads all hooks that were ever reconciled. */
+  public static List<HookCompleteness> read(ClickHouseClient clickHouse) {
+    List<HookCompleteness> hooks = new ArrayList<>();
+    clickHouse.rows(
+        """
+        SELECT org, source, hook, toUInt32(complete_from), toUInt32(complete_until), missing, redelivered, expired
+        FROM v_completeness ORDER BY org, source, hook
+        """,
+        row ->
+            hooks.add(
+                new HookCompleteness(
+                    row.get(0).asText(),
+                    row.get(1).asText(),
+                    row.get(2).asText(),
+                    Instant.ofEpochSecond(row.get(3).asLong()),
+                    Instant.ofEpochSecond(row.get(4).asLong()),
+                    row.get(5).asLong(),
+                    row.get(6).asLong(),
+                    row.get(7).asLong())));
+    return hooks;
+  }
+
+  /** One line for people. */
+  public String text() {
+    return "%s hook %s of %s: complete from %s until %s, %s missing, %s redelivered"
+            .formatted(source, hook, org, from, until, missing, redelivered)
+        + (expired == 0
+            ? ""
+            : "; " + expired + " before " + from + " have expired, so only an import brings them");
+  }
+
+  /** The same with the names of the view. */
+  public JsonNode json() {
+    return JsonNodeFactory.instance
+        .objectNode()
+        .put("org", org)
+        .put("source", source)
+        .put("hook", hook)
+        .put("complete_from", from.toString())
+        .put("complete_until", until.toString())
+        .put("missing", missing)
+        .put("redelivered", redelivered)
+        .put("expired", expired);
+  }
+}

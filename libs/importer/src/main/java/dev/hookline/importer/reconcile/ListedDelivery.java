@@ -1,0 +1,62 @@
+package dev.hookline.importer.reconcile;
+
+import static dev.hookline.importer.api.ApiFields.id;
+import static dev.hookline.importer.api.ApiFields.text;
+import static dev.hookline.importer.api.ApiFields.time;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
+import java.time.Instant;
+
+/**
+ * All attempts of GitHub to deliver one event to one hook.
+ *
+ * @param guid the event's id
+ * @param attemptId of the newest attempt
+ * @param eventType such as {@code push}
+ * @param first time of the oldest attempt
+ * @param last time of the newest attempt
+ * @param attempts their number
+ * @param acknowledged whether one was answered with a 2xx
+ */
+record ListedDelivery(
+    String guid,
+    long attemptId,
+    String eventType,
+    Instant first,
+    Instant last,
+    int attempts,
+    boolean acknowledged) {
+  /** GitHub's lists lag, and a throttled delivery is only delayed. */
+  static final Duration GRACE = Duration.ofMinutes(10);
+
+  private static final int MAX_DOUBLINGS = 5;
+
+  static ListedDelivery of(JsonNode attempt) {
+    Instant at = time(attempt, "/delivered_at");
+    return new ListedDelivery(
+        text(attempt, "/guid"),
+        id(attempt, "/id"),
+        text(attempt, "/event"),
+        at,
+        at,
+        1,
+        attempt.path("status_code").asInt() / 100 == 2);
+  }
+
+  ListedDelivery withOlder(ListedDelivery older) {
+    return new ListedDelivery(
+        guid,
+        attemptId,
+        eventType,
+        older.first,
+        last,
+        attempts + older.attempts,
+        acknowledged || older.acknowledged);
+  }
+
+  /** Whether the last attempt is 10, 20, 40 … minutes old. */
+  boolean isDue(Instant now) {
+    return last.plus(GRACE.multipliedBy(1L << Math.min(attempts - 1, MAX_DOUBLINGS))).isBefore(now);
+  }
+}

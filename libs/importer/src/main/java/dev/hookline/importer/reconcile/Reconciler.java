@@ -1,0 +1,169 @@
+package dev.hookline.importer.reconcile;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.clients.Sleeper;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.importer.KnownEvents;
+import dev.hookline.importer.api.ApiException;
+import dev.hookline.importer.api.ApiFields;
+import dev.hookline.importer.api.GitHubApi;
+import dev.hookline.importer.github.GitHubKeys;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * One run over the hooks of an organisation. A redelivery keeps its id, so one too many does no
+ * harm.
+ */
+public final class Reconciler {
+  /** For entries that GitHub lists late, and for clocks that differ. */
+  private static final Duration OVERLAP = Duration.ofHours(1);
+
+  /** GitHub asks for this between two POSTs. */
+  private static final Duration BETWEEN_REDELIVERIES = Duration.ofSeconds(1);
+
+  private static final GitHubKeys KEYS = new GitHubKeys();
+
+  private final GitHubApi api;
+  private final String org;
+  private final ClickHouseClient writer;
+  private final Sleeper sleeper;
+  private final List<String> problems = new ArrayList<>();
+  private final Set<String> redelivered = new HashSet<>();
+  private long compared;
+
+  /**
+   * The end of a run.
+   *
+   * @param compared deliveries in GitHub's lists
+   * @param redelivered those that GitHub was asked to send again
+   * @param problems what an operator has to fix, a line each
+   */
+  public record Result(long compared, int redelivered, List<String> problems) {}
+
+  /** Prepares one run. */
+  public Reconciler(GitHubApi api, String org, ClickHouseClient writer, Sleeper sleeper) {
+    this.api = api;
+    this.org = org;
+    this.writer = writer;
+    this.sleeper = sleeper;
+  }
+
+  /**
+   * Compares, and asks for redeliveries. It does not wait for them.
+   *
+   * @param repositories whose own hooks are checked in any case
+   */
+  public Result run(List<String> repositories) {
+    for (Hook hook : Hook.find(api, org, repositories, problems::add)) {
+      try {
+        HookLog log = new HookLog(writer, org, hook.name());
+        redeliver(hook, log, compare(hook, log));
+      } catch (ApiException e) {
+        problems.add("hook " + hook.name() + ": " + e.getMessage());
+      }
+    }
+    return new Result(compared, redelivered.size(), problems);
+  }
+
+  /** Records and returns the deliveries that have no event. */
+  private List<ListedDelivery> compare(Hook hook, HookLog log) {
+    Instant until = api.now().minus(ListedDelivery.GRACE);
+    Instant keptFrom = api.now().minus(api.deliveryRetention());
+    log.noteArrivals();
+    Optional<HookLog.Check> last = log.lastCheck();
+    if (last.isPresent() && last.get().until().isBefore(keptFrom)) {
+      problems.add(
+          "hook %s was not checked since %s, and GitHub no longer lists that time; run 'hookline import github'"
+              .formatted(hook.name(), last.get().until()));
+      last = Optional.empty();
+    }
+    Instant from = last.map(HookLog.Check::completeUntil).orElse(keptFrom).minus(OVERLAP);
+    Map<String, ListedDelivery> listed = new HashMap<>();
+    api.list(hook.path() + "/deliveries")
+        .takeWhile(attempt -> !ApiFields.time(attempt, "/delivered_at").isBefore(from))
+        // An App's list has the deliveries of all its installations.
+        .filter(
+            attempt ->
+                !hook.name().equals("app")
+                    || attempt.path("installation_id").asLong() == api.installation().orElseThrow())
+        .map(ListedDelivery::of)
+        .forEach(attempt -> listed.merge(attempt.guid(), attempt, ListedDelivery::withOlder));
+    listed.values().removeIf(delivery -> delivery.first().isAfter(until));
+    compared += listed.size();
+    log.forEachReceivedSince(from.minus(OVERLAP), listed::remove);
+    // In this order: a check without its missed deliveries would claim too much.
+    log.add("found", listed.values());
+    log.addCheck(
+        last.map(HookLog.Check::from).orElse(Collections.max(List.of(keptFrom, hook.createdAt()))),
+        until,
+        keptFrom);
+    return log.missing().stream().map(listed::get).filter(Objects::nonNull).toList();
+  }
+
+  private void redeliver(Hook hook, HookLog log, List<ListedDelivery> missing) {
+    if (missing.isEmpty()) {
+      return;
+    }
+    long acknowledged = missing.stream().filter(ListedDelivery::acknowledged).count();
+    if (acknowledged > 0) {
+      problems.add(
+          ("hook %s: %s deliveries got a 2xx and are no rows yet, so a redelivery would not help;"
+                  + " run 'hookline status' and 'hookline audit'")
+              .formatted(hook.name(), acknowledged));
+    }
+    KnownEvents imported =
+        KnownEvents.importedSince(writer, org, KEYS, missing.get(0).first().minus(OVERLAP));
+    int refusalsInARow = 0;
+    for (ListedDelivery delivery : missing) {
+      if (delivery.acknowledged()
+          || !delivery.isDue(api.now())
+          || redelivered.contains(delivery.guid())) {
+        continue;
+      }
+      try {
+        redeliver(hook.path() + "/deliveries/" + delivery.attemptId(), delivery, imported, log);
+        refusalsInARow = 0;
+      } catch (ApiException e) {
+        // One that has just expired must not hold up the others.
+        if (!e.isRefusal() || ++refusalsInARow == 10) {
+          throw e;
+        }
+        problems.add("hook " + hook.name() + ": " + e.getMessage());
+      }
+    }
+  }
+
+  private void redeliver(String path, ListedDelivery delivery, KnownEvents imported, HookLog log) {
+    if (wasImported(path, delivery.eventType(), imported)) {
+      log.add("arrived", List.of(delivery));
+    } else {
+      api.post(path + "/attempts");
+      redelivered.add(delivery.guid());
+      log.add("redelivered", List.of(delivery));
+      sleeper.sleepOrFail(BETWEEN_REDELIVERIES);
+    }
+  }
+
+  /** An imported copy has another id, so the webhook would count a second time. */
+  private boolean wasImported(String path, String eventType, KnownEvents imported) {
+    if (!imported.hasImported() || !KEYS.eventTypes().contains(eventType)) {
+      return false;
+    }
+    JsonNode payload = api.get(path).at("/request/payload");
+    try {
+      return !imported.add(KEYS.of(eventType, payload).get(0));
+    } catch (ApiException e) {
+      return false; // it has no key
+    }
+  }
+}

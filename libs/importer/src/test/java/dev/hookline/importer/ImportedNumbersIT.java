@@ -1,0 +1,188 @@
+package dev.hookline.importer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hookline.config.Secret;
+import dev.hookline.console.panel.Cell;
+import dev.hookline.console.panel.PanelFilter;
+import dev.hookline.console.panel.PanelReader;
+import dev.hookline.console.panel.People;
+import dev.hookline.importer.github.GitHubImport;
+import dev.hookline.importer.jira.JiraImport;
+import dev.hookline.importer.standin.ApiDescriptions;
+import dev.hookline.importer.standin.ApiStandIn;
+import dev.hookline.schema.AnalystClient;
+import dev.hookline.schema.Migrator;
+import dev.hookline.schema.Panel;
+import dev.hookline.schema.Panels;
+import dev.hookline.schema.RefreshableViews;
+import dev.hookline.simulator.organisation.OrganisationHistory;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.testsupport.junit.ServersExtension;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * One history reaches three organisations: by webhooks, by an import, and by webhooks with gaps
+ * that an import fills. docs/import.md has the command for a large history.
+ */
+class ImportedNumbersIT {
+  @RegisterExtension
+  static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
+
+  private static final int REPOSITORIES = Integer.getInteger("import.repositories", 2);
+  private static final int WEBHOOKS = Integer.getInteger("import.webhooks", 900);
+  private static final Duration SPAN = Duration.ofDays(Integer.getInteger("import.days", 20));
+  private static final Instant END = Instant.parse("2025-03-27T15:00:00Z");
+  private static final List<String> ORGS = List.of("imported", "mixed");
+
+  @TempDir private static Path folder;
+  private static ApiStandIn api;
+  private static EventTables tables;
+
+  @BeforeAll
+  static void importTheHistory() throws IOException {
+    api = new ApiStandIn(Instant.now());
+    api.pageSize = Math.min(100, REPOSITORIES);
+    api.graphQl.mostInTime = 20;
+    api.requestsPerHour = Math.min(5_000, WEBHOOKS / 10);
+    tables = new EventTables(STACK.clickHouse(), "imported_numbers", Migrator::new);
+    Random random = new Random(1);
+    new OrganisationHistory(1, END)
+        .span(SPAN)
+        .size(Math.max(12, REPOSITORIES * 5 / 2), REPOSITORIES)
+        .events(WEBHOOKS, 1)
+        .play(
+            webhook -> {
+              api.apply(webhook);
+              tables.add(EventTables.delivery("hooked", webhook), webhook.at());
+              // The API has no such event, so an import cannot fill that gap.
+              boolean synchronize = new String(webhook.body(), UTF_8).contains("\"synchronize\"");
+              if (webhook.at().isAfter(END.minus(SPAN.dividedBy(2)))
+                  && (random.nextInt(5) > 0 || synchronize)) {
+                tables.add(EventTables.delivery("mixed", webhook), webhook.at());
+              }
+            });
+    for (String org : ORGS) {
+      assertThat(importAll(org)).isPositive();
+    }
+    RefreshableViews.refresh("imported_numbers").forEach(tables::lines);
+    System.out.println(
+        "repositories, pull requests: "
+            + tables.lines(
+                "SELECT uniqExact(repo_id), count() FROM v_pull_requests WHERE org = 'imported'"));
+  }
+
+  private static long importAll(String org) throws IOException {
+    long sent = 0;
+    api.jira.cloud = org.equals("imported");
+    for (ImportPlan plan :
+        List.of(
+            GitHubImport.plan(api.client(note -> {}), List.of(), Instant.EPOCH),
+            JiraImport.plan(api.jira.client(), List.of(), LocalDate.EPOCH))) {
+      api.sleep(Duration.ofHours(1));
+      api.requests.set(0);
+      Importer.Result result = tables.runImport(org, plan, folder, delivery -> {});
+      System.out.printf(
+          "%s from %s in %s requests: %s%n", org, plan.keys().source(), api.requests, result);
+      assertThat(result.skipped()).isEmpty();
+      sent += result.sent();
+    }
+    return sent;
+  }
+
+  @AfterAll
+  static void close() {
+    api.close();
+    tables.close();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "v_pull_requests",
+        "v_deployments",
+        "v_incidents",
+        "v_reviews",
+        "v_issues",
+        "v_issue_transitions",
+        "v_workflow_runs",
+        "v_employee_metrics_hourly"
+      })
+  void theFactsAndThePeoplesHoursAreThoseOfTheWebhooks(String view) {
+    assertThat(tables.lines("SELECT DISTINCT org FROM " + view)).hasSize(3);
+    assertThat(
+            tables.lines(
+                "SELECT arraySort(groupArray(org)) AS orgs, toString(tuple(* EXCEPT org)) AS row FROM "
+                    + view
+                    + " GROUP BY row HAVING orgs <> ['hooked', 'imported', 'mixed'] ORDER BY row LIMIT 6"))
+        .isEmpty();
+  }
+
+  @Test
+  void thePanelsAreThoseOfTheWebhooks() {
+    try (AnalystClient analyst =
+        new AnalystClient(
+            URI.create(STACK.clickHouse().httpUrl()),
+            "imported_numbers",
+            new Secret(STACK.clickHouse().analystPassword()),
+            Duration.ofMinutes(2))) {
+      PanelReader reader = new PanelReader(analyst, People.VISIBLE);
+      assertThat(Panels.all().values())
+          .filteredOn(panel -> !panel.page().equals("data"))
+          .allSatisfy(
+              panel ->
+                  assertThat(texts(reader, panel, "imported"))
+                      .as(panel.name())
+                      .isEqualTo(texts(reader, panel, "hooked")));
+    }
+  }
+
+  private static List<String> texts(PanelReader reader, Panel panel, String org) {
+    return reader
+        .panel(
+            panel, new PanelFilter(org, "", 0, "", END.minus(SPAN), END, "week", ZoneId.of("UTC")))
+        .rows()
+        .stream()
+        .flatMap(List::stream)
+        .map(Cell::text)
+        .toList();
+  }
+
+  @Test
+  void aSecondImportSendsNothing() throws IOException {
+    for (String org : ORGS) {
+      assertThat(importAll(org)).as(org).isZero();
+    }
+  }
+
+  @Test
+  void requestsAndAnswersFitGitHubsDescriptions() throws IOException {
+    assertThat(ApiDescriptions.restFaults(api.exchanges)).isEmpty();
+    assertThat(ApiDescriptions.graphQlFaults(api.exchanges)).isEmpty();
+    var wrong =
+        new ApiStandIn.Exchange(
+            "GET /orgs/{org}",
+            Set.of("since"),
+            "",
+            200,
+            Payloads.object("id", "1", "colour", 1, "login", null));
+    assertThat(ApiDescriptions.restFaults(List.of(wrong))).hasSize(4);
+  }
+}

@@ -1,0 +1,199 @@
+package dev.hookline.importer;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.hookline.clients.gateway.OutgoingDelivery;
+import dev.hookline.clients.gateway.WebhookClient;
+import dev.hookline.config.Secret;
+import dev.hookline.importer.github.GitHubImport;
+import dev.hookline.importer.jira.JiraImport;
+import dev.hookline.importer.standin.ApiDescriptions;
+import dev.hookline.simulator.organisation.Issue;
+import dev.hookline.simulator.organisation.JiraIssue;
+import dev.hookline.simulator.organisation.PullRequest;
+import dev.hookline.testsupport.junit.RecordingGateway;
+import java.io.IOException;
+import java.net.URI;
+import java.time.LocalDate;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ImporterIT extends SmallOrganisation {
+
+  private PullRequest pullRequest(int days) {
+    return shop.pullRequest(ada, daysAgo(days), "b" + days, shop.commit(ada, daysAgo(days), "a"));
+  }
+
+  private List<String> kinds() {
+    return sent.stream().map(id -> id.replaceFirst(":+\\d.*", "")).toList();
+  }
+
+  @Test
+  void anImportThatDiesAfterEachEventSendsEachOnceAndRepeatsNoFinishedStep() throws IOException {
+    PullRequest change = pullRequest(9);
+    change.dismiss(ada, daysAgo(7), change.review(acme.user("ghost"), daysAgo(8), "approved"));
+    shop.release(ada, daysAgo(6), "v1");
+    for (int death = 0; death < 5; death++) {
+      assertThatThrownBy(
+              () ->
+                  tables.runImport(
+                      org,
+                      plan(),
+                      folder,
+                      delivery -> {
+                        sent.add(delivery.deliveryId());
+                        throw new IllegalStateException("killed");
+                      }))
+          .hasMessage("killed");
+    }
+    api.exchanges.clear();
+
+    assertThat(run(plan()).sent()).isZero();
+    assertThat(sent).doesNotHaveDuplicates();
+    assertThat(api.exchanges).noneMatch(exchange -> exchange.route().endsWith("graphql"));
+    assertThat(ApiDescriptions.restFaults(api.exchanges)).isEmpty();
+    assertThat(run(plan()).present()).as("the next import reads everything").isEqualTo(5);
+  }
+
+  @Test
+  void aRenamedRepositoryIsFollowedAndADeletedOneIsSkipped() throws IOException {
+    acme.repository("old").issue(ada, daysAgo(9), "Bug");
+    shop.issue(ada, daysAgo(9), "Bug").label(ada, daysAgo(8), "größer als 1");
+    ImportPlan plan = plan();
+    shop.rename(ada, daysAgo(1), "store");
+    api.github.delete("old");
+
+    assertThat(run(plan).skipped())
+        .isNotEmpty()
+        .allMatch(line -> line.contains("acme/old answered 404"));
+    assertThat(tables.lines("SELECT repo_name FROM v_events WHERE org = '" + org + "'"))
+        .containsExactly("acme/store", "acme/store");
+  }
+
+  @Test
+  void aProviderThatStaysDownEndsTheImport() {
+    pullRequest(9);
+    ImportPlan plan = plan();
+    api.close();
+
+    assertThatThrownBy(() -> run(plan))
+        .hasMessageContainingAll("cannot be reached", "run the same command later");
+  }
+
+  @Test
+  void aPullRequestThatChangesBetweenTwoPagesIsNotLost() throws IOException {
+    PullRequest oldest = pullRequest(9);
+    pullRequest(8);
+    pullRequest(7);
+    api.pageSize = 1;
+    api.fault =
+        request -> {
+          if (request.body().contains("\"cursor\":\"")) {
+            oldest.edit(ada, api.now(), "Moves to the top");
+          }
+          return false;
+        };
+
+    Importer.Result result = run(plan());
+
+    assertThat(result.skipped()).isEmpty();
+    assertThat(result.present()).as("one that is read twice was not there before").isZero();
+    assertThat(sent).hasSize(6).contains("pull_request:opened:" + oldest.id());
+  }
+
+  @Test
+  void sinceTakesTheWholeHistoryOfWhatHasChangedLater() throws IOException {
+    pullRequest(31);
+    pullRequest(30).close(ada, daysAgo(5));
+    shop.issue(ada, daysAgo(30), "Bug");
+
+    run(GitHubImport.plan(api.client(note -> {}), List.of("shop"), daysAgo(10)));
+
+    assertThat(kinds()).containsExactly("push", "pull_request:opened", "pull_request:closed");
+  }
+
+  @Test
+  void eventsThatGitHubCanStillRedeliverAreLeftOut() throws IOException {
+    shop.issue(ada, daysAgo(5), "Bug");
+    receive(webhooks.get(0), daysAgo(5));
+    long old = shop.issue(ada, daysAgo(4), "Bug").id();
+    shop.issue(ada, daysAgo(2), "Bug");
+
+    run(plan());
+
+    assertThat(sent).containsExactly("issues:opened:" + old);
+  }
+
+  @Test
+  void aWebhookThatIsDatedSecondsLaterStandsForOneTransition() throws IOException {
+    Issue issue = shop.issue(ada, daysAgo(9), "Bug");
+    issue.close(ada, daysAgo(8));
+    issue.reopen(ada, daysAgo(8).plusSeconds(1));
+    issue.close(ada, daysAgo(8).plusSeconds(2));
+    receive(webhooks.get(3), daysAgo(8));
+
+    run(plan());
+    run(plan());
+
+    assertThat(kinds()).containsExactly("issues:opened", "issues:reopened", "issues:closed");
+  }
+
+  @Test
+  void moreRunsThanOneFilterListsAreReadInSlices() throws IOException {
+    for (int i = 0; i < 1_001; i++) {
+      shop.workflowRun(ada, daysAgo(9).minusSeconds(i), "ci", "push", "main");
+    }
+
+    assertThat(run(plan()).sent()).isEqualTo(1_001);
+  }
+
+  @Test
+  void allCommentsOfAJiraIssueAreSentUnlessTheyCameAsWebhooks() throws IOException {
+    JiraIssue issue = acme.jiraProject("SHOP").issue(ada, daysAgo(9), "Bug", "High");
+    for (int i = 0; i < 12; i++) {
+      issue.comment(ada, daysAgo(8));
+    }
+    receive(webhooks.get(5), daysAgo(8));
+    api.pageSize = 5;
+
+    run(JiraImport.plan(api.jira.client(), List.of(), LocalDate.EPOCH));
+
+    assertThat(kinds()).filteredOn("comment_created"::equals).hasSize(11);
+  }
+
+  @Test
+  void aRejectThatCanStillBeReplayedIsNotImported() throws IOException {
+    shop.issue(ada, daysAgo(9), "Bug");
+    tables.lines(
+        "INSERT INTO rejected_events (org, source, event_type, reason, payload) SELECT '%s', 'github', 'issues', 'invalid_header', '%s'"
+            .formatted(org, new String(webhooks.get(0).body(), UTF_8)));
+
+    assertThat(run(plan())).extracting("sent", "present").containsExactly(0L, 1L);
+    tables.lines(
+        "INSERT INTO reject_decisions (reason, decision) SELECT 'invalid_header', 'dropped'");
+    assertThat(tables.lines("SELECT state FROM v_rejected_events")).containsOnly("dropped");
+    assertThat(run(plan()).sent()).isZero();
+  }
+
+  @Test
+  void anEventIsSentAgainUnchangedAfterA503ButNotAfterARefusal() throws IOException {
+    shop.issue(ada, daysAgo(9), "Bug");
+    OutgoingDelivery delivery = EventTables.delivery(org, webhooks.get(0));
+    try (RecordingGateway gateway = new RecordingGateway()) {
+      GatewaySender sender =
+          new GatewaySender(
+              new WebhookClient(URI.create(gateway.address())), new Secret("s"), api, note -> {});
+      gateway.answerNext(503, 202, 401);
+
+      sender.accept(delivery);
+
+      assertThat(gateway.requests()).hasSize(2);
+      assertThat(gateway.requests().get(1))
+          .usingRecursiveComparison()
+          .isEqualTo(gateway.requests().get(0));
+      assertThatThrownBy(() -> sender.accept(delivery)).hasMessageContaining("did not accept");
+    }
+  }
+}

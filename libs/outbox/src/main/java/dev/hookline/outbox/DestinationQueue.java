@@ -1,0 +1,125 @@
+package dev.hookline.outbox;
+
+import static dev.hookline.outbox.OutboxDatabase.column;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+
+/**
+ * The messages of one target. Any number of dispatchers may use it at once; only PostgreSQL's clock
+ * counts.
+ */
+public record DestinationQueue(OutboxDatabase database, String target) {
+  private static final ObjectReader HEADERS = new ObjectMapper().readerForMapOf(String.class);
+
+  private static final String LEASE =
+      """
+      WITH due AS MATERIALIZED (
+          SELECT id, state, octet_length(body) AS size FROM outbox
+          WHERE target = ? AND due_at <= now() AND (state = 'sending' OR coalesce(expires_at > now(), true))
+              AND NOT EXISTS (SELECT FROM outbox_disabled_targets WHERE target = ?)
+          ORDER BY due_at LIMIT ? FOR UPDATE SKIP LOCKED)
+      UPDATE outbox SET state = 'sending', lease = coalesce(lease, ?), due_at = now() + ?::interval
+      FROM (SELECT *, sum(size) OVER (ROWS UNBOUNDED PRECEDING) - size AS bytes_before FROM due) AS taken
+      WHERE outbox.id = taken.id AND bytes_before < ?
+      RETURNING outbox.id, lease, subject, headers, body, coalesce(caused_at, created_at) AS since, attempts,
+          taken.state = 'sending' AS abandoned
+      """;
+
+  private static final String NOTE =
+      """
+      UPDATE outbox SET state = note.state, lease = NULL, attempts = attempts + 1,
+          due_at = CASE note.state WHEN 'pending' THEN now() + delay WHEN 'held' THEN 'infinity' END,
+          history = outbox_noted(history, result, detail)
+      FROM unnest(?::uuid[], ?::uuid[], ?::text[], ?::interval[], ?::text[], ?::text[])
+          AS note (id, lease, state, delay, result, detail)
+      WHERE outbox.id = note.id AND outbox.lease = note.lease
+      """;
+
+  private static final String DROP_RESOLVED =
+      """
+      UPDATE outbox SET state = 'dropped', due_at = NULL, history = outbox_noted(history, 'dropped', 'already resolved')
+      WHERE target = ? AND due_at IS NOT NULL AND state IN ('pending', 'held') AND NOT resolves AND EXISTS (
+          SELECT FROM outbox AS later WHERE later.resolves AND later.order_key = outbox.order_key AND later.seq > outbox.seq)
+      """;
+
+  /**
+   * What to note about an attempt.
+   *
+   * @param delay until the next attempt, if the state is pending
+   * @param result one word for the history
+   */
+  public record Note(
+      LeasedMessage message, MessageState state, Duration delay, String result, String detail) {}
+
+  /**
+   * Marks due messages as sending, and returns them. An abandoned one must not be sent: it keeps
+   * its lease, so that a late answer still counts.
+   *
+   * @param bytes of all bodies; the last one may exceed it
+   * @param time after it, another dispatcher may take them
+   */
+  public List<LeasedMessage> lease(int count, long bytes, Duration time) {
+    return database.query(
+        LEASE,
+        row ->
+            new LeasedMessage(
+                row.getObject("id", UUID.class),
+                row.getObject("lease", UUID.class),
+                row.getString("subject"),
+                HEADERS.readValue(row.getString("headers")),
+                row.getBytes("body"),
+                row.getTimestamp("since").toInstant(),
+                row.getInt("attempts"),
+                row.getBoolean("abandoned")),
+        target,
+        target,
+        count,
+        UUID.randomUUID(),
+        time.toString(),
+        bytes);
+  }
+
+  /** Notes outcomes. It is idempotent, and only the first outcome of a lease counts. */
+  public void note(List<Note> notes) {
+    // An event that Kafka has needs no row: the job drops a copy.
+    Map<Boolean, List<Note>> byDeletion =
+        notes.stream()
+            .collect(
+                Collectors.partitioningBy(
+                    note -> target.equals(Message.EVENTS) && note.state() == MessageState.SENT));
+    if (!byDeletion.get(true).isEmpty()) {
+      Object ids = column(byDeletion.get(true), note -> note.message().id());
+      database.update("DELETE FROM outbox WHERE id = ANY (?::uuid[])", ids);
+    }
+    List<Note> kept = byDeletion.get(false);
+    if (!kept.isEmpty()) {
+      database.update(
+          NOTE,
+          column(kept, note -> note.message().id()),
+          column(kept, note -> note.message().lease()),
+          column(kept, Note::state),
+          column(kept, Note::delay),
+          column(kept, Note::result),
+          column(kept, note -> Outbox.storable(note.detail())));
+    }
+  }
+
+  /**
+   * Drops the next message of each key if a later one resolves it. Returns whether there was one.
+   */
+  public boolean dropResolved() {
+    return database.update(DROP_RESOLVED, target) > 0;
+  }
+
+  /** Stops all leases until an operator retries a message of this target. */
+  public void disable() {
+    database.update(
+        "INSERT INTO outbox_disabled_targets VALUES (?) ON CONFLICT DO NOTHING", target);
+  }
+}

@@ -1,0 +1,23 @@
+package dev.hookline.outbox;
+
+import java.time.Instant;
+import java.util.Map;
+import java.util.UUID;
+
+/**
+ * A message that one dispatcher may send now.
+ *
+ * @param lease proves that, when the outcome is noted
+ * @param since the time of its cause, or else of its insert
+ * @param attempts before this one
+ * @param abandoned whether an earlier lease has ended without an outcome
+ */
+public record LeasedMessage(
+    UUID id,
+    UUID lease,
+    String subject,
+    Map<String, String> headers,
+    byte[] body,
+    Instant since,
+    int attempts,
+    boolean abandoned) {}

@@ -1,0 +1,68 @@
+package dev.hookline.outbox;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.hookline.contract.RecordCodec;
+import dev.hookline.contract.Topics;
+import dev.hookline.contract.WebhookRecord;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.UUID;
+
+/**
+ * A message to insert.
+ *
+ * @param id from {@link MessageIds}
+ * @param rule empty for an event of the gateway
+ * @param subject what it is about; the key of a Kafka record
+ * @param orderKey messages with one key are sent one after the other; null for any order
+ * @param resolves whether it ends what the earlier messages of its key reported
+ * @param text for people
+ * @param headers of a Kafka record
+ * @param causedAt null if unknown
+ * @param expire counted from the insert; null for never
+ */
+public record Message(
+    UUID id,
+    String org,
+    String rule,
+    String target,
+    String subject,
+    UUID orderKey,
+    boolean resolves,
+    String text,
+    Map<String, String> headers,
+    byte[] body,
+    Instant causedAt,
+    Duration expire) {
+
+  /** The target of the gateway's events. */
+  public static final String EVENTS = Topics.WEBHOOK_EVENTS;
+
+  /**
+   * An event that Kafka has not confirmed. Another body under the same identity is a message of its
+   * own: the job counts and keeps it as a conflict.
+   */
+  public static Message of(WebhookRecord event) {
+    Map<String, String> headers = new LinkedHashMap<>();
+    RecordCodec.encode(event)
+        .headers()
+        .forEach((name, value) -> headers.put(name, new String(value, UTF_8)));
+    String identity = event.identity().toString();
+    return new Message(
+        MessageIds.of(identity, event.contentHash()),
+        event.identity().org(),
+        "",
+        EVENTS,
+        identity,
+        null,
+        false,
+        event.eventType(),
+        headers,
+        event.body(),
+        event.receivedAt(),
+        null);
+  }
+}

@@ -1,0 +1,28 @@
+package dev.hookline.outbox;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.hookline.contract.ContentHash;
+import java.util.HexFormat;
+import java.util.UUID;
+
+/**
+ * Ids that depend on nothing but their fields. Changing this class sends every current message
+ * again.
+ */
+public final class MessageIds {
+  private static final String VERSION = "1";
+
+  private MessageIds() {}
+
+  /** The first 128 bits of the SHA-256 of the fields, each after its length in bytes. */
+  public static UUID of(String... fields) {
+    StringBuilder text = new StringBuilder(VERSION);
+    for (String field : fields) {
+      text.append(',').append(field.getBytes(UTF_8).length).append(':').append(field);
+    }
+    String hash = ContentHash.of(text.toString().getBytes(UTF_8));
+    return new UUID(
+        HexFormat.fromHexDigitsToLong(hash, 0, 16), HexFormat.fromHexDigitsToLong(hash, 16, 32));
+  }
+}

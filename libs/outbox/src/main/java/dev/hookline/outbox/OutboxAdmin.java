@@ -1,0 +1,159 @@
+package dev.hookline.outbox;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/** Reads and changes messages for operators, and cleans the table. */
+public record OutboxAdmin(OutboxDatabase database) {
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private static final String LIST =
+      """
+      SELECT to_json(message) FROM (
+          SELECT id, org, rule, target, subject, text, state, attempts, history,
+              to_char(created_at AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS"Z"') AS created_at,
+              CASE state WHEN 'pending' THEN to_char(due_at AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS"Z"') END AS due_at
+          FROM outbox WHERE %s ORDER BY seq DESC LIMIT %s) AS message
+      """;
+
+  private static final String RETRY =
+      """
+      WITH retried AS (
+          UPDATE outbox SET state = 'pending', attempts = 0, history = outbox_noted(history, 'retried', 'by an operator'),
+              due_at = CASE WHEN order_key IS NULL THEN now() END,
+              expires_at = CASE WHEN expires_at IS NOT NULL THEN greatest(expires_at, now() + interval '6 hours') END
+          WHERE state IN ('pending', 'held', 'failed') AND %s RETURNING target),
+      enabled AS (DELETE FROM outbox_disabled_targets WHERE target IN (SELECT target FROM retried))
+      SELECT count(*) FROM retried
+      """;
+
+  private static final String DROP =
+      """
+      UPDATE outbox SET state = 'dropped', due_at = NULL, history = outbox_noted(history, 'dropped', 'by an operator')
+      WHERE state IN ('pending', 'held', 'failed') AND rule <> '' AND
+      """;
+
+  private static final String EXPIRE =
+      """
+      UPDATE outbox SET state = 'failed', due_at = NULL, lease = NULL, history = outbox_noted(history, 'expired', '')
+      WHERE id = ANY (ARRAY(
+          SELECT id FROM outbox WHERE state IN ('pending', 'sending') AND expires_at <= now()
+              AND (state = 'pending' OR due_at < now()) LIMIT 10000 FOR UPDATE SKIP LOCKED))
+      """;
+
+  /** No rule returns a cause of this age, so its id is no longer needed. */
+  private static final String PURGE =
+      """
+      DELETE FROM outbox WHERE id = ANY (ARRAY(
+          SELECT id FROM outbox WHERE rule <> '' AND state IN ('sent', 'dropped', 'failed') AND caused_at IS NOT NULL
+              AND seq < coalesce(
+                  (SELECT min(seq) FROM outbox WHERE rule <> '' AND created_at > now() - interval '30 days'), 1e18::bigint)
+          ORDER BY seq LIMIT 10000))
+      """;
+
+  private static final String BACKLOG =
+      """
+      SELECT target, count(*) FILTER (WHERE waits), count(*) FILTER (WHERE NOT waits),
+          extract(epoch FROM now() - min(created_at) FILTER (WHERE waits))::bigint,
+          target IN (SELECT target FROM outbox_disabled_targets)
+      FROM (SELECT *, state IN ('pending', 'sending') AS waits FROM outbox WHERE state NOT IN ('sent', 'dropped')) AS open
+      GROUP BY target ORDER BY target
+      """;
+
+  /** Selects the messages that have all the values that are not null. */
+  public record Selection(UUID id, String org, String target, MessageState state) {
+    /** Every message. */
+    public static final Selection ALL = new Selection(null, null, null, null);
+
+    private String sql() {
+      return "true"
+          + (id == null ? "" : " AND id = ?::uuid")
+          + (org == null ? "" : " AND org = ?")
+          + (target == null ? "" : " AND target = ?")
+          + (state == null ? "" : " AND state = ?");
+    }
+
+    private Object[] values() {
+      return Stream.of(id, org, target, state)
+          .filter(Objects::nonNull)
+          .map(Object::toString)
+          .toArray();
+    }
+  }
+
+  /**
+   * The open messages of a target.
+   *
+   * @param pending with those that are being sent
+   * @param failed with those that are held: both need an operator
+   */
+  public record Backlog(
+      String target, long pending, long failed, long oldestPendingSeconds, boolean disabled) {}
+
+  /** The newest messages, with their history and without their bodies. */
+  public List<ObjectNode> list(Selection selection, int limit) {
+    return newest(selection.sql(), limit, selection.values());
+  }
+
+  /** The same without the gateway's events, which would hide all others during an outage. */
+  public List<ObjectNode> listOfRules(int limit) {
+    return newest("rule <> ''", limit);
+  }
+
+  private List<ObjectNode> newest(String condition, int limit, Object... values) {
+    return database.query(
+        LIST.formatted(condition, limit),
+        row -> (ObjectNode) JSON.readTree(row.getString(1)),
+        values);
+  }
+
+  /** The first 64 KiB of a message's body. */
+  public String body(UUID id) {
+    return String.join(
+        "",
+        database.query(
+            "SELECT substring(body FOR 65536) FROM outbox WHERE id = ?",
+            row -> new String(row.getBytes(1), UTF_8),
+            id));
+  }
+
+  /**
+   * Gives pending, held and failed messages new attempts, and enables their targets. Returns their
+   * number.
+   */
+  public int retry(Selection selection) {
+    return database
+        .query(RETRY.formatted(selection.sql()), row -> row.getInt(1), selection.values())
+        .get(0);
+  }
+
+  /** Drops pending, held and failed messages, but no event of the gateway. Returns their number. */
+  public int drop(Selection selection) {
+    return database.update(DROP + selection.sql(), selection.values());
+  }
+
+  /** Fails expired messages, and deletes finished ones after 30 days; at most 10,000 of each. */
+  public void clean() {
+    database.update(EXPIRE);
+    database.update(PURGE);
+  }
+
+  /** The targets that have open messages. */
+  public List<Backlog> backlogs() {
+    return database.query(
+        BACKLOG,
+        row ->
+            new Backlog(
+                row.getString(1),
+                row.getLong(2),
+                row.getLong(3),
+                row.getLong(4),
+                row.getBoolean(5)));
+  }
+}

@@ -1,0 +1,134 @@
+package dev.hookline.outbox;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.zaxxer.hikari.HikariConfig;
+import com.zaxxer.hikari.HikariDataSource;
+import dev.hookline.config.Secret;
+import dev.hookline.config.SettingException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+
+/**
+ * Connections to PostgreSQL. Each statement is a transaction, and a failure is an {@link
+ * OutboxException}. Thread-safe.
+ */
+public final class OutboxDatabase implements AutoCloseable {
+  private static final int CONNECTIONS = 8;
+  private static final Duration CONNECT_LIMIT = Duration.ofSeconds(10);
+  private static final Duration STATEMENT_LIMIT = Duration.ofSeconds(30);
+
+  private final String address;
+  private final HikariDataSource pool;
+
+  /** Reads one row of a result. */
+  public interface RowReader<T> {
+    /** The value of the current row. */
+    T read(ResultSet row) throws SQLException, IOException;
+  }
+
+  /** Connects with the first statement, and creates the tables then if they are missing. */
+  public OutboxDatabase(OutboxConfig config) {
+    URI url =
+        config
+            .url()
+            .orElseThrow(
+                () ->
+                    new SettingException(
+                        "outbox.url",
+                        "is not set; start the stack by './hookline up --with outbox', or set it in the settings file"));
+    address = url.getAuthority();
+    HikariConfig settings = new HikariConfig();
+    settings.setPoolName("outbox");
+    settings.setDriverClassName("org.postgresql.Driver");
+    settings.setJdbcUrl("jdbc:" + url);
+    settings.setUsername(config.user());
+    config.password().map(Secret::reveal).ifPresent(settings::setPassword);
+    settings.setMinimumIdle(0);
+    settings.setMaximumPoolSize(CONNECTIONS);
+    settings.setInitializationFailTimeout(-1);
+    settings.setConnectionTimeout(CONNECT_LIMIT.toMillis());
+    settings.setTransactionIsolation("TRANSACTION_READ_COMMITTED");
+    settings.setConnectionInitSql(
+        "SET statement_timeout = " + STATEMENT_LIMIT.toMillis() + ";\n" + schema());
+    settings.addDataSourceProperty("socketTimeout", Long.toString(STATEMENT_LIMIT.toSeconds() + 5));
+    // The details of an error quote the row, with its payload.
+    settings.addDataSourceProperty("logServerErrorDetail", "false");
+    pool = new HikariDataSource(settings);
+  }
+
+  private static String schema() {
+    try (InputStream sql = OutboxDatabase.class.getResourceAsStream("/outbox.sql")) {
+      return new String(sql.readAllBytes(), UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Runs a statement that returns rows. */
+  public <T> List<T> query(String sql, RowReader<T> reader, Object... parameters) {
+    try (Connection connection = pool.getConnection();
+        PreparedStatement statement = prepare(connection, sql, parameters);
+        ResultSet result = statement.executeQuery()) {
+      List<T> rows = new ArrayList<>();
+      while (result.next()) {
+        rows.add(reader.read(result));
+      }
+      return rows;
+    } catch (SQLException | IOException e) {
+      throw failure(e);
+    }
+  }
+
+  /** Runs a statement, and returns how many rows it has changed. */
+  public int update(String sql, Object... parameters) {
+    try (Connection connection = pool.getConnection();
+        PreparedStatement statement = prepare(connection, sql, parameters)) {
+      return statement.executeUpdate();
+    } catch (SQLException e) {
+      throw failure(e);
+    }
+  }
+
+  /** Fails unless PostgreSQL answers. */
+  public void ping() {
+    query("SELECT", row -> true);
+  }
+
+  /** One field of all rows, as a parameter for {@code unnest}. */
+  static <T> String[] column(List<T> rows, Function<T, Object> field) {
+    return rows.stream()
+        .map(row -> Objects.toString(field.apply(row), null))
+        .toArray(String[]::new);
+  }
+
+  private static PreparedStatement prepare(Connection connection, String sql, Object[] parameters)
+      throws SQLException {
+    PreparedStatement statement = connection.prepareStatement(sql);
+    for (int i = 0; i < parameters.length; i++) {
+      statement.setObject(i + 1, parameters[i]);
+    }
+    return statement;
+  }
+
+  private OutboxException failure(Exception e) {
+    Throwable reason = e.getCause() instanceof SQLException ? e.getCause() : e;
+    return new OutboxException("PostgreSQL at " + address + ": " + reason.getMessage(), e);
+  }
+
+  @Override
+  public void close() {
+    pool.close();
+  }
+}

@@ -1,0 +1,13 @@
+package dev.hookline.outbox;
+
+/**
+ * PostgreSQL is down, too slow, or refused a statement. The statement may still have been
+ * committed.
+ */
+public final class OutboxException extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+
+  OutboxException(String message, Throwable cause) {
+    super(message, cause);
+  }
+}

@@ -1,0 +1,88 @@
+package dev.hookline.provider;
+
+import dev.hookline.config.Secret;
+import dev.hookline.contract.ContentType;
+import dev.hookline.provider.json.Fields;
+import dev.hookline.provider.json.PathTree;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The provider-specific handling of webhooks. The gateway verifies and identifies deliveries, the
+ * job extracts values from payloads, and senders sign them. {@link Providers} lists the
+ * implementations.
+ *
+ * <p>Implementations are stateless and deterministic: a retry, a redelivery and a replay must give
+ * the same identity and the same values.
+ */
+public interface Provider {
+
+  /**
+   * Returns the name used in URLs, settings, identities and the column {@code source}. It must
+   * satisfy {@link dev.hookline.contract.EventIdentity#isSource}.
+   */
+  String name();
+
+  /**
+   * Validates a configured secret, so that a gateway does not start with one that can never match.
+   *
+   * @return an error that does not quote the secret; empty if the secret is valid
+   */
+  default Optional<String> validateSecret(Secret secret) {
+    return Optional.empty();
+  }
+
+  /**
+   * Validates the signature headers before the body is read, so that unsigned requests use no
+   * memory.
+   *
+   * @return an error for the sender; empty if the headers are valid
+   */
+  Optional<String> validateSignatureHeaders(RequestHeaders headers, Instant receivedAt);
+
+  /**
+   * Returns whether the raw body was signed with one of the secrets.
+   *
+   * @param delivery must have passed {@link #validateSignatureHeaders}
+   * @param secrets the current secrets; more than one during a rotation
+   */
+  boolean verifySignature(Delivery delivery, List<Secret> secrets);
+
+  /** Identifies the event of a delivery that has a valid signature and well-formed JSON. */
+  Identification identify(Delivery delivery, ContentType contentType);
+
+  /** Returns the dotted path of the field that holds the event type; empty if a header holds it. */
+  Optional<String> eventTypeField();
+
+  /**
+   * Returns the fields that {@link #extract} reads. A payload need not contain them, and the event
+   * type may be unknown.
+   */
+  PathTree requiredFields(String eventType);
+
+  /**
+   * Returns the path of the main object of an event type that counts for a metric. The event is
+   * rejected if that path holds a value other than an object or null.
+   *
+   * @return a path from {@link #requiredFields}; empty for other event types
+   */
+  default Optional<String> mainObject(String eventType) {
+    return Optional.empty();
+  }
+
+  /**
+   * Extracts the subject, time and metric counts from a payload. The event type may be unknown.
+   *
+   * @param fields the values of the {@link #requiredFields}
+   */
+  ExtractedEvent extract(String eventType, Fields fields);
+
+  /**
+   * Returns the headers that the provider would send, with the signature and without Content-Type.
+   *
+   * @param secret must have passed {@link #validateSecret}
+   */
+  Map<String, String> sign(OutgoingWebhook webhook, Secret secret);
+}

@@ -1,0 +1,104 @@
+package dev.hookline.provider.github;
+
+import dev.hookline.config.Secret;
+import dev.hookline.contract.ContentType;
+import dev.hookline.provider.Delivery;
+import dev.hookline.provider.ExtractedEvent;
+import dev.hookline.provider.HubSignature;
+import dev.hookline.provider.Identification;
+import dev.hookline.provider.Labels;
+import dev.hookline.provider.OutgoingWebhook;
+import dev.hookline.provider.Provider;
+import dev.hookline.provider.RequestHeaders;
+import dev.hookline.provider.json.Fields;
+import dev.hookline.provider.json.PathTree;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * GitHub, as documented in "Webhook events and payloads", section "Delivery headers". The
+ * delivery's GUID is the event id: a redelivery keeps it, and two webhooks that send the same event
+ * share it.
+ */
+public final class GitHubProvider implements Provider {
+
+  /** The provider's name. */
+  public static final String NAME = "github";
+
+  static final String EVENT = "X-GitHub-Event";
+  static final String DELIVERY = "X-GitHub-Delivery";
+  static final String HOOK_ID = "X-GitHub-Hook-ID";
+
+  private static final HubSignature SIGNATURE = new HubSignature("X-Hub-Signature-256");
+
+  private final GitHubPayloads payloads = new GitHubPayloads();
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public Optional<String> validateSignatureHeaders(RequestHeaders headers, Instant receivedAt) {
+    return SIGNATURE.validateHeader(headers);
+  }
+
+  @Override
+  public boolean verifySignature(Delivery delivery, List<Secret> secrets) {
+    return SIGNATURE.matches(delivery.headers(), delivery.body(), secrets);
+  }
+
+  @Override
+  public Identification identify(Delivery delivery, ContentType contentType) {
+    Optional<String> event = delivery.headers().first(EVENT);
+    Optional<String> guid = delivery.headers().first(DELIVERY);
+    String hookId = delivery.headers().first(HOOK_ID).orElse("");
+    if (!Labels.isLabel(event.orElse(null))) {
+      return invalidHeader(EVENT, event.isEmpty());
+    }
+    if (!Labels.isLabel(guid.orElse(null))) {
+      return invalidHeader(DELIVERY, guid.isEmpty());
+    }
+    if (!hookId.isEmpty() && !Labels.isLabel(hookId)) {
+      return invalidHeader(HOOK_ID, false);
+    }
+    return new Identification.Identified(guid.get(), hookId, guid.get(), event.get());
+  }
+
+  @Override
+  public Optional<String> eventTypeField() {
+    return Optional.empty();
+  }
+
+  @Override
+  public PathTree requiredFields(String eventType) {
+    return payloads.requiredFields(eventType);
+  }
+
+  @Override
+  public Optional<String> mainObject(String eventType) {
+    return payloads.mainObject(eventType);
+  }
+
+  @Override
+  public ExtractedEvent extract(String eventType, Fields fields) {
+    return payloads.extract(eventType, fields);
+  }
+
+  @Override
+  public Map<String, String> sign(OutgoingWebhook webhook, Secret secret) {
+    Map<String, String> headers = new LinkedHashMap<>();
+    headers.put(EVENT, webhook.eventType());
+    headers.put(DELIVERY, webhook.deliveryId());
+    headers.put(HOOK_ID, webhook.hookId());
+    headers.put(SIGNATURE.header(), HubSignature.sign(webhook.body(), secret));
+    return headers;
+  }
+
+  private static Identification invalidHeader(String header, boolean missing) {
+    return new Identification.Unidentified(Labels.errorMessage("header " + header, missing));
+  }
+}

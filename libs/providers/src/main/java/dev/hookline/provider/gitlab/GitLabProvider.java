@@ -1,0 +1,108 @@
+package dev.hookline.provider.gitlab;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.hookline.config.Secret;
+import dev.hookline.contract.ContentType;
+import dev.hookline.provider.Delivery;
+import dev.hookline.provider.ExtractedEvent;
+import dev.hookline.provider.Identification;
+import dev.hookline.provider.OutgoingWebhook;
+import dev.hookline.provider.Provider;
+import dev.hookline.provider.RequestHeaders;
+import dev.hookline.provider.json.FieldReader;
+import dev.hookline.provider.json.Fields;
+import dev.hookline.provider.json.PathTree;
+import dev.hookline.provider.standardwebhooks.StandardWebhooksProvider;
+import java.security.MessageDigest;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * GitLab, as documented in "Webhooks" and "Webhook events". With a signing token it uses Standard
+ * Webhooks signatures. Older versions have only the secret token, which they send in plain text.
+ */
+public final class GitLabProvider implements Provider {
+
+  /** The provider's name. */
+  public static final String NAME = "gitlab";
+
+  private static final String TOKEN = "X-Gitlab-Token";
+  private static final String IDEMPOTENCY_KEY = "Idempotency-Key";
+  private static final String WEBHOOK_ID = "webhook-id";
+  private static final String TYPE_FIELD = "object_kind";
+
+  private final Provider standard = new StandardWebhooksProvider();
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public Optional<String> validateSecret(Secret secret) {
+    return secret.reveal().startsWith("whsec_")
+        ? standard.validateSecret(secret)
+        : Optional.empty();
+  }
+
+  @Override
+  public Optional<String> validateSignatureHeaders(RequestHeaders headers, Instant receivedAt) {
+    return headers.first(TOKEN).isPresent()
+        ? Optional.empty()
+        : standard
+            .validateSignatureHeaders(headers, receivedAt)
+            .map(error -> "header " + TOKEN + " is missing, and " + error);
+  }
+
+  @Override
+  public boolean verifySignature(Delivery delivery, List<Secret> secrets) {
+    Optional<byte[]> token = delivery.headers().first(TOKEN).map(text -> text.getBytes(UTF_8));
+    boolean hasToken = false;
+    for (Secret secret : secrets) {
+      hasToken |= token.isPresent() && MessageDigest.isEqual(token.get(), secret.bytes());
+    }
+    // Any token passes validateSignatureHeaders, so the signature's timestamp may be unchecked.
+    return hasToken
+        || (standard.validateSignatureHeaders(delivery.headers(), delivery.receivedAt()).isEmpty()
+            && standard.verifySignature(delivery, secrets.stream().filter(this::canSign).toList()));
+  }
+
+  @Override
+  public Identification identify(Delivery delivery, ContentType contentType) {
+    // Events about a group's members, projects and subgroups have only an event_name.
+    Optional<String> type =
+        FieldReader.readFirst(contentType, delivery.body(), TYPE_FIELD)
+            .or(() -> FieldReader.readFirst(contentType, delivery.body(), "event_name"));
+    String header = delivery.headers().first(WEBHOOK_ID).isPresent() ? WEBHOOK_ID : IDEMPOTENCY_KEY;
+    return Identification.byHeaderOrContent(delivery, header, TYPE_FIELD, type);
+  }
+
+  @Override
+  public Optional<String> eventTypeField() {
+    return Optional.of(TYPE_FIELD);
+  }
+
+  @Override
+  public PathTree requiredFields(String eventType) {
+    return GitLabPayloads.REQUIRED_FIELDS;
+  }
+
+  @Override
+  public ExtractedEvent extract(String eventType, Fields fields) {
+    return GitLabPayloads.extract(eventType, fields);
+  }
+
+  @Override
+  public Map<String, String> sign(OutgoingWebhook webhook, Secret secret) {
+    return canSign(secret)
+        ? standard.sign(webhook, secret)
+        : Map.of(IDEMPOTENCY_KEY, webhook.deliveryId(), TOKEN, secret.reveal());
+  }
+
+  private boolean canSign(Secret secret) {
+    return standard.validateSecret(secret).isEmpty();
+  }
+}

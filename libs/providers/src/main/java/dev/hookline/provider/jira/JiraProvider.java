@@ -1,0 +1,89 @@
+package dev.hookline.provider.jira;
+
+import dev.hookline.config.Secret;
+import dev.hookline.contract.ContentType;
+import dev.hookline.provider.Delivery;
+import dev.hookline.provider.ExtractedEvent;
+import dev.hookline.provider.HubSignature;
+import dev.hookline.provider.Identification;
+import dev.hookline.provider.OutgoingWebhook;
+import dev.hookline.provider.Provider;
+import dev.hookline.provider.RequestHeaders;
+import dev.hookline.provider.json.FieldReader;
+import dev.hookline.provider.json.Fields;
+import dev.hookline.provider.json.PathTree;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Jira, as documented in "Webhooks" of the Jira Cloud platform. The event type is the body's {@code
+ * webhookEvent}. Cloud sends an identifier that is the same in every retry. Data Center sends none,
+ * so the event id is a hash of type and body. Data Center does not sign either: its deliveries are
+ * accepted only if a proxy signs them.
+ */
+public final class JiraProvider implements Provider {
+
+  /** The provider's name. */
+  public static final String NAME = "jira";
+
+  static final String IDENTIFIER = "X-Atlassian-Webhook-Identifier";
+  static final String EVENT_FIELD = "webhookEvent";
+
+  private static final HubSignature SIGNATURE = new HubSignature("X-Hub-Signature");
+
+  private final JiraPayloads payloads = new JiraPayloads();
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public Optional<String> validateSignatureHeaders(RequestHeaders headers, Instant receivedAt) {
+    return SIGNATURE.validateHeader(headers);
+  }
+
+  @Override
+  public boolean verifySignature(Delivery delivery, List<Secret> secrets) {
+    return SIGNATURE.matches(delivery.headers(), delivery.body(), secrets);
+  }
+
+  @Override
+  public Identification identify(Delivery delivery, ContentType contentType) {
+    Optional<String> event = FieldReader.readFirst(contentType, delivery.body(), EVENT_FIELD);
+    return Identification.byHeaderOrContent(delivery, IDENTIFIER, EVENT_FIELD, event);
+  }
+
+  @Override
+  public Optional<String> eventTypeField() {
+    return Optional.of(EVENT_FIELD);
+  }
+
+  @Override
+  public PathTree requiredFields(String eventType) {
+    return payloads.requiredFields(eventType);
+  }
+
+  @Override
+  public Optional<String> mainObject(String eventType) {
+    return payloads.mainObject(eventType);
+  }
+
+  @Override
+  public ExtractedEvent extract(String eventType, Fields fields) {
+    return payloads.extract(eventType, fields);
+  }
+
+  @Override
+  public Map<String, String> sign(OutgoingWebhook webhook, Secret secret) {
+    Map<String, String> headers = new LinkedHashMap<>();
+    if (!webhook.deliveryId().isEmpty()) {
+      headers.put(IDENTIFIER, webhook.deliveryId());
+    }
+    headers.put(SIGNATURE.header(), HubSignature.sign(webhook.body(), secret));
+    return headers;
+  }
+}

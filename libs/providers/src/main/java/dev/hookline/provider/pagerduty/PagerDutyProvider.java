@@ -1,0 +1,121 @@
+package dev.hookline.provider.pagerduty;
+
+import dev.hookline.config.Secret;
+import dev.hookline.contract.ContentType;
+import dev.hookline.contract.MalformedBodyException;
+import dev.hookline.provider.Actor;
+import dev.hookline.provider.ActorKind;
+import dev.hookline.provider.Delivery;
+import dev.hookline.provider.ExtractedEvent;
+import dev.hookline.provider.Hmac;
+import dev.hookline.provider.Identification;
+import dev.hookline.provider.NormalizedEvent.Credit;
+import dev.hookline.provider.NormalizedEvent.Subject;
+import dev.hookline.provider.OutgoingWebhook;
+import dev.hookline.provider.Provider;
+import dev.hookline.provider.RequestHeaders;
+import dev.hookline.provider.json.FieldReader;
+import dev.hookline.provider.json.Fields;
+import dev.hookline.provider.json.PathTree;
+import dev.hookline.provider.json.Timestamps;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.regex.Pattern;
+
+/** PagerDuty's webhooks v3, from its developer documentation. */
+public final class PagerDutyProvider implements Provider {
+
+  /** The provider's name. */
+  public static final String NAME = "pagerduty";
+
+  private static final String ID = "X-Webhook-Id";
+  private static final String SIGNATURE = "X-PagerDuty-Signature";
+
+  /** Matches one entry of a comma-separated list. Other entries may have other versions. */
+  private static final Pattern V1 = Pattern.compile("\\bv1=(\\p{XDigit}{64})\\b");
+
+  private static final String TYPE = "event.event_type";
+  private static final String TIME = "event.occurred_at";
+  private static final String NUMBER = "event.data.number";
+  private static final String AGENT_ID = "event.agent.id";
+  private static final String AGENT_NAME = "event.agent.summary";
+  private static final String AGENT_TYPE = "event.agent.type";
+  private static final PathTree REQUIRED_FIELDS =
+      PathTree.of(List.of(TYPE, TIME, NUMBER, AGENT_ID, AGENT_NAME, AGENT_TYPE));
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public Optional<String> validateSignatureHeaders(RequestHeaders headers, Instant receivedAt) {
+    return signatures(headers).isEmpty()
+        ? Optional.of("header " + SIGNATURE + " must hold v1= and 64 hex digits; use a v3 webhook")
+        : Optional.empty();
+  }
+
+  @Override
+  public boolean verifySignature(Delivery delivery, List<Secret> secrets) {
+    return Hmac.matches(
+        signatures(delivery.headers()),
+        secrets.stream().map(Secret::bytes).toList(),
+        delivery.body());
+  }
+
+  @Override
+  public Identification identify(Delivery delivery, ContentType contentType) {
+    try {
+      String type = FieldReader.read(contentType, delivery.body(), REQUIRED_FIELDS).string(TYPE);
+      return Identification.byHeaderOrContent(
+          delivery, ID, TYPE, Optional.of(type).filter(text -> !text.isEmpty()));
+    } catch (MalformedBodyException e) {
+      return new Identification.Unidentified(e.getMessage());
+    }
+  }
+
+  @Override
+  public Optional<String> eventTypeField() {
+    return Optional.of(TYPE);
+  }
+
+  @Override
+  public PathTree requiredFields(String eventType) {
+    return REQUIRED_FIELDS;
+  }
+
+  @Override
+  public ExtractedEvent extract(String eventType, Fields fields) {
+    OptionalLong number = fields.number(NUMBER);
+    String entity = number.isPresent() ? "incident:" + number.getAsLong() : "";
+    return new ExtractedEvent(
+        new Subject("", 0, "", actor(fields), entity),
+        Timestamps.parse(fields.string(TIME)),
+        Credit.NOTHING);
+  }
+
+  @Override
+  public Map<String, String> sign(OutgoingWebhook webhook, Secret secret) {
+    String signature = HexFormat.of().formatHex(Hmac.sign(secret.bytes(), webhook.body()));
+    return Map.of(ID, webhook.deliveryId(), SIGNATURE, "v1=" + signature);
+  }
+
+  private static Actor actor(Fields fields) {
+    String id = fields.id(AGENT_ID);
+    boolean isUser = fields.string(AGENT_TYPE).equals("user_reference");
+    return id.isEmpty()
+        ? Actor.NONE
+        : new Actor(id, fields.string(AGENT_NAME), isUser ? ActorKind.HUMAN : ActorKind.BOT);
+  }
+
+  private static List<byte[]> signatures(RequestHeaders headers) {
+    return V1.matcher(headers.first(SIGNATURE).orElse(""))
+        .results()
+        .map(found -> HexFormat.of().parseHex(found.group(1)))
+        .toList();
+  }
+}

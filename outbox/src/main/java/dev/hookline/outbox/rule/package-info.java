@@ -1,2 +1,0 @@
-/** Rules: SQL files whose results become messages. */
-package dev.hookline.outbox.rule;

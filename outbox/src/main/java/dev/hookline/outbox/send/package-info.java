@@ -1,2 +1,0 @@
-/** Where messages go, and when they are tried again. */
-package dev.hookline.outbox.send;

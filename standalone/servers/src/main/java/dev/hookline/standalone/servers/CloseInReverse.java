@@ -1,0 +1,49 @@
+package dev.hookline.standalone.servers;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.List;
+
+/** Closes resources in reverse order and keeps all exceptions. */
+public final class CloseInReverse {
+  private CloseInReverse() {}
+
+  /**
+   * Closes all, even if one fails.
+   *
+   * @param opened in the order of opening
+   * @throws StandaloneException the first failure; the others are suppressed in it
+   */
+  public static void all(Collection<? extends AutoCloseable> opened) {
+    List<AutoCloseable> last = new ArrayList<>(opened);
+    Collections.reverse(last);
+    StandaloneException failure = null;
+    for (AutoCloseable one : last) {
+      try {
+        one.close();
+      } catch (Exception e) {
+        if (e instanceof InterruptedException) {
+          Thread.currentThread().interrupt();
+        }
+        if (failure == null) {
+          failure = new StandaloneException("cannot stop a part: " + e.getMessage(), e);
+        } else {
+          failure.addSuppressed(e);
+        }
+      }
+    }
+    if (failure != null) {
+      throw failure;
+    }
+  }
+
+  /** Closes all after a failure; further failures are suppressed in it. */
+  public static void after(Throwable cause, Collection<? extends AutoCloseable> opened) {
+    try {
+      all(opened);
+    } catch (StandaloneException e) {
+      cause.addSuppressed(e);
+    }
+  }
+}

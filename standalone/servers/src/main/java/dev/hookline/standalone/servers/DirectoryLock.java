@@ -1,0 +1,56 @@
+package dev.hookline.standalone.servers;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+
+/** Lets only one stack use a folder. The lock ends with the process. */
+public final class DirectoryLock implements AutoCloseable {
+  private final FileChannel channel;
+
+  private DirectoryLock(FileChannel channel) {
+    this.channel = channel;
+  }
+
+  /**
+   * Takes the lock.
+   *
+   * @param folder created if missing
+   * @throws StandaloneException if another stack has the lock
+   */
+  public static DirectoryLock take(Path folder) {
+    try {
+      Files.createDirectories(folder);
+      FileChannel channel =
+          FileChannel.open(
+              folder.resolve("stack.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+      if (!isLocked(channel)) {
+        channel.close();
+        throw new StandaloneException(
+            "another stack runs on " + folder + ": stop it first or choose another data folder");
+      }
+      return new DirectoryLock(channel);
+    } catch (IOException e) {
+      throw new StandaloneException("cannot lock " + folder + ": " + e.getMessage(), e);
+    }
+  }
+
+  private static boolean isLocked(FileChannel channel) throws IOException {
+    try {
+      FileLock lock = channel.tryLock();
+      return lock != null;
+    } catch (OverlappingFileLockException e) {
+      return false; // a stack of this process has it
+    }
+  }
+
+  /** Releases the lock. The file stays. */
+  @Override
+  public void close() throws IOException {
+    channel.close();
+  }
+}

@@ -1,0 +1,32 @@
+package dev.hookline.standalone.servers.clickhouse;
+
+import dev.hookline.standalone.servers.MissingPrerequisiteException;
+import dev.hookline.standalone.servers.npm.NpmPackage;
+import java.nio.file.Path;
+import java.util.Locale;
+
+/** The file {@code libchdb.so}, ClickHouse's engine as a library. */
+public final class ChdbLibrary {
+  private ChdbLibrary() {}
+
+  /**
+   * The library in the cache folder, fetched if it is missing.
+   *
+   * @throws MissingPrerequisiteException on another platform than Linux on x64
+   */
+  public static Path fetch() {
+    requirePlatform(System.getProperty("os.name"), System.getProperty("os.arch"));
+    return NpmPackage.CHDB_LINUX_X64.fetch().resolve("libchdb.so");
+  }
+
+  static void requirePlatform(String os, String architecture) {
+    boolean x64 = architecture.equals("amd64") || architecture.equals("x86_64");
+    if (!os.toLowerCase(Locale.ROOT).equals("linux") || !x64) {
+      throw new MissingPrerequisiteException(
+          String.format(
+              "The embedded ClickHouse runs on linux-x64 only, and this is %s on %s: use the"
+                  + " containers instead (docker compose up)",
+              os, architecture));
+    }
+  }
+}

@@ -1,0 +1,140 @@
+package dev.hookline.standalone.servers.debian;
+
+import dev.hookline.standalone.servers.MissingPrerequisiteException;
+import dev.hookline.standalone.servers.StandaloneException;
+import dev.hookline.standalone.servers.launch.CachedDirectory;
+import dev.hookline.standalone.servers.launch.CommandOutput;
+import dev.hookline.standalone.servers.process.Executables;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A Debian package, downloaded with the libraries that this machine lacks and unpacked into the
+ * cache folder. Nothing is installed.
+ *
+ * @param name the name of the package and of its program
+ * @param wayOut what to do if it cannot be downloaded; the end of an error message
+ */
+public record DebianPackage(String name, String wayOut) {
+  private static final Duration LIMIT = Duration.ofMinutes(5);
+
+  /**
+   * The folder with the package's files, which has the layout of {@code /}. Downloaded if it is
+   * missing.
+   *
+   * @param cache the cache folder
+   * @param progress gets a line before a long step
+   * @throws MissingPrerequisiteException if the package cannot be downloaded
+   */
+  public Path unpacked(Path cache, Consumer<String> progress) {
+    return unpacked(cache, progress, Executables::find);
+  }
+
+  /** The same with another search for programs. */
+  public Path unpacked(
+      Path cache, Consumer<String> progress, Function<String, Optional<Path>> onPath) {
+    Path root = cache.resolve("debian").resolve(name);
+    if (Files.isDirectory(root)) {
+      return root;
+    }
+    String aptGet = tool("apt-get", onPath);
+    String dpkg = tool("dpkg", onPath);
+    return CachedDirectory.get(
+        root,
+        progress,
+        work -> {
+          progress.accept("Downloading Debian's " + name + " (once, into " + root + ") ...");
+          Path unpacked = Files.createDirectory(work.resolve("unpacked"));
+          for (Path deb : download(aptGet, work, progress)) {
+            List<String> unpack = List.of(dpkg, "-x", deb.toString(), unpacked.toString());
+            requireSuccess(CommandOutput.of(work, LIMIT, unpack));
+          }
+          return unpacked;
+        });
+  }
+
+  /**
+   * The value of LD_LIBRARY_PATH for programs of an unpacked package.
+   *
+   * @param root the folder with the package's files
+   */
+  public static String libraryPath(Path root) {
+    try (Stream<Path> files = Files.walk(root)) {
+      return files
+          .filter(file -> file.getFileName().toString().contains(".so."))
+          .map(file -> file.getParent().toString())
+          .distinct()
+          .collect(Collectors.joining(":"));
+    } catch (IOException e) {
+      throw new StandaloneException("cannot read " + root + ": " + e.getMessage(), e);
+    }
+  }
+
+  private String tool(String tool, Function<String, Optional<Path>> onPath) {
+    return onPath
+        .apply(tool)
+        .map(Path::toString)
+        .orElseThrow(
+            () ->
+                new MissingPrerequisiteException(
+                    String.format("%s and %s are not on the PATH: %s", name, tool, wayOut)));
+  }
+
+  /**
+   * Downloads the packages. Old package lists name files that the mirror no longer has, so after a
+   * failure the lists are updated and the download is tried again.
+   */
+  private List<Path> download(String aptGet, Path work, Consumer<String> progress)
+      throws IOException {
+    Path folder = Files.createDirectory(work.resolve("first"));
+    CommandOutput output = download(aptGet, folder);
+    if (output.exitCode() != 0) {
+      progress.accept(output.lastLine() + ": trying again after apt-get update ...");
+      CommandOutput.of(work, LIMIT, List.of(aptGet, "update")); // fails without root
+      folder = Files.createDirectory(work.resolve("second"));
+      output = download(aptGet, folder);
+    }
+    requireSuccess(output);
+    try (Stream<Path> files = Files.list(folder)) {
+      return files.filter(file -> file.toString().endsWith(".deb")).toList();
+    }
+  }
+
+  /** Asks apt-get which packages an installation would add, and downloads them. */
+  private CommandOutput download(String aptGet, Path folder) {
+    CommandOutput simulated =
+        CommandOutput.of(
+            folder,
+            LIMIT,
+            List.of(aptGet, "--simulate", "--no-install-recommends", "install", name));
+    if (simulated.exitCode() != 0) {
+      return simulated;
+    }
+    List<String> download = new ArrayList<>(List.of(aptGet, "download"));
+    simulated
+        .text()
+        .lines()
+        .filter(line -> line.startsWith("Inst "))
+        .map(line -> line.split(" ", 3)[1])
+        .forEach(download::add);
+    return CommandOutput.of(folder, LIMIT, download);
+  }
+
+  private void requireSuccess(CommandOutput output) {
+    if (output.exitCode() != 0) {
+      throw new MissingPrerequisiteException(
+          String.format(
+              "%s is not on the PATH and cannot be downloaded (%s): %s",
+              name, output.lastLine(), wayOut));
+    }
+  }
+}

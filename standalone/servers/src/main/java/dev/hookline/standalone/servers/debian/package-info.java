@@ -1,0 +1,2 @@
+/** Debian packages in the cache folder. */
+package dev.hookline.standalone.servers.debian;

@@ -1,0 +1,90 @@
+package dev.hookline.standalone.servers.kafka;
+
+import dev.hookline.standalone.servers.DataDirectory;
+import dev.hookline.standalone.servers.Service;
+import dev.hookline.standalone.servers.StandaloneException;
+import dev.hookline.standalone.servers.process.ProcessGroup;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * Several Kafka brokers, {@code kafka-1} and up, which are also controllers. The cluster works
+ * while a majority runs.
+ */
+public final class KafkaCluster extends ProcessGroup {
+  private final List<KafkaBroker> brokers;
+
+  private KafkaCluster(List<KafkaBroker> brokers) {
+    this.brokers = brokers;
+  }
+
+  /**
+   * Starts the brokers and waits until all are ready.
+   *
+   * @param lib the folder with Kafka's jars, {@code <dist>/lib/kafka}
+   * @param folder for data and logs
+   * @param size the number of brokers, odd
+   * @param heapMib the heap of each broker in MiB
+   * @throws StandaloneException if a broker does not become ready
+   */
+  public static KafkaCluster start(Path lib, DataDirectory folder, int size, int heapMib) {
+    if (size < 1 || size % 2 == 0) {
+      throw new IllegalArgumentException("size: an odd number of brokers, not " + size);
+    }
+    TreeMap<Integer, Integer> controllers = new TreeMap<>();
+    for (int node = 1; node <= size; node++) {
+      controllers.put(node, folder.choosePort("kafka-controller-" + node, 0, ""));
+    }
+    KafkaCluster cluster =
+        new KafkaCluster(
+            IntStream.rangeClosed(1, size)
+                .mapToObj(
+                    node ->
+                        KafkaBroker.builder(lib, folder)
+                            .heapMib(heapMib)
+                            .member(new Membership("kafka-" + node, node, controllers))
+                            .prepare())
+                .toList());
+    cluster.begin();
+    return cluster;
+  }
+
+  /** The addresses of all brokers. */
+  public String bootstrapServers() {
+    return brokers.stream().map(KafkaBroker::endpoint).collect(Collectors.joining(","));
+  }
+
+  /** The broker with this node id, from 1. */
+  public KafkaBroker broker(int node) {
+    return brokers.get(node - 1);
+  }
+
+  @Override
+  public String name() {
+    return "kafka";
+  }
+
+  /** Whether a majority runs. */
+  @Override
+  public boolean isAlive() {
+    return brokers.stream().filter(Service::isAlive).count() > brokers.size() / 2;
+  }
+
+  @Override
+  public String endpoint() {
+    return bootstrapServers();
+  }
+
+  @Override
+  protected List<KafkaBroker> members() {
+    return brokers;
+  }
+
+  @Override
+  protected void prepare() {
+    brokers.parallelStream().forEach(KafkaBroker::formatIfNew); // a JVM for each
+  }
+}

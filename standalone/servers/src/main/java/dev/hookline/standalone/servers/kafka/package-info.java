@@ -1,0 +1,2 @@
+/** Kafka brokers as processes. */
+package dev.hookline.standalone.servers.kafka;

@@ -1,0 +1,87 @@
+package dev.hookline.standalone.servers.launch;
+
+import dev.hookline.standalone.servers.CacheDirectory;
+import dev.hookline.standalone.servers.FileTree;
+import dev.hookline.standalone.servers.StandaloneException;
+import dev.hookline.standalone.servers.process.BoundedWait;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.function.Consumer;
+
+/** A folder in the cache that is downloaded once. */
+public final class CachedDirectory {
+  /** A download takes up to 45 minutes. */
+  private static final Duration LOCK_LIMIT = Duration.ofMinutes(50);
+
+  private CachedDirectory() {}
+
+  /** Downloads the content of a folder. */
+  public interface Download {
+    /**
+     * Downloads the content.
+     *
+     * @param work an empty folder, deleted afterwards
+     * @return the folder with the content, below {@code work}
+     */
+    Path into(Path work) throws IOException;
+  }
+
+  /**
+   * Returns the folder, and downloads it if it is missing. A folder that exists is complete. Only
+   * one download of this user runs at a time; other threads and processes wait for it.
+   *
+   * @param progress gets a line before a long step
+   * @throws StandaloneException if the download fails
+   */
+  public static Path get(Path folder, Consumer<String> progress, Download download) {
+    if (Files.isDirectory(folder)) {
+      return folder;
+    }
+    // For the threads of this JVM, because a file lock belongs to the JVM.
+    synchronized (CachedDirectory.class) {
+      Path lock = CacheDirectory.path().resolve("download.lock");
+      try {
+        Files.createDirectories(lock.getParent());
+        Files.createDirectories(folder.getParent());
+        try (FileChannel channel =
+            FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+          if (!isLocked(channel)) {
+            progress.accept("Waiting for another download ...");
+            BoundedWait.until("the lock " + lock, LOCK_LIMIT, () -> isLocked(channel));
+          }
+          if (!Files.isDirectory(folder)) {
+            create(folder, download);
+          }
+        }
+      } catch (IOException e) {
+        throw new StandaloneException("cannot download " + folder + ": " + e, e);
+      }
+      return folder;
+    }
+  }
+
+  private static boolean isLocked(FileChannel channel) {
+    try {
+      FileLock lock = channel.tryLock();
+      return lock != null;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static void create(Path folder, Download download) throws IOException {
+    Path work = Files.createTempDirectory(folder.getParent(), ".download-");
+    try {
+      Files.move(download.into(work), folder, StandardCopyOption.ATOMIC_MOVE);
+    } finally {
+      FileTree.delete(work);
+    }
+  }
+}

@@ -1,0 +1,104 @@
+package dev.hookline.standalone.servers.launch;
+
+import dev.hookline.standalone.servers.StandaloneException;
+import dev.hookline.standalone.servers.process.ChildProcess;
+import dev.hookline.standalone.servers.process.Jvm;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/**
+ * A class data sharing archive for a folder of jars. It halves the CPU time of a JVM's start.
+ *
+ * <p>The first processes record the classes that they load. One later start makes the archive,
+ * which takes some seconds. If that fails, or the archive does not fit, processes start without it.
+ */
+final class ClassArchive {
+
+  /** After this time the first processes have loaded most of their classes. */
+  private static final Duration RECORDING = Duration.ofSeconds(20);
+
+  private static final Duration DUMP_LIMIT = Duration.ofMinutes(2);
+
+  private ClassArchive() {}
+
+  /** The options for the next JVM on these jars; none unless HOOKLINE_CLASS_ARCHIVES is set. */
+  static List<String> options(Path lib) {
+    String archives = System.getenv().getOrDefault("HOOKLINE_CLASS_ARCHIVES", "");
+    try {
+      return archives.isBlank()
+          ? List.of()
+          : options(lib.toAbsolutePath(), Path.of(archives).toAbsolutePath(), Instant.now());
+    } catch (IOException e) {
+      throw new StandaloneException("cannot use HOOKLINE_CLASS_ARCHIVES=" + archives + ": " + e, e);
+    }
+  }
+
+  static List<String> options(Path lib, Path archives, Instant now) throws IOException {
+    Path folder = Files.createDirectories(archives.resolve(name(lib)));
+    Path started = folder.resolve("started");
+    if (isFirstToCreate(started)
+        || now.isBefore(Files.getLastModifiedTime(started).toInstant().plus(RECORDING))) {
+      return List.of("-XX:DumpLoadedClassList=" + folder.resolve(UUID.randomUUID() + ".classes"));
+    }
+    Path archive = folder.resolve("classes.jsa");
+    Path log = folder.resolve("dump.log");
+    if (isFirstToCreate(log)) {
+      dump(lib, archive, log);
+    }
+    return Files.exists(archive) ? List.of("-XX:SharedArchiveFile=" + archive) : List.of();
+  }
+
+  /** An archive fits only the JVM and the files that it was made from. */
+  private static String name(Path lib) throws IOException {
+    StringBuilder inputs = new StringBuilder(Runtime.version().toString());
+    for (Path jar : files(lib, ".jar")) {
+      inputs.append(jar).append(Files.getLastModifiedTime(jar));
+    }
+    return lib.getFileName() + "-" + Integer.toHexString(inputs.toString().hashCode());
+  }
+
+  private static void dump(Path lib, Path archive, Path log) throws IOException {
+    Set<String> classes = new LinkedHashSet<>();
+    for (Path recorded : files(archive.getParent(), ".classes")) {
+      String text = new String(Files.readAllBytes(recorded), StandardCharsets.UTF_8);
+      // A running or killed process may have written half a line.
+      text.substring(0, text.lastIndexOf('\n') + 1).lines().forEach(classes::add);
+    }
+    Path unfinished = archive.resolveSibling("unfinished.jsa");
+    List<String> command =
+        List.of(
+            Jvm.JAVA.toString(),
+            "-Xshare:dump",
+            "-Xmx256m",
+            "-XX:+UseSerialGC",
+            "-XX:SharedClassListFile=" + Files.write(archive.resolveSibling("all.txt"), classes),
+            "-XX:SharedArchiveFile=" + unfinished,
+            "-cp",
+            lib + "/*");
+    try (ChildProcess dump = ChildProcess.builder("class-archive", command).log(log).start()) {
+      if (dump.awaitExit(DUMP_LIMIT) && dump.exitCode() == 0) {
+        Files.move(unfinished, archive, StandardCopyOption.ATOMIC_MOVE);
+      }
+    }
+  }
+
+  private static boolean isFirstToCreate(Path file) throws IOException {
+    return file.toFile().createNewFile();
+  }
+
+  private static List<Path> files(Path folder, String ending) throws IOException {
+    try (Stream<Path> all = Files.list(folder)) {
+      return all.filter(file -> file.toString().endsWith(ending)).sorted().toList();
+    }
+  }
+}

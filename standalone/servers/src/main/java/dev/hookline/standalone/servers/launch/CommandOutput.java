@@ -1,0 +1,53 @@
+package dev.hookline.standalone.servers.launch;
+
+import dev.hookline.standalone.servers.StandaloneException;
+import dev.hookline.standalone.servers.process.ChildProcess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The result of a command that ran to its end.
+ *
+ * @param text what it printed
+ */
+public record CommandOutput(int exitCode, String text) {
+
+  /**
+   * Runs a command.
+   *
+   * @param folder its working folder
+   * @throws StandaloneException if it cannot be started or does not end within the limit
+   */
+  public static CommandOutput of(Path folder, Duration limit, List<String> command) {
+    try {
+      Path log = Files.createTempFile(folder, "output-", ".log");
+      try (ChildProcess process =
+          ChildProcess.builder(command.get(0), command)
+              .environment(Map.of("LC_ALL", "C", "DEBIAN_FRONTEND", "noninteractive"))
+              .workingDirectory(folder)
+              .log(log)
+              .start()) {
+        if (!process.awaitExit(limit)) {
+          throw new StandaloneException(
+              String.format(
+                  "`%s` still runs after %d minutes%n%s",
+                  String.join(" ", command), limit.toMinutes(), process.logTail()));
+        }
+        return new CommandOutput(process.exitCode(), Files.readString(log).strip());
+      } finally {
+        Files.delete(log);
+      }
+    } catch (IOException e) {
+      throw new StandaloneException("cannot run " + command.get(0) + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** The last line, for an error. */
+  public String lastLine() {
+    return text.isEmpty() ? "no output" : text.substring(text.lastIndexOf('\n') + 1);
+  }
+}

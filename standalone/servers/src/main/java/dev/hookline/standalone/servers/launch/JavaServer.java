@@ -1,0 +1,84 @@
+package dev.hookline.standalone.servers.launch;
+
+import dev.hookline.standalone.servers.DataDirectory;
+import dev.hookline.standalone.servers.StandaloneException;
+import dev.hookline.standalone.servers.process.ChildProcess;
+import dev.hookline.standalone.servers.process.Jvm;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * A part that runs in a JVM of its own, from a folder with jars. log4j2.properties limits the size
+ * of its log.
+ *
+ * @param name for its files
+ * @param lib the folder with the jars
+ * @param folder for its logs
+ * @param home the working folder
+ */
+public record JavaServer(String name, Path lib, DataDirectory folder, Path home) {
+
+  /**
+   * @throws StandaloneException if the folder holds no jars
+   */
+  public JavaServer {
+    requireJars(name, lib);
+  }
+
+  private static void requireJars(String name, Path lib) {
+    try (Stream<Path> files = Files.isDirectory(lib) ? Files.list(lib) : Stream.empty()) {
+      if (files.noneMatch(file -> file.toString().endsWith(".jar"))) {
+        throw new StandaloneException(
+            name + " has no jars in " + lib + ": build them with mvn process-resources");
+      }
+    } catch (IOException e) {
+      throw new StandaloneException("cannot read " + lib + ": " + e.getMessage(), e);
+    }
+  }
+
+  /**
+   * Starts the process without waiting.
+   *
+   * @param jvmArgs such as heap sizes
+   * @param main the main class
+   * @param args its arguments
+   * @param environment added to the inherited environment
+   */
+  public ChildProcess start(
+      List<String> jvmArgs, String main, List<String> args, Map<String, String> environment) {
+    List<String> command = new ArrayList<>(List.of(Jvm.JAVA.toString()));
+    command.addAll(jvmOptions(jvmArgs));
+    command.add(main);
+    command.addAll(args);
+    return run(command, environment);
+  }
+
+  /** Adds the options that the JVM of every part has, such as its class path and its log. */
+  public List<String> jvmOptions(List<String> jvmArgs) {
+    Path log4j = Template.write("log4j2.properties", Map.of(), home.resolve("log4j2.properties"));
+    List<String> options = new ArrayList<>(jvmArgs);
+    options.addAll(Jvm.options());
+    options.addAll(ClassArchive.options(lib));
+    options.addAll(List.of("-cp", lib.toAbsolutePath() + "/*"));
+    options.add("-Djava.net.preferIPv4Stack=true");
+    options.add("-Dlog4j2.configurationFile=" + log4j.toUri());
+    options.add("-Dhookline.log=" + folder.log(name));
+    return options;
+  }
+
+  /** As {@link #start}, by a command that starts the JVM with {@link #jvmOptions}. */
+  public ChildProcess run(List<String> command, Map<String, String> environment) {
+    return ChildProcess.builder(name, command)
+        .environment(environment)
+        .workingDirectory(home)
+        .log(folder.output(name))
+        .ownLog(folder.log(name))
+        .pidFile(folder.pidFile(name))
+        .start();
+  }
+}

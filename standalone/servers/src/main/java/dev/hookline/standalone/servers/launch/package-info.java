@@ -1,0 +1,2 @@
+/** Shared code of this module. */
+package dev.hookline.standalone.servers.launch;

@@ -1,0 +1,154 @@
+package dev.hookline.standalone.servers.npm;
+
+import dev.hookline.standalone.servers.CacheDirectory;
+import dev.hookline.standalone.servers.StandaloneException;
+import dev.hookline.standalone.servers.launch.CachedDirectory;
+import dev.hookline.standalone.servers.launch.CommandOutput;
+import dev.hookline.standalone.servers.process.Executables;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * An npm package with a fixed version and checksum. The npm client downloads it, so the user's
+ * registry and proxy settings apply. It stays in the cache folder.
+ *
+ * @param name such as {@code @octokit/webhooks-examples}
+ * @param version the exact version
+ * @param integrity {@code sha512-<base64>}, as in a lock file
+ * @param path the only file or folder to unpack; empty for all
+ */
+public record NpmPackage(String name, String version, String integrity, String path) {
+
+  /** The ClickHouse engine as a library for Linux on x64: 178 MB packed, 566 MB unpacked. */
+  public static final NpmPackage CHDB_LINUX_X64 =
+      new NpmPackage(
+          "@chdb/lib-linux-x64-gnu",
+          "26.7.3-stable.1",
+          "sha512-XP97mMqnc5tZpKQywR8N7cLTsHNiTmHr30pC5mzo3jWmukjKn2IBa60c2B/gWUNcuFjOMjWoorQICCqBVj5wpw==");
+
+  /** GitHub's published example payloads. */
+  public static final NpmPackage OCTOKIT_WEBHOOKS_EXAMPLES =
+      new NpmPackage(
+          "@octokit/webhooks-examples",
+          "7.6.1",
+          "sha512-De6U3XB6O3DtCa7bKgCMzTHdeopqqZ6SNivMYJnK65ierKL1AnNIA0tkRYCRS7lwGT792d+Ps1WbfHlso6MynQ==");
+
+  private static final String SHA512 = "sha512-";
+  private static final Duration DOWNLOAD_LIMIT = Duration.ofMinutes(20);
+  private static final Duration UNPACK_LIMIT = Duration.ofMinutes(5);
+
+  public NpmPackage {
+    if (!integrity.startsWith(SHA512) || checksum(integrity).length != 64) {
+      throw new IllegalArgumentException("integrity: expected sha512-<base64>, got " + integrity);
+    }
+  }
+
+  /** A whole package. */
+  public NpmPackage(String name, String version, String integrity) {
+    this(name, version, integrity, "");
+  }
+
+  /** The package's folder in the user's cache, downloaded if it is missing. */
+  public Path fetch() {
+    return fetch(CacheDirectory.path(), System.err::println);
+  }
+
+  /**
+   * The package's folder, downloaded if it is missing.
+   *
+   * @param cache the cache folder, created if missing
+   * @param progress gets a line before a long step
+   * @throws StandaloneException if npm fails, or the package has another checksum
+   * @throws dev.hookline.standalone.servers.MissingPrerequisiteException if npm is needed and
+   *     missing
+   */
+  public Path fetch(Path cache, Consumer<String> progress) {
+    Path folder = folder(cache);
+    return Files.isDirectory(folder)
+        ? folder
+        : fetch(
+            cache, Executables.require("npm", "install Node.js; npm downloads " + name), progress);
+  }
+
+  /** The same with the given npm client. */
+  Path fetch(Path cache, Path npm, Consumer<String> progress) {
+    Path folder = folder(cache);
+    return CachedDirectory.get(
+        folder,
+        progress,
+        work -> {
+          progress.accept("Downloading " + id() + " with npm (once, into " + folder + ") ...");
+          Path tarball = pack(npm, work, progress);
+          if (!MessageDigest.isEqual(sha512(tarball), checksum(integrity))) {
+            throw new StandaloneException(
+                id() + ": the downloaded package does not have the checksum " + integrity);
+          }
+          progress.accept("Unpacking " + id() + " ...");
+          run(work, UNPACK_LIMIT, List.of("tar", "-xzf", tarball.toString(), "package/" + path));
+          return work.resolve("package");
+        });
+  }
+
+  /** Tries twice, because a registry may fail for a moment. */
+  private Path pack(Path npm, Path work, Consumer<String> progress) throws IOException {
+    List<String> pack = List.of(npm.toString(), "pack", id(), "--silent", "--ignore-scripts");
+    try {
+      run(work, DOWNLOAD_LIMIT, pack);
+    } catch (StandaloneException e) {
+      progress.accept("npm could not download " + id() + "; trying again ...");
+      run(work, DOWNLOAD_LIMIT, pack);
+    }
+    try (Stream<Path> files = Files.list(work)) {
+      return files
+          .filter(file -> file.toString().endsWith(".tgz"))
+          .findFirst()
+          .orElseThrow(() -> new StandaloneException("npm pack created no package in " + work));
+    }
+  }
+
+  private static void run(Path work, Duration limit, List<String> command) {
+    CommandOutput output = CommandOutput.of(work, limit, command);
+    if (output.exitCode() != 0) {
+      throw new StandaloneException(
+          String.format(
+              "`%s` failed with exit code %d%n%s",
+              String.join(" ", command), output.exitCode(), output.text()));
+    }
+  }
+
+  private static byte[] sha512(Path file) throws IOException {
+    try (DigestInputStream in =
+        new DigestInputStream(Files.newInputStream(file), MessageDigest.getInstance("SHA-512"))) {
+      in.transferTo(OutputStream.nullOutputStream());
+      return in.getMessageDigest().digest();
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every Java runtime has SHA-512", e);
+    }
+  }
+
+  private static byte[] checksum(String integrity) {
+    return Base64.getDecoder().decode(integrity.substring(SHA512.length()));
+  }
+
+  private String id() {
+    return name + "@" + version;
+  }
+
+  /** The name contains a part of the checksum, so another package never uses the same folder. */
+  private Path folder(Path cache) {
+    String plainName = name.replace("@", "").replace('/', '-');
+    String shortChecksum = HexFormat.of().formatHex(checksum(integrity), 0, 6);
+    return cache.resolve("npm").resolve(plainName + "-" + version + "-" + shortChecksum);
+  }
+}

@@ -1,0 +1,2 @@
+/** npm packages in the cache folder. */
+package dev.hookline.standalone.servers.npm;

@@ -1,0 +1,119 @@
+package dev.hookline.standalone.servers.postgres;
+
+import com.sun.security.auth.module.UnixSystem;
+import dev.hookline.standalone.servers.MissingPrerequisiteException;
+import dev.hookline.standalone.servers.debian.DebianPackage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * The programs of PostgreSQL: those that Debian has installed, or else its downloaded package.
+ *
+ * @param root {@code /}, or the folder of the unpacked package
+ * @param bin the folder of the programs
+ */
+record PostgresProgram(Path root, Path bin) {
+  private static final DebianPackage PACKAGE =
+      new DebianPackage("postgresql", "install Debian's package postgresql");
+  private static final Path SYSTEM = Path.of("/");
+
+  /** The user nobody. PostgreSQL refuses to run as root. */
+  private static final int USER = 65_534;
+
+  private static final int CAP_DAC_READ_SEARCH = 1 << 2;
+
+  static PostgresProgram find(Path cache, Consumer<String> progress) throws IOException {
+    Optional<PostgresProgram> installed = under(SYSTEM);
+    return installed.isPresent()
+        ? installed.get()
+        : under(PACKAGE.unpacked(cache, progress))
+            .orElseThrow(
+                () ->
+                    new MissingPrerequisiteException(
+                        "the download has no PostgreSQL server: " + PACKAGE.wayOut()));
+  }
+
+  private static Optional<PostgresProgram> under(Path root) throws IOException {
+    Path versions = root.resolve("usr/lib/postgresql");
+    if (!Files.isDirectory(versions)) {
+      return Optional.empty();
+    }
+    try (Stream<Path> folders = Files.list(versions)) {
+      return folders
+          .map(version -> version.resolve("bin"))
+          .filter(bin -> Files.exists(bin.resolve("initdb")))
+          .max(Comparator.naturalOrder())
+          .map(bin -> new PostgresProgram(root, bin));
+    }
+  }
+
+  private static boolean isRoot() {
+    return new UnixSystem().getUid() == 0;
+  }
+
+  /** Gives a folder to the user who runs the programs. */
+  static void own(Path folder) throws IOException {
+    if (isRoot()) {
+      Files.setAttribute(folder, "unix:uid", USER);
+    }
+  }
+
+  /**
+   * What comes before a program on the command line, so that it runs as that user and finds its
+   * libraries.
+   */
+  List<String> launcher(Path data) throws IOException {
+    List<String> command = new ArrayList<>();
+    if (isRoot()) {
+      // A change of the user clears the parent-death signal.
+      command.addAll(
+          List.of(
+              "setpriv",
+              "--reuid=" + USER,
+              "--regid=" + USER,
+              "--clear-groups",
+              "--pdeathsig=KILL"));
+    }
+    if (isRoot() && !(isOpenToAll(data) && isOpenToAll(bin))) {
+      // Checkout and cache may be in root's home. Containers usually have only the wider of the two
+      // capabilities.
+      String capability = mayGrantReading() ? "+dac_read_search" : "+dac_override";
+      command.addAll(
+          List.of(
+              "--inh-caps=" + capability,
+              "--ambient-caps=" + capability,
+              "--securebits=+no_setuid_fixup"));
+    }
+    if (!root.equals(SYSTEM)) {
+      command.addAll(List.of("env", "LD_LIBRARY_PATH=" + DebianPackage.libraryPath(root)));
+    }
+    return command;
+  }
+
+  private static boolean isOpenToAll(Path path) throws IOException {
+    for (Path folder = path.toRealPath(); folder != null; folder = folder.getParent()) {
+      if (!Files.getPosixFilePermissions(folder).contains(PosixFilePermission.OTHERS_EXECUTE)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static boolean mayGrantReading() throws IOException {
+    return Files.readAllLines(Path.of("/proc/self/status")).stream()
+        .anyMatch(
+            line ->
+                line.startsWith("CapEff:")
+                    && (Long.parseUnsignedLong(line.substring("CapEff:".length()).strip(), 16)
+                            & CAP_DAC_READ_SEARCH)
+                        != 0);
+  }
+}

@@ -1,0 +1,164 @@
+package dev.hookline.standalone.servers.postgres;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.hookline.standalone.servers.CacheDirectory;
+import dev.hookline.standalone.servers.DataDirectory;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.standalone.servers.StandaloneException;
+import dev.hookline.standalone.servers.launch.CommandOutput;
+import dev.hookline.standalone.servers.process.BoundedWait;
+import dev.hookline.standalone.servers.process.ChildProcess;
+import dev.hookline.standalone.servers.process.ProcessService;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/**
+ * A PostgreSQL server on loopback. Only the user {@code hookline} can connect: without a password,
+ * and as no superuser.
+ */
+public final class PostgresServer extends ProcessService {
+  private static final Duration START_LIMIT = Duration.ofMinutes(3);
+
+  /** The folder gets its name last, so a start that was killed leaves no half database. */
+  private static final String CREATE =
+      """
+      rm -rf new && "$0/initdb" -D new -U postgres -A reject -E UTF8 --locale=C --no-sync &&
+      printf 'CREATE ROLE hookline LOGIN\\nCREATE DATABASE hookline OWNER hookline\\n' |
+          "$0/postgres" --single -D new -c exit_on_error=on postgres &&
+      echo 'host hookline hookline 127.0.0.1/32 trust' >new/pg_hba.conf && mv new data
+      """;
+
+  private final DataDirectory folder;
+  private final int port;
+  private final Path bin;
+  private final List<String> launcher;
+
+  private PostgresServer(DataDirectory folder, int port, PostgresProgram program)
+      throws IOException {
+    super(ServerType.POSTGRES.label());
+    this.folder = folder;
+    this.port = port;
+    bin = program.bin();
+    launcher = program.launcher(Files.createDirectories(folder.root()));
+  }
+
+  /**
+   * Starts a server and waits until it accepts connections.
+   *
+   * @param port 0 for a free one, the same at every start
+   * @param progress gets a line before a long step
+   */
+  public static PostgresServer start(DataDirectory folder, int port, Consumer<String> progress) {
+    int chosen =
+        folder.choosePort(ServerType.POSTGRES.label(), port, ServerType.POSTGRES.portSetting());
+    try {
+      PostgresServer server =
+          new PostgresServer(folder, chosen, PostgresProgram.find(CacheDirectory.path(), progress));
+      server.createDatabase();
+      server.begin();
+      return server;
+    } catch (IOException e) {
+      throw new StandaloneException("cannot start postgres: " + e, e);
+    }
+  }
+
+  private void createDatabase() throws IOException {
+    Path home = Files.createDirectories(folder.data(name()));
+    if (!Files.exists(home.resolve("data"))) {
+      PostgresProgram.own(home);
+      CommandOutput output =
+          CommandOutput.of(home, START_LIMIT, command("sh", "-c", CREATE, bin.toString()));
+      if (output.exitCode() != 0) {
+        throw new StandaloneException(
+            "cannot create the database in " + home + ": " + output.text());
+      }
+    }
+  }
+
+  private List<String> command(String... program) {
+    return Stream.concat(launcher.stream(), Stream.of(program)).toList();
+  }
+
+  /** The URL of the server on a port. */
+  public static String url(int port) {
+    return "postgresql://127.0.0.1:" + port + "/hookline";
+  }
+
+  @Override
+  public String endpoint() {
+    return url(port);
+  }
+
+  @Override
+  public Path log() {
+    return folder.log(name());
+  }
+
+  @Override
+  protected ChildProcess launch() {
+    // The children of a killed server end by themselves. Until then a new server refuses to start.
+    Path data = folder.data(name()).resolve("data");
+    String cluster = UUID.nameUUIDFromBytes(data.toString().getBytes(UTF_8)).toString();
+    BoundedWait.until(
+        "the processes of the last PostgreSQL to end",
+        START_LIMIT,
+        () -> ProcessHandle.allProcesses().noneMatch(process -> belongsTo(process, cluster)));
+    try {
+      // Its process id may be that of a zombie, or of another program by now.
+      Files.deleteIfExists(data.resolve("postmaster.pid"));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return ChildProcess.builder(
+            name(),
+            command(
+                bin.resolve("postgres").toString(),
+                "-D",
+                data.toString(),
+                "-p",
+                Integer.toString(port),
+                "--cluster_name=" + cluster,
+                "--listen_addresses=127.0.0.1",
+                "--unix_socket_directories=",
+                "--dynamic_shared_memory_type=mmap"))
+        .workingDirectory(folder.data(name()))
+        .log(log())
+        .pidFile(folder.pidFile(name()))
+        .start();
+  }
+
+  /** Every process of a server has the name of its cluster in its title. */
+  private static boolean belongsTo(ProcessHandle process, String cluster) {
+    try {
+      return Files.readString(
+              Path.of("/proc/" + process.pid() + "/cmdline"), StandardCharsets.ISO_8859_1)
+          .contains(cluster);
+    } catch (IOException e) {
+      return false; // it has ended
+    }
+  }
+
+  @Override
+  protected void awaitReady(ChildProcess started) {
+    started.awaitReady(
+        "'ready' in postmaster.pid",
+        () -> {
+          try {
+            String status = Files.readString(folder.data(name()).resolve("data/postmaster.pid"));
+            return status.startsWith(started.pid() + "\n") && status.strip().endsWith("ready");
+          } catch (IOException e) {
+            return false;
+          }
+        },
+        START_LIMIT);
+  }
+}

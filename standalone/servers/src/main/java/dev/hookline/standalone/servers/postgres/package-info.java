@@ -1,0 +1,2 @@
+/** PostgreSQL as a process. */
+package dev.hookline.standalone.servers.postgres;

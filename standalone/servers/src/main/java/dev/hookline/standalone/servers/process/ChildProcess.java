@@ -1,0 +1,290 @@
+package dev.hookline.standalone.servers.process;
+
+import dev.hookline.standalone.servers.StandaloneException;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+
+/**
+ * A process that the kernel kills when this JVM ends, however it ends. Its output goes to a log
+ * file.
+ *
+ * <p>{@code setpriv --pdeathsig KILL} sets this up and then becomes the command itself, so {@link
+ * #pid()} is the command's. It does not apply to the command's own children. The process has its
+ * own session: Ctrl-C in a terminal only reaches this JVM, which then stops its processes in order.
+ */
+public final class ChildProcess implements AutoCloseable {
+  private static final Duration TERM_LIMIT = Duration.ofSeconds(20);
+  private static final Duration KILL_LIMIT = Duration.ofMinutes(2);
+  private static final Duration POLL = Duration.ofMillis(50);
+
+  /** The signals that this class sends. */
+  public enum Signal {
+    TERM,
+    KILL,
+    STOP,
+    CONT
+  }
+
+  private final Builder options;
+  private final long logStart;
+  private final Process process;
+
+  private ChildProcess(Builder options, long logStart, Process process) {
+    this.options = options;
+    this.logStart = logStart;
+    this.process = process;
+  }
+
+  /**
+   * Describes a process.
+   *
+   * @param name for errors, such as {@code kafka}
+   * @param command the program and its arguments
+   */
+  public static Builder builder(String name, List<String> command) {
+    return new Builder(name, command);
+  }
+
+  /** The process id, also after the end of the process. */
+  public long pid() {
+    return process.pid();
+  }
+
+  /** Whether the process exists; it may be stopped. */
+  public boolean isAlive() {
+    return process.isAlive();
+  }
+
+  /** The file with the output. */
+  public Path log() {
+    return options.log;
+  }
+
+  /** The end of the output, and of the process's own log if it has one, for an error. */
+  public String logTail() {
+    String output = LogExcerpt.of(options.log, logStart);
+    return options.ownLog == null || !Files.exists(options.ownLog)
+        ? output
+        : (output + "\n" + LogExcerpt.of(options.ownLog, 0)).strip();
+  }
+
+  /**
+   * Sends a signal. Does nothing after the end of the process.
+   *
+   * @throws StandaloneException if the signal cannot be sent
+   */
+  public void signal(Signal signal) {
+    if (!process.isAlive()) {
+      return; // another process may have the id now
+    }
+    switch (signal) {
+      case TERM -> process.destroy();
+      case KILL -> process.destroyForcibly();
+      case STOP, CONT -> shellKill(signal);
+    }
+  }
+
+  /** Sends SIGKILL and waits for the end of the process. */
+  public void kill() {
+    signal(Signal.KILL);
+    if (!awaitExit(KILL_LIMIT)) {
+      throw failed("still exists " + KILL_LIMIT.toSeconds() + " s after SIGKILL");
+    }
+    deletePidFile();
+  }
+
+  /**
+   * Waits until the process is ready.
+   *
+   * @param what the condition in words, such as {@code "an answer on port 8123"}
+   * @throws StandaloneException with the end of the log, if the process ends or the limit passes
+   */
+  public void awaitReady(String what, BooleanSupplier condition, Duration limit) {
+    long deadline = System.nanoTime() + limit.toNanos();
+    while (!condition.getAsBoolean()) {
+      if (awaitExit(POLL)) {
+        throw failed("ended with exit code " + process.exitValue() + " before " + what);
+      }
+      if (System.nanoTime() - deadline >= 0) {
+        throw failed("is not ready after " + limit.toSeconds() + " s: no " + what);
+      }
+    }
+  }
+
+  /** Waits for the end of the process; false if the limit passes first. */
+  public boolean awaitExit(Duration limit) {
+    try {
+      return process.waitFor(limit.toNanos(), TimeUnit.NANOSECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new StandaloneException("interrupted while waiting for " + options.name, e);
+    }
+  }
+
+  /**
+   * The exit code.
+   *
+   * @throws IllegalThreadStateException if the process has not ended
+   */
+  public int exitCode() {
+    return process.exitValue();
+  }
+
+  /** Sends SIGTERM, waits up to 20 s, then sends SIGKILL. A stopped process is continued. */
+  @Override
+  public void close() {
+    close(TERM_LIMIT);
+  }
+
+  /** The same with another limit for the end after SIGTERM. */
+  public void close(Duration termLimit) {
+    signal(Signal.TERM);
+    signal(Signal.CONT);
+    if (!awaitExit(termLimit)) {
+      kill();
+    }
+    deletePidFile();
+  }
+
+  private StandaloneException failed(String how) {
+    return new StandaloneException(
+        String.format(
+            "%s (pid %d) %s%nlog: %s%n%s",
+            options.name,
+            pid(),
+            how,
+            options.ownLog == null ? options.log : options.ownLog,
+            logTail()));
+  }
+
+  /** Keeps the file if a newer process has written it. */
+  private void deletePidFile() {
+    Path file = options.pidFile;
+    try {
+      if (file != null
+          && Files.exists(file)
+          && Files.readString(file).strip().equals(Long.toString(pid()))) {
+        Files.delete(file);
+      }
+    } catch (IOException e) {
+      throw new StandaloneException("cannot delete " + file + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** The JVM can only send TERM and KILL. */
+  private void shellKill(Signal signal) {
+    ProcessBuilder kill =
+        new ProcessBuilder("/bin/sh", "-c", "kill -" + signal + " " + pid())
+            .redirectErrorStream(true)
+            .redirectOutput(ProcessBuilder.Redirect.DISCARD);
+    try {
+      Process shell = ProcessStarter.start(kill);
+      boolean sent = shell.waitFor(10, TimeUnit.SECONDS) && shell.exitValue() == 0;
+      shell.destroyForcibly();
+      // It fails if the process has just ended, which the JVM may notice later.
+      if (!sent && !process.waitFor(5, TimeUnit.SECONDS)) {
+        throw failed("did not get the signal " + signal);
+      }
+    } catch (IOException e) {
+      throw new StandaloneException("cannot run kill: " + e.getMessage(), e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new StandaloneException("interrupted while signalling " + options.name, e);
+    }
+  }
+
+  /** Options of a process. */
+  public static final class Builder {
+    private final String name;
+    private final List<String> command;
+    private final Map<String, String> environment = new HashMap<>();
+    private Path workingDirectory;
+    private Path log;
+    private Path ownLog;
+    private Path pidFile;
+
+    private Builder(String name, List<String> command) {
+      this.name = name;
+      this.command = List.copyOf(command);
+    }
+
+    /** Adds variables to the inherited environment. */
+    public Builder environment(Map<String, String> variables) {
+      environment.putAll(variables);
+      return this;
+    }
+
+    /** The working folder, created if missing. */
+    public Builder workingDirectory(Path folder) {
+      this.workingDirectory = folder;
+      return this;
+    }
+
+    /** The file for stdout and stderr, which are appended. Required. */
+    public Builder log(Path file) {
+      this.log = file;
+      return this;
+    }
+
+    /** The log that the process writes by itself, for errors. */
+    public Builder ownLog(Path file) {
+      this.ownLog = file;
+      return this;
+    }
+
+    /** A file that holds the process id until {@link #kill} or {@link #close}. */
+    public Builder pidFile(Path file) {
+      this.pidFile = file;
+      return this;
+    }
+
+    /**
+     * Starts the process and returns at once.
+     *
+     * @throws StandaloneException if the program cannot be started
+     * @throws dev.hookline.standalone.servers.MissingPrerequisiteException if setsid or setpriv is
+     *     missing
+     */
+    public ChildProcess start() {
+      if (log == null) {
+        throw new IllegalStateException(name + ": log(file) is required");
+      }
+      List<String> bound = new ArrayList<>();
+      bound.add(Executables.require("setsid", "install util-linux").toString());
+      bound.add(Executables.require("setpriv", "install util-linux").toString());
+      bound.addAll(List.of("--pdeathsig", "KILL", "--"));
+      bound.addAll(command);
+      try {
+        Files.createDirectories(log.toAbsolutePath().getParent());
+        ProcessBuilder builder =
+            new ProcessBuilder(bound)
+                .redirectErrorStream(true)
+                .redirectInput(new File("/dev/null"))
+                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));
+        builder.environment().putAll(environment);
+        if (workingDirectory != null) {
+          Files.createDirectories(workingDirectory);
+          builder.directory(workingDirectory.toFile());
+        }
+        long logStart = Files.exists(log) ? Files.size(log) : 0;
+        ChildProcess child = new ChildProcess(this, logStart, ProcessStarter.start(builder));
+        if (pidFile != null) {
+          Files.createDirectories(pidFile.toAbsolutePath().getParent());
+          Files.writeString(pidFile, child.pid() + "\n");
+        }
+        return child;
+      } catch (IOException e) {
+        throw new StandaloneException("cannot start " + name + ": " + e.getMessage(), e);
+      }
+    }
+  }
+}

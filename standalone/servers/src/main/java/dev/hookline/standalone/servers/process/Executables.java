@@ -1,0 +1,42 @@
+package dev.hookline.standalone.servers.process;
+
+import dev.hookline.standalone.servers.MissingPrerequisiteException;
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** Finds programs on the PATH. */
+public final class Executables {
+  private Executables() {}
+
+  /** The program's file; empty if it is not on the PATH. */
+  public static Optional<Path> find(String program) {
+    return find(program, System.getenv().getOrDefault("PATH", ""));
+  }
+
+  /**
+   * The program's file.
+   *
+   * @param wayOut what to do if it is missing; the end of the error message
+   * @throws MissingPrerequisiteException if it is not on the PATH
+   */
+  public static Path require(String program, String wayOut) {
+    return find(program)
+        .orElseThrow(
+            () -> new MissingPrerequisiteException(program + " is not on the PATH: " + wayOut));
+  }
+
+  static Optional<Path> find(String program, String path) {
+    for (String folder : path.split(File.pathSeparator, -1)) {
+      if (folder.isEmpty()) {
+        continue;
+      }
+      Path candidate = Path.of(folder).resolve(program);
+      if (Files.isRegularFile(candidate) && Files.isExecutable(candidate)) {
+        return Optional.of(candidate);
+      }
+    }
+    return Optional.empty();
+  }
+}

@@ -1,0 +1,42 @@
+package dev.hookline.standalone.servers.process;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** How the Java processes of a local stack are started. */
+public final class Jvm {
+  /** The program that runs this process. */
+  public static final Path JAVA = Path.of(System.getProperty("java.home"), "bin", "java");
+
+  /**
+   * Without the optimizing compiler a start takes half the CPU time, and a heavy load more.
+   * Verifying the build's own jars would add a sixth.
+   */
+  private static final String QUICK_START =
+      "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote";
+
+  private Jvm() {}
+
+  /** The options of every process. HOOKLINE_JVM_OPTIONS replaces those for a quick start. */
+  public static List<String> options() {
+    List<String> options =
+        new ArrayList<>(List.of("-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError"));
+    String chosen = System.getenv().getOrDefault("HOOKLINE_JVM_OPTIONS", "").strip();
+    options.addAll(List.of((chosen.isEmpty() ? QUICK_START : chosen).split("\\s+")));
+    return options;
+  }
+
+  /**
+   * The command line of a process whose class path is a folder of jars.
+   *
+   * @param heap such as {@code 512m}
+   */
+  public static List<String> command(String heap, Path lib, String... mainAndArguments) {
+    List<String> command = new ArrayList<>(List.of(JAVA.toString(), "-Xmx" + heap));
+    command.addAll(options());
+    command.addAll(List.of("-cp", lib.toAbsolutePath() + "/*"));
+    command.addAll(List.of(mainAndArguments));
+    return command;
+  }
+}

@@ -1,0 +1,33 @@
+package dev.hookline.standalone.servers.process;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+
+/** The end of a log file, for error messages. */
+final class LogExcerpt {
+  private static final int MAX_BYTES = 16 * 1024;
+  private static final int MAX_LINES = 30;
+
+  private LogExcerpt() {}
+
+  /**
+   * The last 30 lines or 16 KiB. If the file cannot be read, a text that says so.
+   *
+   * @param from where to start; what comes before is from an earlier process
+   */
+  static String of(Path log, long from) {
+    try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "r")) {
+      long start = Math.max(Math.min(from, file.length()), file.length() - MAX_BYTES);
+      byte[] bytes = new byte[(int) (file.length() - start)];
+      file.seek(start);
+      file.readFully(bytes);
+      List<String> lines = new String(bytes, StandardCharsets.UTF_8).lines().toList();
+      return String.join("\n", lines.subList(Math.max(0, lines.size() - MAX_LINES), lines.size()));
+    } catch (IOException e) {
+      return "(the log cannot be read: " + e.getMessage() + ")";
+    }
+  }
+}

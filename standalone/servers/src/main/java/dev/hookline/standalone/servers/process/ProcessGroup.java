@@ -1,0 +1,74 @@
+package dev.hookline.standalone.servers.process;
+
+import dev.hookline.standalone.servers.CloseInReverse;
+import dev.hookline.standalone.servers.Service;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A service of several processes that need each other. Its methods apply to all of them; {@link
+ * #pid()} and {@link #log()} are those of the first one. Its factory method calls {@link #begin()}.
+ */
+public abstract class ProcessGroup implements Service {
+
+  /** The processes, in the order of their start. */
+  protected abstract List<? extends ProcessService> members();
+
+  /** Writes the files that the processes need; called before each start. */
+  protected abstract void prepare();
+
+  /** Starts all processes before it waits for one: a single one does not become ready. */
+  protected final void begin() {
+    prepare();
+    List<Service> launched = new ArrayList<>();
+    try {
+      for (ProcessService member : members()) {
+        member.launchOnly();
+        launched.add(member);
+      }
+      members().forEach(ProcessService::awaitReadyOrEnd);
+    } catch (RuntimeException e) {
+      CloseInReverse.after(e, launched);
+      throw e;
+    }
+  }
+
+  @Override
+  public final long pid() {
+    return members().get(0).pid();
+  }
+
+  @Override
+  public final Path log() {
+    return members().get(0).log();
+  }
+
+  @Override
+  public final void kill() {
+    members().forEach(Service::kill);
+  }
+
+  @Override
+  public final void pause() {
+    members().forEach(Service::pause);
+  }
+
+  @Override
+  public final void resume() {
+    members().forEach(Service::resume);
+  }
+
+  @Override
+  public final void restart() {
+    close();
+    begin();
+  }
+
+  /** Sends SIGTERM to all processes before it waits for one. */
+  @Override
+  public final void close() {
+    members().forEach(ProcessService::terminate);
+    CloseInReverse.all(members());
+  }
+}

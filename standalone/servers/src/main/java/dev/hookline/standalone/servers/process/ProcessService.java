@@ -1,0 +1,93 @@
+package dev.hookline.standalone.servers.process;
+
+import dev.hookline.standalone.servers.Service;
+import dev.hookline.standalone.servers.process.ChildProcess.Signal;
+
+/** A service that is one process. Its factory method calls {@link #begin()}. */
+public abstract class ProcessService implements Service {
+  private final String name;
+  private volatile ChildProcess child;
+
+  protected ProcessService(String name) {
+    this.name = name;
+  }
+
+  /** Starts the process without waiting; called again for a restart. */
+  protected abstract ChildProcess launch();
+
+  /** Waits until the process is ready, up to a limit. */
+  protected abstract void awaitReady(ChildProcess started);
+
+  /** Starts the process and waits until it is ready. Kills it if that fails. */
+  protected final void begin() {
+    launchOnly();
+    awaitReadyOrEnd();
+  }
+
+  /** Starts the process; {@link #awaitReadyOrEnd()} must follow. */
+  final void launchOnly() {
+    child = launch();
+  }
+
+  /** Waits until the process is ready. Kills it if that fails. */
+  final void awaitReadyOrEnd() {
+    ChildProcess started = child;
+    try {
+      awaitReady(started);
+    } catch (RuntimeException e) {
+      try {
+        started.kill();
+      } catch (RuntimeException onKill) {
+        e.addSuppressed(onKill);
+      }
+      throw e;
+    }
+  }
+
+  /** Sends SIGTERM without waiting. */
+  final void terminate() {
+    child.signal(Signal.TERM);
+    child.signal(Signal.CONT);
+  }
+
+  @Override
+  public final String name() {
+    return name;
+  }
+
+  @Override
+  public final long pid() {
+    return child.pid();
+  }
+
+  @Override
+  public final boolean isAlive() {
+    return child.isAlive();
+  }
+
+  @Override
+  public final void kill() {
+    child.kill();
+  }
+
+  @Override
+  public final void pause() {
+    child.signal(Signal.STOP);
+  }
+
+  @Override
+  public final void resume() {
+    child.signal(Signal.CONT);
+  }
+
+  @Override
+  public final void restart() {
+    child.close();
+    begin();
+  }
+
+  @Override
+  public final void close() {
+    child.close();
+  }
+}

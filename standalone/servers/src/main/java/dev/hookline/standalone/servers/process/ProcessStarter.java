@@ -1,0 +1,41 @@
+package dev.hookline.standalone.servers.process;
+
+import dev.hookline.standalone.servers.StandaloneException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * Starts child processes on a thread that lives as long as the JVM. The kernel kills a child when
+ * the <em>thread</em> that started it ends.
+ */
+final class ProcessStarter {
+  private static final Duration LIMIT = Duration.ofMinutes(3);
+
+  private static final ExecutorService STARTER =
+      Executors.newSingleThreadExecutor(
+          task -> {
+            Thread thread = new Thread(task, "child-process-starter");
+            thread.setDaemon(true);
+            return thread;
+          });
+
+  private ProcessStarter() {}
+
+  static Process start(ProcessBuilder builder) throws IOException {
+    try {
+      return STARTER.submit(builder::start).get(LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (ExecutionException e) {
+      throw new IOException(e.getCause().getMessage(), e.getCause());
+    } catch (TimeoutException e) {
+      throw new IOException("the process did not start within " + LIMIT.toSeconds() + " s", e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new StandaloneException("interrupted while starting a process", e);
+    }
+  }
+}

@@ -1,0 +1,2 @@
+/** Child processes that end with this JVM. */
+package dev.hookline.standalone.servers.process;

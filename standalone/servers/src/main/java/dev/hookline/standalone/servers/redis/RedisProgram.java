@@ -1,0 +1,45 @@
+package dev.hookline.standalone.servers.redis;
+
+import dev.hookline.standalone.servers.MissingPrerequisiteException;
+import dev.hookline.standalone.servers.debian.DebianPackage;
+import dev.hookline.standalone.servers.process.Executables;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * The redis-server to run: the installed one, or else a downloaded Debian package.
+ *
+ * @param executable the program
+ * @param environment variables that it needs
+ */
+record RedisProgram(Path executable, Map<String, String> environment) {
+  private static final String PROGRAM = "redis-server";
+  private static final DebianPackage PACKAGE = new DebianPackage(PROGRAM, "install Redis 7");
+
+  /**
+   * Finds the program, and downloads it if it is missing.
+   *
+   * @param cache the cache folder
+   * @param progress gets a line before a long step
+   * @throws MissingPrerequisiteException if it cannot be downloaded
+   */
+  static RedisProgram find(Path cache, Consumer<String> progress) {
+    return find(cache, progress, Executables::find);
+  }
+
+  /** The same with another search for programs. */
+  static RedisProgram find(
+      Path cache, Consumer<String> progress, Function<String, Optional<Path>> onPath) {
+    Optional<Path> installed = onPath.apply(PROGRAM);
+    if (installed.isPresent()) {
+      return new RedisProgram(installed.get(), Map.of());
+    }
+    Path root = PACKAGE.unpacked(cache, progress, onPath);
+    return new RedisProgram(
+        root.resolve("usr/bin").resolve(PROGRAM),
+        Map.of("LD_LIBRARY_PATH", DebianPackage.libraryPath(root)));
+  }
+}

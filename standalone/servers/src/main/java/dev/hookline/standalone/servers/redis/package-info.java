@@ -1,0 +1,2 @@
+/** A Redis server as a process. */
+package dev.hookline.standalone.servers.redis;

@@ -1,0 +1,145 @@
+package dev.hookline.standalone.servers.npm;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.hookline.standalone.servers.StandaloneException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class NpmPackageTest {
+  @TempDir Path cache;
+  @TempDir Path tools;
+
+  /** A package that {@code cp} can "download". */
+  private NpmPackage small;
+
+  private String copy;
+
+  @BeforeEach
+  void createPackage() throws Exception {
+    Files.writeString(Files.createDirectory(tools.resolve("package")).resolve("index.js"), "1");
+    Path tarball = tools.resolve("small-1.0.0.tgz");
+    Process tar =
+        new ProcessBuilder("tar", "-czf", tarball.toString(), "package")
+            .directory(tools.toFile())
+            .start();
+    assertThat(tar.waitFor()).isZero();
+    byte[] sha512 = MessageDigest.getInstance("SHA-512").digest(Files.readAllBytes(tarball));
+    small =
+        new NpmPackage("small", "1.0.0", "sha512-" + Base64.getEncoder().encodeToString(sha512));
+    copy = "cp " + tarball + " .\n";
+  }
+
+  /** With the user's cache: only the first run on a machine uses the network. */
+  @Test
+  void fetchesAPackageWithTheNpmClient() {
+    Path folder = NpmPackage.OCTOKIT_WEBHOOKS_EXAMPLES.fetch();
+
+    assertThat(folder.resolve("api.github.com/index.json")).isNotEmptyFile();
+  }
+
+  @Test
+  void downloadsAPackageOnce() throws IOException {
+    List<String> progress = new ArrayList<>();
+    Path npm = client("echo \"$@\" >" + tools.resolve("arguments") + "\n" + copy);
+
+    Path folder = small.fetch(cache, npm, progress::add);
+
+    assertThat(folder.resolve("index.js")).hasContent("1");
+    assertThat(tools.resolve("arguments")).content().startsWith("pack small@1.0.0 ");
+    assertThat(progress).isNotEmpty();
+    progress.clear();
+    assertThat(small.fetch(cache, progress::add)).isEqualTo(folder);
+    assertThat(progress).as("progress of the second call").isEmpty();
+  }
+
+  @Test
+  void severalThreadsShareOneDownload() throws Exception {
+    Path npm = client(copy);
+    Queue<String> progress = new ConcurrentLinkedQueue<>();
+    ExecutorService threads = Executors.newFixedThreadPool(3);
+    try {
+      List<Future<Path>> fetched = new ArrayList<>();
+      for (int i = 0; i < 3; i++) {
+        fetched.add(threads.submit(() -> small.fetch(cache, npm, progress::add)));
+      }
+      for (Future<Path> folder : fetched) {
+        assertThat(folder.get(5, TimeUnit.MINUTES).resolve("index.js")).hasContent("1");
+      }
+    } finally {
+      threads.shutdownNow();
+    }
+    assertThat(progress.stream().filter(line -> line.startsWith("Downloading"))).hasSize(1);
+  }
+
+  @Test
+  void refusesAPackageWithAnotherChecksumAndLeavesNothing() throws IOException {
+    NpmPackage other = new NpmPackage("small", "1.0.0", NpmPackage.CHDB_LINUX_X64.integrity());
+    Path npm = client(copy);
+
+    assertThatThrownBy(() -> other.fetch(cache, npm, line -> {}))
+        .isInstanceOf(StandaloneException.class)
+        .hasMessageContaining("small@1.0.0")
+        .hasMessageContaining("checksum");
+
+    assertThat(folders()).isEmpty();
+  }
+
+  @Test
+  void triesAgainWhenTheRegistryFailsOnce() throws IOException {
+    Path npm = client("[ -e tried ] || { touch tried; exit 1; }\n" + copy);
+    List<String> progress = new ArrayList<>();
+
+    assertThat(small.fetch(cache, npm, progress::add).resolve("index.js")).exists();
+
+    assertThat(progress).anyMatch(line -> line.contains("trying again"));
+  }
+
+  @Test
+  void failsWhenTheRegistryFailsTwiceAndLeavesNothing() throws IOException {
+    Path npm = client("echo no route to the registry\nexit 1\n");
+
+    assertThatThrownBy(() -> small.fetch(cache, npm, line -> {}))
+        .isInstanceOf(StandaloneException.class)
+        .hasMessageContaining("exit code 1")
+        .hasMessageContaining("no route to the registry");
+
+    assertThat(folders()).isEmpty();
+  }
+
+  @Test
+  void refusesAChecksumOfAnotherKind() {
+    assertThatThrownBy(() -> new NpmPackage("a", "1.0.0", "sha1-AAAA"))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContaining("sha512");
+  }
+
+  private Path client(String body) throws IOException {
+    Path file = tools.resolve("npm.sh");
+    Files.writeString(file, "#!/bin/sh\n" + body);
+    assertThat(file.toFile().setExecutable(true)).isTrue();
+    return file;
+  }
+
+  private List<Path> folders() throws IOException {
+    try (Stream<Path> entries = Files.list(cache.resolve("npm"))) {
+      return entries.toList();
+    }
+  }
+}

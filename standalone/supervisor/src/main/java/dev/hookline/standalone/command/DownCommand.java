@@ -1,0 +1,48 @@
+package dev.hookline.standalone.command;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.cli.CliContext;
+import dev.hookline.cli.Progress;
+import dev.hookline.cli.Terminal;
+import dev.hookline.clients.ExitCode;
+import dev.hookline.standalone.supervisor.Home;
+import dev.hookline.standalone.supervisor.StackStop;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code hookline down}. */
+@Command(
+    name = "down",
+    description = "Stop the stack. Its data stays, and the next 'up' continues with it.",
+    mixinStandardHelpOptions = true)
+public final class DownCommand implements Callable<Integer> {
+
+  private final CliContext context;
+
+  @Option(names = "--json", description = "Print one JSON object: stopped[].")
+  private boolean json;
+
+  DownCommand(CliContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() {
+    Terminal terminal = context.terminal(json);
+    List<String> stopped;
+    try (Progress progress = terminal.progress("stopping")) {
+      stopped = StackStop.stop(new Home(context.home()), progress::at);
+    }
+    terminal.say(
+        stopped.isEmpty()
+            ? "nothing was up in " + context.home()
+            : "stopped " + String.join(", ", stopped));
+    ObjectNode result = JsonNodeFactory.instance.objectNode();
+    stopped.forEach(result.putArray("stopped")::add);
+    terminal.result(result);
+    return ExitCode.OK;
+  }
+}

@@ -1,0 +1,75 @@
+package dev.hookline.standalone.command;
+
+import dev.hookline.cli.CliContext;
+import dev.hookline.clients.ExitCode;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.standalone.supervisor.Home;
+import dev.hookline.standalone.supervisor.LogFiles;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code hookline logs}. */
+@Command(
+    name = "logs",
+    description = "Show the end of a part's log.",
+    mixinStandardHelpOptions = true)
+public final class LogsCommand implements Callable<Integer> {
+
+  private final CliContext context;
+
+  @Parameters(
+      paramLabel = "PART",
+      description =
+          "gateway, kafka, redis, clickhouse, flink (the same as flink-jobmanager),"
+              + " flink-tm-1, flink-tm-2, postgres, dispatcher, reconciler; after 'up --detach' also supervisor.")
+  private String part;
+
+  @Option(
+      names = {"-n", "--lines"},
+      defaultValue = "50",
+      description = "How many lines; ${DEFAULT-VALUE} unless given.")
+  private int lines;
+
+  @Option(
+      names = {"-f", "--follow"},
+      description = "Go on with what is written from now on, until Ctrl-C.")
+  private boolean follow;
+
+  LogsCommand(CliContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    if (lines < 0) {
+      throw HooklineException.error("-n must be 0 or more; got " + lines);
+    }
+    Map<String, Path> logs = LogFiles.of(new Home(context.home()));
+    Path file = logs.get(part);
+    if (file == null) {
+      throw HooklineException.error(
+          "no log of '"
+              + part
+              + "' in "
+              + context.home()
+              + (logs.isEmpty() ? ": no stack was started there" : "; there are " + logs.keySet())
+              + (part.equals("supervisor") ? "; a supervisor has one after 'up --detach'" : ""));
+    }
+    List<String> tail = new ArrayList<>(List.of("tail", "-n", Integer.toString(lines)));
+    if (follow) {
+      tail.add("-F");
+    }
+    tail.add(file.toString());
+    Process process =
+        new ProcessBuilder(tail).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+    process.getInputStream().transferTo(context.out());
+    return process.waitFor() == 0 ? ExitCode.OK : ExitCode.ERROR;
+  }
+}

@@ -1,0 +1,31 @@
+package dev.hookline.standalone.command;
+
+import dev.hookline.cli.CliContext;
+import dev.hookline.cli.CliPlugin;
+import dev.hookline.cli.LocalInstallation;
+import dev.hookline.standalone.supervisor.Home;
+import dev.hookline.standalone.supervisor.StackState;
+import java.util.List;
+import java.util.Optional;
+
+/** Adds the commands that run Hookline on one machine, and points all others to that machine. */
+public final class StandalonePlugin implements CliPlugin {
+
+  /** Called by {@link java.util.ServiceLoader}. */
+  public StandalonePlugin() {}
+
+  @Override
+  public List<Class<?>> commands() {
+    return List.of(UpCommand.class, DownCommand.class, LogsCommand.class);
+  }
+
+  @Override
+  public Optional<LocalInstallation> localInstallation(CliContext context) {
+    Home home = new Home(context.home());
+    return home.state()
+        .filter(StackState::supervised)
+        .map(
+            up ->
+                new LocalInstallation(home.installationFile(), up.phase().label(), up.processes()));
+  }
+}

@@ -1,0 +1,136 @@
+package dev.hookline.standalone.command;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.cli.CliContext;
+import dev.hookline.cli.Terminal;
+import dev.hookline.cli.installation.HealthChecks.Server;
+import dev.hookline.cli.installation.Installation;
+import dev.hookline.clients.ExitCode;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.standalone.supervisor.DetachedSupervisor;
+import dev.hookline.standalone.supervisor.Home;
+import dev.hookline.standalone.supervisor.StackSettings;
+import dev.hookline.standalone.supervisor.StackState;
+import dev.hookline.standalone.supervisor.StackState.Phase;
+import dev.hookline.standalone.supervisor.Supervisor;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code hookline up}. */
+@Command(
+    name = "up",
+    description = "Start the whole stack on this machine, or do nothing when it is up.",
+    footer = {
+      "",
+      "Ports are chosen at the first start and kept; fix one by HOOKLINE_GATEWAY_PORT=8080,"
+          + " HOOKLINE_KAFKA_PORT and so on."
+    },
+    mixinStandardHelpOptions = true)
+public final class UpCommand implements Callable<Integer> {
+
+  private CliContext context;
+
+  @Option(
+      names = "--detach",
+      description = "Return when all is up; without it, stay until Ctrl-C and stop everything.")
+  private boolean detach;
+
+  @Option(
+      names = "--config",
+      paramLabel = "FILE",
+      description = "The gateway's configuration; conf/demo.yaml unless given.")
+  private Path config;
+
+  @Option(
+      names = "--with",
+      split = ",",
+      paramLabel = "PART",
+      description = "Also start: outbox (PostgreSQL and the dispatcher of alerts), reconciler.")
+  private List<String> with;
+
+  @Option(names = "--json", description = "Print one JSON object: supervisor, endpoints{}.")
+  private boolean json;
+
+  UpCommand(CliContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() throws InterruptedException {
+    if (with != null) {
+      context = context.with(StackSettings.WITH, String.join(",", with));
+    }
+    Terminal terminal = context.terminal(json);
+    Home home = new Home(context.home());
+    Path gatewayConfig = config == null ? context.root().resolve("conf/demo.yaml") : config;
+    Optional<StackState> running =
+        home.state().filter(state -> state.supervised() && state.phase() != Phase.STOPPING);
+    if (running.isPresent()) {
+      refuseOtherConfig(running.get());
+      ProcessHandle supervisor =
+          ProcessHandle.of(running.get().supervisor().pid())
+              .orElseThrow(
+                  () -> HooklineException.error("the stack has just ended: start it again"));
+      return report(terminal, DetachedSupervisor.await(home, supervisor, terminal));
+    }
+    if (detach) {
+      return report(terminal, DetachedSupervisor.start(context, gatewayConfig, terminal));
+    }
+    try (Supervisor supervisor = Supervisor.start(context, gatewayConfig, terminal)) {
+      int code = report(terminal, home.state().orElseThrow());
+      terminal.note("Ctrl-C stops everything; the data stays in " + context.home());
+      supervisor.awaitClosed();
+      return code;
+    }
+  }
+
+  private void refuseOtherConfig(StackState running) {
+    for (String part : StackSettings.optionalParts(context)) {
+      String name = part.equals(StackSettings.OUTBOX) ? "dispatcher" : part;
+      if (running.phase() == Phase.READY
+          && running.processes().stream().noneMatch(process -> process.name().equals(name))) {
+        throw HooklineException.error(
+            "a stack is up without the " + part + ": run './hookline down' first");
+      }
+    }
+    if (config != null
+        && !config.toAbsolutePath().normalize().toString().equals(running.gatewayConfig())) {
+      throw HooklineException.error(
+          "a stack is up with the configuration "
+              + running.gatewayConfig()
+              + ": run './hookline down' first");
+    }
+  }
+
+  private int report(Terminal terminal, StackState state) {
+    Installation target =
+        Installation.load(new Home(context.home()).installationFile(), context.environment());
+    terminal.say("up");
+    ObjectNode result = JsonNodeFactory.instance.objectNode();
+    result.put("message", state.message());
+    result.put("supervisor", state.supervisor().pid());
+    ObjectNode endpoints = result.putObject("endpoints");
+    target
+        .console()
+        .ifPresent(
+            page -> {
+              endpoints.put("console", page.toString());
+              terminal.say("  web page   " + page);
+            });
+    for (Server server : Server.values()) {
+      endpoints.put(server.label(), server.address(target));
+      terminal.say("  %-10s %s".formatted(server.label(), server.address(target)));
+    }
+    terminal.say("read ClickHouse by ./hookline query 'SHOW TABLES'");
+    if (!state.message().isEmpty()) {
+      terminal.note(state.message());
+    }
+    terminal.result(result);
+    return state.message().isEmpty() ? ExitCode.OK : ExitCode.CHECK_FAILED;
+  }
+}

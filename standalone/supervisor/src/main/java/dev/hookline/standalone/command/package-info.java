@@ -1,0 +1,2 @@
+/** The commands up, down and logs. */
+package dev.hookline.standalone.command;

@@ -1,0 +1,128 @@
+package dev.hookline.standalone.flink;
+
+import dev.hookline.standalone.servers.DataDirectory;
+import dev.hookline.standalone.servers.FileTree;
+import dev.hookline.standalone.servers.StandaloneException;
+import dev.hookline.standalone.servers.launch.JavaServer;
+import dev.hookline.standalone.servers.launch.Template;
+import dev.hookline.standalone.servers.process.ChildProcess;
+import dev.hookline.standalone.servers.process.Jvm;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The folder that the processes of a cluster share, laid out as Flink's own distribution: {@code
+ * conf}, {@code plugins}, {@code usrlib} with the job's jar; and {@code state}.
+ */
+final class ClusterFiles {
+  private static final String START = "start-jobmanager";
+
+  private final Path lib;
+  private final DataDirectory folder;
+  private final Path home;
+  private final FlinkJob job;
+
+  ClusterFiles(Path lib, DataDirectory folder, FlinkJob job) {
+    this.lib = lib;
+    this.folder = folder;
+    this.home = folder.data("flink");
+    this.job = job;
+  }
+
+  Path log(String process) {
+    return folder.log(process);
+  }
+
+  /**
+   * Lays the folder out. The job's jar is copied: a process that is started again alone runs the
+   * code that the others run, even if the jar was built again meanwhile.
+   *
+   * @param config the values of config.yaml
+   */
+  void prepare(Map<String, Object> config) {
+    Template.write("flink/config.yaml", config, home.resolve("conf/config.yaml"));
+    Template.write("flink/" + START, Map.of(), home.resolve("conf").resolve(START));
+    try {
+      Files.createDirectories(
+          home.resolve("plugins")); // Flink warns at every start if it is missing
+      FileTree.delete(home.resolve("usrlib"));
+      Files.createDirectories(home.resolve("usrlib"));
+      for (Path jar : job.jars()) {
+        Files.copy(jar, home.resolve("usrlib").resolve(jar.getFileName()));
+      }
+    } catch (IOException e) {
+      throw new StandaloneException("cannot write to " + home + ": " + e, e);
+    }
+  }
+
+  /**
+   * Starts the JobManager with the newest state of its job.
+   *
+   * @param memory the sizes of its memory
+   * @param settings Flink's, as {@code -D} arguments
+   */
+  ChildProcess startJobManager(String process, List<String> memory, List<String> settings) {
+    JavaServer part = part(process);
+    List<String> command = new ArrayList<>();
+    command.addAll(List.of("bash", home.resolve("conf").resolve(START).toString()));
+    command.add(home.resolve("state").toString());
+    command.addAll(part.jvmOptions(jvm(memory)));
+    command.addAll(List.of("--", "--job-classname", job.main()));
+    command.addAll(settings);
+    // Without the dashes Flink would take a job's --config for the start of --configDir.
+    command.add("--");
+    command.addAll(job.args());
+    return part.run(command, environment());
+  }
+
+  /** Starts a TaskManager; the parameters are those of {@link #startJobManager}. */
+  ChildProcess startTaskManager(String process, List<String> memory, List<String> settings) {
+    List<String> args = new ArrayList<>(List.of("--configDir", home.resolve("conf").toString()));
+    args.addAll(settings);
+    return part(process)
+        .start(
+            jvm(memory),
+            "org.apache.flink.runtime.taskexecutor.TaskManagerRunner",
+            args,
+            environment());
+  }
+
+  /** Flink names the job's jar relative to the working folder: all are equally deep. */
+  private JavaServer part(String process) {
+    return new JavaServer(process, lib, folder, home.resolve("processes").resolve(process));
+  }
+
+  private static List<String> jvm(List<String> memory) {
+    List<String> jvm = new ArrayList<>(memory);
+
+    Template.read("flink/add-opens.txt").lines().forEach(jvm::add);
+    return jvm;
+  }
+
+  private Map<String, String> environment() {
+    Map<String, String> variables = new HashMap<>(job.environment());
+    variables.put("PATH", Jvm.JAVA.getParent() + File.pathSeparator + System.getenv("PATH"));
+    variables.put("FLINK_CONF_DIR", home.resolve("conf").toString());
+    variables.put(
+        "FLINK_LIB_DIR", home.resolve("lib").toString()); // not there: for usrlib beside it
+    variables.put("FLINK_PLUGINS_DIR", home.resolve("plugins").toString());
+    return variables;
+  }
+
+  /** An empty folder for what a process may lose: the leftovers of a killed one are deleted. */
+  Path freshTemp(String process) {
+    Path temp = home.resolve("tmp").resolve(process);
+    try {
+      FileTree.delete(temp);
+      return Files.createDirectories(temp);
+    } catch (IOException e) {
+      throw new StandaloneException("cannot empty " + temp + ": " + e.getMessage(), e);
+    }
+  }
+}

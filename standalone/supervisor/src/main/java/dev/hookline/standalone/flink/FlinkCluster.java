@@ -1,0 +1,200 @@
+package dev.hookline.standalone.flink;
+
+import dev.hookline.clients.flink.FlinkClient;
+import dev.hookline.clients.flink.SavepointOutcome;
+import dev.hookline.standalone.servers.DataDirectory;
+import dev.hookline.standalone.servers.Service;
+import dev.hookline.standalone.servers.StandaloneException;
+import dev.hookline.standalone.servers.process.ProcessGroup;
+import dev.hookline.standalone.servers.process.ProcessService;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
+
+/**
+ * A JobManager in application mode and its TaskManagers, {@code tm-1}, {@code tm-2} and so on, each
+ * a process on loopback. The state of the job outlives all of them: every start goes on from the
+ * newest checkpoint or savepoint, with the jar, arguments and environment that it is given.
+ */
+public final class FlinkCluster extends ProcessGroup {
+  private final ClusterFiles files;
+  private final Map<String, Object> config;
+  private final FlinkClient rest;
+  private final JobManager jobManager;
+  private final List<TaskManager> taskManagers;
+
+  private FlinkCluster(Builder options, int restPort, int rpcPort) {
+    String url = "http://127.0.0.1:" + restPort;
+    this.rest = new FlinkClient(URI.create(url));
+    this.files = new ClusterFiles(options.lib, options.folder, options.job);
+    this.config =
+        Map.of(
+            "restPort",
+            restPort,
+            "rpcPort",
+            rpcPort,
+            "slots",
+            Builder.SLOTS,
+            "parallelism",
+            options.job.parallelism(),
+            "taskHeapMib",
+            Builder.TASK_HEAP_MIB,
+            "heartbeatTimeoutMs",
+            options.heartbeatTimeout.toMillis());
+    this.jobManager = new JobManager(files, url, rest);
+    int heap = Builder.TASK_HEAP_MIB + Builder.FRAMEWORK_HEAP_MIB;
+    this.taskManagers =
+        IntStream.rangeClosed(1, options.taskManagers)
+            .mapToObj(n -> new TaskManager(files, "tm-" + n, heap, url, rest, jobManager::isAlive))
+            .toList();
+  }
+
+  /**
+   * Begins the description of a cluster.
+   *
+   * @param lib the folder of Flink's jars, {@code <dist>/lib/flink}
+   * @param folder where data and logs go
+   * @param job the job to run
+   */
+  public static Builder builder(Path lib, DataDirectory folder, FlinkJob job) {
+    return new Builder(lib, folder, job);
+  }
+
+  /** A client of its REST API. */
+  public FlinkClient rest() {
+    return rest;
+  }
+
+  /** The JobManager by itself. */
+  public Service jobManager() {
+    return jobManager;
+  }
+
+  /**
+   * One TaskManager by itself.
+   *
+   * @param resourceId as the REST interface names it: {@code tm-1}, {@code tm-2} and so on
+   * @throws IllegalArgumentException if there is none of that name
+   */
+  public Service taskManager(String resourceId) {
+    return taskManagers.stream()
+        .filter(one -> one.name().equals("flink-" + resourceId))
+        .findFirst()
+        .orElseThrow(() -> new IllegalArgumentException("no TaskManager " + resourceId));
+  }
+
+  /** The TaskManagers, {@code tm-1} first; each is named {@code flink-<resource id>}. */
+  public List<Service> taskManagers() {
+    return List.copyOf(taskManagers);
+  }
+
+  /**
+   * Stops the job with a savepoint and, once it has stopped, ends the processes. The next start
+   * goes on from the savepoint.
+   *
+   * @param limit for the savepoint
+   */
+  public SavepointOutcome stopWithSavepoint(Duration limit) {
+    SavepointOutcome outcome = rest.stopWithSavepoint(limit);
+    if (outcome.end() == SavepointOutcome.End.STOPPED) {
+      close();
+    }
+    return outcome;
+  }
+
+  @Override
+  public String name() {
+    return "flink";
+  }
+
+  /** Whether the JobManager and at least one TaskManager run. */
+  @Override
+  public boolean isAlive() {
+    return jobManager.isAlive() && taskManagers.stream().anyMatch(Service::isAlive);
+  }
+
+  @Override
+  public String endpoint() {
+    return jobManager.endpoint();
+  }
+
+  @Override
+  protected void prepare() {
+    files.prepare(config);
+  }
+
+  @Override
+  protected List<ProcessService> members() {
+    List<ProcessService> all = new ArrayList<>(List.of(jobManager));
+    all.addAll(taskManagers);
+    return all;
+  }
+
+  /** What a cluster is started with. */
+  public static final class Builder {
+    private static final int FRAMEWORK_HEAP_MIB = 64;
+    private static final int TASK_HEAP_MIB = 256;
+    private static final int SLOTS = 2;
+
+    private final Path lib;
+    private final DataDirectory folder;
+    private final FlinkJob job;
+    private int restPort;
+    private String portSetting = "the REST port";
+
+    private Duration heartbeatTimeout = Duration.ofSeconds(5);
+    private int taskManagers = 2; // the job can do without one
+
+    private Builder(Path lib, DataDirectory folder, FlinkJob job) {
+      this.lib = Objects.requireNonNull(lib, "lib");
+      this.folder = Objects.requireNonNull(folder, "folder");
+      this.job = Objects.requireNonNull(job, "job");
+    }
+
+    /**
+     * The REST port; 0, as without this call, means any free one, the same at every start.
+     *
+     * @param setting the name of the setting that chose it, for the error when it is in use
+     */
+    public Builder restPort(int chosen, String setting) {
+      this.restPort = chosen;
+      this.portSetting = setting;
+      return this;
+    }
+
+    /**
+     * How long a process may be silent before it is taken for lost; 5 s without this call. One that
+     * has ended is missed sooner, since nothing takes its messages.
+     */
+    public Builder heartbeatTimeout(Duration timeout) {
+      this.heartbeatTimeout = timeout;
+      return this;
+    }
+
+    /** Starts only one TaskManager, so none can take over. */
+    Builder withoutStandby() {
+      this.taskManagers = 1;
+      return this;
+    }
+
+    /**
+     * Starts the processes and waits until the job is known and every TaskManager is registered.
+     *
+     * @throws StandaloneException with the log's end when a process does not come up
+     */
+    public FlinkCluster start() {
+      FlinkCluster cluster =
+          new FlinkCluster(
+              this,
+              folder.choosePort("flink", restPort, portSetting),
+              folder.choosePort("flink-rpc", 0, ""));
+      cluster.begin();
+      return cluster;
+    }
+  }
+}

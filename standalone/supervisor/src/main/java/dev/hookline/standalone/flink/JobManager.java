@@ -1,0 +1,55 @@
+package dev.hookline.standalone.flink;
+
+import dev.hookline.clients.flink.FlinkClient;
+import dev.hookline.standalone.servers.process.ChildProcess;
+import dev.hookline.standalone.servers.process.ProcessService;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/** The JobManager of a cluster in application mode. */
+final class JobManager extends ProcessService {
+  private static final Duration START_LIMIT = Duration.ofMinutes(2);
+
+  private final ClusterFiles files;
+  private final String url;
+  private final FlinkClient rest;
+
+  JobManager(ClusterFiles files, String url, FlinkClient rest) {
+    super("flink-jobmanager");
+    this.files = files;
+    this.url = url;
+    this.rest = rest;
+  }
+
+  @Override
+  protected ChildProcess launch() {
+    Path temp = files.freshTemp(name());
+    return files.startJobManager(
+        name(),
+        List.of(
+            "-Xms256m",
+            "-Xmx256m",
+            "-XX:MaxMetaspaceSize=128m",
+            // the file that the web interface shows
+            "-Dlog.file=" + log()),
+        List.of(
+            "-Dio.tmp.dirs=" + temp, "-Dblob.storage.directory=" + temp, "-Dweb.tmpdir=" + temp));
+  }
+
+  /** Ready: the job is known, in whatever state; its main has run. */
+  @Override
+  protected void awaitReady(ChildProcess started) {
+    started.awaitReady("the job at " + url, () -> rest.job().value().isPresent(), START_LIMIT);
+  }
+
+  @Override
+  public String endpoint() {
+    return url;
+  }
+
+  @Override
+  public Path log() {
+    return files.log(name());
+  }
+}

@@ -1,0 +1,92 @@
+package dev.hookline.standalone.flink;
+
+import dev.hookline.clients.flink.FlinkClient;
+import dev.hookline.standalone.servers.process.ChildProcess;
+import dev.hookline.standalone.servers.process.ProcessService;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+
+/** One TaskManager with a resource id that stays the same over its incarnations. */
+final class TaskManager extends ProcessService {
+  private static final Duration START_LIMIT = Duration.ofMinutes(2);
+
+  private final ClusterFiles files;
+  private final String id;
+  private final int heapMib;
+  private final FlinkClient rest;
+  private final String url;
+  private final BooleanSupplier jobManagerAlive;
+  private volatile Integer formerDataPort;
+
+  /**
+   * @param id the resource id
+   * @param heapMib the JVM's heap: the task heap and the 64 MiB of Flink's own
+   * @param jobManagerAlive without one, nobody can confirm the registration
+   */
+  TaskManager(
+      ClusterFiles files,
+      String id,
+      int heapMib,
+      String url,
+      FlinkClient rest,
+      BooleanSupplier jobManagerAlive) {
+    super("flink-" + id);
+    this.files = files;
+    this.id = id;
+    this.heapMib = heapMib;
+    this.url = url;
+    this.rest = rest;
+    this.jobManagerAlive = jobManagerAlive;
+  }
+
+  @Override
+  protected ChildProcess launch() {
+    formerDataPort = dataPort();
+    Path temp = files.freshTemp(name());
+    return files.startTaskManager(
+        name(),
+        List.of(
+            "-Xms" + heapMib + "m",
+            "-Xmx" + heapMib + "m",
+            "-XX:MaxDirectMemorySize=160m", // framework 64, task 64, network 32
+            "-XX:MaxMetaspaceSize=128m",
+            // A thread's cached buffer has the size of the largest body it has ever read.
+            "-Djdk.nio.maxCachedBufferSize=1048576"),
+        List.of(
+            "-Dtaskmanager.resource-id=" + id,
+            "-Dio.tmp.dirs=" + temp,
+            "-Dblob.storage.directory=" + temp,
+            // Not -Dlog.file: RocksDB would keep a log beside it for every attempt of every task.
+            "-Dtaskmanager.log.path=" + log()));
+  }
+
+  /** Ready: registered. A former incarnation may still be listed, with its own data port. */
+  @Override
+  protected void awaitReady(ChildProcess started) {
+    started.awaitReady(
+        "its registration at " + url,
+        () -> {
+          Integer dataPort = dataPort();
+          return !jobManagerAlive.getAsBoolean()
+              || (dataPort != null && !dataPort.equals(formerDataPort));
+        },
+        START_LIMIT);
+  }
+
+  private Integer dataPort() {
+    return rest.taskManagers().value().map(ports -> ports.get(id)).orElse(null);
+  }
+
+  /** The JobManager's address: a TaskManager has none for users. */
+  @Override
+  public String endpoint() {
+    return url;
+  }
+
+  @Override
+  public Path log() {
+    return files.log(name());
+  }
+}

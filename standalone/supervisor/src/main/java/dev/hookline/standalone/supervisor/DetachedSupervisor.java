@@ -1,0 +1,113 @@
+package dev.hookline.standalone.supervisor;
+
+import dev.hookline.cli.CliContext;
+import dev.hookline.cli.HooklineMain;
+import dev.hookline.cli.Progress;
+import dev.hookline.cli.Terminal;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.standalone.supervisor.StackState.Phase;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+
+/** Starts a supervisor that outlives the command, and waits for one that is starting. */
+public final class DetachedSupervisor {
+
+  /** The first start fetches the ClickHouse engine. */
+  private static final Duration LIMIT = Duration.ofMinutes(30);
+
+  private static final Duration POLL = Duration.ofMillis(200);
+  private static final String OWN_LINE = "hookline: ";
+
+  private DetachedSupervisor() {}
+
+  /**
+   * Runs {@code up} in a session of its own, out of reach of Ctrl-C and of the terminal's end, and
+   * waits until the stack is up.
+   *
+   * @param gatewayConfig the gateway's configuration file
+   * @return the state of the stack, ready
+   * @throws HooklineException when the stack did not start, with the reason
+   */
+  public static StackState start(CliContext context, Path gatewayConfig, Terminal terminal) {
+    Home home = new Home(context.home());
+    StackSettings settings = StackSettings.of(context, gatewayConfig);
+    List<String> command =
+        List.of(
+            "setsid",
+            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            "-Xmx256m",
+            "-XX:TieredStopAtLevel=1",
+            "-XX:+UseSerialGC",
+            "-Dhookline.root=" + context.root(),
+            "-Dhookline.dist=" + context.dist(),
+            "-cp",
+            System.getProperty("java.class.path"),
+            HooklineMain.class.getName(),
+            "up",
+            "--config",
+            settings.gatewayConfig().toString());
+    try {
+      Files.createDirectories(home.logs());
+      ProcessBuilder builder =
+          new ProcessBuilder(command)
+              .redirectInput(new File("/dev/null"))
+              .redirectErrorStream(true)
+              .redirectOutput(home.supervisorLog().toFile());
+      builder.environment().putAll(context.environment());
+      builder.environment().put("HOOKLINE_HOME", home.folder().toString());
+      return await(home, builder.start().toHandle(), terminal);
+    } catch (IOException e) {
+      throw HooklineException.error("cannot start the supervisor: " + e.getMessage(), e);
+    }
+  }
+
+  /**
+   * Waits until a stack is up.
+   *
+   * @param supervisor its process
+   * @return the state of the stack, ready
+   * @throws HooklineException when the stack did not start, with the reason
+   */
+  public static StackState await(Home home, ProcessHandle supervisor, Terminal terminal) {
+    long deadline = System.nanoTime() + LIMIT.toNanos();
+    try (Progress progress = terminal.progress("up")) {
+      while (System.nanoTime() - deadline < 0 && !Thread.currentThread().isInterrupted()) {
+        boolean alive = supervisor.isAlive(); // before the state, which is written before the end
+        Optional<StackState> state =
+            home.state().filter(now -> now.supervisor().pid() == supervisor.pid());
+        if (!alive) {
+          throw HooklineException.error(
+              state
+                  .filter(now -> now.phase() == Phase.FAILED)
+                  .map(StackState::message)
+                  .orElseGet(() -> lastLine(home.supervisorLog())));
+        }
+        if (state.isPresent() && state.get().phase() == Phase.READY) {
+          return state.get();
+        }
+        state.ifPresent(now -> progress.at(now.message()));
+        LockSupport.parkNanos(POLL.toNanos());
+      }
+    }
+    throw HooklineException.error("the stack is not up yet: see " + home.supervisorLog());
+  }
+
+  /** The supervisor's own error is the last line that it prints. */
+  private static String lastLine(Path log) {
+    try {
+      String last = Files.readString(log).strip();
+      last = last.substring(last.lastIndexOf('\n') + 1);
+      return last.startsWith(OWN_LINE)
+          ? last.substring(OWN_LINE.length())
+          : "the supervisor ended before the stack was up: " + last + " (log: " + log + ")";
+    } catch (IOException e) {
+      return "the supervisor ended before the stack was up, and left no log in " + log;
+    }
+  }
+}

@@ -1,0 +1,75 @@
+package dev.hookline.standalone.supervisor;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Optional;
+
+/**
+ * The folder of a local stack: the data of each part, {@code logs/}, {@code state.json} and {@code
+ * installation.yaml}.
+ *
+ * @param folder absolute
+ */
+public record Home(Path folder) {
+
+  private static final ObjectMapper JSON =
+      new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
+
+  /** What the parts print; may not exist yet. */
+  public Path logs() {
+    return folder.resolve("logs");
+  }
+
+  /** What a detached supervisor prints; may not exist yet. */
+  public Path supervisorLog() {
+    return logs().resolve("supervisor.log");
+  }
+
+  /** The file by which the commands find the stack; may not exist yet. */
+  public Path installationFile() {
+    return folder.resolve("installation.yaml");
+  }
+
+  private Path stateFile() {
+    return folder.resolve("state.json");
+  }
+
+  /**
+   * Reads the state that the last supervisor wrote.
+   *
+   * @return empty when no stack was ever started here
+   * @throws UncheckedIOException when the file cannot be read as a state
+   */
+  public Optional<StackState> state() {
+    try {
+      return Optional.of(JSON.readValue(Files.readAllBytes(stateFile()), StackState.class));
+    } catch (NoSuchFileException e) {
+      return Optional.empty();
+    } catch (JsonProcessingException e) {
+      throw new UncheckedIOException(
+          stateFile() + " is not a state file (" + e.getOriginalMessage() + "): remove it", e);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot read " + stateFile(), e);
+    }
+  }
+
+  /** Writes the state atomically, so that a reader never sees half of it. */
+  void write(StackState state) {
+    Path next = folder.resolve("state.json.next");
+    try {
+      Files.createDirectories(folder);
+      Files.write(next, JSON.writeValueAsBytes(state));
+      Files.move(
+          next, stateFile(), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot write " + stateFile(), e);
+    }
+  }
+}

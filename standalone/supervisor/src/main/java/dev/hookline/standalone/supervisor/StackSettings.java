@@ -1,0 +1,299 @@
+package dev.hookline.standalone.supervisor;
+
+import dev.hookline.cli.CliContext;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.config.SettingException;
+import dev.hookline.config.Settings;
+import dev.hookline.console.ConsoleConfig;
+import dev.hookline.gateway.GatewayConfig;
+import dev.hookline.importer.api.ApiConfig;
+import dev.hookline.standalone.servers.DataDirectory;
+import dev.hookline.standalone.servers.postgres.PostgresServer;
+import dev.hookline.worker.WorkerConfig;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * What is decided before the first process of a local stack starts: its files, its ports, and the
+ * environment of its processes.
+ */
+public final class StackSettings {
+
+  /**
+   * What listens on a port. Each can be fixed by a variable such as {@code HOOKLINE_KAFKA_PORT}.
+   */
+  public static final List<String> PORTS =
+      List.of(
+          "gateway",
+          "admin",
+          "kafka",
+          "redis",
+          "flink",
+          "clickhouse",
+          "console",
+          "postgres",
+          "dispatcher");
+
+  /** The variable with the optional parts to start, separated by commas. */
+  public static final String WITH = "HOOKLINE_WITH";
+
+  /** PostgreSQL and the dispatcher. */
+  public static final String OUTBOX = "outbox";
+
+  static final String RECONCILER = "reconciler";
+
+  private static final List<String> OPTIONAL_PARTS = List.of(OUTBOX, RECONCILER);
+  private static final int MAX_PORT = 65_535;
+
+  private final CliContext context;
+  private final Path gatewayConfig;
+  private final Map<String, Integer> ports = new TreeMap<>();
+  private String gateway;
+  private String admin;
+  private String console;
+
+  private StackSettings(CliContext context, Path gatewayConfig) {
+    this.context = context;
+    this.gatewayConfig = gatewayConfig;
+  }
+
+  /**
+   * Checks that all files are there.
+   *
+   * @param gatewayConfig the gateway's configuration file
+   * @throws HooklineException naming the file that is missing
+   */
+  static StackSettings of(CliContext context, Path gatewayConfig) {
+    StackSettings settings = new StackSettings(context, gatewayConfig.toAbsolutePath().normalize());
+    for (Path file :
+        List.of(
+            settings.gatewayConfig,
+            settings.jobConfig(),
+            settings.jobJar(),
+            settings.consoleConfig(),
+            settings.lib("gateway"),
+            settings.lib("console"))) {
+      if (!Files.exists(file)) {
+        throw HooklineException.error(
+            file
+                + " is missing"
+                + (file.startsWith(context.dist())
+                    ? ": the build is incomplete; remove target/dist/.built and start again"
+                    : ""));
+      }
+    }
+    if (settings.has(RECONCILER)) {
+      ApiConfig apis = Settings.load(settings.apiConfig(), ApiConfig.class, context.environment());
+      if (apis.org().isEmpty() || apis.github().token().or(apis.github()::appKey).isEmpty()) {
+        throw HooklineException.error(
+            "the reconciler needs HOOKLINE_ORG, and HOOKLINE_GITHUB_TOKEN or an App; see docs/reconcile.md");
+      }
+    }
+    return settings;
+  }
+
+  /**
+   * The optional parts that are asked for.
+   *
+   * @throws HooklineException if one is unknown
+   */
+  public static List<String> optionalParts(CliContext context) {
+    List<String> parts =
+        Stream.of(context.environment().getOrDefault(WITH, "").split(","))
+            .filter(part -> !part.isEmpty())
+            .toList();
+    if (!OPTIONAL_PARTS.containsAll(parts)) {
+      throw HooklineException.error(
+          "--with takes " + String.join(" and ", OPTIONAL_PARTS) + "; got " + parts);
+    }
+    return parts;
+  }
+
+  /** An outbox that exists is always started: it may hold accepted events. */
+  boolean has(String optionalPart) {
+    return optionalParts(context).contains(optionalPart)
+        || (optionalPart.equals(OUTBOX) && Files.exists(context.home().resolve("postgres/data")));
+  }
+
+  Path dispatcherConfig() {
+    return context.root().resolve("conf/worker.yaml");
+  }
+
+  String dispatcher() {
+    return "http://" + address("dispatcher");
+  }
+
+  private String outbox() {
+    return has(OUTBOX) ? PostgresServer.url(port("postgres")) : "";
+  }
+
+  Path apiConfig() {
+    return context.root().resolve("conf/apis.yaml");
+  }
+
+  /**
+   * Chooses the ports, and checks the settings of gateway and console with them. Needs the home's
+   * lock.
+   *
+   * @throws HooklineException naming the variable or the setting that cannot be used
+   * @throws dev.hookline.standalone.servers.StandaloneException when a fixed port is in use
+   */
+  void choosePorts() {
+    DataDirectory folder = new DataDirectory(context.home());
+    for (String part : PORTS) {
+      String variable = portVariable(part);
+      ports.put(part, folder.choosePort(part, fixedPort(variable), variable));
+    }
+    Map<String, String> environment = new HashMap<>(context.environment());
+    environment.putAll(environment());
+    try {
+      GatewayConfig config = Settings.load(gatewayConfig, GatewayConfig.class, environment);
+      if (!config.kafka().bootstrapServers().equals(address("kafka"))) {
+        throw new SettingException(
+            "kafka.bootstrapServers",
+            "must be \"${HOOKLINE_KAFKA}\" in " + gatewayConfig + ": the stack runs its own Kafka");
+      }
+      gateway = url(config.listen());
+      admin = url(config.admin());
+      console =
+          url(Settings.load(consoleConfig(), ConsoleConfig.class, readerEnvironment()).listen());
+      if (has(OUTBOX)) {
+        WorkerConfig.load(dispatcherConfig(), readerEnvironment());
+      }
+    } catch (SettingException e) {
+      throw HooklineException.error(e.getMessage(), e);
+    }
+  }
+
+  /** The variable that fixes a port. */
+  public static String portVariable(String part) {
+    return "HOOKLINE_" + part.toUpperCase(Locale.ROOT) + "_PORT";
+  }
+
+  private int fixedPort(String variable) {
+    String value = context.environment().getOrDefault(variable, "").strip();
+    if (value.isEmpty()) {
+      return 0;
+    }
+    if (!value.matches("\\d{1,5}") || Integer.parseInt(value) > MAX_PORT) {
+      throw HooklineException.error(
+          variable + " must be 0 (any free port) to 65535; got '" + value + "'");
+    }
+    return Integer.parseInt(value);
+  }
+
+  /** A server that listens on all addresses is reached at the loopback address. */
+  private static String url(InetSocketAddress address) {
+    String host = address.getHostString();
+    return "http://%s:%d"
+        .formatted(
+            host.equals("0.0.0.0") || host.equals("::") ? "127.0.0.1" : host, address.getPort());
+  }
+
+  int port(String part) {
+    return ports.get(part);
+  }
+
+  private String address(String part) {
+    return "127.0.0.1:" + ports.get(part);
+  }
+
+  String gateway() {
+    return gateway;
+  }
+
+  String admin() {
+    return admin;
+  }
+
+  String console() {
+    return console;
+  }
+
+  Path consoleConfig() {
+    return context.root().resolve("conf/console.yaml");
+  }
+
+  /** The environment with the addresses that conf/console.yaml and conf/worker.yaml refer to. */
+  Map<String, String> readerEnvironment() {
+    Map<String, String> variables = new HashMap<>(context.environment());
+    variables.putAll(environment());
+    variables.put(portVariable("console"), Integer.toString(port("console")));
+    variables.put(portVariable("dispatcher"), Integer.toString(port("dispatcher")));
+    variables.put("HOOKLINE_DISPATCHER", has(OUTBOX) ? dispatcher() : "");
+    variables.put("HOOKLINE_ADMIN", admin);
+    variables.put("HOOKLINE_FLINK", "http://" + address("flink"));
+    return variables;
+  }
+
+  Path gatewayConfig() {
+    return gatewayConfig;
+  }
+
+  Path jobConfig() {
+    return context.root().resolve("conf/job.yaml");
+  }
+
+  Path jobJar() {
+    return context.dist().resolve("job/flink-jobs.jar");
+  }
+
+  Path lib(String part) {
+    return context.dist().resolve("lib").resolve(part);
+  }
+
+  /** The variables that conf/demo.yaml and conf/job.yaml refer to. */
+  Map<String, String> environment() {
+    return Map.of(
+        portVariable("gateway"),
+        Integer.toString(port("gateway")),
+        portVariable("admin"),
+        Integer.toString(port("admin")),
+        "HOOKLINE_KAFKA",
+        address("kafka"),
+        "HOOKLINE_OUTBOX",
+        outbox(),
+        "HOOKLINE_DURABILITY",
+        has(OUTBOX) ? "kafka-or-outbox" : "kafka",
+        "HOOKLINE_REDIS",
+        "redis://" + address("redis"),
+        "HOOKLINE_CLICKHOUSE",
+        "http://" + address("clickhouse"),
+        "HOOKLINE_REJECTED_BLOCKS_DIR",
+        context.home().resolve("rejected-blocks").toString());
+  }
+
+  /** The file by which the commands find this stack. */
+  String installationFile() {
+    return """
+        # The stack that runs here; the commands read it. Written by 'hookline up'.
+        gateway: "%s"
+        admin: "%s"
+        kafka: {bootstrapServers: "%s"}
+        flink: "http://%s"
+        clickhouse:
+          url: "http://%s"
+          analystPassword: "${HOOKLINE_ANALYST_PASSWORD:-demo-analyst-password}"
+          writerPassword: "${HOOKLINE_WRITER_PASSWORD:-demo-writer-password}"
+        outbox: {url: "%s"}
+        console: "%s"
+        gatewayConfig: "%s"
+        """
+        .formatted(
+            gateway,
+            admin,
+            address("kafka"),
+            address("flink"),
+            address("clickhouse"),
+            outbox(),
+            console,
+            gatewayConfig);
+  }
+}

@@ -1,0 +1,56 @@
+package dev.hookline.standalone.supervisor;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import dev.hookline.cli.LocalInstallation.LocalProcess;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * What a supervisor reports about its stack to other commands.
+ *
+ * @param phase how far the stack is
+ * @param message the current step, or why it failed; may be empty
+ * @param supervisor the process that owns the stack; when it ends, the kernel kills all others
+ * @param gatewayConfig the gateway's configuration file
+ * @param processes in the order of their start; empty when the stack is down
+ */
+@JsonIgnoreProperties(ignoreUnknown = true)
+public record StackState(
+    Phase phase,
+    String message,
+    ProcessRef supervisor,
+    String gatewayConfig,
+    List<LocalProcess> processes) {
+
+  /** How far a stack is. */
+  public enum Phase {
+    STARTING,
+    READY,
+    STOPPING,
+    DOWN,
+    FAILED;
+
+    /** In lower case. */
+    public String label() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /** Copies the list. */
+  public StackState {
+    processes = List.copyOf(processes);
+  }
+
+  /** Whether the supervisor runs. */
+  public boolean supervised() {
+    return supervisor.isAlive();
+  }
+
+  StackState with(Phase newPhase, String newMessage) {
+    return new StackState(newPhase, newMessage, supervisor, gatewayConfig, processes);
+  }
+
+  StackState with(List<LocalProcess> newProcesses) {
+    return new StackState(phase, message, supervisor, gatewayConfig, newProcesses);
+  }
+}

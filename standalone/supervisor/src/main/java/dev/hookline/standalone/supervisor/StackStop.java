@@ -1,0 +1,63 @@
+package dev.hookline.standalone.supervisor;
+
+import dev.hookline.cli.LocalInstallation.LocalProcess;
+import dev.hookline.clients.HooklineException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+
+/** Stops a stack from outside, by ending its supervisor. */
+public final class StackStop {
+
+  private static final Duration ORDERLY = Duration.ofMinutes(3);
+  private static final Duration FORCED = Duration.ofSeconds(20);
+
+  private StackStop() {}
+
+  /**
+   * Stops the stack of a home; does nothing when none is up.
+   *
+   * @param step gets what is being done
+   * @return the names of the processes that ran
+   * @throws HooklineException when the supervisor cannot be ended
+   */
+  public static List<String> stop(Home home, Consumer<String> step) {
+    Optional<StackState> state = home.state().filter(StackState::supervised);
+    Optional<ProcessHandle> supervisor = state.flatMap(up -> up.supervisor().handle());
+    if (supervisor.isEmpty()) {
+      return List.of();
+    }
+    step.accept("waiting for the supervisor (pid " + supervisor.get().pid() + ")");
+    supervisor.get().destroy();
+    if (!ended(supervisor.get(), ORDERLY)) {
+      step.accept("killing the supervisor, which has not ended in " + ORDERLY.toSeconds() + " s");
+      // the kernel kills its processes with it
+      supervisor.get().destroyForcibly();
+      if (!ended(supervisor.get(), FORCED)) {
+        throw HooklineException.error("process " + supervisor.get().pid() + " cannot be killed");
+      }
+    }
+    List<String> stopped = new ArrayList<>(List.of("supervisor"));
+    state.get().processes().stream().map(LocalProcess::name).forEach(stopped::add);
+    return stopped;
+  }
+
+  private static boolean ended(ProcessHandle process, Duration limit) {
+    try {
+      process.onExit().get(limit.toMillis(), TimeUnit.MILLISECONDS);
+      return true;
+    } catch (TimeoutException e) {
+      return false;
+    } catch (ExecutionException e) {
+      throw HooklineException.error("cannot wait for process " + process.pid(), e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw HooklineException.error("interrupted while stopping", e);
+    }
+  }
+}

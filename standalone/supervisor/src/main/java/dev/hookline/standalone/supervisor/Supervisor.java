@@ -1,0 +1,282 @@
+package dev.hookline.standalone.supervisor;
+
+import dev.hookline.cli.CliContext;
+import dev.hookline.cli.FailureLine;
+import dev.hookline.cli.LocalInstallation.LocalProcess;
+import dev.hookline.cli.Progress;
+import dev.hookline.cli.Terminal;
+import dev.hookline.cli.installation.Installation;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.flink.FlinkClient;
+import dev.hookline.clients.flink.Reply;
+import dev.hookline.standalone.flink.FlinkCluster;
+import dev.hookline.standalone.servers.DirectoryLock;
+import dev.hookline.standalone.servers.Service;
+import dev.hookline.standalone.servers.StandaloneException;
+import dev.hookline.standalone.supervisor.StackState.Phase;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Owns a running stack: starts it, restarts what dies, reports it to other commands by the state
+ * file, and stops it in reverse order. Its processes are bound to this one: when it is killed, the
+ * kernel kills them.
+ */
+public final class Supervisor implements AutoCloseable {
+
+  private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
+
+  private static final Duration JOB_LIMIT = Duration.ofMinutes(5);
+
+  /** Six parts one after the other, each with 20 s for an orderly end. */
+  private static final Duration STOP_LIMIT = Duration.ofMinutes(3);
+
+  private final Home home;
+  private final DirectoryLock lock;
+  private final Installation target;
+  private final LocalStack stack;
+  private final FlinkClient flinkRest;
+  private final Consumer<String> step;
+  private final Thread exitHook = new Thread(this::closeAtExit, "stop-stack");
+  private final CountDownLatch closed = new CountDownLatch(1);
+  private final AtomicBoolean closing = new AtomicBoolean();
+  private StackState state;
+  private Watch watch;
+  private volatile Optional<String> jobFailure = Optional.empty();
+
+  private Supervisor(
+      CliContext context, StackSettings settings, DirectoryLock lock, Consumer<String> step) {
+    this.home = new Home(context.home());
+    this.lock = lock;
+    this.step = step;
+    this.target = Installation.load(home.installationFile(), context.environment());
+    this.stack = new LocalStack(context, settings, this::step);
+    this.flinkRest = new FlinkClient(target.flink());
+    this.state =
+        new StackState(
+            Phase.STARTING, "", ProcessRef.self(), settings.gatewayConfig().toString(), List.of());
+  }
+
+  /**
+   * Starts a stack, migrates it, and waits until every part answers and the job runs. It is stopped
+   * by {@link #close}, and when this process is asked to end.
+   *
+   * @param gatewayConfig the gateway's configuration file
+   * @param terminal gets the steps of the start and of the stop
+   * @return the running stack; its job may have failed to run, see {@link #jobFailure}
+   * @throws HooklineException when another stack is up in the same home, or a part does not start;
+   *     then what was started is stopped
+   */
+  public static Supervisor start(CliContext context, Path gatewayConfig, Terminal terminal) {
+    try (Progress progress = terminal.progress("starting")) {
+      AtomicReference<Consumer<String>> steps = new AtomicReference<>(progress::at);
+      Supervisor supervisor = start(context, gatewayConfig, step -> steps.get().accept(step));
+      steps.set(terminal::note);
+      return supervisor;
+    }
+  }
+
+  private static Supervisor start(CliContext context, Path gatewayConfig, Consumer<String> step) {
+    StackSettings settings = StackSettings.of(context, gatewayConfig);
+    Home home = new Home(context.home());
+    DirectoryLock lock = lock(home);
+    Supervisor supervisor;
+    try {
+      settings.choosePorts();
+      Files.writeString(home.installationFile(), settings.installationFile());
+      supervisor = new Supervisor(context, settings, lock, step);
+    } catch (IOException e) {
+      close(lock);
+      throw new UncheckedIOException("cannot write " + home.installationFile(), e);
+    } catch (RuntimeException e) {
+      close(lock);
+      throw e;
+    }
+    try {
+      supervisor.run();
+      return supervisor;
+    } catch (RuntimeException e) {
+      supervisor.stop(Phase.FAILED, FailureLine.of(e), e);
+      throw e;
+    }
+  }
+
+  /** A lock of its own: the parts have one too, which is free while ports are chosen. */
+  private static DirectoryLock lock(Home home) {
+    try {
+      return DirectoryLock.take(home.folder().resolve("supervisor"));
+    } catch (StandaloneException e) {
+      throw HooklineException.error(
+          "a stack is up in "
+              + home.folder()
+              + ": stop it with './hookline down', or set HOOKLINE_HOME",
+          e);
+    }
+  }
+
+  private static void close(DirectoryLock lock) {
+    try {
+      lock.close();
+    } catch (IOException e) {
+      LOG.warn("the lock of the stack was not released: {}", e.getMessage());
+    }
+  }
+
+  private void run() {
+    Runtime.getRuntime().addShutdownHook(exitHook);
+    stack.start(target);
+    synchronized (this) {
+      if (closing.get()) {
+        throw HooklineException.error("stopped while starting");
+      }
+      watch = new Watch(stack.processes(), this::processesChanged);
+    }
+    processesChanged();
+    step("Waiting for the job ...");
+    Reply<FlinkClient.Job> job = Reply.await(JOB_LIMIT, flinkRest::runningJob);
+    jobFailure = job.value().isPresent() ? Optional.empty() : Optional.of(job.reason());
+    String message = jobFailure.map(text -> "the job does not run: " + text).orElse("");
+    update(now -> now.with(Phase.READY, message));
+  }
+
+  /** The stack as the commands see it. */
+  public Installation target() {
+    return target;
+  }
+
+  /** A client of Flink's REST API, the same each time. */
+  public FlinkClient flinkRest() {
+    return flinkRest;
+  }
+
+  /** Flink's processes, to be killed or paused. */
+  public FlinkCluster flink() {
+    return stack.flink();
+  }
+
+  /** ClickHouse's process, to be killed or paused. */
+  public Service clickHouse() {
+    return stack.clickHouse();
+  }
+
+  /** The stack's processes in the order of their start; Flink's one by one. */
+  public List<Service> processes() {
+    return stack.processes();
+  }
+
+  /** Why the job did not run when the stack was started, in one line; empty when it ran. */
+  public Optional<String> jobFailure() {
+    return jobFailure;
+  }
+
+  /**
+   * Waits until the stack was stopped.
+   *
+   * @throws InterruptedException when interrupted while waiting
+   */
+  public void awaitClosed() throws InterruptedException {
+    closed.await();
+  }
+
+  /** Stops all parts in reverse order. The data stays: the next start continues from it. */
+  @Override
+  public void close() {
+    stop(Phase.DOWN, "", null);
+  }
+
+  private void closeAtExit() {
+    try {
+      close();
+    } catch (RuntimeException e) {
+      LOG.warn("not everything was stopped in order: {}", e.getMessage());
+    }
+  }
+
+  private void stop(Phase end, String message, RuntimeException because) {
+    if (!closing.compareAndSet(false, true)) {
+      awaitOtherStop();
+      return;
+    }
+    try {
+      update(now -> now.with(Phase.STOPPING, message));
+      Watch watching;
+      synchronized (this) {
+        watching = watch;
+      }
+      if (watching != null) {
+        watching.close(); // not under the lock: it waits for restarts, which report themselves
+      }
+      stack.close();
+    } catch (RuntimeException e) {
+      if (because == null) {
+        throw e;
+      }
+      because.addSuppressed(e);
+    } finally {
+      update(now -> now.with(end, message).with(List.of()));
+      close(lock);
+      closed.countDown();
+      removeExitHook();
+    }
+  }
+
+  /** The exit hook and a caller may stop at once: the second one waits for the first. */
+  private void awaitOtherStop() {
+    try {
+      if (!closed.await(STOP_LIMIT.toSeconds(), TimeUnit.SECONDS)) {
+        LOG.warn("the stack has not stopped within {} s", STOP_LIMIT.toSeconds());
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void removeExitHook() {
+    if (Thread.currentThread() != exitHook) {
+      try {
+        Runtime.getRuntime().removeShutdownHook(exitHook);
+      } catch (IllegalStateException e) {
+        // this process is ending already: the hook finds the stack stopped
+      }
+    }
+  }
+
+  private void step(String what) {
+    step.accept(what);
+    update(now -> now.with(closing.get() ? Phase.STOPPING : Phase.STARTING, what));
+  }
+
+  private synchronized void processesChanged() {
+    update(
+        now ->
+            now.with(
+                stack.processes().stream()
+                    .map(
+                        service ->
+                            new LocalProcess(
+                                service.name(),
+                                service.isAlive() && !watch.isRestarting(service.name())
+                                    ? "up"
+                                    : "restarting",
+                                service.pid()))
+                    .toList()));
+  }
+
+  private synchronized void update(UnaryOperator<StackState> change) {
+    state = change.apply(state);
+    home.write(state);
+  }
+}

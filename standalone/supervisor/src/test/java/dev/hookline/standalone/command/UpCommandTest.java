@@ -1,0 +1,57 @@
+package dev.hookline.standalone.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hookline.cli.CommandRun;
+import dev.hookline.cli.installation.Installations;
+import dev.hookline.standalone.supervisor.ProcessRef;
+import dev.hookline.standalone.supervisor.StackState;
+import dev.hookline.standalone.supervisor.StackState.Phase;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Asks for a stack in a home where one is up; this very process plays its supervisor. */
+class UpCommandTest {
+
+  @TempDir private Path home;
+
+  @BeforeEach
+  void aStackIsUp() throws Exception {
+    StackState state =
+        new StackState(
+            Phase.READY, "", ProcessRef.self(), home.resolve("gateway.yaml").toString(), List.of());
+    Files.write(home.resolve("state.json"), new ObjectMapper().writeValueAsBytes(state));
+    Files.copy(Installations.FILE, home.resolve("installation.yaml"));
+  }
+
+  @Test
+  void aStackThatIsUpIsShownWithItsAddresses() {
+    CommandRun run =
+        CommandRun.of(home, "up", "--config", home.resolve("x/../gateway.yaml").toString());
+    assertThat(run.exitCode()).isZero();
+    assertThat(run.out())
+        .contains("http://127.0.0.1:8080", "hookline query")
+        .doesNotContain("password");
+  }
+
+  @Test
+  void anotherConfigurationThanThatOfTheRunningStackIsRefused() {
+    CommandRun config = CommandRun.of(home, "up", "--config", "conf/demo.yaml", "--json");
+    assertThat(config.exitCode()).isEqualTo(2);
+    assertThat(config.out()).isEmpty();
+    assertThat(config.err()).contains("a stack is up with", "gateway.yaml", "down");
+  }
+
+  @Test
+  void aPartThatIsUnknownOrNotRunningIsRefused() {
+    assertThat(CommandRun.of(home, "up", "--with=reconciler").err())
+        .contains("without the reconciler");
+    assertThat(CommandRun.of(home, "up", "--with=other").err())
+        .contains("--with takes outbox and reconciler");
+  }
+}

@@ -1,0 +1,63 @@
+package dev.hookline.standalone.supervisor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Holds the page's table of environment variables against the sources that read them. */
+class EnvironmentPageTest {
+
+  private static final Path ROOT = Path.of(System.getProperty("hookline.root"));
+  private static final Pattern VARIABLE = Pattern.compile("HOOKLINE_[A-Z]+(?:_[A-Z]+)*");
+  private static final List<String> SOURCES =
+      List.of(
+          "cli/src/main",
+          "dev-stack/src/main",
+          "conf",
+          "hookline",
+          "docker-compose.yml",
+          "deploy/docker",
+          "deploy/kubernetes");
+
+  @Test
+  void everyVariableThatIsReadIsDocumentedAndNoOther() throws IOException {
+    Set<String> documented = new TreeSet<>();
+    for (String line : Files.readAllLines(ROOT.resolve("docs/environment.md"))) {
+      if (line.startsWith("| `HOOKLINE_")) {
+        Matcher name = VARIABLE.matcher(line.substring(0, line.indexOf(" | ")));
+        while (name.find()) {
+          documented.add(name.group());
+        }
+      }
+    }
+    assertThat(documented).isEqualTo(read());
+  }
+
+  private static Set<String> read() throws IOException {
+    Set<String> variables = new TreeSet<>();
+    for (String source : SOURCES) {
+      try (Stream<Path> files = Files.walk(ROOT.resolve(source))) {
+        for (Path file : files.filter(Files::isRegularFile).toList()) {
+          Matcher name = VARIABLE.matcher(Files.readString(file));
+          while (name.find()) {
+            // each variable may come as a file, which the page says once
+            variables.add(name.group().replaceAll("_FILE$", ""));
+          }
+        }
+      }
+    }
+    for (String part : StackSettings.PORTS) {
+      variables.add(StackSettings.portVariable(part));
+    }
+    return variables;
+  }
+}

@@ -1,0 +1,76 @@
+package dev.hookline.standalone.supervisor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hookline.cli.LocalInstallation.LocalProcess;
+import dev.hookline.standalone.supervisor.StackState.Phase;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class HomeTest {
+
+  @TempDir private Path folder;
+
+  private StackState state(ProcessRef supervisor) {
+    return new StackState(
+        Phase.READY,
+        "",
+        supervisor,
+        "/conf/demo.yaml",
+        List.of(new LocalProcess("kafka", "up", 1234)));
+  }
+
+  @Test
+  void aStateIsReadAsItWasWrittenAndNoHalfFileIsLeft() throws Exception {
+    Home home = new Home(folder.resolve("home"));
+    assertThat(home.state()).isEmpty();
+    StackState written = state(ProcessRef.self());
+    home.write(written);
+    home.write(written);
+    assertThat(home.state()).contains(written);
+    assertThat(home.state().orElseThrow().supervised()).isTrue();
+    try (var files = Files.list(home.folder())) {
+      assertThat(files.map(file -> file.getFileName().toString())).containsExactly("state.json");
+    }
+  }
+
+  @Test
+  void aStateOfANewerReleaseIsReadWithoutWhatIsUnknown() throws Exception {
+    Home home = new Home(folder);
+    home.write(state(ProcessRef.self()));
+    Path file = folder.resolve("state.json");
+    Files.writeString(file, Files.readString(file).replaceFirst("\\{", "{\"new_field\":1,"));
+    assertThat(home.state()).contains(state(ProcessRef.self()));
+  }
+
+  @Test
+  void anotherProcessWithTheSupervisorsIdIsNotTheSupervisor() {
+    ProcessRef self = ProcessRef.self();
+    ProcessRef former = new ProcessRef(self.pid(), self.startTicks() - 1);
+    assertThat(state(former).supervised()).isFalse();
+    assertThat(former.handle()).isEmpty();
+    assertThat(self.handle()).isPresent();
+  }
+
+  @Test
+  void stoppingAStackWhoseSupervisorIsGoneTouchesNoProcessWithItsId() {
+    Home home = new Home(folder);
+    ProcessRef self = ProcessRef.self();
+    home.write(state(new ProcessRef(self.pid(), self.startTicks() - 1)));
+    assertThat(StackStop.stop(home, step -> {})).isEmpty();
+    assertThat(self.isAlive()).isTrue();
+  }
+
+  @Test
+  void aProcessThatHasEndedIsNotAlive() throws Exception {
+    Process process = new ProcessBuilder("cat").start();
+    ProcessRef running = ProcessRef.of(process.pid()).orElseThrow();
+    assertThat(running.isAlive()).isTrue();
+    process.getOutputStream().close();
+    process.waitFor();
+    assertThat(running.isAlive()).isFalse();
+  }
+}

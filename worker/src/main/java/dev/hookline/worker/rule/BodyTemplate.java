@@ -1,0 +1,109 @@
+package dev.hookline.worker.rule;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.hookline.config.SettingException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * JSON with <code>{name}</code> in its strings. Values are put into the tree, so none can change
+ * its structure.
+ */
+public final class BodyTemplate {
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)}");
+  private static final List<String> SHIPPED = List.of("slack", "pagerduty", "jira-comment", "json");
+
+  private final JsonNode json;
+
+  private BodyTemplate(JsonNode json) {
+    this.json = json;
+  }
+
+  /**
+   * Loads a shipped template, or a file of the folder.
+   *
+   * @param setting for the error
+   * @throws SettingException if it is missing or no JSON
+   */
+  public static BodyTemplate load(String setting, String name, Path folder) {
+    try (InputStream in =
+        SHIPPED.contains(name)
+            ? BodyTemplate.class.getResourceAsStream("/templates/" + name + ".json")
+            : Files.newInputStream(folder.resolve(name))) {
+      return new BodyTemplate(JSON.readValue(in, JsonNode.class));
+    } catch (JsonProcessingException e) {
+      throw new SettingException(setting, name + " is not JSON: " + e.getMessage());
+    } catch (IOException e) {
+      throw new SettingException(
+          setting,
+          "must be "
+              + String.join(", ", SHIPPED)
+              + ", or a JSON file in "
+              + folder
+              + "; got '"
+              + name
+              + "'");
+    }
+  }
+
+  List<String> names() {
+    return namesIn(json.toString());
+  }
+
+  static List<String> namesIn(String text) {
+    return PLACEHOLDER.matcher(text).results().map(found -> found.group(1)).toList();
+  }
+
+  /** Replaces the names in a text. NULL is written as nothing, an array as a list. */
+  static String fill(String text, JsonNode values, UnaryOperator<String> escape) {
+    return PLACEHOLDER
+        .matcher(text)
+        .replaceAll(
+            found -> Matcher.quoteReplacement(escape.apply(plain(values.path(found.group(1))))));
+  }
+
+  private static String plain(JsonNode value) {
+    if (value.isArray()) {
+      return value.valueStream().map(BodyTemplate::plain).collect(Collectors.joining(", "));
+    }
+    return value.isObject() ? value.toString() : value.isNull() ? "" : value.asText();
+  }
+
+  /** The body. A string that is only a name becomes that value, with its type. */
+  byte[] render(JsonNode values) {
+    return filled(json, values).toString().getBytes(UTF_8);
+  }
+
+  private static JsonNode filled(JsonNode node, JsonNode values) {
+    if (node.isObject()) {
+      ObjectNode object = JSON.createObjectNode();
+      node.forEachEntry((name, value) -> object.set(name, filled(value, values)));
+      return object;
+    }
+    if (node.isArray()) {
+      return JSON.createArrayNode()
+          .addAll(node.valueStream().map(value -> filled(value, values)).toList());
+    }
+    if (!node.isTextual()) {
+      return node;
+    }
+    Matcher whole = PLACEHOLDER.matcher(node.asText());
+    return whole.matches()
+        ? values.path(whole.group(1))
+        : TextNode.valueOf(fill(node.asText(), values, text -> text));
+  }
+}

@@ -1,0 +1,147 @@
+package dev.hookline.worker.rule;
+
+import dev.hookline.config.Durations;
+import dev.hookline.contract.EventIdentity;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** A rule's file: lines of {@code -- key: value}, then one SELECT. docs/rules.md describes it. */
+public final class Rule {
+  /** The outbox keeps ids much longer. */
+  private static final Duration LONGEST_EXPIRY = Duration.ofDays(7);
+
+  private static final int MOST_BYTES = 64 * 1024;
+  private static final Pattern FIELD = Pattern.compile("\\s*--\\s*([a-z]+):(.*)");
+  private static final List<String> KEYS =
+      List.of("rule", "to", "expire", "text", "complete", "org");
+  private static final List<String> REQUIRED = KEYS.subList(0, 4);
+
+  private final Path file;
+  private final String sql;
+  private final Map<String, String> header = new HashMap<>();
+  private final Map<String, Integer> lineOf = new HashMap<>();
+  private int queryLine = 1;
+
+  private Rule(Path file, String content) {
+    this.file = file;
+    sql = content.replace("\uFEFF", "").replaceFirst(";\\s*\\z", "");
+    for (String line :
+        sql.lines().takeWhile(text -> text.isBlank() || text.strip().startsWith("--")).toList()) {
+      Matcher field = FIELD.matcher(line);
+      if (field.matches()) {
+        String key = field.group(1);
+        lineOf.put(key, queryLine);
+        check(key, KEYS.contains(key), "is unknown; use " + String.join(", ", KEYS));
+        check(key, header.put(key, field.group(2).strip()) == null, "is there twice; remove one");
+      }
+      queryLine++;
+    }
+    for (String key : REQUIRED) {
+      check(
+          key,
+          !header.getOrDefault(key, "").isEmpty(),
+          "is missing; write '-- " + key + ": ...' above the SELECT");
+    }
+    check("rule", name().matches("[a-z0-9-]{1,64}"), "must be 1 to 64 of a-z, 0-9 and -");
+    check(
+        "complete",
+        header.getOrDefault("complete", "false").matches("true|false"),
+        "must be true or false");
+    check(
+        "org",
+        org().map(EventIdentity::isOrg).orElse(true),
+        "must be the name of one organisation");
+    check(
+        "expire",
+        header.get("expire").matches("[1-9]\\d{0,5} ?(min|h|d)")
+            && expire().compareTo(LONGEST_EXPIRY) <= 0,
+        "must be a duration from 1min to 7d, such as 30min, 6h or 2d");
+    if (!sql.replaceAll("(?m)^\\s*--.*", "").contains("{org:String}")) {
+      throw errorAt(
+          queryLine, "a rule runs once for each organisation; add WHERE org = {org:String}");
+    }
+  }
+
+  /**
+   * Reads a file.
+   *
+   * @throws RuleException if it cannot be read, or its header is invalid
+   */
+  public static Rule read(Path file) {
+    try {
+      if (Files.size(file) > MOST_BYTES) {
+        throw new RuleException(file, 1, "is over 64 KiB; move a part of the query into a view");
+      }
+      return new Rule(file, Files.readString(file));
+    } catch (IOException e) {
+      throw new RuleException(file, 1, "cannot be read as UTF-8 text: " + e);
+    }
+  }
+
+  /** The files of rules in a folder, by name. */
+  public static List<Path> files(Path folder) throws IOException {
+    try (Stream<Path> files = Files.list(folder)) {
+      return files
+          .filter(file -> file.getFileName().toString().matches("[^.].*\\.sql"))
+          .sorted()
+          .toList();
+    }
+  }
+
+  /** The name, which is part of every id. */
+  public String name() {
+    return header.get("rule");
+  }
+
+  /** The name of the target. */
+  public String target() {
+    return header.get("to");
+  }
+
+  /** Older causes get no message, and a message fails if it has waited this long. */
+  Duration expire() {
+    return Durations.parse(header.get("expire"));
+  }
+
+  /** The one organisation that it is for; empty for all. */
+  public Optional<String> org() {
+    return Optional.ofNullable(header.get("org"));
+  }
+
+  String text() {
+    return header.get("text");
+  }
+
+  /** Whether it is about something missing. */
+  boolean needsCompleteData() {
+    return "true".equals(header.get("complete"));
+  }
+
+  /** The whole file, so that ClickHouse counts lines as an editor does. */
+  String sql() {
+    return sql;
+  }
+
+  int queryLine() {
+    return queryLine;
+  }
+
+  void check(String key, boolean holds, String problem) {
+    if (!holds) {
+      throw errorAt(lineOf.getOrDefault(key, queryLine), "'" + key + "' " + problem);
+    }
+  }
+
+  RuleException errorAt(int line, String problem) {
+    return new RuleException(file, line, problem);
+  }
+}

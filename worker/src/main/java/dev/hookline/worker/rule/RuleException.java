@@ -1,0 +1,12 @@
+package dev.hookline.worker.rule;
+
+import java.nio.file.Path;
+
+/** A rule that cannot run. The message starts with its file and line. */
+public final class RuleException extends RuntimeException {
+  private static final long serialVersionUID = 1L;
+
+  RuleException(Path file, int line, String problem) {
+    super(file.getFileName() + ":" + line + ": " + problem);
+  }
+}

@@ -1,0 +1,232 @@
+package dev.hookline.worker.rule;
+
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.outbox.Message;
+import dev.hookline.outbox.Outbox;
+import dev.hookline.schema.AnalystClient;
+import dev.hookline.schema.QueryException;
+import dev.hookline.worker.WorkerConfig;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/**
+ * A rule that ClickHouse has checked.
+ *
+ * <p>A subscription returns hours of events at every run. So a run first asks for one checksum for
+ * each minute of causes, and reads only the minutes that have changed. The checksums only save
+ * work: the ids decide what is sent.
+ */
+public final class RuleQuery {
+  private static final int ROWS_PER_QUERY = 2_000;
+  private static final int ROWS_PER_BATCH = 1_000;
+  private static final Pattern LINE = Pattern.compile("\\(line (\\d{1,5}), col \\d+\\)");
+  private static final Pattern QUOTED = Pattern.compile("[`'](\\w+)[`']");
+
+  private final Rule rule;
+  private final MessageFactory factory;
+  private final AnalystClient clickhouse;
+  private final Map<String, String> types = new LinkedHashMap<>();
+
+  /** By organisation and minute: the sum of the hashes of the rows that were handed over. */
+  private final Map<String, Map<Long, Long>> checksums = new HashMap<>();
+
+  /**
+   * Checks the rule.
+   *
+   * @throws RuleException if the rule is invalid
+   * @throws QueryException if ClickHouse does not answer
+   */
+  public RuleQuery(Rule rule, WorkerConfig config, AnalystClient clickhouse) {
+    this.rule = rule;
+    this.clickhouse = clickhouse;
+    rule.check(
+        "to",
+        config.targets().containsKey(rule.target()),
+        "must be one of the targets in the dispatcher's settings: "
+            + new TreeSet<>(config.targets().keySet()));
+    factory =
+        new MessageFactory(
+            rule, config.targets().get(rule.target()), config.template(rule.target()));
+    run(
+        "DESCRIBE (" + rule.sql() + "\n)",
+        "",
+        column -> types.put(column.path("name").asText(), column.path("type").asText()));
+    for (String column : List.of("subject", "cause")) {
+      checkType(column, "", "String", "toString(...) AS " + column);
+    }
+    checkType("at", "DateTime", "DateTime", "toDateTime(...) AS at");
+    checkType("resolves", "Bool", "Bool|UInt8", "toBool(...) AS resolves");
+    checkType("ordinal", "Int", "U?Int", "toUInt32(...) AS ordinal");
+    factory.check(types.keySet());
+  }
+
+  private void checkType(String column, String ifAbsent, String wanted, String fix) {
+    if (!types
+        .getOrDefault(column, ifAbsent)
+        .matches("(LowCardinality\\(|Nullable\\()*(" + wanted + ").*")) {
+      throw rule.errorAt(
+          lineWith(column),
+          "column '"
+              + column
+              + "' is "
+              + types.getOrDefault(column, "missing")
+              + "; select "
+              + fix);
+    }
+  }
+
+  Rule rule() {
+    return rule;
+  }
+
+  /**
+   * Hands over the messages for the causes within a time, those of a subject in order. It may skip
+   * what it has handed over before.
+   *
+   * @param batches if it throws, the same messages come again at the next call
+   */
+  public void read(String org, Instant since, Instant until, Consumer<List<Message>> batches) {
+    String rows = rows(since.truncatedTo(ChronoUnit.MINUTES), until);
+    Map<Long, JsonNode> minutes = new TreeMap<>();
+    run(
+        "SELECT _minute, count() AS rows, sum(_hash) AS checksum FROM ("
+            + rows
+            + ") GROUP BY _minute",
+        org,
+        minute -> minutes.put(minute.path("_minute").asLong(), minute));
+    Map<Long, Long> known = checksums.computeIfAbsent(org, first -> new HashMap<>());
+    known.keySet().retainAll(minutes.keySet());
+    known.forEach(
+        (minute, checksum) -> {
+          if (minutes.get(minute).path("checksum").asLong() == checksum) {
+            minutes.remove(minute);
+          }
+        });
+    Iterator<Long> changed = minutes.keySet().iterator();
+    while (changed.hasNext()) {
+      List<Long> some = new ArrayList<>();
+      long count = 0;
+      while (changed.hasNext() && count < ROWS_PER_QUERY) {
+        some.add(changed.next());
+        count += minutes.get(some.get(some.size() - 1)).path("rows").asLong();
+      }
+      // A busy minute is read in slices. Each has whole subjects, which keeps their order.
+      long slices = (count - 1) / ROWS_PER_QUERY + 1;
+      Map<Long, Long> read = new HashMap<>();
+      for (long slice = 0; slice < slices; slice++) {
+        readRows(
+            rows
+                + " AND _minute IN "
+                + some
+                + " AND sipHash64(subject) % "
+                + slices
+                + " = "
+                + slice,
+            org,
+            batches,
+            read);
+      }
+      known.putAll(read);
+    }
+  }
+
+  /** The rule's rows with three more columns. Without a column {@code at}, all are in minute 0. */
+  private String rows(Instant since, Instant until) {
+    boolean timed = types.containsKey("at");
+    return "SELECT *, %s AS _millis, intDiv(_millis, 60000) AS _minute, toInt64(sipHash64(toString((subject, cause, %s)))) AS _hash FROM (%s\n) WHERE subject IS NOT NULL AND cause IS NOT NULL AND %s"
+        .formatted(
+            timed ? "toUnixTimestamp64Milli(toDateTime64(at, 3))" : "toInt64(0)",
+            orZero("ordinal"),
+            rule.sql(),
+            timed
+                ? "at BETWEEN toDateTime(%s) AND toDateTime(%s)"
+                    .formatted(Math.max(0, since.getEpochSecond()), until.getEpochSecond())
+                : "true");
+  }
+
+  private String orZero(String column) {
+    return types.containsKey(column) ? column : "toUInt8(0)";
+  }
+
+  /** Sums up the checksums of what was read, which may be newer than those of the first query. */
+  private void readRows(
+      String rows, String org, Consumer<List<Message>> batches, Map<Long, Long> read) {
+    List<Message> batch = new ArrayList<>();
+    AtomicLong bytes = new AtomicLong();
+    run(
+        rows
+            + " ORDER BY _millis, subject, "
+            + orZero("resolves")
+            + ", cause, "
+            + orZero("ordinal"),
+        org,
+        row -> {
+          read.merge(row.remove("_minute").asLong(), row.remove("_hash").asLong(), Long::sum);
+          Instant at = Instant.ofEpochMilli(row.remove("_millis").asLong());
+          Message message = factory.create(org, row, types.containsKey("at") ? at : null);
+          batch.add(message);
+          if (bytes.addAndGet(message.body().length) >= Outbox.BATCH_BYTES
+              || batch.size() == ROWS_PER_BATCH) {
+            batches.accept(List.copyOf(batch));
+            batch.clear();
+            bytes.set(0);
+          }
+        });
+    if (!batch.isEmpty()) {
+      batches.accept(batch);
+    }
+  }
+
+  private void run(String sql, String org, Consumer<ObjectNode> reader) {
+    try {
+      clickhouse.forEachRow(sql, Map.of("org", org), reader);
+    } catch (QueryException e) {
+      if (e.getCause() instanceof StreamConstraintsException) {
+        throw rule.errorAt(
+            rule.queryLine(), "a value is over 20 MB; select less, as by left(column, 1000)");
+      }
+      int start = e.getMessage().indexOf("DB::Exception: ");
+      if (start < 0) {
+        throw e;
+      }
+      // ClickHouse appends the query, or every token that it would accept.
+      String reason =
+          e.getMessage()
+              .substring(start)
+              .replace("DB::Exception: ", "")
+              .replaceFirst("(?s)\\.? ([Ii]n scope|Expected one of|\\(version).*", "")
+              .replaceAll("\\s+", " ");
+      Matcher line = LINE.matcher(reason);
+      Matcher name = QUOTED.matcher(reason);
+      throw rule.errorAt(
+          line.find()
+              ? Integer.parseInt(line.group(1))
+              : name.find() ? lineWith(name.group(1)) : rule.queryLine(),
+          reason);
+    }
+  }
+
+  /** The first line of the query that has a word, or else its first line. */
+  private int lineWith(String word) {
+    List<String> lines = rule.sql().lines().toList();
+    return IntStream.rangeClosed(rule.queryLine(), lines.size())
+        .filter(line -> lines.get(line - 1).matches("(?!\\s*--).*\\b" + word + "\\b.*"))
+        .findFirst()
+        .orElse(rule.queryLine());
+  }
+}

@@ -1,0 +1,195 @@
+package dev.hookline.worker.rule;
+
+import dev.hookline.config.SettingException;
+import dev.hookline.outbox.Outbox;
+import dev.hookline.outbox.OutboxException;
+import dev.hookline.schema.AnalystClient;
+import dev.hookline.schema.QueryException;
+import dev.hookline.worker.WorkerConfig;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the rules of a folder, and inserts their messages. It may run any number of times, in any
+ * number of processes.
+ */
+public final class RuleRunner implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(RuleRunner.class);
+
+  /** How far a provider's clock may be ahead. A later cause waits for its time. */
+  public static final Duration CLOCK_SKEW = Duration.ofMinutes(5);
+
+  /**
+   * A rule that needs complete data runs about once a minute. After this time it is reported as
+   * waiting.
+   */
+  private static final Duration USUAL_PAUSE = Duration.ofMinutes(3);
+
+  /**
+   * Only a reconciler sees what an outage of the gateway has lost. After 5 days without a run,
+   * there is none.
+   */
+  private static final String INCOMPLETE =
+      """
+      SELECT org, if(sum(missing) > 0, 'for the missing deliveries of ', 'for ''hookline reconcile'' to check ') || org AS reason
+      FROM v_completeness WHERE checked_until > now() - INTERVAL 5 DAY
+      GROUP BY org HAVING sum(missing) > 0 OR max(checked_until) < now() - INTERVAL 1 HOUR
+      """;
+
+  private final WorkerConfig config;
+  private final Outbox outbox;
+  private final AnalystClient clickhouse;
+  private final JobLag lag;
+  private final Map<Path, RuleQuery> queries = new HashMap<>();
+  private Instant lastComplete = Instant.MIN;
+  private volatile Map<Path, RuleStatus> statuses = Map.of();
+
+  /**
+   * The last run of a rule.
+   *
+   * @param state running, waiting, off or broken
+   */
+  public record RuleStatus(String rule, String state, String detail) {}
+
+  /** Creates a runner that has run nothing yet. */
+  public RuleRunner(WorkerConfig config, Outbox outbox) {
+    this.config = config;
+    this.outbox = outbox;
+    clickhouse = config.clickhouse().client();
+    lag = new JobLag(config, outbox, clickhouse);
+  }
+
+  /** The organisations that have events, or a hook that was checked. */
+  public static List<String> organisations(AnalystClient clickhouse) {
+    return clickhouse
+        .query(
+            "SELECT DISTINCT org FROM events_by_hour UNION DISTINCT SELECT org FROM hook_checks",
+            Map.of())
+        .path("data")
+        .findValuesAsText("org");
+  }
+
+  /** Reads the folder again, and runs each rule. A broken rule stops no other. For one thread. */
+  public void runOnce() throws InterruptedException {
+    Map<Path, RuleStatus> now = new TreeMap<>();
+    Round round = new Round();
+    try {
+      for (Path file : Rule.files(Path.of(config.rules()))) {
+        now.put(file, round.run(file));
+      }
+    } catch (IOException e) {
+      now.put(
+          Path.of(config.rules()),
+          new RuleStatus("all rules", "broken", "cannot read the folder " + config.rules()));
+    }
+    now.forEach(
+        (file, status) -> {
+          if (!status.equals(statuses.get(file))) {
+            LOG.info("rule {} is {}: {}", status.rule(), status.state(), status.detail());
+          }
+        });
+    queries.keySet().retainAll(now.keySet());
+    statuses = now;
+  }
+
+  /** The last run of each rule. For any thread. */
+  public List<RuleStatus> statuses() {
+    return List.copyOf(statuses.values());
+  }
+
+  /**
+   * One run of all rules. It asks for organisations and lag once, and only if a rule needs them.
+   */
+  private final class Round {
+    private final Set<String> names = new HashSet<>();
+    private List<String> organisations;
+    private boolean lagChecked;
+    private boolean complete;
+
+    RuleStatus run(Path file) throws InterruptedException {
+      String name = file.getFileName().toString();
+      try {
+        Rule rule = Rule.read(file);
+        name = rule.name();
+        rule.check("rule", names.add(name), "is also the name in another file; change one");
+        if (!queries.containsKey(file) || !queries.get(file).rule().sql().equals(rule.sql())) {
+          queries.put(file, new RuleQuery(rule, config, clickhouse));
+        }
+        if (!config.targets().get(rule.target()).isOn()) {
+          return new RuleStatus(name, "off", "target " + rule.target() + " has no URL");
+        }
+        return rule.needsCompleteData()
+            ? runIfComplete(file)
+            : insert(queries.get(file), Instant.now().plus(CLOCK_SKEW), Map.of());
+      } catch (RuleException | SettingException e) {
+        return new RuleStatus(name, "broken", e.getMessage());
+      } catch (QueryException | OutboxException e) {
+        return new RuleStatus(name, "waiting", e.getMessage());
+      } catch (RuntimeException e) {
+        // The dispatcher must go on: it also hands accepted events to Kafka.
+        LOG.error("rule {} has failed", name, e);
+        return new RuleStatus(name, "broken", "internal error; see the dispatcher's log");
+      }
+    }
+
+    private RuleStatus runIfComplete(Path file) throws InterruptedException {
+      if (!lagChecked) {
+        lagChecked = true;
+        Optional<Instant> until = lag.check();
+        complete = until.isPresent();
+        lastComplete = until.orElse(lastComplete);
+      }
+      if (complete) {
+        Map<String, String> incomplete = new HashMap<>();
+        clickhouse.forEachRow(
+            INCOMPLETE,
+            Map.of(),
+            row -> incomplete.put(row.path("org").asText(), row.path("reason").asText()));
+        return insert(queries.get(file), lastComplete, incomplete);
+      }
+      RuleStatus waiting =
+          new RuleStatus(queries.get(file).rule().name(), "waiting", "for " + lag.waitsFor());
+      return lastComplete.plus(USUAL_PAUSE).isAfter(Instant.now())
+          ? statuses.getOrDefault(file, waiting)
+          : waiting;
+    }
+
+    private RuleStatus insert(RuleQuery query, Instant until, Map<String, String> incomplete) {
+      if (organisations == null && query.rule().org().isEmpty()) {
+        organisations = organisations(clickhouse);
+      }
+      Rule rule = query.rule();
+      RuleStatus status = new RuleStatus(rule.name(), "running", "sends to " + rule.target());
+      for (String org : rule.org().map(List::of).orElse(organisations)) {
+        try {
+          if (incomplete.containsKey(org)) {
+            status = new RuleStatus(rule.name(), "waiting", incomplete.get(org));
+          } else {
+            Instant latest = rule.needsCompleteData() ? until : Instant.now();
+            query.read(org, latest.minus(rule.expire()), until, outbox::insert);
+          }
+        } catch (RuleException e) {
+          status = new RuleStatus(rule.name(), "broken", e.getMessage());
+        }
+      }
+      return status;
+    }
+  }
+
+  @Override
+  public void close() {
+    lag.close();
+    clickhouse.close();
+  }
+}

@@ -1,0 +1,2 @@
+/** Rules: SQL files whose results become messages. */
+package dev.hookline.worker.rule;

@@ -1,0 +1,105 @@
+package dev.hookline.worker.send;
+
+import dev.hookline.config.Secret;
+import dev.hookline.config.Setting;
+import dev.hookline.config.SettingException;
+import dev.hookline.provider.standardwebhooks.StandardWebhooksProvider;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A target, as docs/configuration.md describes it. Without a URL and a topic it is off.
+ *
+ * @param url for POST; may hold <code>{subject}</code>
+ * @param topic of Kafka, in place of a URL
+ * @param template a shipped one, or a JSON file in the folder of the rules
+ * @param fields further values for the template
+ * @param headers of each request
+ * @param secrets each signs the request; an empty entry is skipped
+ * @param timeout of one attempt; a lease lasts twice as long
+ * @param concurrency requests at once, of each dispatcher
+ */
+public record DestinationConfig(
+    Optional<Secret> url,
+    Optional<String> topic,
+    @Setting("json") String template,
+    Map<String, Secret> fields,
+    Map<String, Secret> headers,
+    @Setting(max = "2") List<Optional<Secret>> secrets,
+    @Setting("public") Network network,
+    @Setting("repeat") OnUnknown onUnknown,
+    @Setting(value = "10", min = "1", max = "100") int attempts,
+    @Setting(value = "15s", min = "1s", max = "1min") Duration timeout,
+    @Setting(value = "8", min = "1", max = "256") int concurrency) {
+
+  /** Which URLs are allowed. */
+  public enum Network {
+    /** Only HTTPS, to public addresses. */
+    PUBLIC,
+    /** Also HTTP, and any address. */
+    PRIVATE
+  }
+
+  /** What happens to a message that may have arrived. */
+  public enum OnUnknown {
+    REPEAT,
+    HOLD
+  }
+
+  /** Checks URL, topic and secrets. */
+  public DestinationConfig {
+    if (url.isPresent() && topic.isPresent()) {
+      throw new SettingException("topic", "is set beside 'url'; remove one");
+    }
+    if (topic.isPresent() && !topic.get().matches("[\\w.-]{1,249}")) {
+      throw new SettingException("topic", "must be 1 to 249 letters, digits, '.', '_' and '-'");
+    }
+    url.ifPresent(given -> checkUrl(given.reveal(), network));
+    Optional<String> fault =
+        secrets.stream()
+            .flatMap(Optional::stream)
+            .flatMap(secret -> new StandardWebhooksProvider().validateSecret(secret).stream())
+            .findFirst();
+    if (fault.isPresent()) {
+      throw new SettingException(
+          "secrets",
+          "must be base64 of 24 bytes or more; make one by: echo whsec_$(openssl rand -base64 32)");
+    }
+  }
+
+  /** No message quotes the URL: that of a chat's webhook is a secret. */
+  private static void checkUrl(String url, Network network) {
+    boolean valid;
+    try {
+      URI parsed = URI.create(url.replace("{subject}", "x"));
+      valid =
+          url.matches("https?://[^/{@]+(/.*)?")
+              && parsed.getHost() != null
+              && parsed.getPort() <= 65_535;
+    } catch (IllegalArgumentException e) {
+      valid = false;
+    }
+    if (!valid) {
+      throw new SettingException(
+          "url", "must be https://host/path, without a user; only the path may hold {subject}");
+    }
+    if (network == Network.PUBLIC && !url.startsWith("https:")) {
+      throw new SettingException(
+          "url",
+          "must start with https://; for a receiver in your own network set 'network: private'");
+    }
+  }
+
+  /** Whether it has a URL or a topic. */
+  public boolean isOn() {
+    return url.isPresent() || topic.isPresent();
+  }
+
+  /** At PagerDuty a trigger that arrives after its resolve would open a new incident. */
+  boolean dropsResolved() {
+    return template.startsWith("pagerduty");
+  }
+}

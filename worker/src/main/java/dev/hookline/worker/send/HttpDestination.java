@@ -1,0 +1,205 @@
+package dev.hookline.worker.send;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.hookline.config.Durations;
+import dev.hookline.outbox.LeasedMessage;
+import dev.hookline.provider.OutgoingWebhook;
+import dev.hookline.provider.standardwebhooks.StandardWebhooksProvider;
+import dev.hookline.worker.send.SendOutcome.Result;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.NoRouteToHostException;
+import java.net.URLEncoder;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import javax.net.ssl.SSLHandshakeException;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import org.apache.hc.client5.http.ConnectTimeoutException;
+import org.apache.hc.client5.http.DnsResolver;
+import org.apache.hc.client5.http.SystemDefaultDnsResolver;
+import org.apache.hc.client5.http.classic.methods.HttpPost;
+import org.apache.hc.client5.http.config.ConnectionConfig;
+import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
+import org.apache.hc.client5.http.impl.classic.HttpClients;
+import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
+import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
+import org.apache.hc.client5.http.utils.DateUtils;
+import org.apache.hc.core5.http.ClassicHttpResponse;
+import org.apache.hc.core5.http.ContentType;
+import org.apache.hc.core5.http.config.Http1Config;
+import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
+import org.apache.hc.core5.io.CloseMode;
+
+/**
+ * Posts messages, signed as Standard Webhooks. It follows no redirect and repeats nothing by
+ * itself.
+ */
+public final class HttpDestination implements Destination {
+  private static final int MOST_ANSWER_BYTES = 16 * 1024;
+  private static final StandardWebhooksProvider SIGNER = new StandardWebhooksProvider();
+
+  private final DestinationConfig config;
+  private final CloseableHttpClient client;
+  private final ExecutorService threads;
+
+  /** Creates a target that connects with its first message. */
+  public HttpDestination(DestinationConfig config) {
+    this(config, SystemDefaultDnsResolver.INSTANCE);
+  }
+
+  HttpDestination(DestinationConfig config, DnsResolver dns) {
+    this.config = config;
+    threads = Executors.newFixedThreadPool(config.concurrency());
+    client =
+        HttpClients.custom()
+            .setConnectionManager(
+                PoolingHttpClientConnectionManagerBuilder.create()
+                    .setDnsResolver(
+                        config.network() == DestinationConfig.Network.PUBLIC
+                            ? new PublicAddresses(dns)
+                            : dns)
+                    .setConnectionFactory(
+                        ManagedHttpClientConnectionFactory.builder()
+                            .http1Config(
+                                Http1Config.custom()
+                                    .setMaxLineLength(MOST_ANSWER_BYTES)
+                                    .setMaxHeaderCount(100)
+                                    .build())
+                            .build())
+                    .setMaxConnTotal(config.concurrency())
+                    .setMaxConnPerRoute(config.concurrency())
+                    .setDefaultConnectionConfig(
+                        ConnectionConfig.custom()
+                            .setConnectTimeout(
+                                config.timeout().toMillis() / 2, TimeUnit.MILLISECONDS)
+                            // A request on a connection that has died meanwhile would have an
+                            // unknown outcome.
+                            .setValidateAfterInactivity(200, TimeUnit.MILLISECONDS)
+                            .setTimeToLive(1, TimeUnit.MINUTES)
+                            .build())
+                    .build())
+            .setUserAgent("Hookline")
+            .disableRedirectHandling()
+            .disableAutomaticRetries()
+            .disableCookieManagement()
+            .disableContentCompression()
+            .build();
+  }
+
+  @Override
+  public int capacity() {
+    return config.concurrency();
+  }
+
+  @Override
+  public CompletableFuture<SendOutcome> send(LeasedMessage message) {
+    if (hasUrlPerSubject() && message.subject().matches("\\.{0,2}")) {
+      return CompletableFuture.completedFuture(
+          Result.REFUSED.because("this subject cannot be part of a URL"));
+    }
+    HttpPost request = request(message);
+    CompletableFuture<SendOutcome> outcome = new CompletableFuture<>();
+    AtomicReference<SendOutcome> known =
+        new AtomicReference<>(
+            Result.UNKNOWN.because("no answer within " + Durations.format(config.timeout())));
+    threads.execute(() -> outcome.complete(post(request, known)));
+    return outcome
+        .orTimeout(config.timeout().toMillis(), TimeUnit.MILLISECONDS)
+        .exceptionally(
+            timeout -> {
+              request.cancel();
+              return known.get();
+            });
+  }
+
+  private HttpPost request(LeasedMessage message) {
+    String subject = URLEncoder.encode(message.subject(), UTF_8).replace("+", "%20");
+    HttpPost request =
+        new HttpPost(config.url().orElseThrow().reveal().replace("{subject}", subject));
+    config.headers().forEach((name, value) -> request.setHeader(name, value.reveal()));
+    OutgoingWebhook webhook =
+        new OutgoingWebhook("", message.id().toString(), "", message.body(), Instant.now());
+    request.setHeader("Idempotency-Key", "\"" + message.id() + "\"");
+    request.setHeader("webhook-id", message.id());
+    request.setHeader("webhook-timestamp", webhook.sentAt().getEpochSecond());
+    String signatures =
+        config.secrets().stream()
+            .flatMap(Optional::stream)
+            .map(secret -> SIGNER.sign(webhook, secret).get("webhook-signature"))
+            .collect(Collectors.joining(" "));
+    if (!signatures.isEmpty()) {
+      request.setHeader("webhook-signature", signatures);
+    }
+    request.setEntity(new ByteArrayEntity(message.body(), ContentType.APPLICATION_JSON));
+    return request;
+  }
+
+  /** The status decides, even if the body of the answer never ends. */
+  private SendOutcome post(HttpPost request, AtomicReference<SendOutcome> known) {
+    try (ClassicHttpResponse response = client.executeOpen(null, request, null)) {
+      known.set(outcome(response));
+      if (response.getEntity() != null
+          && response.getEntity().getContent().readNBytes(MOST_ANSWER_BYTES).length
+              == MOST_ANSWER_BYTES) {
+        request.cancel();
+      }
+      return known.get();
+    } catch (UnknownHostException | SSLHandshakeException | SSLPeerUnverifiedException e) {
+      return Result.FAILED.because("no connection: " + e.getMessage());
+    } catch (ConnectException | ConnectTimeoutException | NoRouteToHostException e) {
+      return Result.FAILED.because("no connection");
+    } catch (IOException | RuntimeException e) {
+      return known.get().result() == Result.UNKNOWN
+          ? Result.UNKNOWN.because("no valid answer: " + e.getClass().getSimpleName())
+          : known.get();
+    }
+  }
+
+  private boolean hasUrlPerSubject() {
+    return config.url().orElseThrow().reveal().contains("{subject}");
+  }
+
+  private SendOutcome outcome(ClassicHttpResponse response) {
+    int status = response.getCode();
+    Result result =
+        switch (status) {
+          case 400, 409, 413, 422 -> Result.REFUSED;
+          case 403, 404 -> hasUrlPerSubject() ? Result.REFUSED : Result.FAILED;
+          case 410 -> hasUrlPerSubject() ? Result.REFUSED : Result.GONE;
+          default -> status / 100 == 2 ? Result.CONFIRMED : Result.FAILED;
+        };
+    boolean asksToWait = (status == 429 || status == 503) && response.containsHeader("Retry-After");
+    return new SendOutcome(
+        result,
+        "HTTP " + status,
+        asksToWait
+            ? retryAfter(response.getFirstHeader("Retry-After").getValue(), Instant.now())
+            : Duration.ZERO);
+  }
+
+  /** Reads seconds or a date. The result is between zero and the longest delay. */
+  static Duration retryAfter(String value, Instant now) {
+    Instant date = DateUtils.parseStandardDate(value);
+    double seconds =
+        value.matches("\\d+")
+            ? Double.parseDouble(value)
+            : date == null ? 0 : date.getEpochSecond() - now.getEpochSecond();
+    return Duration.ofSeconds(
+        Math.max(0, Math.min((long) seconds, RetrySchedule.LONGEST.toSeconds())));
+  }
+
+  @Override
+  public void close() {
+    threads.shutdownNow();
+    client.close(CloseMode.IMMEDIATE);
+  }
+}

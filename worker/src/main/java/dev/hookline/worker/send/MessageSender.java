@@ -1,0 +1,156 @@
+package dev.hookline.worker.send;
+
+import dev.hookline.outbox.DestinationQueue;
+import dev.hookline.outbox.LeasedMessage;
+import dev.hookline.outbox.OutboxException;
+import dev.hookline.worker.send.SendOutcome.Result;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The thread of one target: lease → send → note the outcome. A slow message holds only its own
+ * place.
+ */
+public final class MessageSender implements AutoCloseable {
+  private static final Logger LOG = LoggerFactory.getLogger(MessageSender.class);
+  private static final Duration POLL = Duration.ofMillis(250);
+  private static final Duration AFTER_ERROR = Duration.ofSeconds(1);
+  private static final long MOST_BYTES = 16 << 20;
+  private static final SendOutcome ABANDONED =
+      Result.UNKNOWN.because("the dispatcher stopped before it noted an answer");
+
+  private final DestinationQueue queue;
+  private final DestinationConfig config;
+  private final Destination target;
+  private final BiConsumer<LeasedMessage, SendOutcome> listener;
+  private final RetrySchedule schedule;
+  private final DestinationCircuit circuit;
+  private final Thread thread;
+
+  /** Both hold only what is in flight. */
+  private final BlockingQueue<Answered> answers = new LinkedBlockingQueue<>();
+
+  private final List<Answered> unnoted = new ArrayList<>();
+
+  private int inFlight;
+  private long inFlightBytes;
+  private volatile boolean stopping;
+
+  private record Answered(LeasedMessage message, SendOutcome outcome) {}
+
+  /**
+   * Starts the thread.
+   *
+   * @param listener gets each outcome once it is noted
+   */
+  public MessageSender(
+      DestinationQueue queue,
+      DestinationConfig config,
+      Destination target,
+      BiConsumer<LeasedMessage, SendOutcome> listener) {
+    this.queue = queue;
+    this.config = config;
+    this.target = target;
+    this.listener = listener;
+    schedule = RetrySchedule.of(queue.target(), config);
+    circuit = new DestinationCircuit(schedule.probeEvery(), System::nanoTime);
+    thread = new Thread(this::run, "target-" + queue.target());
+    thread.start();
+  }
+
+  private void run() {
+    try {
+      while (!stopping || inFlight > 0) {
+        try {
+          noteAnswers();
+          sendDue();
+          Optional.ofNullable(answers.poll(POLL.toMillis(), TimeUnit.MILLISECONDS))
+              .ifPresent(unnoted::add);
+        } catch (OutboxException e) {
+          LOG.warn("target {} waits: {}", queue.target(), e.getMessage());
+          Thread.sleep(AFTER_ERROR.toMillis());
+        }
+      }
+    } catch (InterruptedException e) {
+      LOG.warn("target {} stops with {} unknown outcomes", queue.target(), inFlight);
+    }
+  }
+
+  private void sendDue() {
+    int free = circuit.permits(target.capacity()) - inFlight;
+    if (stopping
+        || free <= 0
+        || inFlightBytes >= MOST_BYTES
+        || (config.dropsResolved() && queue.dropResolved())) {
+      return;
+    }
+    for (LeasedMessage message :
+        queue.lease(free, MOST_BYTES - inFlightBytes, config.timeout().multipliedBy(2))) {
+      inFlight++;
+      inFlightBytes += message.body().length;
+      CompletableFuture<SendOutcome> attempt =
+          message.abandoned() ? CompletableFuture.completedFuture(ABANDONED) : target.send(message);
+      var unused = attempt.thenAccept(outcome -> answers.add(new Answered(message, outcome)));
+    }
+  }
+
+  /**
+   * While PostgreSQL is down the answers stay in memory, so its restart alone repeats no request.
+   */
+  private void noteAnswers() {
+    answers.drainTo(unnoted);
+    if (unnoted.stream().anyMatch(answered -> answered.outcome().result() == Result.GONE)) {
+      queue.disable();
+    }
+    queue.note(
+        unnoted.stream()
+            .map(answered -> schedule.after(answered.message(), answered.outcome()))
+            .toList());
+    for (Answered answered : unnoted) {
+      inFlight--;
+      inFlightBytes -= answered.message().body().length;
+      if (!answered.message().abandoned()) {
+        circuit.record(answered.outcome());
+      }
+      listener.accept(answered.message(), answered.outcome());
+    }
+    unnoted.stream()
+        .filter(answered -> answered.outcome().result() != Result.CONFIRMED)
+        .findFirst()
+        .ifPresent(
+            first ->
+                LOG.warn(
+                    "target {} has not confirmed {}: {}",
+                    queue.target(),
+                    first.message().id(),
+                    first.outcome().detail()));
+    unnoted.clear();
+  }
+
+  /** Takes no more messages. */
+  public void stop() {
+    stopping = true;
+  }
+
+  /** Waits until the outcomes of the in-flight messages are noted, so that none is repeated. */
+  @Override
+  public void close() {
+    stop();
+    try {
+      thread.join(config.timeout().plusSeconds(2).toMillis());
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    thread.interrupt();
+    target.close();
+  }
+}

@@ -1,0 +1,35 @@
+package dev.hookline.worker.send;
+
+import java.time.Duration;
+import java.util.Locale;
+
+/**
+ * The outcome of one attempt.
+ *
+ * @param detail such as {@code HTTP 503}; never the URL or the body of an answer
+ * @param retryAfter how long the receiver wants no request; zero if it does not say
+ */
+public record SendOutcome(Result result, String detail, Duration retryAfter) {
+  /** What is known about the message. */
+  public enum Result {
+    /** The receiver has it. */
+    CONFIRMED,
+    /** The receiver works, but has refused this one message. */
+    REFUSED,
+    /** The receiver does not work, or was not reached. */
+    FAILED,
+    /** The receiver may have it. */
+    UNKNOWN,
+    /** The receiver wants no more messages. */
+    GONE;
+
+    SendOutcome because(String detail) {
+      return new SendOutcome(this, detail, Duration.ZERO);
+    }
+
+    @Override
+    public String toString() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+}

@@ -1,0 +1,104 @@
+package dev.hookline.worker.send;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hookline.config.Settings;
+import dev.hookline.outbox.DestinationQueue;
+import dev.hookline.outbox.LeasedMessage;
+import dev.hookline.outbox.Message;
+import dev.hookline.outbox.MessageState;
+import dev.hookline.worker.send.SendOutcome.Result;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class RetryScheduleTest {
+  private static final DestinationConfig DEFAULTS = Settings.of(DestinationConfig.class, Map.of());
+  private static final SendOutcome FAILED = Result.FAILED.because("");
+
+  private final RetrySchedule schedule = RetrySchedule.of("team", DEFAULTS);
+  private final AtomicLong now = new AtomicLong();
+  private final DestinationCircuit circuit =
+      new DestinationCircuit(schedule.probeEvery(), () -> TimeUnit.SECONDS.toNanos(now.get()));
+
+  static LeasedMessage message(int attempts) {
+    return new LeasedMessage(
+        UUID.randomUUID(),
+        UUID.randomUUID(),
+        "../a b?",
+        Map.of(),
+        "{}".getBytes(UTF_8),
+        Instant.EPOCH,
+        attempts,
+        false);
+  }
+
+  @Test
+  void tenAttemptsWithDoublingDelaysOutlastAnHour() {
+    Duration total = Duration.ZERO;
+    for (int n = 1; n < 10; n++) {
+      DestinationQueue.Note note = schedule.after(message(n - 1), FAILED);
+      assertThat(note.state()).isEqualTo(MessageState.PENDING);
+      assertThat(note.delay().toMillis()).isBetween(5_000L << n, 6_250L << n);
+      total = total.plus(note.delay());
+    }
+    assertThat(total).isGreaterThan(Duration.ofHours(1));
+    assertThat(schedule.after(message(9), FAILED).state()).isEqualTo(MessageState.FAILED);
+    assertThat(
+            Stream.generate(() -> schedule.after(message(5), FAILED).delay()).limit(10).distinct())
+        .as("jitter")
+        .hasSizeGreaterThan(1);
+  }
+
+  @Test
+  void anEventNeverFails() {
+    DestinationQueue.Note note =
+        RetrySchedule.of(Message.EVENTS, DEFAULTS).after(message(1_000_000), FAILED);
+    assertThat(note.state()).isEqualTo(MessageState.PENDING);
+    assertThat(note.delay()).hasSeconds(10);
+  }
+
+  @Test
+  void retryAfterDelaysTheMessageAndPausesTheTarget() {
+    SendOutcome busy = new SendOutcome(Result.FAILED, "", Duration.ofSeconds(90));
+    assertThat(schedule.after(message(0), busy).delay()).hasSeconds(90);
+    circuit.record(busy);
+    circuit.record(Result.CONFIRMED.because(""));
+    assertThat(List.of(permitsAt(89), permitsAt(90))).containsExactly(0, 8);
+  }
+
+  @Test
+  void theCircuitOpensAtSevenOfTenAndProbesOnceAMinute() {
+    "xx..xx..xxxx"
+        .chars()
+        .forEach(sign -> circuit.record(sign == 'x' ? FAILED : Result.CONFIRMED.because("")));
+    assertThat(permitsAt(0)).isEqualTo(8);
+    circuit.record(FAILED);
+    assertThat(List.of(permitsAt(59), permitsAt(60))).containsExactly(0, 1);
+    circuit.record(FAILED);
+    assertThat(List.of(permitsAt(119), permitsAt(120))).containsExactly(0, 1);
+    circuit.record(Result.CONFIRMED.because(""));
+    assertThat(permitsAt(120)).isEqualTo(8);
+  }
+
+  @Test
+  void refusedMessagesAreRetriedAndLeaveTheCircuitClosed() {
+    SendOutcome refused = Result.REFUSED.because("");
+    Collections.nCopies(10, refused).forEach(circuit::record);
+    assertThat(permitsAt(0)).isEqualTo(8);
+    assertThat(schedule.after(message(0), refused).state()).isEqualTo(MessageState.PENDING);
+  }
+
+  private int permitsAt(long second) {
+    now.set(second);
+    return circuit.permits(8);
+  }
+}
