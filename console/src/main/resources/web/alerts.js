@@ -1,4 +1,4 @@
-// The page Alerts: the last messages of the outbox, its targets and the rules.
+// The Alerts page: the latest outbox messages, their destinations and the rules.
 import { capitalized, element, replace } from "./dom.js";
 
 const LEVELS = {
@@ -31,7 +31,7 @@ function messageRow(message) {
   ];
 }
 
-function targetRow({ target, disabled, pending, failed, oldestPendingSeconds }) {
+function destinationRow({ target, disabled, pending, failed, oldestPendingSeconds }) {
   return [
     cell(target, " ", disabled && state("disabled")), cell(pending.toLocaleString("en")),
     cell(pending ? age(oldestPendingSeconds) : "–"),
@@ -43,12 +43,12 @@ function targetRow({ target, disabled, pending, failed, oldestPendingSeconds }) 
 export function showAlerts(content, { problem, messages, targets, rules }) {
   const cards = problem ? [element("p", { class: "card wide empty" }, problem)] : [
     card("wide", "Last messages", "The newest 50. “hookline outbox retry ID” sends a failed one again.",
-      ["Message", "State", "Target", "Created", "Attempts"], messages.map(messageRow)),
-    card("table", "Targets", "Events that the gateway accepted while Kafka was down wait under webhook-events.",
-      ["Target", "Pending", "Oldest pending", "Failed or held"], targets.map(targetRow)),
+      ["Message", "State", "Destination", "Created", "Attempts"], messages.map(messageRow)),
+    card("table", "Destinations", "Events that the gateway accepted while Kafka was down wait under webhook-events.",
+      ["Destination", "Pending", "Oldest pending", "Failed or held"], targets.map(destinationRow)),
     card("table", "Rules", "One SQL file each. “hookline alerts test RULE” shows what a rule would send.",
       ["Rule", "State", "Detail"], rules.map((rule) => [cell(rule.rule), cell(state(rule.state)), long(rule.detail)])),
   ];
   if (content.children.length !== cards.length) content.replaceChildren(...cards);
-  cards.forEach((made, i) => content.children[i].isEqualNode(made) || replace(content.children[i], made));
+  cards.forEach((created, i) => content.children[i].isEqualNode(created) || replace(content.children[i], created));
 }

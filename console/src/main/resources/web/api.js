@@ -1,29 +1,29 @@
-// Reads the console's API: the routes of ConsoleServer.
-import { query } from "./address.js";
+// Calls the console's API: the routes of ConsoleServer.
+import { query } from "./url.js";
 
-/** The JSON of an answer. Throws an error with a message for people; isFinal if asking again will not help. */
-export async function get(path, parameters = {}, limitMs = 90_000) {
-  // without a user and password that the page's address may have: fetch refuses them
+/** Fetches JSON. Throws an error with a displayable message; isPermanent means that a retry will not help. */
+export async function get(path, parameters = {}, timeoutMs = 90_000) {
+  // The page's URL may contain credentials, which fetch rejects.
   const url = new URL(`api/${path}${query(parameters)}`, location.origin + location.pathname);
-  const answer = await fetch(url, { signal: AbortSignal.timeout(limitMs) }).catch(() => {
-    throw new Error("The console does not answer.");
+  const response = await fetch(url, { signal: AbortSignal.timeout(timeoutMs) }).catch(() => {
+    throw new Error("The console is not responding.");
   });
-  if (!answer.ok) throw Object.assign(new Error(await answer.text()), { isFinal: answer.status < 500 });
-  return answer.json();
+  if (!response.ok) throw Object.assign(new Error(await response.text()), { isPermanent: response.status < 500 });
+  return response.json();
 }
 
 /**
- * Runs a task now and again after each pause, while the page is visible. Each call of the returned function restarts it.
- * The task returns the pause in milliseconds, or nothing to stop. It gets a function that says whether it is outdated.
+ * Returns a function that starts or restarts polling a task. Polling stops while the page is hidden.
+ * The task returns the next delay in milliseconds, or nothing to stop. Its argument reports whether a newer run has started.
  */
-export function repeated(task) {
-  let newest = 0;
+export function poller(task) {
+  let latestRun = 0;
   let timer;
   return async function run() {
-    const own = ++newest;
+    const thisRun = ++latestRun;
     clearTimeout(timer);
-    const pause = await task(() => own !== newest);
+    const delay = await task(() => thisRun !== latestRun);
     const next = () => document.hidden ? (timer = setTimeout(next, 500)) : run();
-    if (pause && own === newest) timer = setTimeout(next, pause);
+    if (delay && thisRun === latestRun) timer = setTimeout(next, delay);
   };
 }

@@ -1,7 +1,7 @@
-// Shows the page that the address names, and keeps it up to date.
-import { filters, go, link, parameter } from "./address.js";
+// Shows the page that the URL selects, and keeps it up to date.
+import { filters, navigate, link, parameter } from "./url.js";
 import { showAlerts } from "./alerts.js";
-import { get, repeated } from "./api.js";
+import { get, poller } from "./api.js";
 import { showDetails } from "./details.js";
 import { element, pageTitle, replace, setText } from "./dom.js";
 import { showFilters } from "./filters.js";
@@ -17,28 +17,28 @@ const main = document.querySelector("main");
 const [content, scope, problem] = ["page", "scope", "problem"].map((id) => document.getElementById(id));
 
 let pages;
-/** The address that was asked for last, and the one whose cards are shown, both without details. */
-let asked, shown;
-/** The answer that each card shows, as JSON. */
-const drawn = new WeakMap();
+/** The latest requested URL and the URL whose cards are shown, both without the details dialog. */
+let requestedUrl, shownUrl;
+/** The response that each card shows, as JSON. */
+const rendered = new WeakMap();
 
-const showPage = repeated(async (isOutdated) => {
+const showPage = poller(async (isOutdated) => {
   const page = currentPage();
   let failure;
   try {
     const first = page === "alerts" ? get("alerts") : get("choices", { org: parameter("org") });
-    const [answer] = await Promise.all([first, showNavigation()]);
-    if (!isOutdated()) await (page === "alerts" ? showOutbox(answer) : showCards(page, answer, isOutdated));
+    const [response] = await Promise.all([first, showNavigation()]);
+    if (!isOutdated()) await (page === "alerts" ? showOutbox(response) : showCards(page, response, isOutdated));
   } catch (error) {
     failure = error;
   }
   if (isOutdated()) return null;
-  if (failure && shown !== asked) showMessage(page);
-  setText(problem, !failure ? "" : failure.isFinal ? `Check the filters: ${failure.message}`
-    : `${failure.message} The page is not up to date, and keeps trying.`);
+  if (failure && shownUrl !== requestedUrl) showMessage(page);
+  setText(problem, !failure ? "" : failure.isPermanent ? `Check the filters: ${failure.message}`
+    : `${failure.message} The page is not up to date, and will retry.`);
   content.classList.remove("outdated");
   main.ariaBusy = false;
-  return page === "alerts" || (failure && !failure.isFinal) ? RETRY_MS : REFRESH_MS;
+  return page === "alerts" || (failure && !failure.isPermanent) ? RETRY_MS : REFRESH_MS;
 });
 
 function currentPage() {
@@ -68,85 +68,85 @@ async function showNavigation() {
   document.title = `${title} · Hookline`;
 }
 
-function showOutbox(answer) {
-  if (shown !== asked) showMessage("alerts");
-  shown = asked;
+function showOutbox(response) {
+  if (shownUrl !== requestedUrl) showMessage("alerts");
+  shownUrl = requestedUrl;
   setText(scope, "all organisations, times in UTC");
-  showAlerts(content, answer);
+  showAlerts(content, response);
 }
 
 async function showCards(page, choices, isOutdated) {
   if (choices.org && !parameter("org")) {
-    const address = new URL(location.href);
-    address.searchParams.set("org", choices.org);
-    history.replaceState(null, "", address);
-    asked = link();
+    const url = new URL(location.href);
+    url.searchParams.set("org", choices.org);
+    history.replaceState(null, "", url);
+    requestedUrl = link();
     showNavigation();
   }
-  setTimeout(() => showFilters(choices)); // while the panels are read
+  setTimeout(() => showFilters(choices)); // while the panels load
   if (!pages.has(page)) return showMessage(page, "Choose a page above.");
   if (!choices.orgs.includes(choices.org)) {
     return showMessage(page, choices.org ? `No data: no event of the organisation “${choices.org}” has arrived.`
       : "No data yet. Point a webhook at the gateway, or run “hookline demo”.");
   }
-  // The first screen comes first. The other cards are read when it is drawn, and added below it.
-  const read = (panels) => Promise.all(panels.map(async (panel) =>
+  // Load and render the first screen, then the cards below it.
+  const load = (panels) => Promise.all(panels.map(async (panel) =>
     ({ panel, ...await get("panel", { name: panel.name, ...filters() }).catch((error) => ({ error })) })));
   const split = FIRST_SCREEN[page] ?? Infinity;
-  const first = await read(pages.get(page).slice(0, split));
+  const first = await load(pages.get(page).slice(0, split));
   if (isOutdated()) return;
-  const answered = first.find((answer) => answer.table);
-  if (!answered) throw first[0].error;
-  if (shown !== asked) showMessage(page);
-  shown = asked;
-  setText(scope, answered.filter);
-  first.forEach((answer) => showCard(answer.panel, answer));
+  const loaded = first.find((response) => response.table);
+  if (!loaded) throw first[0].error;
+  if (shownUrl !== requestedUrl) showMessage(page);
+  shownUrl = requestedUrl;
+  setText(scope, loaded.filter);
+  first.forEach((response) => showCard(response.panel, response));
   content.classList.remove("outdated");
   await new Promise((resolve) => setTimeout(resolve, 20));
-  const others = await read(pages.get(page).slice(split));
+  const others = await load(pages.get(page).slice(split));
   if (isOutdated()) return;
-  others.forEach((answer) => showCard(answer.panel, answer));
-  const failed = [...first, ...others].find((answer) => answer.error);
+  others.forEach((response) => showCard(response.panel, response));
+  const failed = [...first, ...others].find((response) => response.error);
   if (failed) throw failed.error;
 }
 
-function showCard(panel, answer) {
+function showCard(panel, response) {
   const old = document.getElementById(`panel-${panel.name}`);
-  if (old && (answer.error || drawn.get(old) === JSON.stringify(answer))) return;
+  if (old && (response.error || rendered.get(old) === JSON.stringify(response))) return;
   const ignored = [["team", "team", "teams"], ["repo", "repo_id", "repositories"]]
     .filter(([filter, name]) => parameter(filter) && !panel.parameters.includes(name))
     .map(([, , all]) => all);
-  const card = panelCard(panel, { table: answer.table, link, note: ignored.length > 0 && `all ${ignored.join(" and ")}` });
-  drawn.set(card, JSON.stringify(answer));
+  const card = panelCard(panel, { table: response.table, link, note: ignored.length > 0 && `all ${ignored.join(" and ")}` });
+  rendered.set(card, JSON.stringify(response));
   if (old) replace(old, card);
   else content.append(card);
 }
 
-/** Removes the panels. The drawing of the pipeline stays: it needs no data. */
+/** Removes the panels. The pipeline diagram stays: it needs no data. */
 function showMessage(page, text) {
-  shown = null;
+  shownUrl = null;
   setText(scope, "");
   content.replaceChildren(...page === "pipeline" ? [pipelineCard] : []);
   if (text) content.append(element("p", { class: "card wide empty" }, text));
 }
 
-function showAddress() {
-  if (asked !== link()) {
-    asked = link();
+function route() {
+  if (requestedUrl !== link()) {
+    requestedUrl = link();
     main.ariaBusy = true;
     content.classList.add("outdated");
-    // The numbers come first, unless they are slow.
+    // Start polling the pipeline after the panels have loaded, or after 1 s.
     Promise.race([showPage(), new Promise((resolve) => setTimeout(resolve, 1_000))]).then(watchPipeline);
   }
   showDetails();
 }
 
-addEventListener("popstate", showAddress);
+addEventListener("popstate", route);
 addEventListener("click", (event) => {
   const target = event.target.closest("a[href^='?']");
   if (target && !event.ctrlKey && !event.metaKey && !event.shiftKey) {
     event.preventDefault();
-    go(target.getAttribute("href"));
+    navigate(target.getAttribute("href"));
   }
 });
-showAddress();
+route();

@@ -5,7 +5,7 @@ const DARK = matchMedia("(prefers-color-scheme: dark)");
 const TIME_UNITS = [[86_400, " d"], [3_600, " h"], [60, " min"], [1, " s"]];
 const MONTHS = "Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec".split(" ");
 
-/** Draws when it has a size, and frees the chart when it is removed. */
+/** Renders once it has a size, and disposes of the chart when it is removed. */
 class Chart extends HTMLElement {
   #chart;
   #draw = () => this.#chart?.setOption(this.options());
@@ -32,7 +32,7 @@ class Chart extends HTMLElement {
 // ECharts is loaded last, while the first requests are already running.
 addEventListener("DOMContentLoaded", () => customElements.define("hookline-chart", Chart));
 
-/** A chart of a table. If there is an open(row, column), a click on a bar or point calls it. */
+/** Creates a chart from a table. A click on a bar or point calls the optional open(row, column). */
 export function chartView(panel, table, open) {
   const label = `Chart: ${panel.title}. The button Table shows its numbers.`;
   return Object.assign(element("hookline-chart", { role: "img", "aria-label": label }),
@@ -43,11 +43,11 @@ function colour(name) {
   return getComputedStyle(document.documentElement).getPropertyValue(`--${name}`).trim();
 }
 
-/** What the values are divided by, and the unit after that: an axis of times has round hours or days. */
+/** Returns the divisor and the unit of the y axis, so that durations have round hours or days. */
 function scale({ columns, rows }) {
   if (columns[1].unit !== "SECONDS") return columns[1].unit === "SHARE" ? [0.01, " %"] : [1, ""];
-  const highest = Math.max(...rows.map((row) => row.slice(1).reduce((sum, { value }) => sum + value, 0)));
-  return TIME_UNITS.find(([seconds]) => highest >= 3 * seconds) ?? TIME_UNITS.at(-1);
+  const max = Math.max(...rows.map((row) => row.slice(1).reduce((sum, { value }) => sum + value, 0)));
+  return TIME_UNITS.find(([seconds]) => max >= 3 * seconds) ?? TIME_UNITS.at(-1);
 }
 
 function axisText({ name, label }, text) {

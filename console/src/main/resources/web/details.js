@@ -1,25 +1,25 @@
-// Behind a number: its facts, and the events of one fact.
-import { filters, go, link, parameter, parameters, query } from "./address.js";
-import { get, repeated } from "./api.js";
+// The details dialog: a metric's explanation, and the events of one object.
+import { filters, navigate, link, parameter, parameters, query } from "./url.js";
+import { get, poller } from "./api.js";
 import { capitalized, element } from "./dom.js";
 import { tableView } from "./table.js";
 
 const RETRY_MS = 2_000;
 const dialog = document.querySelector("dialog");
 
-/** Opens the details that the address names, or closes them. */
-export const showDetails = repeated(async (isOutdated) => {
-  if (!parameter("facts")) return dialog.close();
+/** Opens the details that the URL selects, or closes them. */
+export const showDetails = poller(async (isOutdated) => {
+  if (!parameter("explain")) return dialog.close();
   if (!dialog.open) {
     show("Loading");
     dialog.showModal();
   }
   try {
-    const view = await (parameter("entity") ? events() : facts());
+    const view = await (parameter("entity") ? events() : explanation());
     if (!isOutdated()) show(...view);
   } catch (error) {
     if (!isOutdated()) show("Not loaded", element("p", { role: "alert" }, error.message));
-    return !error.isFinal && RETRY_MS;
+    return !error.isPermanent && RETRY_MS;
   }
 });
 
@@ -29,28 +29,28 @@ function show(title, ...content) {
   heading.focus();
 }
 
-function factsLink(changes) {
-  return link({ ...parameters("facts", "at", "series"), ...changes });
+function explanationLink(changes) {
+  return link({ ...parameters("explain", "at", "series"), ...changes });
 }
 
 function cellOf({ columns }, row, name) {
   return row[columns.findIndex((column) => column.name === name)];
 }
 
-async function facts() {
+async function explanation() {
   const { title, about, filter, total, notCounted, candidates, table } =
-    await get("facts", { name: parameter("facts"), ...filters(), ...parameters("at", "series") });
+    await get("explain", { name: parameter("explain"), ...filters(), ...parameters("at", "series") });
   const entity = table.columns.findIndex(({ name }) => name === "entity_id");
   table.columns[entity].label = "events";
   const eventsLink = (row, i) => i === entity && row[i].value
-    && element("a", { href: factsLink({ entity: row[i].value, object: cellOf(table, row, "object").text }) }, "Events");
+    && element("a", { href: explanationLink({ entity: row[i].value, object: cellOf(table, row, "object").text }) }, "Events");
   return [
     title,
     element("p", {}, filter),
     element("p", { class: "total" }, capitalized(total)),
     element("p", {}, about, notCounted && ` Not counted: ${notCounted}.`,
       table.rows.length < candidates && ` Listed: ${table.rows.length} of ${candidates}, the highest values first.`),
-    candidates > 0 && tableView(table, "Facts", eventsLink),
+    candidates > 0 && tableView(table, "Candidates", eventsLink),
   ];
 }
 
@@ -62,10 +62,10 @@ async function events() {
   }, "JSON");
   return [
     `Events of ${parameter("object") || parameter("entity")}`,
-    element("p", {}, element("a", { href: factsLink() }, "← Back to the facts")),
+    element("p", {}, element("a", { href: explanationLink() }, "← Back to the explanation")),
     table.rows.length > 0 ? tableView(table, "Events", payloadLink) : element("p", { class: "empty" }, "No data"),
   ];
 }
 
-dialog.addEventListener("close", () => !dialog.open && parameter("facts") && go(link()));
+dialog.addEventListener("close", () => !dialog.open && parameter("explain") && navigate(link()));
 dialog.addEventListener("mousedown", (event) => event.target === dialog && dialog.close());

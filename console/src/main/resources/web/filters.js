@@ -1,5 +1,5 @@
-// The form of filters. It shows the address, and a change goes to a new address.
-import { filters, go, link } from "./address.js";
+// The filter form. It reflects the URL, and a change navigates to a new URL.
+import { filters, navigate, link } from "./url.js";
 
 const DAY_MS = 86_400_000;
 const CUSTOM = "Other days";
@@ -16,7 +16,7 @@ function today() {
   try {
     return new Date().toLocaleDateString("sv", { timeZone: filters().tz || "UTC" }); // Swedish has ISO dates
   } catch {
-    return new Date().toISOString().slice(0, 10); // the API reports the wrong zone
+    return new Date().toISOString().slice(0, 10); // the API reports the invalid zone
   }
 }
 
@@ -36,52 +36,52 @@ function ranges() {
   };
 }
 
-/** The day of "2026-03-02" or "7d". */
-function dayOf(text, otherwise) {
+/** Parses "2026-03-02" or "7d" into an ISO date. */
+function parseDay(text, fallback) {
   if (/^\d{1,4}d$/.test(text)) return addDays(today(), -parseInt(text));
-  return /^\d{4}-\d\d-\d\d$/.test(text) && Date.parse(text) ? text : otherwise;
+  return /^\d{4}-\d\d-\d\d$/.test(text) && Date.parse(text) ? text : fallback;
 }
 
-function offer(select, values, chosen) {
-  select.replaceChildren(...[...new Set([...values, chosen])].map((value) => new Option(value || "All", value)));
-  select.value = chosen;
+function setOptions(select, values, selected) {
+  select.replaceChildren(...[...new Set([...values, selected])].map((value) => new Option(value || "All", value)));
+  select.value = selected;
 }
 
 function showDays() {
   fields.from.parentElement.hidden = fields.to.parentElement.hidden = fields.range.value !== CUSTOM;
 }
 
-/** Fills the form with what there is to choose from, unless it shows that already. */
+/** Updates the form if the choices or the filters have changed. */
 export function showFilters(choices) {
   const filter = filters();
   if (shown === JSON.stringify([choices, filter])) return;
   shown = JSON.stringify([choices, filter]);
   const [range] = Object.entries(ranges()).find(([, { from, to }]) => from === filter.from && to === filter.to) ?? [CUSTOM];
-  offer(fields.org, choices.orgs, choices.org);
-  offer(fields.team, ["", ...choices.teams], filter.team);
-  offer(fields.repo, ["", ...choices.repos], filter.repo);
-  offer(fields.period, PERIODS, filter.period || "week");
-  offer(fields.tz, [...fields.tz.options].map(({ value }) => value), filter.tz || "UTC");
+  setOptions(fields.org, choices.orgs, choices.org);
+  setOptions(fields.team, ["", ...choices.teams], filter.team);
+  setOptions(fields.repo, ["", ...choices.repos], filter.repo);
+  setOptions(fields.period, PERIODS, filter.period || "week");
+  setOptions(fields.tz, [...fields.tz.options].map(({ value }) => value), filter.tz || "UTC");
   if (document.activeElement.type === "date") return; // the user is typing
-  offer(fields.range, [...Object.keys(ranges()), CUSTOM], range);
-  // in the address, "to" is the day after the last one
-  fields.to.value = addDays(dayOf(filter.to, addDays(today(), 1)), -1);
-  fields.from.value = dayOf(filter.from, mondayOf(addDays(fields.to.value, -90)));
+  setOptions(fields.range, [...Object.keys(ranges()), CUSTOM], range);
+  // in the URL, "to" is the day after the last one
+  fields.to.value = addDays(parseDay(filter.to, addDays(today(), 1)), -1);
+  fields.from.value = parseDay(filter.from, mondayOf(addDays(fields.to.value, -90)));
   showDays();
 }
 
 // 400 zones would delay the first page.
-fields.tz.addEventListener("focus", () => offer(fields.tz,
+fields.tz.addEventListener("focus", () => setOptions(fields.tz,
   ["UTC", Intl.DateTimeFormat().resolvedOptions().timeZone, ...Intl.supportedValuesOf("timeZone")], fields.tz.value), { once: true });
-// After the browser's Back the dates must follow the address.
+// After the browser's Back the dates must follow the URL.
 addEventListener("popstate", (event) => event.isTrusted && form.querySelector("input:focus")?.blur());
 form.addEventListener("change", ({ target: { name, type, value } }) => {
   if (type === "date") {
-    if (form.checkValidity()) go(link({ from: fields.from.value, to: addDays(fields.to.value, 1) }));
+    if (form.checkValidity()) navigate(link({ from: fields.from.value, to: addDays(fields.to.value, 1) }));
   } else if (name === "range") {
     showDays();
-    if (value !== CUSTOM) go(link(ranges()[value]));
+    if (value !== CUSTOM) navigate(link(ranges()[value]));
   } else {
-    go(link(name === "org" ? { org: value, team: "", repo: "" } : { [name]: value }));
+    navigate(link(name === "org" ? { org: value, team: "", repo: "" } : { [name]: value }));
   }
 });

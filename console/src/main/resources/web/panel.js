@@ -4,14 +4,14 @@ import { capitalized, element } from "./dom.js";
 import { tableView } from "./table.js";
 
 /**
- * The card of a panel. Without a table it says that the panel was not loaded.
- * link(details) gives the address of the facts; a report has none.
+ * Creates a panel's card. Without a table it shows "Not loaded".
+ * link(details) returns the URL of the explanation. A report has no links.
  */
 export function panelCard(panel, { table, link, note }) {
   const rows = table && rowsWithData(table);
-  const facts = link && panel.explains && ((details) => link({ facts: panel.explains, ...details }));
+  const explainLink = link && panel.explains && ((details) => link({ explain: panel.explains, ...details }));
   const actions = element("div", { class: "actions" },
-    facts && element("a", { href: facts(), "aria-label": `Facts: ${panel.title}` }, "Facts"));
+    explainLink && element("a", { href: explainLink(), "aria-label": `Explain: ${panel.title}` }, "Explain"));
   const card = element("section", { id: `panel-${panel.name}`, class: `card ${panel.chart}` },
     element("div", { class: "title" }, element("h2", {}, panel.title), note && element("span", { class: "tag" }, note), actions),
     element("p", {}, panel.about));
@@ -24,12 +24,12 @@ export function panelCard(panel, { table, link, note }) {
   } else if (panel.chart === "table") {
     card.append(tableView({ ...table, rows }, panel.title));
   } else {
-    card.append(chartAndTable(panel, { ...table, rows }, facts, actions));
+    card.append(chartAndTable(panel, { ...table, rows }, explainLink, actions));
   }
   return card;
 }
 
-/** Leaves out the periods before the first data. A share or a time of 0 is data, a count of 0 is not. */
+/** Drops the periods before the first data. A share or a time of 0 is data, a count of 0 is not. */
 function rowsWithData({ columns, rows }) {
   if (columns[0].name !== "period_start") return rows;
   const first = rows.findIndex((row) =>
@@ -38,14 +38,14 @@ function rowsWithData({ columns, rows }) {
 }
 
 /** The table has the chart's numbers and links, for keyboards and screen readers. */
-function chartAndTable(panel, table, facts, actions) {
+function chartAndTable(panel, table, explainLink, actions) {
   const point = (row, i) => table.columns[0].name === "period_start"
     ? { at: row[0].value, series: table.columns[i].label }
     : { series: row[0].value };
   const numbers = tableView(table, panel.title,
-    (row, i) => facts && i > 0 && element("a", { href: facts(point(row, i)) }, row[i].text));
+    (row, i) => explainLink && i > 0 && element("a", { href: explainLink(point(row, i)) }, row[i].text));
   const open = (row, i) => numbers.querySelector("tbody").rows[row].cells[i].firstChild.click();
-  const chart = chartView(panel, table, facts && open);
+  const chart = chartView(panel, table, explainLink && open);
   const toggle = element("button", { "aria-pressed": "false", "aria-label": `Table: ${panel.title}` }, "Table");
   numbers.hidden = true;
   toggle.addEventListener("click", () => {
@@ -58,7 +58,7 @@ function chartAndTable(panel, table, facts, actions) {
 
 function valueView([metric, value, before, change, band, trend], start, link) {
   const comparison = change.value === null ? `before: ${before.text}` : `${change.text} from ${before.text}`;
-  return element(link ? "a" : "div", { href: link?.({ facts: metric.value }) },
+  return element(link ? "a" : "div", { href: link?.({ explain: metric.value }) },
     element("span", { class: "label" }, metric.text),
     element("strong", {}, value.value === null ? "No data" : value.text),
     element("span", { class: "rating" },

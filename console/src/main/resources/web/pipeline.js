@@ -1,6 +1,6 @@
 // The drawing of the pipeline, and whether the data is complete. An update changes only texts, so nothing flickers.
-import { parameter } from "./address.js";
-import { get, repeated } from "./api.js";
+import { parameter } from "./url.js";
+import { get, poller } from "./api.js";
 import { element, setText } from "./dom.js";
 
 const LIMIT_MS = 25_000;
@@ -60,7 +60,7 @@ function show({ completeness, parts = {}, texts = {} }) {
   setText(problems, Object.values(parts).map(({ problem }) => problem).filter(Boolean).join("\n"));
 }
 
-export const watchPipeline = repeated(async () => {
+export const watchPipeline = poller(async () => {
   show(await get("pipeline", {}, LIMIT_MS)
     .catch((error) => ({ completeness: { level: "bad", title: "No connection", reason: error.message } })));
   return parameter("page") === "pipeline" ? 1_500 : 5_000;

@@ -9,16 +9,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * The audit's queries for one database and one set of offsets. Each is a SELECT that a read-only
- * user may run. The SQL is in the resources under {@code /audit}; docs/audit.md explains the
- * results.
+ * Builds the audit's queries for one database and one set of offsets. Each is a SELECT that a
+ * read-only user may run. The SQL is in the resources under {@code /audit}; docs/audit.md explains
+ * the results.
  */
 public final class AuditQueries {
 
-  /** The most cells that {@link #aggregateSummary} and {@link #viewSummary} list. */
+  /** Max number of cells that {@link #aggregateSummary} and {@link #viewSummary} list. */
   public static final int MAX_CELLS = 1_000;
 
-  /** The most identities that {@link #rowsOf} takes. */
+  /** Max number of event identities that {@link #rowsOf} takes. */
   public static final int MAX_IDENTITIES = 1_000;
 
   /** Providers whose metrics can be recounted, each by a file in {@code /audit/recount}. */
@@ -33,7 +33,7 @@ public final class AuditQueries {
   private final SqlTemplate template;
 
   /**
-   * Queries for a database.
+   * Creates the queries of a full audit.
    *
    * @param database the database's name
    * @param topic the Kafka topic whose rejected records count
@@ -45,7 +45,7 @@ public final class AuditQueries {
   }
 
   /**
-   * Queries that may leave out the history.
+   * Creates the queries of a full or partial audit.
    *
    * @param partial whether to compare only the hours and objects that the audited events changed.
    *     The payloads of other hours are then not read
@@ -79,21 +79,21 @@ public final class AuditQueries {
             partial ? "(org, source, person_id, toDateTime(hour)) IN " + changed : "true");
   }
 
-  /** The queries that compare the tables of objects with these events. */
+  /** Returns the queries that compare the object tables with these events. */
   public ObjectQueries objects() {
     return objects;
   }
 
   /**
-   * Events within the audited offsets, as readers see them: org, source, event_id, kafka_partition,
-   * kafka_offset, content_hash, late.
+   * Selects the events within the audited offsets, after FINAL: org, source, event_id,
+   * kafka_partition, kafka_offset, content_hash, late.
    */
   public String eventRows() {
     return eventRows(inRange);
   }
 
-  /** Events outside of the audited offsets whose identity also has a row within them. */
-  public String doubledElsewhere() {
+  /** Selects events outside the audited offsets whose identity also has a row within them. */
+  public String duplicatesOutsideRange() {
     return eventRows(
         "NOT "
             + inRange
@@ -103,13 +103,13 @@ public final class AuditQueries {
             + ")");
   }
 
-  /** As {@link #doubledElsewhere}, including copies that FINAL hides. */
-  public String storedElsewhere() {
-    return doubledElsewhere().replace(".v_events", ".normalized_events");
+  /** As {@link #duplicatesOutsideRange}, including duplicates that FINAL hides. */
+  public String physicalDuplicatesOutsideRange() {
+    return duplicatesOutsideRange().replace(".v_events", ".normalized_events");
   }
 
   /**
-   * Events with the given identities, at any offset.
+   * Selects the events with the given identities, at any offset.
    *
    * @param hashes for each identity the first 16 bytes of its SHA-256 as 32 lower-case hex digits;
    *     1 to {@link #MAX_IDENTITIES}
@@ -132,7 +132,7 @@ public final class AuditQueries {
   }
 
   /**
-   * Events whose offset does not exist in the topic.
+   * Selects events whose offset does not exist in the topic.
    *
    * @param topic all offsets of the topic, which may have grown since the audit started
    */
@@ -147,55 +147,57 @@ public final class AuditQueries {
   }
 
   /**
-   * Every stored row within the audited offsets, including copies that FINAL hides: the columns of
-   * {@link #eventRows()} and payload_hash, the SHA-256 of the payload in hex, empty for NULL.
+   * Selects every stored row within the audited offsets, including duplicates that FINAL hides: the
+   * columns of {@link #eventRows()} and payload_hash, the SHA-256 of the payload in hex, empty for
+   * NULL.
    */
   public String physicalRows() {
     return fill("stored_rows");
   }
 
   /**
-   * Identities with more than one stored row: in_partition, at_offset, rows, and blocks, the number
-   * of insert blocks that the rows came in.
+   * Selects identities with more than one stored row: in_partition, at_offset, rows, and blocks,
+   * the number of insert blocks that the rows came in.
    *
-   * @param limit the most identities to list, at least 1
+   * @param limit max number of identities, at least 1
    */
-  public String physicalCopies(int limit) {
+  public String physicalDuplicates(int limit) {
     return template
         .sql("limit", Integer.toString(limit))
         .fill(SqlFiles.read("audit/stored_copies.sql"));
   }
 
-  /** Rejected records: org, source, event_id, kafka_partition, kafka_offset, reason. */
+  /** Selects rejected records: org, source, event_id, kafka_partition, kafka_offset, reason. */
   public String rejectedRows() {
     return fill("rejected_rows");
   }
 
-  /** Numbers that stay equal while nothing is written: physical_rows, rows, rejected, windows. */
+  /** Selects row counts that change with every write: physical_rows, rows, rejected, windows. */
   public String counts() {
     return fill("progress");
   }
 
   /**
-   * People's hours, recounted from the payloads and as the reading view shows them: org, source,
-   * person_id, hour, metric, recounted, stored, unverified.
+   * Selects the hourly activity per person, both recounted from the payloads and as stored: org,
+   * source, person_id, hour, metric, recounted, stored, unverified.
    */
   public String aggregateCells() {
-    SqlTemplate parts =
+    SqlTemplate withPayloads =
         template
             .sql("payloads", payloads(recountedEvents))
             .sql("credited_payloads", payloads("person_id <> '' AND (" + recountedEvents + ")"));
     String providers =
         RECOUNTED.stream()
-            .map(source -> parts.fill(SqlFiles.read("audit/recount/" + source + ".sql")))
+            .map(source -> withPayloads.fill(SqlFiles.read("audit/recount/" + source + ".sql")))
             .collect(Collectors.joining("\nUNION ALL\n"));
-    String recount = parts.sql("providers", providers).fill(SqlFiles.read("audit/recount.sql"));
-    return parts.sql("recount", recount).fill(SqlFiles.read("audit/aggregate_cells.sql"));
+    String recount =
+        withPayloads.sql("providers", providers).fill(SqlFiles.read("audit/recount.sql"));
+    return withPayloads.sql("recount", recount).fill(SqlFiles.read("audit/aggregate_cells.sql"));
   }
 
   /**
-   * One row about {@link #aggregateCells}: cells, unverified_cells, differing_cells, and examples,
-   * up to {@link #MAX_CELLS} texts.
+   * Summarizes {@link #aggregateCells} in one row: cells, unverified_cells, differing_cells, and
+   * examples, up to {@link #MAX_CELLS} strings.
    */
   public String aggregateSummary() {
     return template
@@ -205,16 +207,16 @@ public final class AuditQueries {
   }
 
   /**
-   * Events by hour, counted over v_events and as v_events_by_hour shows them: org, source,
-   * event_type, hour, recounted, stored, recounted_size, stored_size, unverified.
+   * Selects event counts by hour, both recounted from v_events and as stored in v_events_by_hour:
+   * org, source, event_type, hour, recounted, stored, recounted_size, stored_size, unverified.
    */
   public String viewCells() {
     return fill("view_cells");
   }
 
   /**
-   * One row about {@link #viewCells}: cells, differing_cells, fewer_cells (the view has fewer
-   * events than the table), and as arrays of up to {@link #MAX_CELLS} texts examples and
+   * Summarizes {@link #viewCells} in one row: cells, differing_cells, fewer_cells (the view has
+   * fewer events than the table), and as arrays of up to {@link #MAX_CELLS} strings examples and
    * fewer_examples.
    */
   public String viewSummary() {
@@ -224,7 +226,7 @@ public final class AuditQueries {
         .fill(SqlFiles.read("audit/view_summary.sql"));
   }
 
-  /** The number of events whose payload ClickHouse cannot read. Tables of objects lack them. */
+  /** Counts the events whose payload ClickHouse cannot parse. The object tables lack them. */
   public String unreadablePayloads() {
     return fill("unreadable_payloads");
   }
@@ -237,7 +239,7 @@ public final class AuditQueries {
     return template.fill(SqlFiles.read("audit/" + file + ".sql"));
   }
 
-  private static String quoted(Collection<String> texts) {
-    return texts.stream().collect(Collectors.joining("', '", "'", "'"));
+  private static String quoted(Collection<String> values) {
+    return values.stream().collect(Collectors.joining("', '", "'", "'"));
   }
 }

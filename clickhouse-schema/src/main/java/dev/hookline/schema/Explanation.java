@@ -6,20 +6,20 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What is behind a metric: one SQL file in {@code /explanations} that lists the candidates, such as
- * all pull requests. The metric is the total of the counted ones.
+ * Lists the candidates for a metric, such as all pull requests, and marks those that count. Each
+ * explanation is one SQL file in {@code /explanations}.
  *
  * <p>Its columns are at, object (such as acme/shop#12), title, value, counted, why_not, link and
  * entity_id (as in v_events). Its parameters are those of a {@link Panel}, without period and tz.
- * The parameter series, if it has it, is the column or bar of the panel that is asked about, such
- * as merged; it may be empty.
+ * The optional parameter series selects a column or bar of the panel, such as merged. It may be
+ * empty.
  *
  * @param metric as in the file name, such as {@code lead-time}
- * @param title for people
+ * @param title display name
  * @param unit of the values
- * @param total how the values make the metric
- * @param value what the value of one candidate is called, such as failed
- * @param about one or two sentences for people
+ * @param total aggregates the counted values into the metric
+ * @param value label of a candidate's value, such as failed
+ * @param about a description of one or two sentences
  * @param sql one SELECT
  */
 public record Explanation(
@@ -33,13 +33,10 @@ public record Explanation(
 
   private static final List<String> KEYS = List.of("title", "unit", "total", "value", "about");
 
-  /** How the values of the counted candidates make one number. */
+  /** The aggregate function over the counted candidates. */
   public enum Total {
-    /** All added up. */
     SUM("sumOrNullIf(value, counted)"),
-    /** The average. */
     MEAN("avgOrNullIf(value, counted)"),
-    /** The value in the middle. */
     MEDIAN("quantileExactInclusiveIf(0.5)(value, counted)");
 
     private final String sql;
@@ -50,11 +47,11 @@ public record Explanation(
   }
 
   /**
-   * Reads an explanation.
+   * Parses an explanation.
    *
    * @param file such as {@code lead-time.sql}
    * @param text the file's text
-   * @throws IllegalArgumentException if the header is wrong, with the file, the field and the fix
+   * @throws IllegalArgumentException if the header is invalid
    */
   static Explanation of(String file, String text) {
     SqlHeader header = SqlHeader.of(file, text, KEYS);
@@ -69,8 +66,8 @@ public record Explanation(
   }
 
   /**
-   * One row: total (NULL if nothing counts), the percentiles p80 and p90, counted_rows, and
-   * reasons: a map from each reason not to count to its number of candidates.
+   * Selects one row: total (NULL if nothing counts), the percentiles p80 and p90, counted_rows, and
+   * reasons: a map from each exclusion reason to its number of candidates.
    */
   public String totalSql() {
     return "SELECT "
@@ -83,9 +80,9 @@ public record Explanation(
   }
 
   /**
-   * The candidates, the counted ones first, the highest values first.
+   * Selects the candidates: counted ones first, then by descending value.
    *
-   * @param limit the most counted rows, and the most others
+   * @param limit max number of rows, for counted and for excluded candidates each
    */
   public String candidatesSql(int limit) {
     return "SELECT * FROM (\n"
@@ -95,7 +92,7 @@ public record Explanation(
         + " BY counted";
   }
 
-  /** The names of the parameters that the query uses; others change nothing. */
+  /** Returns the names of the parameters that the query uses. */
   public Set<String> parameters() {
     return Panel.parametersOf(sql);
   }

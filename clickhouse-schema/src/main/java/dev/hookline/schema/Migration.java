@@ -22,7 +22,7 @@ public record Migration(int version, String name, String sql) {
   /**
    * Creates a migration from a file.
    *
-   * @throws IllegalArgumentException if the file name has another form
+   * @throws IllegalArgumentException if the file name is invalid
    */
   public static Migration of(String fileName, String sql) {
     Matcher matcher = FILE_NAME.matcher(fileName);
@@ -30,28 +30,29 @@ public record Migration(int version, String name, String sql) {
       throw new IllegalArgumentException(
           "name a migration like V001__some_words.sql; got '" + fileName + "'");
     }
-    // A checkout may change line ends; the checksum must stay the same.
+    // A checkout may change line endings; the checksum must stay the same.
     return new Migration(
         Integer.parseInt(matcher.group(1)), matcher.group(2), sql.replace("\r\n", "\n"));
   }
 
-  /** The file name. */
   public String fileName() {
     return String.format("V%03d__%s.sql", version, name);
   }
 
-  /** The SHA-256 of the text in hex. It does not depend on the database's name or passwords. */
+  /**
+   * Returns the SHA-256 of the text in hex. It does not depend on the database's name or passwords.
+   */
   public String checksum() {
     return Sha256.hex(sql);
   }
 
-  /** Whether the file only applies to servers with users of their own; its first line says so. */
+  /** Returns whether the first line restricts the file to servers that support CREATE USER. */
   public boolean needsUsers() {
     return sql.startsWith(NEEDS_USERS);
   }
 
   /**
-   * The statements in order. A semicolon at the end of a line ends a statement.
+   * Splits the file into statements. A semicolon at the end of a line endings a statement.
    *
    * @throws IllegalArgumentException if there is no statement
    */

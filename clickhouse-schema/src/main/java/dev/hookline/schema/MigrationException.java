@@ -1,10 +1,10 @@
 package dev.hookline.schema;
 
-/** A migration was refused or failed; the message says why and what to do. */
+/** A migration failed validation or execution. */
 public final class MigrationException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  /** For a refusal: nothing was changed. */
+  /** For a validation error: nothing was changed. */
   public MigrationException(String message) {
     super(message);
   }

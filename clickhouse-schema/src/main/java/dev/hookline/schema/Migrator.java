@@ -14,12 +14,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies the migrations that a database lacks.
+ * Applies pending migrations.
  *
- * <p>A migration is recorded after its last statement, and every statement can run twice. So a
+ * <p>A migration is recorded after its last statement, and every statement is idempotent. So a
  * migration that failed half-way runs again from its start, and two processes may migrate at the
- * same time. If the database does not match the files, nothing is applied: a file was changed after
- * it was applied, is missing, or has a lower number than the newest applied one.
+ * same time. Nothing is applied if an applied file was changed or is missing, or if a pending file
+ * is out of order.
  */
 public final class Migrator {
 
@@ -36,8 +36,8 @@ public final class Migrator {
   }
 
   /**
-   * A migrator without the tables of objects and facts, which take most of the time to create and
-   * to fill. It is for tests of events and hours.
+   * Creates a migrator that omits the object and fact tables, which are slow to create and fill. It
+   * is for tests of events and hourly activity.
    */
   public static Migrator withoutObjects(MigrationSettings settings) {
     return new Migrator(
@@ -55,10 +55,10 @@ public final class Migrator {
   }
 
   /**
-   * Applies what is missing.
+   * Applies the pending migrations in order.
    *
-   * @throws MigrationException if the database does not match the files, or the server refuses a
-   *     statement or does not answer in time
+   * @throws MigrationException if the database does not match the files, or a statement fails or
+   *     times out
    */
   public MigrationReport migrate() {
     SqlTemplate template =
@@ -69,7 +69,7 @@ public final class Migrator {
     try (SqlClient client = new SqlClient(settings)) {
       MigrationLog log = new MigrationLog(client, template, clock);
       Map<Integer, MigrationLog.Entry> recorded = log.read();
-      checkMatches(recorded);
+      validate(recorded);
       List<String> applied = new ArrayList<>();
       List<String> alreadyApplied = new ArrayList<>();
       List<String> skipped = new ArrayList<>();
@@ -79,7 +79,7 @@ public final class Migrator {
           alreadyApplied.add(file);
         } else if (migration.needsUsers() && !hasUsers(client)) {
           skipped.add(file);
-          LOG.info("Skipped {}: this server has no users of its own", file);
+          LOG.info("Skipped {}: this server does not support CREATE USER", file);
         } else {
           apply(client, template, migration);
           log.add(migration);
@@ -99,7 +99,9 @@ public final class Migrator {
     }
   }
 
-  /** The embedded engine only has the users of its configuration, and no place to store others. */
+  /**
+   * The embedded engine only has the users of its configuration, and no writable user directory.
+   */
   private static boolean hasUsers(SqlClient client) {
     String sql =
         "SELECT count() AS n FROM system.user_directories"
@@ -107,7 +109,7 @@ public final class Migrator {
     return client.run(sql, "looking for user directories").get(0).getLong("n") > 0;
   }
 
-  private void checkMatches(Map<Integer, MigrationLog.Entry> recorded) {
+  private void validate(Map<Integer, MigrationLog.Entry> recorded) {
     Map<Integer, Migration> files = new TreeMap<>();
     migrations.forEach(migration -> files.put(migration.version(), migration));
     int newest = 0;

@@ -4,8 +4,8 @@ import dev.hookline.schema.internal.SqlFiles;
 import dev.hookline.schema.internal.SqlTemplate;
 
 /**
- * Queries about the tables of objects in one database. The SQL is in the resources under {@code
- * /objects}.
+ * Builds the queries that compare and refill the object tables of one database. The SQL is in the
+ * resources under {@code /objects}.
  */
 public final class ObjectQueries {
 
@@ -14,7 +14,7 @@ public final class ObjectQueries {
   private final SqlTemplate template;
 
   /**
-   * Queries for a database.
+   * Creates the queries for a database.
    *
    * @throws IllegalArgumentException if the database's name is not an identifier
    */
@@ -31,15 +31,15 @@ public final class ObjectQueries {
             .sql("partial", Boolean.toString(partial));
   }
 
-  /** One row for each table, with the components of {@link ObjectTable} in their order. */
+  /** Selects one row for each table, with the components of {@link ObjectTable} in their order. */
   public String tables() {
     return template.fill(SqlFiles.read("objects/tables.sql"));
   }
 
   /**
-   * One row about a table: objects, differing_objects, and examples, up to {@link
-   * AuditQueries#MAX_CELLS} texts. An object differs if its row is not the newest that the events
-   * give.
+   * Compares a table with the events, in one row: objects, differing_objects, and examples, up to
+   * {@link AuditQueries#MAX_CELLS} strings. An object differs if its row is not the newest version
+   * derived from the events.
    */
   public String comparison(ObjectTable table) {
     return of(table, comparedEvents)
@@ -49,14 +49,14 @@ public final class ObjectQueries {
         .fill(SqlFiles.read("objects/comparison.sql"));
   }
 
-  /** The months that have events, as numbers such as 202405, oldest first. */
+  /** Selects the months that have events, as numbers such as 202405, oldest first. */
   public String months() {
     return template.fill(SqlFiles.read("objects/months.sql"));
   }
 
   /**
-   * Writes the objects of one month's events into their table again. May run at any time and any
-   * number of times.
+   * Writes the objects of one month's events into their table again. The statement is idempotent,
+   * and safe during ingestion.
    *
    * @param month one of {@link #months}
    */

@@ -12,22 +12,23 @@ import java.util.regex.Pattern;
  * page shows it.
  *
  * <p>A line, bar or stacked chart has its horizontal axis in the first column, and a series in each
- * of the others. {@link Unit#ofColumn} tells what a column's numbers are. A column {@code url}
+ * of the others. {@link Unit#ofColumn} derives a column's unit from its name. A column {@code url}
  * links to the row's object. The web page hides columns that end with login or payload, unless
  * people are visible. A value panel has one row for each value, with the columns metric (an {@link
- * Explanation}), unit, value, before (in as much time before), band and trend (an array).
+ * Explanation}), unit, value, before (the value in the preceding range of equal length), band and
+ * trend (an array).
  *
  * @param name unique, as in the file name, such as {@code lead-time}
- * @param page the folder, such as {@code delivery}
+ * @param page the directory, such as {@code delivery}
  * @param order position among all panels, ascending; a page stands where its first panel does. A
  *     panel without this header comes last on its page
- * @param title for people
- * @param chart how to show it
+ * @param title display name
+ * @param chart the visualization
  * @param unit what the vertical axis counts, such as deployments; tables and values have none
- * @param about one or two sentences for people
- * @param explains name of the {@link Explanation} that lists what is behind the numbers
+ * @param about a description of one or two sentences
+ * @param explains name of the {@link Explanation} for this panel's metric
  * @param sql one SELECT with the parameters org, repo_id, team, from, to, period and tz; 0 and an
- *     empty text mean all
+ *     empty string mean all
  */
 public record Panel(
     String name,
@@ -50,20 +51,19 @@ public record Panel(
     LINE,
     /** Bars side by side. */
     BAR,
-    /** Bars of which each adds up its series. */
+    /** Stacked bars. */
     STACKED,
     /** Single numbers with their trend. */
     VALUE,
-    /** A table. */
     TABLE
   }
 
   /**
-   * Reads a panel.
+   * Parses a panel.
    *
    * @param file such as {@code delivery/lead-time.sql}
    * @param text the file's text
-   * @throws IllegalArgumentException if the header is wrong, with the file, the field and the fix
+   * @throws IllegalArgumentException if the header is invalid
    */
   static Panel of(String file, String text) {
     SqlHeader header = SqlHeader.of(file, text, KEYS);
@@ -92,7 +92,7 @@ public record Panel(
         header.sql());
   }
 
-  /** The names of the parameters that the query uses; others change nothing. */
+  /** Returns the names of the parameters that the query uses. */
   public Set<String> parameters() {
     return parametersOf(sql);
   }

@@ -1,6 +1,6 @@
 package dev.hookline.schema;
 
-/** ClickHouse gave no result: it is down, too slow, or refused the query. */
+/** A query failed: ClickHouse is unreachable, timed out or rejected it. */
 public final class QueryException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The views that ClickHouse fills again every few seconds, and not at each insert. */
+/** Lists the refreshable materialized views, which ClickHouse recomputes on a schedule. */
 public final class RefreshableViews {
 
   private static final Pattern VIEW =
@@ -14,7 +14,7 @@ public final class RefreshableViews {
 
   private RefreshableViews() {}
 
-  /** Their names. Each view comes after those that it reads. */
+  /** Returns their names in dependency order. */
   public static List<String> names() {
     return SqlFiles.migrations().stream()
         .flatMap(migration -> VIEW.matcher(migration.sql()).results())
@@ -23,7 +23,7 @@ public final class RefreshableViews {
   }
 
   /**
-   * Statements that bring all of them up to date at once, to be run in this order by {@link
+   * Returns the statements that refresh all of them now. Run them in order as {@link
    * MigrationSettings#WRITER}.
    */
   public static List<String> refresh(String database) {

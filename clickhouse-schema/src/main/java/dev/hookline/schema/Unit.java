@@ -1,6 +1,6 @@
 package dev.hookline.schema;
 
-/** What the numbers of a column are. The end of the column's name tells. */
+/** The unit of a numeric column. */
 public enum Unit {
 
   /** A count, or any number without a unit of its own. */
@@ -13,7 +13,7 @@ public enum Unit {
   SHARE;
 
   /**
-   * The unit of a panel's column.
+   * Derives the unit from the suffix of a column name.
    *
    * @param column such as {@code lead_seconds} or {@code merged_share}
    */

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The sink searches for blocks that it has sent. An index keeps it from reading whole tables. */
+/** The sink looks up blocks that it has sent. A skip index prevents full table scans. */
 class BlockIndexTest {
 
   @RegisterExtension

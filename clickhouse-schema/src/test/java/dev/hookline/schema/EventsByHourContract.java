@@ -30,7 +30,7 @@ abstract class EventsByHourContract {
   protected abstract ClickHouseServer clickHouse();
 
   @BeforeEach
-  void makeName() {
+  void createDatabaseName() {
     database = new TestDatabase(clickHouse());
   }
 
@@ -50,7 +50,7 @@ abstract class EventsByHourContract {
   }
 
   @Test
-  void aBlockThatIsSentAgainUnderItsTokenIsCountedOnce() {
+  void aBlockResentWithItsTokenIsCountedOnce() {
     migrate();
     insert(FIRST, ROWS);
     insert(FIRST, ROWS);
@@ -60,7 +60,7 @@ abstract class EventsByHourContract {
   }
 
   @Test
-  void aBlockThatIsSentAgainAfterItsTokenIsForgottenIsCountedOnce() {
+  void aBlockResentAfterItsTokenExpiredIsCountedOnce() {
     migrate();
     for (String table : List.of("normalized_events", "events_by_hour")) {
       database.run(
@@ -69,14 +69,14 @@ abstract class EventsByHourContract {
     insert(FIRST, ROWS);
     insert(FIRST, ROWS);
     assertThat(database.rows("SELECT count() FROM DB.normalized_events"))
-        .as("physical copies")
+        .as("physical rows")
         .containsExactly("4");
     assertThat(database.rows(BY_HOUR)).containsExactly("push 10:00 2 15.0");
     assertThat(differing()).isEqualTo("1 0 0");
   }
 
   @Test
-  void rowsThatWereReadAgainIntoAnotherBlockExceedAndTheAuditSaysSo() {
+  void rowsReplayedIntoAnotherBlockAreOvercountedAndTheAuditReportsIt() {
     migrate();
     insert(FIRST, ROWS);
     insert(SECOND, ROWS);
@@ -86,14 +86,15 @@ abstract class EventsByHourContract {
         .contains(
             "2024-05-01T10:00Z acme github push: the rows say 2 events of 15 bytes on average, the"
                 + " view says 4 of 15");
-    assertThat(database.rows(queries().physicalCopies(5))).containsExactly("0 1 2 2", "0 1 2 2");
+    assertThat(database.rows(queries().physicalDuplicates(5)))
+        .containsExactly("0 1 2 2", "0 1 2 2");
 
     refill();
     assertThat(database.rows(BY_HOUR)).as("filled again").containsExactly("push 10:00 2 15.0");
   }
 
   @Test
-  void aCellWithFewerEventsThanThereAreIsToldApart() {
+  void anUndercountedCellIsReportedSeparately() {
     migrate();
     insert(FIRST, ROWS);
     database.run("TRUNCATE TABLE DB.events_by_hour");
@@ -101,7 +102,7 @@ abstract class EventsByHourContract {
   }
 
   @Test
-  void anotherAverageUnderTheRightCountDiffers() {
+  void aWrongAverageWithTheCorrectCountDiffers() {
     migrate();
     insert(FIRST, ROWS);
     database.run(
@@ -111,7 +112,7 @@ abstract class EventsByHourContract {
   }
 
   @Test
-  void aCellWithAnEventBeyondTheCutIsNotCompared() {
+  void aCellWithAnEventBeyondTheAuditedOffsetsIsNotCompared() {
     migrate();
     insert(FIRST, ROWS);
     insert(SECOND, List.of(row("star", "d", "10:00:00", 7)));
@@ -122,7 +123,7 @@ abstract class EventsByHourContract {
   }
 
   @Test
-  void ofNoPayloadThereIsNoAverageAndItWeighsNothingInOne() {
+  void theAverageSizeIgnoresEmptyPayloads() {
     migrate();
     insert(FIRST, List.of(row("ping", "a", "10:00:00", 0)));
     assertThat(database.rows(BY_HOUR)).containsExactly("ping 10:00 1 null");
@@ -155,7 +156,7 @@ abstract class EventsByHourContract {
     }
   }
 
-  /** As the sink inserts: one block, under its token, which is in each row. */
+  /** Inserts like the sink: one block, whose deduplication token is also in each row. */
   private void insert(UUID block, List<String> rows) {
     database.run(
         "INSERT INTO DB.normalized_events (org, source, event_type, event_id, payload_time,"

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Runs the commands of docs/materialized-views.md and compares their answers with the page. */
+/** Runs the commands of docs/materialized-views.md and compares their output with the page. */
 class MaterializedViewsDocTest {
 
   @RegisterExtension
@@ -43,47 +43,49 @@ class MaterializedViewsDocTest {
 
   @AfterEach
   void drop() throws Exception {
-    assertThat(answer("DROP DATABASE IF EXISTS try_views")).isEmpty();
+    assertThat(execute("DROP DATABASE IF EXISTS try_views")).isEmpty();
   }
 
   @Test
-  void everyCommandOfThePageGivesWhatThePageSays() throws Exception {
+  void everyDocumentedCommandPrintsTheDocumentedOutput() throws Exception {
     Matcher step = STEP.matcher(PAGE);
     List<String> expected = new ArrayList<>();
-    List<String> given = new ArrayList<>();
+    List<String> actual = new ArrayList<>();
     while (step.find()) {
-      StringBuilder answers = new StringBuilder();
+      StringBuilder output = new StringBuilder();
       Matcher command = COMMAND.matcher(step.group(1));
       while (command.find()) {
-        answers.append(answer(command.group(1)));
+        output.append(execute(command.group(1)));
       }
-      given.add(answers.toString());
+      actual.add(output.toString());
       expected.add(step.group(2) == null ? "" : step.group(2));
     }
-    assertThat(given).hasSizeGreaterThan(8).isEqualTo(expected);
-    assertThat(expected).as("the faults that the page is about").contains("table\t2\nview\t4\n");
+    assertThat(actual).hasSizeGreaterThan(8).isEqualTo(expected);
+    assertThat(expected)
+        .as("the double counting that the page describes")
+        .contains("table\t2\nview\t4\n");
   }
 
   /** A ClickHouse server accepts such a view. If the engine does too, the page must change. */
   @Test
-  void aScalarSubqueryInAViewEndsTheInsertAfterTheTableHasTheRows() throws Exception {
+  void aScalarSubqueryInAViewFailsTheInsertAfterTheTableHasTheRows() throws Exception {
     String block = "'00000000-0000-0000-0000-000000000001'";
-    answer("CREATE DATABASE try_views");
-    answer("CREATE TABLE try_views.rows (n UInt64, block UUID) ENGINE = MergeTree ORDER BY n");
-    answer("CREATE TABLE try_views.maxima (m UInt64, block UUID) ENGINE = MergeTree ORDER BY m");
-    answer(
+    execute("CREATE DATABASE try_views");
+    execute("CREATE TABLE try_views.rows (n UInt64, block UUID) ENGINE = MergeTree ORDER BY n");
+    execute("CREATE TABLE try_views.maxima (m UInt64, block UUID) ENGINE = MergeTree ORDER BY m");
+    execute(
         "CREATE MATERIALIZED VIEW try_views.fill TO try_views.maxima AS SELECT (SELECT max(n) FROM"
             + " try_views.rows) AS m, block FROM try_views.rows GROUP BY block");
 
-    assertThat(answer("INSERT INTO try_views.rows VALUES (1, " + block + ")"))
+    assertThat(execute("INSERT INTO try_views.rows VALUES (1, " + block + ")"))
         .startsWith("Code: 394.");
 
-    assertThat(answer("SELECT count() FROM try_views.rows")).isEqualTo("1\n");
-    assertThat(answer("SELECT count() FROM try_views.maxima")).isEqualTo("0\n");
+    assertThat(execute("SELECT count() FROM try_views.rows")).isEqualTo("1\n");
+    assertThat(execute("SELECT count() FROM try_views.maxima")).isEqualTo("0\n");
   }
 
   /** Sends the statement as the page's curl does. */
-  private String answer(String sql) throws IOException, InterruptedException {
+  private String execute(String sql) throws IOException, InterruptedException {
     Matcher settings = SETTINGS.matcher(PAGE);
     assertThat(settings.find()).isTrue();
     EmbeddedClickHouse server = STACK.clickHouse();

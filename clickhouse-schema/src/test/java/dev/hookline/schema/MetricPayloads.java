@@ -1,6 +1,6 @@
 package dev.hookline.schema;
 
-/** Small bodies written by hand, with the fields that metrics are read from and no others. */
+/** Minimal hand-written payloads with only the fields that metrics use. */
 final class MetricPayloads {
 
   static final String HUMAN = "{\"id\": 7, \"login\": \"abbott\", \"type\": \"User\"}";
@@ -62,7 +62,7 @@ final class MetricPayloads {
         .formatted(timestamp, user, resolutionDate, items);
   }
 
-  /** A changelog item; {@code toString} is a key of Jira's, and a trap. */
+  /** A changelog item; Jira's key {@code toString} must not be confused with {@code to}. */
   static String item(String fieldId, String field, String from, String to) {
     return "{"
         + (fieldId == null ? "" : "\"fieldId\": \"" + fieldId + "\", ")

@@ -37,7 +37,7 @@ class MigrationTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"V1__a.sql", "V001_a.sql", "V001__.sql", "V001__A.sql", "V001__a.txt"})
-  void aFileNameOfAnotherFormIsRefused(String name) {
+  void anInvalidFileNameIsRejected(String name) {
     assertThatThrownBy(() -> Migration.of(name, "SELECT 1")).hasMessageContaining(name);
   }
 
@@ -49,7 +49,7 @@ class MigrationTest {
   }
 
   @Test
-  void aFileWithoutAStatementIsRefused() {
+  void aFileWithoutAStatementIsRejected() {
     assertThatThrownBy(() -> Migration.of("V001__a.sql", "-- nothing").statements())
         .hasMessage("V001__a.sql has no statement");
   }

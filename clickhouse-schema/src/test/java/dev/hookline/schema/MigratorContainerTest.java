@@ -16,7 +16,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** The runner on the official image: a server that keeps users. */
+/** Runs the migrator on the official image, which supports CREATE USER. */
 class MigratorContainerTest extends MigratorContract {
 
   @RegisterExtension
@@ -37,7 +37,7 @@ class MigratorContainerTest extends MigratorContract {
   }
 
   @Test
-  void theWriterWritesItsDatabaseAndLooksAtTheServerAndAtNothingElse() throws Exception {
+  void theWriterCanOnlyWriteItsDatabaseAndReadSystemTables() throws Exception {
     new Migrator(database().settings()).migrate();
     assertThat(asWriter("CREATE TABLE DB.w (x Int8) ENGINE = MergeTree ORDER BY x")).isEmpty();
     assertThat(asWriter("INSERT INTO DB.w VALUES (1)")).isEmpty();
@@ -75,7 +75,7 @@ class MigratorContainerTest extends MigratorContract {
   }
 
   @Test
-  void aUserThatIsThereKeepsItsPasswordAndGetsTheNextDatabase() throws Exception {
+  void anExistingUserKeepsItsPasswordAndIsGrantedTheNewDatabase() throws Exception {
     new Migrator(database().settings()).migrate();
     MigrationSettings all = database().settings();
     try (TestDatabase next = new TestDatabase(clickHouse())) {
@@ -103,7 +103,7 @@ class MigratorContainerTest extends MigratorContract {
     return as(MigrationSettings.ANALYST, database().settings().analystPassword(), sql);
   }
 
-  /** The server's answer as it is, whatever a client would add to the request. */
+  /** Returns the raw response. Uses plain HTTP, because a client would add settings. */
   private String as(String user, String password, String sql)
       throws IOException, InterruptedException {
     HttpRequest request =

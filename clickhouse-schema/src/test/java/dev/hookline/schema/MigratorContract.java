@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Migrations on a server with or without users of its own. */
+/** Migrations on a server with or without support for CREATE USER. */
 abstract class MigratorContract {
 
   protected static final Migration LOG = SqlFiles.migrations().get(0);
@@ -35,7 +35,7 @@ abstract class MigratorContract {
   /** The server that the class runs on. */
   protected abstract ClickHouseServer clickHouse();
 
-  /** Whether the server has users of its own. */
+  /** Whether the server supports CREATE USER. */
   protected abstract boolean hasUsers();
 
   private List<String> files() {
@@ -51,7 +51,7 @@ abstract class MigratorContract {
   }
 
   @BeforeEach
-  void makeName() {
+  void createDatabaseName() {
     database = new TestDatabase(clickHouse());
   }
 
@@ -61,7 +61,7 @@ abstract class MigratorContract {
   }
 
   @Test
-  void applyingTwiceIsApplyingOnce() {
+  void migratingIsIdempotent() {
     MigrationReport first = new Migrator(database.settings()).migrate();
     List<String> recorded = recorded();
     MigrationReport second = new Migrator(database.settings()).migrate();
@@ -73,14 +73,14 @@ abstract class MigratorContract {
   }
 
   @Test
-  void theRecordHoldsNumberNameAndChecksum() {
+  void theLogRecordsVersionNameAndChecksum() {
     database.migrate(List.of(LOG, TABLE));
     assertThat(recorded())
         .containsExactly("1 schema_migrations " + LOG.checksum(), "2 a " + TABLE.checksum());
   }
 
   @Test
-  void aFileThatWasChangedAfterwardsIsRefusedWithBothChecksums() {
+  void aChangedMigrationIsRejectedWithBothChecksums() {
     database.migrate(List.of(LOG, TABLE));
     Migration changed = Migration.of("V002__a.sql", TABLE.sql() + "-- a word\n");
 
@@ -94,7 +94,7 @@ abstract class MigratorContract {
   }
 
   @Test
-  void aFileThatIsPutInTheMiddleIsRefused() {
+  void anOutOfOrderMigrationIsRejected() {
     database.migrate(List.of(LOG, LATER));
     assertThatThrownBy(() -> database.migrate(List.of(LOG, TABLE, LATER)))
         .isInstanceOf(MigrationException.class)
@@ -104,7 +104,7 @@ abstract class MigratorContract {
   }
 
   @Test
-  void aDatabaseOfANewerReleaseIsRefused() {
+  void aDatabaseOfANewerReleaseIsRejected() {
     database.migrate(List.of(LOG, TABLE, LATER));
     assertThatThrownBy(() -> database.migrate(List.of(LOG, TABLE)))
         .isInstanceOf(MigrationException.class)
@@ -112,23 +112,23 @@ abstract class MigratorContract {
   }
 
   @Test
-  void oneThatDiedHalfWayIsRunAgainFromItsBeginning() {
-    String good = "CREATE TABLE IF NOT EXISTS ${database}.half (x Int8) ENGINE = Memory;\n";
-    Migration dies = Migration.of("V002__two.sql", good + "SELECT throwIf(1, 'died here');");
-    assertThatThrownBy(() -> database.migrate(List.of(LOG, dies)))
+  void aPartlyAppliedMigrationRunsAgainFromItsStart() {
+    String first = "CREATE TABLE IF NOT EXISTS ${database}.half (x Int8) ENGINE = Memory;\n";
+    Migration failing = Migration.of("V002__two.sql", first + "SELECT throwIf(1, 'died here');");
+    assertThatThrownBy(() -> database.migrate(List.of(LOG, failing)))
         .isInstanceOf(MigrationException.class)
         .hasMessageContaining("V002__two.sql, statement 2")
         .hasMessageContaining("died here");
     assertThat(tables()).contains("half");
     assertThat(recorded()).hasSize(1);
 
-    Migration whole = Migration.of("V002__two.sql", good + TABLE.sql());
-    assertThat(database.migrate(List.of(LOG, whole)).applied()).containsExactly("V002__two.sql");
+    Migration repaired = Migration.of("V002__two.sql", first + TABLE.sql());
+    assertThat(database.migrate(List.of(LOG, repaired)).applied()).containsExactly("V002__two.sql");
     assertThat(tables()).contains("half", "a");
   }
 
   @Test
-  void twoAtOnceDoNoHarm() throws Exception {
+  void concurrentMigratorsRecordEachFileOnce() throws Exception {
     ExecutorService runners = Executors.newFixedThreadPool(3);
     try {
       Callable<MigrationReport> run = () -> new Migrator(database.settings()).migrate();
@@ -148,7 +148,7 @@ abstract class MigratorContract {
   }
 
   @Test
-  void twoDifferentRecordsOfOneVersionAreRefused() {
+  void twoDifferentRecordsOfOneVersionAreRejected() {
     database.migrate(List.of(LOG, TABLE));
     database.run("INSERT INTO DB.schema_migrations VALUES (2, 'other', 'abc', now64(3))");
     assertThatThrownBy(() -> database.migrate(List.of(LOG, TABLE)))
@@ -159,19 +159,19 @@ abstract class MigratorContract {
   }
 
   @Test
-  void aServerThatIsNotThereIsNamed() {
-    MigrationSettings nowhere =
+  void theErrorNamesAnUnreachableServer() {
+    MigrationSettings unreachable =
         MigrationSettings.of(URI.create("http://127.0.0.1:1"), "w", "p", "q");
-    assertThatThrownBy(() -> new Migrator(nowhere).migrate())
+    assertThatThrownBy(() -> new Migrator(unreachable).migrate())
         .isInstanceOf(MigrationException.class)
         .hasMessageContaining("no answer from ClickHouse at http://127.0.0.1:1");
   }
 
-  /** On a busy machine reading the log may time out first, so the migration is tried again. */
+  /** On a busy machine reading the log may time out first, so the migration is retried. */
   @Test
   void aStatementThatTakesTooLongFailsTheMigration() {
     MigrationSettings all = database.settings();
-    MigrationSettings hasty =
+    MigrationSettings shortTimeout =
         new MigrationSettings(
             all.endpoint(),
             all.user(),
@@ -182,7 +182,7 @@ abstract class MigratorContract {
             Duration.ofMillis(700));
     Migration slow = Migration.of("V002__slow.sql", "SELECT sleepEachRow(1) FROM numbers(3);");
     database.migrate(List.of(LOG));
-    Migrator migrator = new Migrator(hasty, List.of(LOG, slow), java.time.Clock.systemUTC());
+    Migrator migrator = new Migrator(shortTimeout, List.of(LOG, slow), java.time.Clock.systemUTC());
     await("the timeout of the slow statement")
         .atMost(Duration.ofMinutes(5))
         .untilAsserted(

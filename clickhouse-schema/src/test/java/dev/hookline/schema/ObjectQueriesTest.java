@@ -11,7 +11,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A table of objects that two views fill, compared with the events and filled again. */
+/** Compares and refills an object table that two materialized views write. */
 class ObjectQueriesTest {
 
   @RegisterExtension
@@ -69,7 +69,7 @@ class ObjectQueriesTest {
   }
 
   @Test
-  void equalTablesHaveNoDifference() {
+  void matchingTablesHaveNoDifference() {
     assertThat(database.rows("SELECT id, title, source, version FROM DB.things FINAL ORDER BY id"))
         .containsExactly(
             "1 it's new github 1714557600000", "2  github 1714557600000", "3 null jira 1");
@@ -77,7 +77,7 @@ class ObjectQueriesTest {
   }
 
   @Test
-  void theCopyOfAnEventIsNoDifference() {
+  void aDuplicateEventCausesNoDifference() {
     database.run(
         "INSERT INTO DB.normalized_events SELECT * REPLACE (received_at + 9 AS received_at, version"
             + " - 9 AS version, generateUUIDv7() AS ingest_block) FROM DB.v_events");
@@ -85,7 +85,7 @@ class ObjectQueriesTest {
   }
 
   @Test
-  void aMissingAnOldAnInventedAndAChangedObjectDiffer() {
+  void missingStaleExtraAndChangedObjectsDiffer() {
     database.run("DELETE FROM DB.things WHERE id = 1 AND version = 1714557600000");
     database.run("DELETE FROM DB.things WHERE id = 3");
     database.run("INSERT INTO DB.things (org, id, version) VALUES ('acme', 4, 5)");
@@ -100,23 +100,23 @@ class ObjectQueriesTest {
   }
 
   @Test
-  void aRefillMonthByMonthWritesWhatIsMissingAndMayRunAgain() {
-    List<String> right = database.rows("SELECT * FROM DB.things FINAL ORDER BY id");
+  void aMonthlyRefillRestoresMissingRowsAndIsIdempotent() {
+    List<String> expected = database.rows("SELECT * FROM DB.things FINAL ORDER BY id");
     database.run("TRUNCATE TABLE DB.things");
     assertThat(database.rows(queries.months())).containsExactly("202404", "202405");
 
     refill(202405);
-    assertThat(database.rows("SELECT * FROM DB.things FINAL ORDER BY id")).isEqualTo(right);
+    assertThat(database.rows("SELECT * FROM DB.things FINAL ORDER BY id")).isEqualTo(expected);
     refill(202404);
     refill(202405);
 
-    assertThat(database.rows("SELECT * FROM DB.things FINAL ORDER BY id")).isEqualTo(right);
+    assertThat(database.rows("SELECT * FROM DB.things FINAL ORDER BY id")).isEqualTo(expected);
     assertThat(comparison()).isEqualTo("3 0 []");
   }
 
   /** The sink relies on this after a server was killed between the table and its views. */
   @Test
-  void aBlockThatIsDroppedAsADuplicateStillPassesItsRoute() {
+  void aDeduplicatedBlockStillReachesTheChainedViews() {
     String insert =
         "INSERT INTO DB.normalized_events (source, event_id, payload) SETTINGS"
             + " insert_deduplication_token = 'once', deduplicate_blocks_in_dependent_materialized_views = 1"

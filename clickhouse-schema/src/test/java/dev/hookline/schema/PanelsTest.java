@@ -82,11 +82,11 @@ class PanelsTest {
         "title: A,chart: pie   | chart must be one of line, bar, stacked, value, table; got 'pie'",
         "title: A,colour: red  | colour is unknown; use title, order, chart, unit, about",
         "chart: table,order: a | order must be 0 to 999999; got 'a'",
-        "title: A,title: B     | title is there twice",
+        "title: A,title: B     | title is repeated",
         "title: A,chart: line  | unit is missing: name what the axis counts",
         "chart: table,unit: ms | unit is for axes; remove it"
       })
-  void aWrongHeaderNamesTheFileTheFieldAndTheFix(String fields, String message) {
+  void aHeaderErrorNamesTheFileTheFieldAndTheFix(String fields, String message) {
     String header = "-- " + fields.replace(",", "\n-- ") + "\nSELECT 1";
     assertThatThrownBy(() -> Panel.of("ci/runs.sql", header))
         .hasMessageStartingWith("ci/runs.sql: " + message);

@@ -77,7 +77,7 @@ class ReadingViewsTest {
   }
 
   @Test
-  void anHourIsItsWindowPlusWhatCameLate() {
+  void anHourIsItsWindowPlusLateEvents() {
     window("7", "2024-05-01 10:00:00", "pr_opened, reviews, events", "2, 1, 3", 3);
     event("late-one", "2024-05-01 10:59:59.999", 1, "7", "{'pr_opened': 1}", 1);
     event(
@@ -99,7 +99,7 @@ class ReadingViewsTest {
   }
 
   @Test
-  void aLateEventThatIsThereTwiceCountsOnce() {
+  void aDuplicateLateEventCountsOnce() {
     event("twice", "2024-05-01 10:30:00", 1, "7", "{'pr_opened': 1}", 5);
     event("twice", "2024-05-01 10:30:00", 1, "7", "{'pr_opened': 1}", 4);
     assertThat(database.rows("SELECT pr_opened FROM DB.v_employee_metrics_hourly"))
@@ -107,7 +107,7 @@ class ReadingViewsTest {
   }
 
   @Test
-  void theFullerWindowWinsInWhateverOrderTheyAreWritten() {
+  void theWindowWithMoreEventsWinsInAnyWriteOrder() {
     window("7", "2024-05-01 10:00:00", "pr_opened", "2", 2);
     window("7", "2024-05-01 10:00:00", "pr_opened", "1", 1);
     assertThat(database.rows("SELECT pr_opened FROM DB.v_employee_metrics_hourly"))
@@ -119,7 +119,7 @@ class ReadingViewsTest {
   }
 
   @Test
-  void theCopyReceivedFirstWinsAlsoBehindAFilterOnWhatTheCopiesDifferIn() {
+  void theFirstDeliveryWinsEvenIfAFilterMatchesOnlyItsDuplicate() {
     // A merge would leave one of the two.
     database.run("SYSTEM STOP MERGES DB.normalized_events");
     event("e", "2024-05-01 10:30:00", 0, "7", "{'pr_opened': 1}", 10);
@@ -131,7 +131,7 @@ class ReadingViewsTest {
   }
 
   @Test
-  void averagesOfHoursWithoutAReviewAreMissingAndNotZero() {
+  void theAverageOfAnHourWithoutReviewsIsNull() {
     window("7", "2024-05-01 10:00:00", "review_latency_ms, review_latency_count", "3000, 2", 1);
     window("7", "2024-05-01 11:00:00", "review_latency_ms, review_latency_count", "0, 0", 1);
     assertThat(
@@ -157,7 +157,7 @@ class ReadingViewsTest {
   }
 
   @Test
-  void aRejectThatIsReadAgainIsOneReject() {
+  void aReplayedRejectCountsOnce() {
     String insert =
         "INSERT INTO DB.rejected_events (topic, kafka_partition, kafka_offset, reason, detail)"
             + " VALUES ('webhook-events', 0, 1, '%s', 'x')";
@@ -168,9 +168,11 @@ class ReadingViewsTest {
         .containsExactly("malformed_body", "window_expired");
   }
 
-  /** A repeated insert of objects or audits writes equal rows: no memory of blocks is needed. */
+  /**
+   * A repeated insert of objects or audits writes equal rows: no deduplication window is needed.
+   */
   @Test
-  void tablesRememberBlocksIfTheyNeedToAndRefuseInsertsOnAFullDisk() {
+  void tablesDeduplicateBlocksWhereNeededAndRejectInsertsOnAFullDisk() {
     assertThat(
             database.rows(
                 "SELECT name FROM system.tables WHERE database = 'DB'"
@@ -213,7 +215,7 @@ class ReadingViewsTest {
 
   /** The server does not check them when they are created. */
   @Test
-  void everyViewWithParametersAnswers() {
+  void everyParameterizedViewReturnsRows() {
     Map<String, String> arguments =
         Map.of(
             "org", "'acme'",

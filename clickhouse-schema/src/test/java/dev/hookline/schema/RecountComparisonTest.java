@@ -5,20 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 
 /**
- * The recount against what readers see: each planted difference is named, or left out as
- * unverified.
+ * Compares the recount with the view. Each injected difference is reported or marked unverified.
  */
 class RecountComparisonTest extends RecountedTables {
 
   @Test
-  void whatReadersSeeAgreesWithWhatThePayloadsSayOverWindowsAndLateEvents() {
-    goodHour();
+  void theViewMatchesTheRecountForWindowsAndLateEvents() {
+    insertConsistentHours();
     assertThat(summary()).isEqualTo("4 0 0 []");
   }
 
   @Test
   void aDeletedRowIsADifferentCell() {
-    goodHour();
+    insertConsistentHours();
     database.run("DELETE FROM DB.normalized_events WHERE kafka_offset = 0");
     assertThat(summary())
         .isEqualTo(
@@ -27,7 +26,7 @@ class RecountComparisonTest extends RecountedTables {
 
   @Test
   void aSecondRowForOneEventIsADifferentCell() {
-    goodHour();
+    insertConsistentHours();
     database.run(
         "INSERT INTO DB.normalized_events SELECT * REPLACE ('2024-05-01 10:20:00.001' AS"
             + " payload_time, 'another' AS content_hash) FROM DB.v_events WHERE kafka_offset = 0");
@@ -36,7 +35,7 @@ class RecountComparisonTest extends RecountedTables {
 
   @Test
   void aChangedHourIsADifferentCell() {
-    goodHour();
+    insertConsistentHours();
     database.run(
         "INSERT INTO DB.employee_metrics_hourly SELECT * REPLACE (reviews + 1 AS reviews, version"
             + " + 1 AS version) FROM DB.v_employee_windows WHERE person_id = '8'");
@@ -46,8 +45,8 @@ class RecountComparisonTest extends RecountedTables {
   }
 
   @Test
-  void anHourOfSomebodyWhoDidNothingIsADifferentCell() {
-    goodHour();
+  void aWindowWithoutEventsIsADifferentCell() {
+    insertConsistentHours();
     window("12", "2024-05-01 10:00:00", "issues_created", "1");
     assertThat(summary())
         .isEqualTo(
@@ -56,8 +55,8 @@ class RecountComparisonTest extends RecountedTables {
   }
 
   @Test
-  void aCellWhosePayloadIsNotThereIsUnverifiedAndNotCompared() {
-    goodHour();
+  void aCellWithAMissingPayloadIsUnverified() {
+    insertConsistentHours();
     database.run(
         "INSERT INTO DB.normalized_events SELECT * REPLACE (NULL AS payload, version + 1 AS"
             + " version) FROM DB.v_events WHERE kafka_offset = 0");
@@ -65,8 +64,8 @@ class RecountComparisonTest extends RecountedTables {
   }
 
   @Test
-  void aPayloadThatThisEngineCannotReadIsUnverifiedToo() {
-    goodHour();
+  void aCellWithAnUnparsablePayloadIsUnverified() {
+    insertConsistentHours();
     database.run(
         "INSERT INTO DB.normalized_events SELECT * REPLACE ('{\"n\": 1e999}' AS payload, version +"
             + " 1 AS version) FROM DB.v_events WHERE kafka_offset = 0");
@@ -75,8 +74,8 @@ class RecountComparisonTest extends RecountedTables {
   }
 
   @Test
-  void aCellThatGoesOnBeyondTheCutIsUnverifiedAndNotCompared() {
-    goodHour();
+  void aCellWithEventsBeyondTheAuditedOffsetsIsUnverified() {
+    insertConsistentHours();
     offset = 1_000;
     github(PR, MetricPayloads.opened(MetricPayloads.HUMAN, TEN));
     assertThat(summary()).isEqualTo("4 1 0 []");
@@ -84,7 +83,7 @@ class RecountComparisonTest extends RecountedTables {
 
   @Test
   void aProviderWithoutARecountIsUnverifiedAndNotCompared() {
-    goodHour();
+    insertConsistentHours();
     database.run(
         "INSERT INTO DB.normalized_events SELECT * REPLACE ('new' AS source) FROM DB.v_events WHERE"
             + " kafka_offset = 2");
@@ -92,20 +91,18 @@ class RecountComparisonTest extends RecountedTables {
   }
 
   @Test
-  void nothingAtAllIsNoCells() {
+  void anEmptyDatabaseHasNoCells() {
     assertThat(summary()).isEqualTo("0 0 0 []");
   }
 
-  /**
-   * Three openings, one of which came late, and a review; the windows know of two and the review.
-   */
-  private void goodHour() {
+  /** Inserts three opened pull requests and a review. One is late, so no window counts it. */
+  private void insertConsistentHours() {
     for (int i = 0; i < 3; i++) {
       insert(
           "github",
           PR,
           MetricPayloads.opened(MetricPayloads.HUMAN, TEN),
-          IN_TIME,
+          RECEIVED_AT,
           "late, person_id, contributions, payload_time, event_time",
           (i == 2 ? 1 : 0)
               + ", '7', {'pr_opened': 1}, '2024-05-01 10:20:00', '2024-05-01 10:20:00'");

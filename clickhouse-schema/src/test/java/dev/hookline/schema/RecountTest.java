@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The recount against cells that were computed by hand, for bodies that were written by hand. */
+/** Checks the recount of hand-written payloads against hand-computed cells. */
 class RecountTest extends RecountedTables {
 
   private static final String COMMENT = "pull_request_review_comment";
@@ -27,7 +27,7 @@ class RecountTest extends RecountedTables {
   }
 
   @Test
-  void aMergeWithoutItsTimeAndAMergeFieldThatIsNotTrueAreNoMerge() {
+  void aMergeNeedsMergedAtAndMergedTrue() {
     github(PR, MetricPayloads.closed(MetricPayloads.HUMAN, true, "null", TEN));
     github(
         PR,
@@ -98,7 +98,7 @@ class RecountTest extends RecountedTables {
   }
 
   @Test
-  void botsAndGhostsAreInNobodysHours() {
+  void botsAndGhostsAreNotCredited() {
     for (String user :
         List.of(
             MetricPayloads.BOT_BY_TYPE,
@@ -132,7 +132,7 @@ class RecountTest extends RecountedTables {
   }
 
   @Test
-  void aJiraIssueIsResolvedWhenAResolutionComesWhereNoneWas() {
+  void aJiraIssueIsResolvedWhenItsEmptyResolutionIsSet() {
     String user = "{\"accountId\": \"5c5\"}";
     String none = "null";
     long eleven = 1_714_561_200_000L;
@@ -160,7 +160,7 @@ class RecountTest extends RecountedTables {
   }
 
   @Test
-  void jiraAppsAndAccountsThatAreGoneAreInNobodysHours() {
+  void jiraAppsAndDeletedAccountsAreNotCredited() {
     for (String user :
         List.of(
             "{\"accountId\": \"a\", \"accountType\": \"app\"}",
@@ -174,7 +174,7 @@ class RecountTest extends RecountedTables {
   }
 
   @Test
-  void halfASurrogatePairInALabelHidesNothing() {
+  void anUnpairedSurrogateDoesNotPreventTheRecount() {
     String body = MetricPayloads.opened(MetricPayloads.HUMAN, TEN);
     github(PR, body.replaceFirst("\\{", "{\"title\": \"\\\\ud83d and \\\\\\\\ud83d \\\\u0000\", "));
     assertThat(cells()).containsExactly("github 7 2024-05-01T10:00 pr_opened 1");
@@ -185,6 +185,6 @@ class RecountTest extends RecountedTables {
   }
 
   private void jira(String eventType, String body) {
-    insert("jira", eventType, body, IN_TIME);
+    insert("jira", eventType, body, RECEIVED_AT);
   }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The times that the recount reads, and those that feed nothing. */
+/** Checks which timestamps the recount accepts. */
 class RecountTimesTest extends RecountedTables {
 
   @Test
@@ -24,7 +24,7 @@ class RecountTimesTest extends RecountedTables {
   }
 
   @Test
-  void whatSaysNoTimeOrAnImpossibleOneFeedsNothing() {
+  void anEventWithAMissingOrInvalidTimeIsNotCounted() {
     for (String time :
         List.of(
             "null",
@@ -47,7 +47,7 @@ class RecountTimesTest extends RecountedTables {
   }
 
   @Test
-  void theFirstAndTheLastMillisecondThatCountDoCount() {
+  void theMinAndMaxTimestampsAreCounted() {
     String late = "2099-12-31 23:59:59";
     insert(
         "github",
@@ -65,7 +65,7 @@ class RecountTimesTest extends RecountedTables {
   }
 
   @Test
-  void aTimeMoreThanADayAheadOfTheReceiptFeedsNothing() {
+  void anEventMoreThanADayAfterItsReceiptIsNotCounted() {
     github(PR, MetricPayloads.opened(MetricPayloads.HUMAN, "\"2024-05-02T12:00:00Z\""));
     github(PR, MetricPayloads.opened(MetricPayloads.HUMAN, "\"2024-05-02T12:00:00.001Z\""));
     assertThat(cells()).containsExactly("github 7 2024-05-02T12:00 pr_opened 1");

@@ -14,15 +14,15 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Tables with bodies that were written by hand, and what the recount makes of them. */
+/** Base class that inserts hand-written payloads and runs the recount. */
 abstract class RecountedTables {
 
   @RegisterExtension
   static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
-  private static final OffsetRanges CUT =
+  private static final OffsetRanges AUDITED =
       new OffsetRanges(Map.of(0, new OffsetRanges.Range(0, 1_000)));
-  static final String IN_TIME = "2024-05-01 12:00:00";
+  static final String RECEIVED_AT = "2024-05-01 12:00:00";
   static final String PR = "pull_request";
   static final String REVIEW = "pull_request_review";
   static final String TEN = "\"2024-05-01T10:20:00Z\"";
@@ -50,7 +50,7 @@ abstract class RecountedTables {
   }
 
   void github(String eventType, String body) {
-    insert("github", eventType, body, IN_TIME);
+    insert("github", eventType, body, RECEIVED_AT);
   }
 
   void insert(String source, String eventType, String body, String receivedAt) {
@@ -102,6 +102,6 @@ abstract class RecountedTables {
   }
 
   static AuditQueries queries() {
-    return new AuditQueries(database.settings().database(), "webhook-events", CUT);
+    return new AuditQueries(database.settings().database(), "webhook-events", AUDITED);
   }
 }

@@ -9,7 +9,7 @@ import java.time.Clock;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A database of one test's own on a shared server. */
+/** A test's private database on a shared server. */
 final class TestDatabase implements AutoCloseable {
 
   private static final AtomicInteger NUMBER = new AtomicInteger();
@@ -17,7 +17,7 @@ final class TestDatabase implements AutoCloseable {
   private final MigrationSettings settings;
   private final Client client;
 
-  /** A name that no other test has; the database is not there yet. */
+  /** Picks a unique name. Does not create the database. */
   TestDatabase(ClickHouseServer server) {
     this.settings =
         new MigrationSettings(
@@ -57,7 +57,7 @@ final class TestDatabase implements AutoCloseable {
     client.queryAll(named(sql));
   }
 
-  /** The rows as their columns joined by blanks. */
+  /** Returns each row as its columns joined by spaces. */
   List<String> rows(String sql) {
     return records(sql).stream().map(TestDatabase::joined).toList();
   }
@@ -74,7 +74,7 @@ final class TestDatabase implements AutoCloseable {
             .toList());
   }
 
-  /** The statement with the database's name. */
+  /** Replaces {@code DB} with the database's name. */
   String named(String sql) {
     return sql.replace("DB.", settings.database() + ".")
         .replace("'DB'", "'" + settings.database() + "'");

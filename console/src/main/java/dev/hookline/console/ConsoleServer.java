@@ -94,7 +94,7 @@ public final class ConsoleServer implements AutoCloseable {
     addCached(javalin, "pages", parameters -> pages);
     addCached(javalin, "choices", panels::choices);
     addCached(javalin, "panel", panels::panel);
-    addCached(javalin, "facts", panels::facts);
+    addCached(javalin, "explain", panels::explain);
     addCached(javalin, "events", panels::events);
     routes.get(
         "/api/payload",

@@ -1,7 +1,7 @@
 package dev.hookline.console;
 
+import dev.hookline.console.panel.ExplanationResult;
 import dev.hookline.console.panel.KnownNames;
-import dev.hookline.console.panel.MetricFacts;
 import dev.hookline.console.panel.PanelFilter;
 import dev.hookline.console.panel.PanelReader;
 import dev.hookline.console.panel.ParameterException;
@@ -22,7 +22,7 @@ import java.util.Set;
 
 /** The API's answers about numbers. Each takes the parameters of the request's address. */
 final class PanelApi {
-  private static final int MOST_FACTS = 200;
+  private static final int MAX_CANDIDATES = 200;
 
   private final People people;
   private final KnownNames names;
@@ -82,12 +82,12 @@ final class PanelApi {
     return new PanelAnswer(filter.toString(), reader.panel(panel, filter));
   }
 
-  MetricFacts facts(Map<String, String> parameters) {
-    return reader.facts(
+  ExplanationResult explain(Map<String, String> parameters) {
+    return reader.explain(
         named(parameters, Panels.explanations()),
         PanelFilter.parse(parameters, names, Instant.now()),
         parameters.getOrDefault("series", ""),
-        MOST_FACTS);
+        MAX_CANDIDATES);
   }
 
   Table events(Map<String, String> parameters) {
@@ -110,7 +110,7 @@ final class PanelApi {
   }
 
   private static <T> T named(Map<String, String> parameters, Map<String, T> known) {
-    return known.get(KnownNames.check("name", required(parameters, "name"), known.keySet()));
+    return known.get(KnownNames.validate("name", required(parameters, "name"), known.keySet()));
   }
 
   private static String required(Map<String, String> parameters, String name) {

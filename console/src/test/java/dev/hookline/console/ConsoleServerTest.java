@@ -232,7 +232,7 @@ class ConsoleServerTest {
             DATABASE,
             "analystPassword",
             STACK.clickHouse().analystPassword(),
-            "timeLimit",
+            "queryTimeout",
             "1min"));
     values.putAll(changes);
     return Settings.of(ConsoleConfig.class, values);

@@ -6,8 +6,8 @@ import dev.hookline.cli.Terminal;
 import dev.hookline.cli.TextTable;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
+import dev.hookline.console.panel.ExplanationResult;
 import dev.hookline.console.panel.KnownNames;
-import dev.hookline.console.panel.MetricFacts;
 import dev.hookline.console.panel.PanelFilter;
 import dev.hookline.console.panel.PanelReader;
 import dev.hookline.console.panel.People;
@@ -67,24 +67,24 @@ public final class ExplainCommand implements Callable<Integer> {
     }
     Explanation explanation =
         Panels.explanations()
-            .get(KnownNames.check("metric", metric, Panels.explanations().keySet()));
+            .get(KnownNames.validate("metric", metric, Panels.explanations().keySet()));
     try (AnalystClient analyst = target.load(context).panelClient();
         Progress progress = terminal.progress("querying")) {
       progress.at("ClickHouse");
       PanelFilter asked = filter.load(analyst, "week", explanation.parameters());
-      MetricFacts facts =
-          new PanelReader(analyst, People.VISIBLE).facts(explanation, asked, series, limit);
-      terminal.say(facts.title() + ": " + facts.total());
-      if (!facts.notCounted().isEmpty()) {
-        terminal.say("Not counted: " + facts.notCounted());
+      ExplanationResult result =
+          new PanelReader(analyst, People.VISIBLE).explain(explanation, asked, series, limit);
+      terminal.say(result.title() + ": " + result.total());
+      if (!result.notCounted().isEmpty()) {
+        terminal.say("Not counted: " + result.notCounted());
       }
-      terminal.say(facts.about() + " " + asked);
+      terminal.say(result.about() + " " + asked);
       terminal.say("");
-      terminal.say(facts.candidates() == 0 ? "nothing to count" : TextTable.of(facts.table()));
-      if (facts.table().rows().size() < facts.candidates()) {
+      terminal.say(result.candidates() == 0 ? "nothing to count" : TextTable.of(result.table()));
+      if (result.table().rows().size() < result.candidates()) {
         terminal.say(
             "\n%d of %d; --limit lists more"
-                .formatted(facts.table().rows().size(), facts.candidates()));
+                .formatted(result.table().rows().size(), result.candidates()));
       }
     }
     return ExitCode.OK;

@@ -59,7 +59,7 @@ final class FilterOptions {
     KnownNames names = new KnownNames(analyst);
     try {
       if (!org.isEmpty()) {
-        KnownNames.check("org", org, names.organisations());
+        KnownNames.validate("org", org, names.organisations());
       }
       return PanelFilter.parse(
           Map.of(

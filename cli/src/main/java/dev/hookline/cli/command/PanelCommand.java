@@ -49,7 +49,7 @@ public final class PanelCommand implements Callable<Integer> {
       list(terminal);
       return ExitCode.OK;
     }
-    Panel panel = Panels.all().get(KnownNames.check("panel", name, Panels.all().keySet()));
+    Panel panel = Panels.all().get(KnownNames.validate("panel", name, Panels.all().keySet()));
     try (AnalystClient analyst = target.load(context).panelClient();
         Progress progress = terminal.progress("querying")) {
       progress.at("ClickHouse");

@@ -7,7 +7,7 @@ import java.time.Clock;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The table {@code schema_migrations}: which files were applied, with their checksums. */
+/** Reads and writes {@code schema_migrations}, the table of applied files and their checksums. */
 public final class MigrationLog {
 
   /** An applied migration with the name and checksum that it had then. */
@@ -18,7 +18,7 @@ public final class MigrationLog {
   private final Clock clock;
 
   /**
-   * The log of a database.
+   * Creates the log of a database.
    *
    * @param template has a value for {@code ${database}}
    * @param clock sets applied_at
@@ -30,7 +30,7 @@ public final class MigrationLog {
   }
 
   /**
-   * The applied migrations by version; none if the table does not exist yet.
+   * Returns the applied migrations by version; none if the table does not exist yet.
    *
    * @throws MigrationException if a version was recorded with different files
    */

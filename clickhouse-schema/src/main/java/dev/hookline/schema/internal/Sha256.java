@@ -5,12 +5,12 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** SHA-256 of texts. */
+/** Hashes strings with SHA-256. */
 public final class Sha256 {
 
   private Sha256() {}
 
-  /** The hash of the text in UTF-8, as 64 lower-case hex digits. */
+  /** Returns the hash of the text in UTF-8, as 64 lower-case hex digits. */
   public static String hex(String text) {
     try {
       MessageDigest sha256 = MessageDigest.getInstance("SHA-256");

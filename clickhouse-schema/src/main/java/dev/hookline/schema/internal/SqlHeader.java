@@ -22,12 +22,12 @@ public record SqlHeader(String file, Map<String, String> fields, String sql) {
   private static final Pattern FIELD = Pattern.compile("-- ([a-z]+): (\\S.*)");
 
   /**
-   * Reads a file.
+   * Parses a file.
    *
    * @param file its name, for errors
    * @param text its text
-   * @param known the keys that it may have
-   * @throws IllegalArgumentException if a field is unknown or there twice
+   * @param known the allowed keys
+   * @throws IllegalArgumentException if a field is unknown or repeated
    */
   public static SqlHeader of(String file, String text, List<String> known) {
     Map<String, String> fields = new LinkedHashMap<>();
@@ -41,7 +41,7 @@ public record SqlHeader(String file, Map<String, String> fields, String sql) {
         throw error(file, field.group(1), "is unknown; use " + String.join(", ", known));
       }
       if (fields.put(field.group(1), field.group(2).strip()) != null) {
-        throw error(file, field.group(1), "is there twice; remove one");
+        throw error(file, field.group(1), "is repeated; remove one");
       }
     }
     return new SqlHeader(
@@ -49,7 +49,7 @@ public record SqlHeader(String file, Map<String, String> fields, String sql) {
   }
 
   /**
-   * A field that must be there.
+   * Returns a required field.
    *
    * @throws IllegalArgumentException if it is missing
    */
@@ -58,15 +58,14 @@ public record SqlHeader(String file, Map<String, String> fields, String sql) {
         .orElseThrow(() -> error(file, key, "is missing; start the file with -- " + key + ": ..."));
   }
 
-  /** A field that may be missing. */
   public Optional<String> optional(String key) {
     return Optional.ofNullable(fields.get(key));
   }
 
   /**
-   * A field that must name one of an enum's constants in lower case.
+   * Parses a field as an enum constant in lower case.
    *
-   * @throws IllegalArgumentException if it is missing or names none
+   * @throws IllegalArgumentException if it is missing or invalid
    */
   public <E extends Enum<E>> E choice(String key, Class<E> type) {
     String value = required(key);
@@ -81,7 +80,7 @@ public record SqlHeader(String file, Map<String, String> fields, String sql) {
     return Enum.valueOf(type, value.toUpperCase(Locale.ROOT));
   }
 
-  /** An error that names the file and the field. */
+  /** Creates an error that names the file and the field. */
   public static IllegalArgumentException error(String file, String key, String problem) {
     return new IllegalArgumentException(file + ": " + key + " " + problem);
   }

@@ -6,7 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Values for the placeholders {@code ${name}} in SQL files. Immutable: each method returns a copy.
+ * Replaces the placeholders {@code ${name}} in SQL files. Immutable: each method returns a copy.
  */
 public final class SqlTemplate {
 
@@ -15,7 +15,6 @@ public final class SqlTemplate {
 
   private final Map<String, String> values;
 
-  /** A template without values. */
   public SqlTemplate() {
     this(Map.of());
   }
@@ -25,13 +24,13 @@ public final class SqlTemplate {
   }
 
   /**
-   * Checks a name that goes into SQL without quotes.
+   * Validates a name that goes into SQL without quotes.
    *
    * @param field the name of the setting, for the error
    * @param value may be null
    * @throws IllegalArgumentException if it is not an identifier
    */
-  public static void checkIdentifier(String field, String value) {
+  public static void validateIdentifier(String field, String value) {
     if (value == null || !IDENTIFIER.matcher(value).matches()) {
       throw new IllegalArgumentException(
           field
@@ -47,11 +46,11 @@ public final class SqlTemplate {
    * @throws IllegalArgumentException if it is not an identifier
    */
   public SqlTemplate identifier(String name, String value) {
-    checkIdentifier(name, value);
+    validateIdentifier(name, value);
     return sql(name, value);
   }
 
-  /** Adds any text as a quoted string. */
+  /** Adds a value as an escaped string literal. */
   public SqlTemplate text(String name, String value) {
     return sql(name, "'" + value.replace("\\", "\\\\").replace("'", "\\'") + "'");
   }

@@ -1,2 +1,2 @@
-/** How SQL files are read, filled in, run and recorded. */
+/** Loads, templates, runs and records SQL files. */
 package dev.hookline.schema.internal;

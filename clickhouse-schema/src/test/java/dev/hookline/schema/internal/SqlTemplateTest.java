@@ -10,21 +10,21 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SqlTemplateTest {
 
   @Test
-  void aTextIsQuotedWhateverItHolds() {
+  void stringsAreQuotedAndEscaped() {
     assertThat(new SqlTemplate().text("x", "a'b\\c$1").fill("SELECT ${x}"))
         .isEqualTo("SELECT 'a\\'b\\\\c$1'");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "a b", "a.b", "1a", "a`", "a;DROP"})
-  void aNameThatIsNoIdentifierIsRefused(String name) {
+  void anInvalidIdentifierIsRejected(String name) {
     assertThatThrownBy(() -> new SqlTemplate().identifier("database", name))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("database: use");
   }
 
   @Test
-  void aPlaceholderWithoutAValueIsNamed() {
+  void theErrorNamesAPlaceholderWithoutAValue() {
     assertThatThrownBy(() -> new SqlTemplate().fill("USE ${database}"))
         .hasMessageContaining("${database}");
   }

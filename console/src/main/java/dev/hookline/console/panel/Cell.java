@@ -12,14 +12,14 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A value of a result.
+ * A value of a query result, with its formatted text.
  *
  * @param value as in ClickHouse's JSON
- * @param text as people write it
+ * @param text formatted for display
  */
 public record Cell(JsonNode value, String text) {
 
-  /** For a value that is missing. */
+  /** Shown for a missing value. */
   private static final String NONE = "–";
 
   private static final String BARS = "▁▂▃▄▅▆▇█";
@@ -29,7 +29,7 @@ public record Cell(JsonNode value, String text) {
   private static final long DAY_SECONDS = 86_400;
 
   /**
-   * The cell of any value.
+   * Formats a value of any type.
    *
    * @param value as in ClickHouse's JSON
    * @param type ClickHouse's name of the column's type
@@ -40,12 +40,12 @@ public record Cell(JsonNode value, String text) {
     return new Cell(value, text(value, type, unit, zone));
   }
 
-  /** The cell of a value that is no time. */
+  /** Formats a value that is not a timestamp. */
   static Cell of(JsonNode value, Unit unit) {
     return of(value, "", unit, ZoneOffset.UTC);
   }
 
-  /** By how many per cent a value differs from the one before. */
+  /** Formats the change from the previous value in percent. */
   static Cell change(JsonNode value, JsonNode before) {
     if (value.isNull() || before.asDouble() == 0) {
       return new Cell(JsonNodeFactory.instance.nullNode(), NONE);
@@ -74,16 +74,16 @@ public record Cell(JsonNode value, String text) {
     return value.asText();
   }
 
-  /** Writes a number, such as {@code 2 d 3 h} or {@code 12 %}. */
+  /** Formats a number, such as {@code 2 d 3 h} or {@code 12 %}. */
   public static String number(double value, Unit unit) {
     return switch (unit) {
       case SECONDS -> duration(Math.round(value));
-      case SHARE -> plain(value * 100, Math.abs(value) < 0.1) + " %";
-      case NUMBER -> plain(value, Math.abs(value) < 100);
+      case SHARE -> decimal(value * 100, Math.abs(value) < 0.1) + " %";
+      case NUMBER -> decimal(value, Math.abs(value) < 100);
     };
   }
 
-  /** Writes a series as small bars. A missing value leaves a gap. */
+  /** Formats a series as a sparkline. A missing value leaves a gap. */
   static Cell trend(JsonNode values) {
     double max = 0;
     for (JsonNode value : values) {
@@ -97,7 +97,7 @@ public record Cell(JsonNode value, String text) {
     return new Cell(values, bars.toString());
   }
 
-  private static String plain(double value, boolean withTenths) {
+  private static String decimal(double value, boolean withTenths) {
     String text = String.format(Locale.ROOT, withTenths ? "%,.1f" : "%,.0f", value);
     return text.endsWith(".0") ? text.substring(0, text.length() - 2) : text;
   }
@@ -110,12 +110,12 @@ public record Cell(JsonNode value, String text) {
       return seconds / MINUTE_SECONDS + " min";
     }
     if (seconds < DAY_SECONDS) {
-      return two(seconds / HOUR_SECONDS, "h", seconds % HOUR_SECONDS / MINUTE_SECONDS, "min");
+      return twoUnits(seconds / HOUR_SECONDS, "h", seconds % HOUR_SECONDS / MINUTE_SECONDS, "min");
     }
-    return two(seconds / DAY_SECONDS, "d", seconds % DAY_SECONDS / HOUR_SECONDS, "h");
+    return twoUnits(seconds / DAY_SECONDS, "d", seconds % DAY_SECONDS / HOUR_SECONDS, "h");
   }
 
-  private static String two(long large, String unit, long small, String smallUnit) {
+  private static String twoUnits(long large, String unit, long small, String smallUnit) {
     return large + " " + unit + (small == 0 ? "" : " " + small + " " + smallUnit);
   }
 }

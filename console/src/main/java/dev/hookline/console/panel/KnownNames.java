@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The names that the events of an organisation brought.
+ * Looks up the organisations, repositories, teams and accounts that occur in events.
  *
  * @param clickhouse reads the views
  */
@@ -22,7 +22,7 @@ public record KnownNames(AnalystClient clickhouse) {
   }
 
   /**
-   * The organisation, for a user who names none.
+   * Returns the only organisation, as the default for {@code org}.
    *
    * @throws ParameterException if there is not exactly one
    */
@@ -38,8 +38,7 @@ public record KnownNames(AnalystClient clickhouse) {
   }
 
   /**
-   * Names of repositories and keys of Jira projects, with their ids. Of two with one name, the
-   * newer one.
+   * Maps repository names and Jira project keys to their ids. If two share a name, the newer wins.
    */
   public Map<String, Long> repositories(String org) {
     Map<String, Long> repositories = new TreeMap<>();
@@ -66,18 +65,18 @@ public record KnownNames(AnalystClient clickhouse) {
   }
 
   /**
-   * Checks a name.
+   * Validates that a name is known.
    *
-   * @param what for the message, such as {@code team}
+   * @param parameter for the message, such as {@code team}
    * @return the name
    * @throws ParameterException with the nearest known name if this one is unknown
    */
-  public static String check(String what, String name, Collection<String> known) {
+  public static String validate(String parameter, String name, Collection<String> known) {
     if (known.contains(name)) {
       return name;
     }
     throw new ParameterException(
-        what
+        parameter
             + " '"
             + name
             + "' is unknown"

@@ -18,14 +18,14 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * What a panel is asked for.
+ * The parameters of a panel query.
  *
  * @param org the organisation
  * @param repo its name; empty: all
  * @param repoId 0: all
  * @param team empty: all
- * @param from the start
- * @param to the end, not included
+ * @param from the start, inclusive
+ * @param to the end, exclusive
  * @param period {@code day}, {@code week}, {@code month}, {@code quarter} or {@code year}
  * @param zone in which days begin
  */
@@ -44,42 +44,40 @@ public record PanelFilter(
 
   private static final List<String> PERIODS = List.of("day", "week", "month", "quarter", "year");
   private static final Duration DEFAULT_SPAN = Duration.ofDays(90);
-  private static final Instant EARLIEST = Instant.parse("2000-01-01T00:00:00Z");
-  private static final Instant LATEST = Instant.parse("2100-01-01T00:00:00Z");
+  private static final Instant MIN_TIME = Instant.parse("2000-01-01T00:00:00Z");
+  private static final Instant MAX_TIME = Instant.parse("2100-01-01T00:00:00Z");
   private static final List<String> ZONES =
       ZoneId.getAvailableZoneIds().stream().filter(zone -> !zone.startsWith("SystemV/")).toList();
-  private static final int MOST_PERIODS = 1_500;
+  private static final int MAX_PERIODS = 1_500;
 
   /**
-   * Reads a filter as users write it.
+   * Parses a filter from user input.
    *
-   * @param given org, repo, team, from, to, period and tz, each optional; with at, a day, only the
-   *     period of that day counts
-   * @throws ParameterException if one is wrong; an unknown organisation only has no data
+   * @param input org, repo, team, from, to, period and tz, each optional. The key at narrows the
+   *     range to the period that contains that day
+   * @throws ParameterException if a value is invalid. An unknown organisation is valid and has no
+   *     data
    */
-  public static PanelFilter parse(Map<String, String> given, KnownNames names, Instant now) {
+  public static PanelFilter parse(Map<String, String> input, KnownNames names, Instant now) {
     Function<String, Optional<String>> value =
-        name -> Optional.ofNullable(given.get(name)).filter(text -> !text.isEmpty());
-    String period = KnownNames.check("period", value.apply("period").orElse("week"), PERIODS);
-    ZoneId zone = ZoneId.of(KnownNames.check("tz", value.apply("tz").orElse("UTC"), ZONES));
-    Instant to = value.apply("to").map(text -> moment("to", text, now, zone)).orElse(now);
+        name -> Optional.ofNullable(input.get(name)).filter(text -> !text.isEmpty());
+    String period = KnownNames.validate("period", value.apply("period").orElse("week"), PERIODS);
+    ZoneId zone = ZoneId.of(KnownNames.validate("tz", value.apply("tz").orElse("UTC"), ZONES));
+    Instant to = value.apply("to").map(text -> parseTime("to", text, now, zone)).orElse(now);
     Instant from =
         value
             .apply("from")
-            .map(text -> moment("from", text, now, zone))
+            .map(text -> parseTime("from", text, now, zone))
             // the first week of a chart is a whole one
             .orElseGet(
                 () -> startOf("week", to.minus(DEFAULT_SPAN), zone).atStartOfDay(zone).toInstant());
     if (!from.isBefore(to)) {
       throw new ParameterException("from must be before the end, " + to + "; got " + from);
     }
-    if (from.atZone(zone)
-        .plus(length(period).multipliedBy(MOST_PERIODS))
-        .toInstant()
-        .isBefore(to)) {
+    if (from.atZone(zone).plus(length(period).multipliedBy(MAX_PERIODS)).toInstant().isBefore(to)) {
       throw new ParameterException(
           "period '%s' gives more than %d rows; choose a longer period or a shorter time"
-              .formatted(period, MOST_PERIODS));
+              .formatted(period, MAX_PERIODS));
     }
     String org = value.apply("org").orElseGet(names::onlyOrganisation);
     Map<String, Long> repositories =
@@ -89,18 +87,18 @@ public record PanelFilter(
     String team =
         value
             .apply("team")
-            .map(name -> KnownNames.check("team", name, names.teams(org)))
+            .map(name -> KnownNames.validate("team", name, names.teams(org)))
             .orElse("");
     PanelFilter filter =
         new PanelFilter(
             org, repo, repositories.getOrDefault(repo, 0L), team, from, to, period, zone);
     return value
         .apply("at")
-        .map(day -> filter.periodOf(moment("at", day, now, zone)))
+        .map(day -> filter.periodOf(parseTime("at", day, now, zone)))
         .orElse(filter);
   }
 
-  /** This filter without the repository or the team, if a query has no parameter for it. */
+  /** Drops the repository or the team if the query has no parameter for it. */
   PanelFilter reducedTo(Set<String> parameters) {
     boolean byRepo = parameters.contains("repo_id");
     return new PanelFilter(
@@ -114,7 +112,7 @@ public record PanelFilter(
         zone);
   }
 
-  /** The time of one point of a chart. The first and the last period may be parts of one. */
+  /** Narrows the range to one point of a chart. The first and last periods may be partial. */
   private PanelFilter periodOf(Instant at) {
     LocalDate first = startOf(period, at, zone);
     Instant start = Collections.max(List.of(from, first.atStartOfDay(zone).toInstant()));
@@ -148,18 +146,18 @@ public record PanelFilter(
     };
   }
 
-  /** The owner may be left out. */
+  /** Resolves a repository name, whose owner is optional. */
   private static String repository(String name, Set<String> known) {
     List<String> found = known.stream().filter(full -> full.endsWith("/" + name)).toList();
     return found.size() == 1 && !known.contains(name)
         ? found.get(0)
-        : KnownNames.check("repo", name, known);
+        : KnownNames.validate("repo", name, known);
   }
 
-  private static Instant moment(String name, String text, Instant now, ZoneId zone) {
-    Instant moment;
+  private static Instant parseTime(String name, String text, Instant now, ZoneId zone) {
+    Instant time;
     try {
-      moment =
+      time =
           Character.isLetter(text.charAt(text.length() - 1))
               ? now.minus(Durations.parse(text))
               : LocalDate.parse(text).atStartOfDay(zone).toInstant();
@@ -167,10 +165,10 @@ public record PanelFilter(
       throw new ParameterException(
           name + " must be a day such as 2026-03-02, or a time ago such as 7d; got '" + text + "'");
     }
-    if (moment.isBefore(EARLIEST) || moment.isAfter(LATEST)) {
+    if (time.isBefore(MIN_TIME) || time.isAfter(MAX_TIME)) {
       throw new ParameterException(name + " must be in the years 2000 to 2099; got '" + text + "'");
     }
-    return moment;
+    return time;
   }
 
   /** The values of the panels' parameters. */
@@ -194,7 +192,7 @@ public record PanelFilter(
         + ", "
         + DAY.format(from.atZone(zone))
         + " to "
-        // the last moment that counts
+        // the end is exclusive
         + DAY.format(to.minusMillis(1).atZone(zone))
         + " ("
         + zone.getId()

@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Reads a number, the facts behind it, and the events behind each fact. Every method throws a
- * {@link QueryException} if ClickHouse gives no result.
+ * Queries panels, explanations, and the events of an object. Every method throws a {@link
+ * QueryException} if its query fails.
  */
 public record PanelReader(AnalystClient clickhouse, People people) {
 
@@ -36,22 +36,23 @@ public record PanelReader(AnalystClient clickhouse, People people) {
       ORDER BY version DESC LIMIT 1
       """;
 
-  /** A panel's rows. */
+  /** Runs a panel's query. */
   public Table panel(Panel panel, PanelFilter filter) {
     JsonNode result = clickhouse.query(panel.sql(), filter.parameters());
     return panel.chart() == Panel.Chart.VALUE ? values(result) : Table.of(result, filter, people);
   }
 
   /**
-   * What is behind a metric.
+   * Runs an explanation's queries.
    *
    * @param series the column or bar of the panel; empty for all
-   * @param limit the most counted candidates, and the most others
+   * @param limit max number of rows, for counted and for excluded candidates each
    */
-  public MetricFacts facts(Explanation explanation, PanelFilter filter, String series, int limit) {
+  public ExplanationResult explain(
+      Explanation explanation, PanelFilter filter, String series, int limit) {
     Map<String, String> parameters = new HashMap<>(filter.parameters());
     parameters.put("series", series);
-    return MetricFacts.of(
+    return ExplanationResult.of(
         explanation,
         filter.reducedTo(explanation.parameters()),
         series,
@@ -60,7 +61,7 @@ public record PanelReader(AnalystClient clickhouse, People people) {
   }
 
   /**
-   * The first 500 events about an object. The column payload has the id to ask for it.
+   * Returns an object's first 500 events. The column payload holds the id for {@link #payload}.
    *
    * @param entity such as {@code pull_request:1234}
    */
@@ -69,7 +70,9 @@ public record PanelReader(AnalystClient clickhouse, People people) {
         clickhouse.query(EVENTS, Map.of("org", filter.org(), "entity", entity)), filter, people);
   }
 
-  /** An event's JSON; empty if there is no such event or its payload was too large to store. */
+  /**
+   * Returns an event's JSON; empty if there is no such event or its payload was too large to store.
+   */
   public Optional<String> payload(String org, String source, String eventId) {
     JsonNode result =
         clickhouse.query(PAYLOAD, Map.of("org", org, "source", source, "event", eventId));

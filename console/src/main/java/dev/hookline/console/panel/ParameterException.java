@@ -1,6 +1,6 @@
 package dev.hookline.console.panel;
 
-/** A parameter is wrong. The message starts with its name and ends with the way out. */
+/** A parameter is invalid. The message starts with its name and says how to fix it. */
 public final class ParameterException extends IllegalArgumentException {
   private static final long serialVersionUID = 1L;
 

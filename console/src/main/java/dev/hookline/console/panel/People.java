@@ -5,7 +5,9 @@ public enum People {
   HIDDEN,
   VISIBLE;
 
-  /** Whether a column is shown. Its name says what it holds: it ends with login or payload. */
+  /**
+   * Returns whether a column is shown. Personal data is in columns that end with login or payload.
+   */
   boolean shows(String column) {
     return this == VISIBLE || !(column.endsWith("login") || column.endsWith("payload"));
   }

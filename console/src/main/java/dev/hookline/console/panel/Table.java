@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A result as people read it. The web page and the commands show the same texts.
+ * A formatted query result, shared by the web page and the CLI.
  *
  * @param columns from left to right
  * @param rows a cell for each column
@@ -19,7 +19,7 @@ public record Table(List<Column> columns, List<List<Cell>> rows) {
    * A column.
    *
    * @param name as in the query
-   * @param label for people
+   * @param label display name
    * @param unit of its numbers; null if it has none
    */
   public record Column(String name, String label, Unit unit) {
@@ -32,7 +32,7 @@ public record Table(List<Column> columns, List<List<Cell>> rows) {
     }
   }
 
-  /** The table of a query's result, without the columns that may not be shown. */
+  /** Formats a query result and drops the hidden columns. */
   static Table of(JsonNode result, PanelFilter filter, People people) {
     List<Column> columns = new ArrayList<>();
     Map<String, String> types = new HashMap<>();
@@ -58,7 +58,7 @@ public record Table(List<Column> columns, List<List<Cell>> rows) {
     return new Table(columns, rows);
   }
 
-  /** A column's name for people. */
+  /** Derives the display name of a column. */
   private static String label(String name) {
     return name.replaceFirst("_(seconds|share)$", "").replace('_', ' ');
   }

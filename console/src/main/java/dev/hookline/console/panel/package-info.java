@@ -1,2 +1,2 @@
-/** Reads panels and their facts, for the web page, the report and the commands. */
+/** Queries panels and explanations, for the web page, the report and the commands. */
 package dev.hookline.console.panel;

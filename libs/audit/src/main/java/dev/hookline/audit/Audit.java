@@ -225,9 +225,11 @@ public final class Audit {
                 row.get(5).asText()));
     tables.rows(queries.eventRows(), row -> comparison.row(eventRow(row)));
     tables.rows(queries.physicalRows(), row -> comparison.physicalRow(eventRow(row)));
-    tables.rows(queries.doubledElsewhere(), row -> comparison.rowElsewhere(eventRow(row)));
+    tables.rows(queries.duplicatesOutsideRange(), row -> comparison.rowElsewhere(eventRow(row)));
     if (since.isPresent()) {
-      tables.rows(queries.storedElsewhere(), row -> comparison.physicalRowElsewhere(eventRow(row)));
+      tables.rows(
+          queries.physicalDuplicatesOutsideRange(),
+          row -> comparison.physicalRowElsewhere(eventRow(row)));
     }
     findEarlierRows(queries, comparison);
     List<EventRow> beyond = new ArrayList<>();
@@ -279,7 +281,7 @@ public final class Audit {
   private List<AuditReport.Example> copies(AuditQueries queries) {
     List<AuditReport.Example> examples = new ArrayList<>();
     tables.rows(
-        queries.physicalCopies(AuditComparison.EXAMPLES_PER_FIELD),
+        queries.physicalDuplicates(AuditComparison.EXAMPLES_PER_FIELD),
         row ->
             examples.add(
                 new AuditReport.Example(

@@ -127,7 +127,7 @@ class RuleRunnerTest {
                     STACK.clickHouse().httpUrl(),
                     "analystPassword",
                     STACK.clickHouse().analystPassword(),
-                    "timeLimit",
+                    "queryTimeout",
                     "1min"),
                 "flink",
                 flink.base().toString(),

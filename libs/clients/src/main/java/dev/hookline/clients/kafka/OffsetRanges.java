@@ -21,7 +21,7 @@ public record OffsetRanges(Map<Integer, Range> ranges) {
    */
   public record Range(long from, long to) {
     /**
-     * Checks the order.
+     * Validates the range.
      *
      * @throws IllegalArgumentException unless 0 ≤ from ≤ to
      */
@@ -32,7 +32,6 @@ public record OffsetRanges(Map<Integer, Range> ranges) {
       }
     }
 
-    /** Whether the offset is in the range. */
     public boolean contains(long offset) {
       return offset >= from && offset < to;
     }

@@ -140,7 +140,7 @@ abstract class WebPageChecks {
   }
 
   @Test
-  void aClickOnAPointOpensItsFactsAndTheirEventsAndSoDoesItsAddress() {
+  void aClickOnAPointOrItsUrlOpensItsExplanationAndEvents() {
     open("page=delivery");
     String median = browser.texts("#panel-lead-time tbody td:nth-child(2)").get(0);
     browser.clickAt(
@@ -160,7 +160,7 @@ abstract class WebPageChecks {
     browser.click("dialog a[href*=entity]");
     browser.awaitText("dialog a[href^='api/payload']", "JSON");
     browser.click("dialog button");
-    browser.awaitTrue("!location.search.includes('facts')");
+    browser.awaitTrue("!location.search.includes('explain')");
 
     String p90 = "#panel-lead-time tbody td:nth-child(3) a";
     browser.click(p90);
@@ -190,7 +190,7 @@ abstract class WebPageChecks {
 
   @Test
   void titlesAndLoginsAreText() {
-    open("page=pull-requests&facts=lead-time&entity=pull_request:11");
+    open("page=pull-requests&explain=lead-time&entity=pull_request:11");
 
     browser.awaitText("dialog table", HTML);
     assertTitleIsText();

@@ -1,4 +1,4 @@
-// The address holds all state of the page, so a link shows a colleague the same.
+// The URL holds all state of the page, so a link can be shared.
 
 const FILTERS = ["org", "team", "repo", "from", "to", "period", "tz"];
 
@@ -14,18 +14,18 @@ export function filters() {
   return parameters(...FILTERS);
 }
 
-/** Such as "?org=acme". Empty values are left out. */
+/** Builds a query string such as "?org=acme". Omits empty values. */
 export function query(values) {
   return "?" + new URLSearchParams(Object.entries(values).filter(([, value]) => value));
 }
 
-/** The address of this page with its filters, without open details, and with some changes. */
+/** Builds a link with the current page and filters plus the changes. It closes the details dialog. */
 export function link(changes) {
   return query({ page: parameter("page"), ...filters(), ...changes });
 }
 
-/** Shows another address without loading the page again. */
-export function go(address) {
-  history.pushState(null, "", address);
+/** Navigates without reloading the page. */
+export function navigate(url) {
+  history.pushState(null, "", url);
   dispatchEvent(new PopStateEvent("popstate"));
 }

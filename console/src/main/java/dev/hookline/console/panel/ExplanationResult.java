@@ -10,17 +10,17 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What is behind a number.
+ * The result of an {@link Explanation}: a metric's value and the candidates behind it.
  *
  * @param title of the metric
  * @param about its definition
- * @param filter in words
+ * @param filter formatted for display
  * @param total such as {@code 1 d 20 h, the median of 158}
  * @param notCounted such as {@code 22 bot, 10 draft}; empty if all count
- * @param candidates how many there are; the table may have fewer
- * @param table the counted candidates first, the highest values first
+ * @param candidates total number of candidates; the table may be truncated
+ * @param table counted candidates first, then by descending value
  */
-public record MetricFacts(
+public record ExplanationResult(
     String title,
     String about,
     String filter,
@@ -29,8 +29,8 @@ public record MetricFacts(
     long candidates,
     Table table) {
 
-  /** The facts from the results of an explanation's two queries. */
-  static MetricFacts of(
+  /** Combines the results of an explanation's two queries. */
+  static ExplanationResult of(
       Explanation explanation, PanelFilter filter, String series, JsonNode total, JsonNode rows) {
     long candidates = total.path("counted_rows").asLong();
     List<String> reasons = new ArrayList<>();
@@ -41,7 +41,7 @@ public record MetricFacts(
       }
     }
     boolean isOfSeries = !series.isEmpty() && explanation.parameters().contains("series");
-    return new MetricFacts(
+    return new ExplanationResult(
         explanation.title() + (isOfSeries ? " (" + series + ")" : ""),
         explanation.about(),
         filter.toString(),
