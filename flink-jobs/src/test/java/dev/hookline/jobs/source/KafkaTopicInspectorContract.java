@@ -3,13 +3,13 @@ package dev.hookline.jobs.source;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.hookline.contract.settings.KafkaAccess;
-import dev.hookline.devstack.Server;
+import dev.hookline.config.KafkaAccess;
 import dev.hookline.jobs.TestTopic;
 import dev.hookline.jobs.source.TopicInspector.Absent;
 import dev.hookline.jobs.source.TopicInspector.OffsetRange;
 import dev.hookline.jobs.source.TopicInspector.Present;
 import dev.hookline.jobs.source.TopicInspector.Unknown;
+import dev.hookline.standalone.servers.Server;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
