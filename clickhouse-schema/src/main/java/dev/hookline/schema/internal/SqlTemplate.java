@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Replaces the placeholders {@code ${name}} in SQL files. Immutable: each method returns a copy.
@@ -27,10 +28,9 @@ public final class SqlTemplate {
    * Validates a name that goes into SQL without quotes.
    *
    * @param field the name of the setting, for the error
-   * @param value may be null
    * @throws IllegalArgumentException if it is not an identifier
    */
-  public static void validateIdentifier(String field, String value) {
+  public static void validateIdentifier(String field, @Nullable String value) {
     if (value == null || !IDENTIFIER.matcher(value).matches()) {
       throw new IllegalArgumentException(
           field

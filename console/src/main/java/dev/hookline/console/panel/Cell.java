@@ -10,6 +10,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A value of a query result, with its formatted text.
@@ -36,7 +37,7 @@ public record Cell(JsonNode value, String text) {
    * @param unit of a number
    * @param zone for times
    */
-  static Cell of(JsonNode value, String type, Unit unit, ZoneId zone) {
+  static Cell of(JsonNode value, String type, @Nullable Unit unit, ZoneId zone) {
     return new Cell(value, text(value, type, unit, zone));
   }
 
@@ -55,7 +56,7 @@ public record Cell(JsonNode value, String text) {
         JsonNodeFactory.instance.numberNode(percent), (percent > 0 ? "+" : "") + percent + " %");
   }
 
-  private static String text(JsonNode value, String type, Unit unit, ZoneId zone) {
+  private static String text(JsonNode value, String type, @Nullable Unit unit, ZoneId zone) {
     if (value.isNull() || (value.asText().isEmpty() && !value.isArray())) {
       return NONE;
     }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A formatted query result, shared by the web page and the CLI.
@@ -22,7 +23,7 @@ public record Table(List<Column> columns, List<List<Cell>> rows) {
    * @param label display name
    * @param unit of its numbers; null if it has none
    */
-  public record Column(String name, String label, Unit unit) {
+  public record Column(String name, String label, @Nullable Unit unit) {
     static Column text(String name) {
       return new Column(name, name, null);
     }
