@@ -11,58 +11,50 @@ import dev.hookline.clients.HooklineException;
 import dev.hookline.standalone.servers.DirectoryLock;
 import dev.hookline.standalone.servers.StandaloneException;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.io.PrintWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalTime;
 import java.time.ZoneId;
-import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
-/** {@code hookline chaos}: see docs/chaos.md. */
+/** The {@code hookline chaos} command; see docs/chaos.md. */
 @Command(
     name = "chaos",
     mixinStandardHelpOptions = true,
     sortOptions = false,
-    description =
-        "Kill, pause and cut the real processes under load, and check every accepted delivery.",
+    description = "Inject faults into real processes under load, and check every delivery.",
     footer = {
       "",
-      "Exit code: 0 all is well, 1 something is wrong, 2 it could not be decided.",
+      "Exit code: 0 passed, 1 failed, 2 inconclusive.",
       "A failure keeps logs, thread dumps, history and tables in target/chaos/<seed>."
     })
 public final class ChaosMain implements Callable<Integer> {
 
-  private static final int MOST_SCHEDULES = 10_000;
-  private static final int MOST_MINUTES = 7 * 24 * 60;
+  private static final int MAX_SCHEDULES = 10_000;
+  private static final int MAX_MINUTES = 7 * 24 * 60;
 
-  private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss");
+  @Spec private CommandSpec spec;
 
-  private final PrintStream out;
-  private final PrintStream err;
-
-  @Option(names = "--seed", paramLabel = "S", description = "Of the first schedule (default: 1).")
+  @Option(names = "--seed", paramLabel = "S", description = "The first seed (default: 1).")
   private long seed = 1;
 
   @Option(
       names = "--schedules",
       paramLabel = "N",
-      description = "How many schedules (default: 3; with --minutes as many as fit).")
+      description = "Number of schedules (default: 3; with --minutes as many as fit).")
   private Integer schedules;
 
-  @Option(
-      names = "--minutes",
-      paramLabel = "M",
-      description = "Begin no schedule after so many minutes.")
+  @Option(names = "--minutes", paramLabel = "M", description = "Start no schedule after this time.")
   private Integer minutes;
 
   @Option(
@@ -70,154 +62,126 @@ public final class ChaosMain implements Callable<Integer> {
       paramLabel = "KIND",
       split = ",",
       description = "Only these kinds of fault (default: all): ${COMPLETION-CANDIDATES}.",
-      completionCandidates = Kinds.class)
-  private List<String> faults = new ArrayList<>();
+      completionCandidates = Labels.class)
+  private List<String> faults = new Labels();
 
-  @Option(
-      names = "--mutants",
-      description = "Run the wrong versions that the checkers must catch, instead of schedules.")
+  @Option(names = "--mutants", description = "Test the checkers on broken versions of the product.")
   private boolean mutants;
 
-  @Option(names = "--report", paramLabel = "FILE", description = "Where the report goes, as JSON.")
-  private Path report;
+  @Option(names = "--report", paramLabel = "FILE", description = "Write the report there, as JSON.")
+  private Path reportFile;
 
   @Option(names = "--json", description = "Print the report as JSON.")
   private boolean json;
 
-  ChaosMain(PrintStream out, PrintStream err) {
-    this.out = out;
-    this.err = err;
-  }
+  private ChaosMain() {}
 
-  /**
-   * Runs the command and ends the process with its exit code.
-   *
-   * @param arguments of the command line
-   */
+  /** Runs the command and exits. */
   public static void main(String[] arguments) {
-    PrintStream out = new PrintStream(System.out, true, StandardCharsets.UTF_8);
-    PrintStream err = new PrintStream(System.err, true, StandardCharsets.UTF_8);
-    System.exit(run(out, err, arguments));
+    System.exit(commandLine().execute(arguments));
   }
 
-  static int run(PrintStream out, PrintStream err, String... arguments) {
-    CommandLine command = new CommandLine(new ChaosMain(out, err));
-    command.setOut(new PrintWriter(out, true, StandardCharsets.UTF_8));
-    command.setExecutionExceptionHandler(
-        (failure, line, parsed) -> {
-          if (failure instanceof HooklineException known) {
-            err.println("hookline: " + known.getMessage());
-            return known.exitCode();
-          }
-          throw failure;
-        });
-    command.setParameterExceptionHandler(
-        (failure, given) -> {
-          err.println("hookline: " + failure.getMessage());
-          return ExitCode.ERROR;
-        });
-    return command.execute(arguments);
+  static CommandLine commandLine() {
+    return new CommandLine(new ChaosMain())
+        .setExecutionExceptionHandler(
+            (failure, command, parsed) -> {
+              if (failure instanceof HooklineException known) {
+                command.getErr().println("hookline: " + known.getMessage());
+                return known.exitCode();
+              }
+              throw failure;
+            })
+        .setParameterExceptionHandler(
+            (failure, arguments) -> {
+              failure.getCommandLine().getErr().println("hookline: " + failure.getMessage());
+              return ExitCode.ERROR;
+            });
   }
 
   @Override
   public Integer call() throws IOException, InterruptedException {
     ChaosSettings settings = settings();
-    DirectoryLock lock = take(settings.folder());
-    try {
-      ChaosReport result = run(settings);
-      write(result);
-      out.print(json ? result.json() + "\n" : result.text());
-      out.flush();
-      return result.exitCode();
-    } finally {
-      lock.close();
+    DirectoryLock lock = lock(settings.directory());
+    try (lock) {
+      ChaosReport report =
+          mutants
+              ? runMutants(settings)
+              : new ChaosRun(settings, next -> Schedule.of(next, settings.kinds()), this::progress)
+                  .run(this::save);
+      save(report);
+      spec.commandLine().getOut().println(json ? report.json() : report.text().stripTrailing());
+      return report.exitCode();
     }
   }
 
-  /** A second run would remove the first one's stack. */
-  static DirectoryLock take(Path folder) {
+  /** A second run would delete the first one's stack. */
+  static DirectoryLock lock(Path directory) {
     try {
-      return DirectoryLock.take(folder);
+      return DirectoryLock.take(directory);
     } catch (StandaloneException e) {
       throw HooklineException.error(
-          "one chaos run at a time in a checkout; use another one: " + e.getMessage(), e);
+          "a checkout allows one chaos run at a time: " + e.getMessage(), e);
     }
   }
 
-  private ChaosReport run(ChaosSettings settings) throws InterruptedException {
-    if (!mutants) {
-      return new ChaosRun(settings, of -> Schedule.of(of, settings.kinds()), this::progress)
-          .run(this::write);
-    }
+  private ChaosReport runMutants(ChaosSettings settings) throws InterruptedException {
     ChaosReport report = new ChaosReport(seed, settings.root());
     try {
-      report.add(Mutants.run(seed, settings.folder().resolve("mutants"), settings.dist()));
+      report.add(Mutants.run(seed, settings.directory().resolve("mutants"), settings.dist()));
     } catch (InterruptedException e) {
       throw e;
     } catch (Exception e) {
-      throw HooklineException.error("the mutants could not be run: " + e, e);
+      throw HooklineException.error("cannot run the mutants: " + e, e);
     }
     report.complete();
     return report;
   }
 
-  private void write(ChaosReport result) {
-    if (report != null) {
-      result.write(report);
+  private void save(ChaosReport report) {
+    if (reportFile != null) {
+      report.write(reportFile);
     }
   }
 
   private void progress(String line) {
-    err.println(LocalTime.now(ZoneId.systemDefault()).format(TIME) + " " + line);
+    spec.commandLine().getErr().printf("%tT %s%n", LocalTime.now(ZoneId.systemDefault()), line);
   }
 
   private ChaosSettings settings() {
-    require("--schedules", schedules, MOST_SCHEDULES);
-    require("--minutes", minutes, MOST_MINUTES);
-    int count = schedules != null ? schedules : minutes != null ? MOST_SCHEDULES : 3;
+    requireRange("--schedules", schedules, MAX_SCHEDULES);
+    requireRange("--minutes", minutes, MAX_MINUTES);
     Path root = Path.of(System.getProperty("hookline.root", "")).toAbsolutePath();
-    Path dist =
-        Path.of(System.getProperty("hookline.dist", root.resolve("target/dist").toString()));
+    Path dist = Path.of(System.getProperty("hookline.dist", root + "/target/dist"));
     return new ChaosSettings(
         seed,
-        count,
+        Objects.requireNonNullElse(schedules, minutes == null ? 3 : MAX_SCHEDULES),
         Optional.ofNullable(minutes).map(Duration::ofMinutes),
-        kinds(),
+        faults.stream().map(ChaosMain::kind).distinct().toList(),
         root,
-        dist,
+        dist.toAbsolutePath(),
         root.resolve("target/chaos"));
   }
 
-  private static void require(String option, Integer value, int most) {
-    if (value != null && (value < 1 || value > most)) {
-      throw HooklineException.error(option + " must be 1 to " + most + "; got " + value);
+  private static void requireRange(String option, Integer value, int max) {
+    if (value != null && (value < 1 || value > max)) {
+      throw HooklineException.error(option + " must be 1 to " + max + "; got " + value);
     }
   }
 
-  private List<FaultKind> kinds() {
-    if (faults.isEmpty()) {
-      return Arrays.asList(FaultKind.values());
+  private static FaultKind kind(String label) {
+    Labels labels = new Labels();
+    if (!labels.contains(label)) {
+      throw HooklineException.error(
+          "unknown fault '" + label + "'; use one of " + String.join(", ", labels));
     }
-    return faults.stream()
-        .map(
-            label ->
-                FaultKind.ofLabel(label)
-                    .orElseThrow(
-                        () ->
-                            HooklineException.error(
-                                "--faults knows no '"
-                                    + label
-                                    + "'; it knows "
-                                    + String.join(", ", new Kinds()))))
-        .distinct()
-        .toList();
+    return FaultKind.values()[labels.indexOf(label)];
   }
 
-  /** The labels, for the help. */
-  static final class Kinds extends ArrayList<String> {
+  /** The labels of all kinds of fault. */
+  static final class Labels extends ArrayList<String> {
     private static final long serialVersionUID = 1L;
 
-    Kinds() {
+    Labels() {
       super(Arrays.stream(FaultKind.values()).map(FaultKind::label).toList());
     }
   }

@@ -4,47 +4,23 @@ import dev.hookline.chaos.checker.Tables.EventRow;
 import dev.hookline.chaos.checker.Tables.PersonCell;
 import dev.hookline.simulator.traffic.Intent;
 import dev.hookline.simulator.traffic.Intent.Fate;
-import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 
 /**
- * People's hours, recounted from what the senders meant, for the rows that are there: so a delivery
- * with an unknown outcome counts exactly when it has a row. Each row must also have the times that
- * {@link RowTimes} allows it.
- *
- * <p>The metric {@code events} is the number of events in a cell's hour. An hour without a measured
- * review has no average, which is not an average of 0.
+ * Checks the hourly activity per person against a recount from the history, and each row's times
+ * with {@link RowTimes}. A delivery with an unknown outcome counts exactly if it has a row.
  */
 public final class AggregatesAgree implements Checker {
 
-  /** The column of an hour's average, in milliseconds: of all its measured reviews, not of rows. */
+  /** The column with an hour's average review latency. It is NULL without a measured review. */
   public static final String AVERAGE = "review_latency_avg_ms";
 
-  private static final String EVENTS = "events";
-  private static final String SUM = "review_latency_ms";
-  private static final String COUNT = "review_latency_count";
-
-  /** For the last digits of a quotient. */
-  private static final double TOLERANCE = 1e-9;
-
-  private static final Comparator<PersonCell> ORDER =
-      Comparator.comparing(PersonCell::hourMillis)
-          .thenComparing(PersonCell::org)
-          .thenComparing(PersonCell::source)
-          .thenComparing(PersonCell::person)
-          .thenComparing(PersonCell::metric);
-
-  @Override
-  public String name() {
-    return "AggregatesAgree";
-  }
+  private static final String HOURS = "v_employee_metrics_hourly";
 
   @Override
   public List<Violation> check(Observations observed) {
@@ -57,94 +33,73 @@ public final class AggregatesAgree implements Checker {
       if (intent == null || intent.fate() != Fate.ROW) {
         continue;
       }
-      RowTimes.wrong(intent, observed.history().attempts(row.identity()), row)
-          .forEach(text -> violations.add(new Violation(name(), row.identity(), text)));
-      if (counted.add(row.identity()) && !intent.person().isEmpty()) {
+      RowTimes.errors(intent, observed.history().attempts(row.identity()), row)
+          .forEach(error -> violations.add(violation(row.identity(), error)));
+      if (counted.add(row.identity())
+          && !intent.person().isEmpty()
+          && !intent.contributions().isEmpty()) {
         add(hours, intent);
         if (!EventHours.isLate(intent, row.receivedAtMillis())) {
           add(windows, intent);
         }
       }
     }
-    compare("v_employee_metrics_hourly", hours, observed.tables().hours(), violations);
-    compare("v_employee_windows", windows, observed.tables().windows(), violations);
-    averages(hours, observed.tables().averages(), violations);
+    compareSums(HOURS, hours, observed.tables().hours(), violations);
+    compareSums("v_employee_windows", windows, observed.tables().windows(), violations);
+    compareAverages(averages(hours), observed.tables().averages(), violations);
     return violations;
   }
 
   private static void add(Map<PersonCell, Long> cells, Intent intent) {
     long hour = EventHours.hourOf(intent.payloadTimeMillis());
-    if (intent.contributions().isEmpty()) {
-      return;
-    }
+    PersonCell events =
+        new PersonCell(intent.org(), intent.source(), intent.person(), hour, "events");
+    cells.merge(events, 1L, Long::sum);
     intent
         .contributions()
-        .forEach((metric, amount) -> cells.merge(cell(intent, hour, metric), amount, Long::sum));
-    cells.merge(cell(intent, hour, EVENTS), 1L, Long::sum);
+        .forEach((metric, amount) -> cells.merge(withMetric(events, metric), amount, Long::sum));
   }
 
-  private static PersonCell cell(Intent intent, long hour, String metric) {
-    return new PersonCell(intent.org(), intent.source(), intent.person(), hour, metric);
+  private static Map<PersonCell, Double> averages(Map<PersonCell, Long> sums) {
+    Map<PersonCell, Double> averages = new HashMap<>();
+    sums.forEach(
+        (cell, count) -> {
+          if (cell.metric().equals("review_latency_count") && count != 0) {
+            double sum = sums.getOrDefault(withMetric(cell, "review_latency_ms"), 0L);
+            averages.put(withMetric(cell, AVERAGE), sum / count);
+          }
+        });
+    return averages;
   }
 
-  private void compare(
+  private void compareSums(
       String view,
       Map<PersonCell, Long> recounted,
       Map<PersonCell, Long> stored,
       List<Violation> violations) {
-    Set<PersonCell> cells = new TreeSet<>(ORDER);
-    cells.addAll(recounted.keySet());
-    cells.addAll(stored.keySet());
-    for (PersonCell cell : cells) {
+    for (PersonCell cell : Cells.keys(List.of(recounted, stored))) {
       long expected = recounted.getOrDefault(cell, 0L);
-      long found = stored.getOrDefault(cell, 0L);
-      if (expected != found) {
-        violations.add(differs(view, cell, expected, found));
+      long actual = stored.getOrDefault(cell, 0L);
+      if (actual != expected) {
+        violations.add(violation(cell.toString(), view + " has " + actual + ", not " + expected));
       }
     }
   }
 
-  private void averages(
-      Map<PersonCell, Long> recounted, Map<PersonCell, Double> stored, List<Violation> violations) {
-    Map<PersonCell, Double> expected = new HashMap<>();
-    recounted.forEach(
-        (cell, count) -> {
-          if (cell.metric().equals(COUNT) && count != 0) {
-            double sum = recounted.getOrDefault(sibling(cell, SUM), 0L);
-            expected.put(sibling(cell, AVERAGE), sum / count);
-          }
-        });
-    Set<PersonCell> cells = new TreeSet<>(ORDER);
-    cells.addAll(expected.keySet());
-    cells.addAll(stored.keySet());
-    for (PersonCell cell : cells) {
-      double must = expected.getOrDefault(cell, Double.NaN);
-      double says = stored.getOrDefault(cell, Double.NaN);
-      boolean none = Double.isNaN(must) && Double.isNaN(says);
-      if (!none && !(Math.abs(must - says) <= TOLERANCE * Math.abs(must))) {
-        violations.add(differs("v_employee_metrics_hourly", cell, average(must), average(says)));
+  private void compareAverages(
+      Map<PersonCell, Double> recounted,
+      Map<PersonCell, Double> stored,
+      List<Violation> violations) {
+    for (PersonCell cell : Cells.keys(List.of(recounted, stored))) {
+      double expected = recounted.getOrDefault(cell, Double.NaN);
+      double actual = stored.getOrDefault(cell, Double.NaN);
+      if (!Cells.sameAverage(actual, expected)) {
+        violations.add(violation(cell.toString(), HOURS + " has " + actual + ", not " + expected));
       }
     }
   }
 
-  private static PersonCell sibling(PersonCell cell, String metric) {
+  private static PersonCell withMetric(PersonCell cell, String metric) {
     return new PersonCell(cell.org(), cell.source(), cell.person(), cell.hourMillis(), metric);
-  }
-
-  private static String average(double value) {
-    return Double.isNaN(value) ? "NULL" : Double.toString(value);
-  }
-
-  private Violation differs(String view, PersonCell cell, Object expected, Object found) {
-    return new Violation(
-        name(),
-        "%s %s %s %s %s"
-            .formatted(
-                Instant.ofEpochMilli(cell.hourMillis()),
-                cell.org(),
-                cell.source(),
-                cell.person(),
-                cell.metric()),
-        view + " must say " + expected + " and says " + found);
   }
 }

@@ -2,20 +2,19 @@ package dev.hookline.chaos.checker;
 
 import java.util.List;
 
-/**
- * Compares what senders did with what analysts can read. A pure function without I/O or waits, so
- * that tests can run it on histories written by hand.
- */
+/** Compares the senders' history with ClickHouse's tables. A checker is a pure function. */
 public interface Checker {
 
-  /** The name in reports, such as {@code NoLoss}. */
-  String name();
-
-  /**
-   * Checks.
-   *
-   * @param observed everything that was seen
-   * @return all violations, in a stable order; empty when all is well
-   */
+  /** Returns all violations, in a stable order. */
   List<Violation> check(Observations observed);
+
+  /** Returns the name in reports, such as {@code NoLoss}. */
+  default String name() {
+    return getClass().getSimpleName();
+  }
+
+  /** Creates a violation of this checker. */
+  default Violation violation(String subject, String text) {
+    return new Violation(name(), subject, text);
+  }
 }

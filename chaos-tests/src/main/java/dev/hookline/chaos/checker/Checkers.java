@@ -3,40 +3,32 @@ package dev.hookline.chaos.checker;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The checkers, in the order in which reports name them. */
+/** Lists and runs the checkers. */
 public final class Checkers {
-
-  private static final List<Checker> OF_DATA =
-      List.of(
-          new NotVacuous(),
-          new NoLoss(),
-          new NoDuplicates(),
-          new NothingInvented(),
-          new PayloadIntact(),
-          new ViewsAgree(),
-          new AggregatesAgree(),
-          new ObjectsAgree(),
-          new RejectedComplete());
-
-  private static final List<Checker> OF_MEASURES = List.of(new StateBounded(), new DrainedInTime());
 
   private Checkers() {}
 
-  /** All of them: what a run on the whole stack must pass. */
+  /** Returns all checkers, in the order of the report. */
   public static List<Checker> all() {
-    return Stream.concat(OF_DATA.stream(), OF_MEASURES.stream()).toList();
+    return Stream.concat(ofData().stream(), Stream.of(new StateBounded(), new DrainedInTime()))
+        .toList();
   }
 
-  /** Those that need only history and tables, for a set-up without measurements. */
+  /** Returns the checkers that need no measurements. */
   public static List<Checker> ofData() {
-    return OF_DATA;
+    return List.of(
+        new NotVacuous(),
+        new NoLoss(),
+        new NoDuplicates(),
+        new NothingInvented(),
+        new PayloadIntact(),
+        new ViewsAgree(),
+        new AggregatesAgree(),
+        new ObjectsAgree(),
+        new RejectedComplete());
   }
 
-  /**
-   * Runs checkers.
-   *
-   * @return all violations, by checker
-   */
+  /** Runs checkers and returns all their violations. */
   public static List<Violation> check(List<Checker> checkers, Observations observed) {
     return checkers.stream().flatMap(checker -> checker.check(observed).stream()).toList();
   }

@@ -4,51 +4,40 @@ import dev.hookline.simulator.traffic.Attempt;
 import dev.hookline.simulator.traffic.History;
 import dev.hookline.simulator.traffic.Intent;
 import dev.hookline.simulator.traffic.Intent.Fate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** After the last fault everything settles in time. */
+/** Checks that the job catches up in time after the last fault. */
 public final class DrainedInTime implements Checker {
-
-  private static final String NAME = "DrainedInTime";
-
-  @Override
-  public String name() {
-    return NAME;
-  }
 
   @Override
   public List<Violation> check(Observations observed) {
-    double seconds = observed.measures().drainSeconds();
-    double limit = observed.measures().drainLimitSeconds();
-    // NaN, which is what was not measured, is a violation too.
-    boolean inTime = seconds >= 0 && seconds <= limit && limit > 0;
-    return inTime
+    double seconds = observed.measurements().drainSeconds();
+    double timeout = observed.measurements().drainTimeoutSeconds();
+    // NaN stands for "not measured", and is a violation too.
+    return seconds >= 0 && seconds <= timeout && timeout > 0
         ? List.of()
-        : List.of(
-            new Violation(NAME, "drain", "may take " + limit + " s and took " + seconds + " s"));
+        : List.of(violation("drain", "took " + seconds + " s; the limit is " + timeout + " s"));
   }
 
   /**
-   * Valid deliveries that were never accepted, though their sender went on after the last fault. A
-   * gateway that never accepts anything again loses nothing, so no other checker sees it.
+   * Finds valid deliveries that were retried after the last fault and still not accepted. No other
+   * checker sees this, because a gateway that accepts nothing loses nothing.
    */
-  public static List<Violation> unanswered(History history) {
+  public List<Violation> neverAccepted(History history) {
     Set<String> acknowledged = history.acknowledged();
-    return history.intents().stream()
-        .filter(intent -> intent.fate() != Fate.REFUSED)
-        .map(Intent::identity)
-        .filter(identity -> !acknowledged.contains(identity))
-        .filter(identity -> !history.attempts(identity).isEmpty())
-        .map(
-            identity -> {
-              List<Attempt> attempts = history.attempts(identity);
-              return new Violation(
-                  NAME,
-                  identity,
-                  "none of %d attempts was answered 2xx; the last one: %s"
-                      .formatted(attempts.size(), attempts.get(attempts.size() - 1)));
-            })
-        .toList();
+    List<Violation> violations = new ArrayList<>();
+    for (Intent intent : history.intents()) {
+      String identity = intent.identity();
+      List<Attempt> attempts = history.attempts(identity);
+      if (intent.fate() != Fate.REFUSED
+          && !acknowledged.contains(identity)
+          && !attempts.isEmpty()) {
+        Attempt last = attempts.get(attempts.size() - 1);
+        violations.add(violation(identity, "no attempt got a 2xx; the last one: " + last));
+      }
+    }
+    return violations;
   }
 }

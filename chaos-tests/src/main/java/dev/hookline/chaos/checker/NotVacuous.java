@@ -6,13 +6,8 @@ import dev.hookline.simulator.traffic.Intent.Fate;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Refuses observations that prove nothing: where nothing was accepted, nothing can be missing. */
+/** Checks that there is something to check: a run that accepted nothing cannot lose anything. */
 public final class NotVacuous implements Checker {
-
-  @Override
-  public String name() {
-    return "NotVacuous";
-  }
 
   @Override
   public List<Violation> check(Observations observed) {
@@ -24,16 +19,15 @@ public final class NotVacuous implements Checker {
             .map(Intent::fate)
             .anyMatch(Fate.ROW::equals);
     if (!acknowledged) {
-      violations.add(
-          new Violation(name(), "history", "no delivery that must be a row was acknowledged"));
+      violations.add(violation("history", "no valid delivery was acknowledged"));
     }
     if (observed.tables().events().isEmpty()) {
-      violations.add(new Violation(name(), "v_events", "has no row"));
+      violations.add(violation("v_events", "has no row"));
     }
-    for (ObjectsAgree.Comparison one : observed.objects()) {
-      if (one.objects() == 0) {
+    for (ObjectsAgree.Comparison comparison : observed.objects()) {
+      if (comparison.objects() == 0) {
         violations.add(
-            new Violation(name(), one.table(), "has no object; ChaosWorkload must send some"));
+            violation(comparison.table(), "has no object; ChaosWorkload must send some"));
       }
     }
     return violations;

@@ -3,19 +3,15 @@ package dev.hookline.chaos.checker;
 import dev.hookline.simulator.traffic.History;
 import java.util.List;
 
-/**
- * The input of the checkers.
- *
- * @param history what the senders did and saw
- * @param tables what ClickHouse holds, read once everything had settled
- * @param measures what was measured of the parts
- * @param objects the object tables, compared with the events
- */
+/** The input of the checkers, read after the job has caught up. */
 public record Observations(
-    History history, Tables tables, Measures measures, List<ObjectsAgree.Comparison> objects) {
+    History history,
+    Tables tables,
+    Measurements measurements,
+    List<ObjectsAgree.Comparison> objects) {
 
-  /** Observations of a set-up whose events describe no objects. */
-  public Observations(History history, Tables tables, Measures measures) {
-    this(history, tables, measures, List.of());
+  /** Creates observations without object tables. */
+  public Observations(History history, Tables tables, Measurements measurements) {
+    this(history, tables, measurements, List.of());
   }
 }

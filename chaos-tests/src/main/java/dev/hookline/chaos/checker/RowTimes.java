@@ -7,74 +7,49 @@ import dev.hookline.simulator.traffic.Intent;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 
 /**
- * Checks a row's times against its sender's history. The row must have been received during an
- * attempt that can have delivered it. Its hour and its lateness follow from that time. Senders and
- * gateways must share a clock.
+ * Checks a row's times against the history. The row must have been received during an attempt that
+ * can have delivered it. Its hour and lateness follow from that. Senders and gateways share a
+ * clock.
  */
 final class RowTimes {
 
   /**
-   * A paused gateway may read a request after its sender timed out, and sets the time of receipt
-   * when it resumes. No fault lasts longer than 20 s; the rest is for a slow machine.
+   * A paused gateway may read a request after its sender has timed out. No fault lasts longer than
+   * 20 s; the rest is for a slow machine.
    */
-  private static final long UNREAD_MILLIS = 60_000;
+  private static final long MAX_READ_DELAY_MILLIS = 60_000;
 
   private RowTimes() {}
 
-  /**
-   * Checks one row.
-   *
-   * @param attempts all of its identity; it is unknown which of them delivered it
-   * @return what is wrong, a text each
-   */
-  static List<String> wrong(Intent intent, List<Attempt> attempts, EventRow row) {
-    List<String> texts = new ArrayList<>();
+  /** Returns a message for each error. {@code attempts} are all those of the row's identity. */
+  static List<String> errors(Intent intent, List<Attempt> attempts, EventRow row) {
+    List<String> errors = new ArrayList<>();
     long received = row.receivedAtMillis();
     long eventTime = EventHours.eventTime(intent, received);
     if (row.eventTimeMillis() != eventTime) {
-      texts.add(
-          "its event_time must be %s and is %s"
-              .formatted(time(eventTime), time(row.eventTimeMillis())));
+      errors.add("event_time is " + time(row.eventTimeMillis()) + "; expected " + time(eventTime));
     }
-    boolean late = EventHours.isLate(intent, received);
-    if (row.late() != late) {
-      texts.add(
-          "happened %s, received %s: late must be %s and is %s"
-              .formatted(time(eventTime), time(received), late, row.late()));
+    if (row.late() != EventHours.isLate(intent, received)) {
+      errors.add(
+          "late is %s, but it happened %s and was received %s"
+              .formatted(row.late(), time(eventTime), time(received)));
     }
-    List<Attempt> possible =
-        attempts.stream().filter(one -> one.outcome() != Outcome.FAIL).toList();
-    // NothingInvented reports a row that no attempt can have delivered.
-    if (!possible.isEmpty() && possible.stream().noneMatch(one -> mayHaveCome(received, one))) {
-      texts.add(
-          "received %s, while none of its attempts was in flight: %s"
-              .formatted(time(received), spans(possible)));
+    List<Attempt> possible = attempts.stream().filter(a -> a.outcome() != Outcome.FAIL).toList();
+    // NothingInvented reports a row without any possible attempt.
+    if (!possible.isEmpty() && possible.stream().noneMatch(attempt -> covers(attempt, received))) {
+      errors.add("received at " + received + ", when no attempt was in flight: " + possible);
     }
-    return texts;
+    return errors;
   }
 
-  private static boolean mayHaveCome(long received, Attempt attempt) {
-    return received >= attempt.startMillis() && received <= latest(attempt);
+  private static boolean covers(Attempt attempt, long received) {
+    long grace = attempt.outcome() == Outcome.UNKNOWN ? MAX_READ_DELAY_MILLIS : 0;
+    return received >= attempt.startMillis() && received <= attempt.endMillis() + grace;
   }
 
-  private static long latest(Attempt attempt) {
-    return attempt.outcome() == Outcome.UNKNOWN
-        ? attempt.endMillis() + UNREAD_MILLIS
-        : attempt.endMillis();
-  }
-
-  private static String spans(List<Attempt> attempts) {
-    return attempts.stream()
-        .map(
-            one ->
-                "%s to %s %s".formatted(time(one.startMillis()), time(latest(one)), one.outcome()))
-        .collect(Collectors.joining(", ", "[", "]"));
-  }
-
-  private static String time(long millis) {
-    return Instant.ofEpochMilli(millis).toString();
+  private static Instant time(long millis) {
+    return Instant.ofEpochMilli(millis);
   }
 }

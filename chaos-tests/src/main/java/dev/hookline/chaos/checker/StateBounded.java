@@ -5,33 +5,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 
-/** Whatever is kept stays within its limit, and whatever has a limit was measured. */
+/** Checks that each size is within its limit, and that each limit has a measured size. */
 public final class StateBounded implements Checker {
 
   @Override
-  public String name() {
-    return "StateBounded";
-  }
-
-  @Override
   public List<Violation> check(Observations observed) {
-    Map<String, Long> sizes = observed.measures().sizes();
-    Map<String, Long> limits = observed.measures().limits();
+    Map<String, Long> sizes = observed.measurements().sizes();
+    Map<String, Long> limits = observed.measurements().limits();
     List<Violation> violations = new ArrayList<>();
     if (limits.isEmpty()) {
-      violations.add(new Violation(name(), "measures", "nothing has a limit"));
+      violations.add(violation("measurements", "nothing has a limit"));
     }
     TreeSet<String> names = new TreeSet<>(limits.keySet());
     names.addAll(sizes.keySet());
-    for (String what : names) {
-      if (!sizes.containsKey(what)) {
-        violations.add(new Violation(name(), what, "has a limit and was not measured"));
-      } else if (!limits.containsKey(what)) {
-        violations.add(new Violation(name(), what, "was measured and has no limit"));
-      } else if (sizes.get(what) > limits.get(what)) {
-        violations.add(
-            new Violation(
-                name(), what, "may be " + limits.get(what) + " and is " + sizes.get(what)));
+    for (String size : names) {
+      if (!sizes.containsKey(size)) {
+        violations.add(violation(size, "has a limit but was not measured"));
+      } else if (!limits.containsKey(size)) {
+        violations.add(violation(size, "was measured but has no limit"));
+      } else if (sizes.get(size) > limits.get(size)) {
+        violations.add(violation(size, sizes.get(size) + " exceeds " + limits.get(size)));
       }
     }
     return violations;

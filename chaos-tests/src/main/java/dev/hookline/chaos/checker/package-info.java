@@ -1,2 +1,2 @@
-/** Pure functions that compare a history with what analysts can read. */
+/** Pure functions that compare the senders' history with ClickHouse's tables. */
 package dev.hookline.chaos.checker;

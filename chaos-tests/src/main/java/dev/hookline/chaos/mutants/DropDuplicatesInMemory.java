@@ -7,7 +7,7 @@ import org.apache.flink.api.common.functions.OpenContext;
 import org.apache.flink.streaming.api.functions.KeyedProcessFunction;
 import org.apache.flink.util.Collector;
 
-/** Remembers the events that it has seen in the TaskManager's memory, which a restart empties. */
+/** Deduplicates with a set on the heap, which a restart empties. */
 final class DropDuplicatesInMemory
     extends KeyedProcessFunction<String, NormalizedEvent, NormalizedEvent> {
   private static final long serialVersionUID = 1L;

@@ -22,20 +22,16 @@ import org.apache.flink.util.IOUtils;
 import org.apache.flink.util.OutputTag;
 
 /**
- * The job from its deduplication to its sink, in Flink's own operators. The caller decides when a
- * barrier passes, when a checkpoint completes and when the task dies.
+ * Runs the job from deduplication to sink in Flink's test harnesses. The caller decides when a
+ * checkpoint completes and when the task dies.
  *
- * @param <C> what the sink's writer hands to its committer
+ * @param <C> the sink's committable
  */
 final class JobTask<C> implements AutoCloseable {
 
   private static final Duration HORIZON = Duration.ofDays(7);
 
-  /**
-   * What a checkpoint holds.
-   *
-   * @param committer null for a sink without a committer
-   */
+  /** The state of each operator. {@code committer} is null for a sink without one. */
   record Checkpoint(
       long id,
       OperatorSubtaskState dedup,
@@ -67,18 +63,14 @@ final class JobTask<C> implements AutoCloseable {
                 new CommitterOperatorFactory<>(commits, false, true));
   }
 
-  /** The product's deduplication. */
+  /** Returns the product's deduplication. */
   static DropDuplicates dropDuplicates() {
     return new DropDuplicates(
         new DedupHorizon(HORIZON, HORIZON.multipliedBy(2)),
         new OutputTag<>("rejects", TypeInformation.of(Reject.class)));
   }
 
-  /**
-   * Starts a task.
-   *
-   * @param from the checkpoint that it is restored from; null to start without state
-   */
+  /** Starts a task from a checkpoint, or without state if {@code from} is null. */
   static JobTask<?> start(
       KeyedProcessFunction<String, NormalizedEvent, NormalizedEvent> dropDuplicates,
       Sink<NormalizedEvent> sink,
@@ -122,8 +114,8 @@ final class JobTask<C> implements AutoCloseable {
     dedup.getOutput().clear();
   }
 
-  /** The barrier passes and the state is written. The checkpoint has not completed yet. */
-  Checkpoint barrier(long id) throws Exception {
+  /** Takes a checkpoint and completes it, so that the sink commits. */
+  Checkpoint checkpoint(long id) throws Exception {
     writer.prepareSnapshotPreBarrier(id);
     if (committer != null) {
       for (CommittableMessage<C> message : writer.extractOutputValues()) {
@@ -131,28 +123,19 @@ final class JobTask<C> implements AutoCloseable {
       }
     }
     writer.getOutput().clear();
-    return new Checkpoint(
-        id,
-        dedup.snapshot(id, id),
-        writer.snapshot(id, id),
-        committer == null ? null : committer.snapshot(id, id));
-  }
-
-  /** The checkpoint has completed, so the sink commits what it holds. */
-  void complete(long id) throws Exception {
+    Checkpoint checkpoint =
+        new Checkpoint(
+            id,
+            dedup.snapshot(id, id),
+            writer.snapshot(id, id),
+            committer == null ? null : committer.snapshot(id, id));
     if (committer != null) {
       committer.notifyOfCompletedCheckpoint(id);
     }
-  }
-
-  /** A barrier and the completion of its checkpoint. */
-  Checkpoint checkpoint(long id) throws Exception {
-    Checkpoint checkpoint = barrier(id);
-    complete(id);
     return checkpoint;
   }
 
-  /** The task dies: nothing is flushed. */
+  /** Simulates a crash: nothing is flushed. */
   @Override
   public void close() {
     IOUtils.closeAllQuietly(dedup, writer, committer);

@@ -13,15 +13,13 @@ import java.util.Map;
 import java.util.Random;
 import org.apache.flink.api.connector.sink2.Sink;
 
-/** The mutants behind Kafka: deduplication, sink and view, each under the fault that it meets. */
+/** Runs the mutants of deduplication, sink and view, each under the fault that exposes it. */
 final class JobTrials {
 
   private static final int EVENTS = 120;
 
-  /**
-   * The list's size. It does not divide {@link #EVENTS}, so that a checkpoint finds events in it.
-   */
-  private static final int FULL = 50;
+  /** It does not divide {@link #EVENTS}, so the buffer is not empty at a checkpoint. */
+  private static final int BUFFER_SIZE = 50;
 
   private static final Map<Mutant, Scenario> SCENARIOS =
       Map.of(
@@ -31,7 +29,7 @@ final class JobTrials {
           Mutant.VIEW_WITHOUT_BLOCK_IN_KEY, JobTrials::naiveView);
 
   private interface Scenario {
-    void play(Database database, Pings pings, boolean wrong) throws Exception;
+    void run(TrialDatabase database, Pings pings, boolean mutated) throws Exception;
   }
 
   private JobTrials() {}
@@ -43,27 +41,25 @@ final class JobTrials {
         long seed = random.nextLong();
         trials.add(
             new Trial(
-                mutant,
-                play(clickHouse, mutant, seed, true),
-                play(clickHouse, mutant, seed, false)));
+                mutant, run(clickHouse, mutant, seed, true), run(clickHouse, mutant, seed, false)));
       }
     }
     return trials;
   }
 
-  private static List<Violation> play(
-      EmbeddedClickHouse clickHouse, Mutant mutant, long seed, boolean wrong) throws Exception {
+  private static List<Violation> run(
+      EmbeddedClickHouse clickHouse, Mutant mutant, long seed, boolean mutated) throws Exception {
     Pings pings = new Pings(new Random(seed));
-    try (Database database = new Database(clickHouse)) {
-      SCENARIOS.get(mutant).play(database, pings, wrong);
+    try (TrialDatabase database = new TrialDatabase(clickHouse)) {
+      SCENARIOS.get(mutant).run(database, pings, mutated);
       return database.check(pings.history());
     }
   }
 
   /** The task dies after a checkpoint, and every event was redelivered meanwhile. */
-  private static void dedupInMemory(Database database, Pings pings, boolean wrong)
+  private static void dedupInMemory(TrialDatabase database, Pings pings, boolean mutated)
       throws Exception {
-    var dedup = wrong ? new DropDuplicatesInMemory() : JobTask.dropDuplicates();
+    var dedup = mutated ? new DropDuplicatesInMemory() : JobTask.dropDuplicates();
     List<NormalizedEvent> events = pings.events(EVENTS);
     Sink<NormalizedEvent> sink = database.sink().build();
     Checkpoint completed;
@@ -78,49 +74,52 @@ final class JobTrials {
   }
 
   /** The task fails after a checkpoint and resumes with the records that it had not read before. */
-  private static void plainList(Database database, Pings pings, boolean wrong) throws Exception {
+  private static void plainList(TrialDatabase database, Pings pings, boolean mutated)
+      throws Exception {
     Sink<NormalizedEvent> sink =
-        wrong
-            ? WrongSink.withoutFlush(atLeastOnce(database), FULL)
-            : database.sink().maxBlockRows(FULL).build();
+        mutated
+            ? MutantSink.withoutFlush(atLeastOnce(database), BUFFER_SIZE)
+            : database.sink().maxBlockRows(BUFFER_SIZE).build();
     Checkpoint completed;
     try (JobTask<?> task = JobTask.start(JobTask.dropDuplicates(), sink, null)) {
       task.read(pings.events(EVENTS));
       completed = task.checkpoint(1);
     }
     try (JobTask<?> task = JobTask.start(JobTask.dropDuplicates(), sink, completed)) {
-      task.read(pings.events(FULL));
+      task.read(pings.events(BUFFER_SIZE));
       task.checkpoint(2);
     }
   }
 
-  /** ClickHouse has the block, and its answer is lost. */
-  private static void blockRebuilt(Database database, Pings pings, boolean wrong) throws Exception {
+  /** ClickHouse has the block, and its response is lost. */
+  private static void blockRebuilt(TrialDatabase database, Pings pings, boolean mutated)
+      throws Exception {
     Sink<NormalizedEvent> sink =
-        wrong ? WrongSink.rebuildingBlocks(atLeastOnce(database)) : database.sink().build();
+        mutated ? MutantSink.rebuildingBlocks(atLeastOnce(database)) : database.sink().build();
     try (JobTask<?> task = JobTask.start(JobTask.dropDuplicates(), sink, null)) {
       task.read(pings.events(EVENTS));
-      checkpointWithLostAnswer(database, task, 1);
+      checkpointWithLostResponse(database, task, 1);
     }
   }
 
   /**
-   * ClickHouse has the block and its answer is lost, so the block is sent again. The view is put in
-   * under the running job, since the sink refuses to start in front of it.
+   * The response to an insert is lost, so the sink sends the block again. The view is created while
+   * the job runs, because the sink would reject it at its start.
    */
-  private static void naiveView(Database database, Pings pings, boolean wrong) throws Exception {
+  private static void naiveView(TrialDatabase database, Pings pings, boolean mutated)
+      throws Exception {
     try (JobTask<?> task = JobTask.start(JobTask.dropDuplicates(), database.sink().build(), null)) {
       task.read(pings.events(EVENTS));
       task.checkpoint(1);
-      if (wrong) {
+      if (mutated) {
         countWithoutBlock(database);
       }
       task.read(pings.events(EVENTS));
-      checkpointWithLostAnswer(database, task, 2);
+      checkpointWithLostResponse(database, task, 2);
     }
   }
 
-  private static void countWithoutBlock(Database database) {
+  private static void countWithoutBlock(TrialDatabase database) {
     String counts =
         " AS SELECT org, source, event_type, toStartOfHour(event_time, 'UTC') AS hour,"
             + " count() AS events, sum(payload_size) AS bytes"
@@ -137,8 +136,8 @@ final class JobTrials {
             + " GROUP BY org, source, event_type, hour");
   }
 
-  /** Without retries: the wrong sinks repeat an insert themselves. */
-  private static Sink<NormalizedEvent> atLeastOnce(Database database) {
+  /** Without retries: the mutant sinks retry an insert themselves. */
+  private static Sink<NormalizedEvent> atLeastOnce(TrialDatabase database) {
     return database
         .sink()
         .deliveryMode(DeliveryMode.AT_LEAST_ONCE)
@@ -146,12 +145,12 @@ final class JobTrials {
         .build();
   }
 
-  private static void checkpointWithLostAnswer(Database database, JobTask<?> task, long id)
+  private static void checkpointWithLostResponse(TrialDatabase database, JobTask<?> task, long id)
       throws Exception {
-    OneTimeFault fault = database.loseAnswer();
+    OneTimeFault fault = database.dropNextResponse();
     task.checkpoint(id);
     if (!fault.bit()) {
-      throw new IllegalStateException("the fault did not bite: " + fault);
+      throw new IllegalStateException("the fault had no effect: " + fault);
     }
   }
 }

@@ -22,14 +22,11 @@ import java.util.List;
 import java.util.Random;
 import java.util.UUID;
 
-/**
- * GitHub's pings, which count for no person: the table of events and its views are all that they
- * change. Also their history, for a trial that starts behind the gateway.
- */
+/** Generates GitHub pings, which credit no person, and records a history for them. */
 final class Pings {
 
   private static final String ORG = "acme";
-  private static final WebhookNormalizer NORMALISER =
+  private static final WebhookNormalizer NORMALIZER =
       new WebhookNormalizer(new Lateness(Duration.ofDays(4)));
 
   private final Random random;
@@ -41,7 +38,6 @@ final class Pings {
     this.random = random;
   }
 
-  /** A new delivery. */
   static OutgoingDelivery next(String org, Random random) {
     String id = new UUID(random.nextLong(), random.nextLong()).toString();
     String body = "{\"zen\": \"%s\"}".formatted("Half measures. ".repeat(random.nextInt(9)));
@@ -55,18 +51,18 @@ final class Pings {
         body.getBytes(UTF_8));
   }
 
-  /** The event that the job makes of a record. */
+  /** Normalizes a record as the job does. */
   static NormalizedEvent event(WebhookRecord record, long offset) {
-    return NORMALISER
+    return NORMALIZER
         .normalize(record, 0, offset)
         .match(
             normalized -> normalized.event(),
             unreadable -> {
-              throw new IllegalStateException("a ping that is unreadable: " + unreadable);
+              throw new IllegalStateException("unreadable ping: " + unreadable);
             });
   }
 
-  /** New events as the job reads them from the log. Each was sent once and answered 202. */
+  /** Generates events, and records each as sent once and accepted. */
   List<NormalizedEvent> events(int count) {
     List<NormalizedEvent> events = new ArrayList<>();
     for (int i = 0; i < count; i++) {
@@ -97,7 +93,6 @@ final class Pings {
     return events;
   }
 
-  /** The history of all {@link #events} so far. */
   History history() {
     return History.of(intents, attempts);
   }

@@ -5,30 +5,21 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What the checkers found for a mutant and for its control.
- *
- * @param mutant the wrong version
- * @param wrong violations of the wrong version; without any the mutant survived
- * @param control violations of the right version under the same fault; there must be none
+ * The checkers' findings for a mutant and for its control, the correct version under the same
+ * fault.
  */
-public record Trial(Mutant mutant, List<Violation> wrong, List<Violation> control) {
+public record Trial(Mutant mutant, List<Violation> violations, List<Violation> controlViolations) {
 
-  /** Copies the lists. */
-  public Trial {
-    wrong = List.copyOf(wrong);
-    control = List.copyOf(control);
-  }
-
-  /** What is wrong with the checkers or with the product; empty when the mutant was caught. */
+  /** Returns an empty list if the mutant was caught and the control passed. */
   public List<String> failures() {
     List<String> failures = new ArrayList<>();
     for (String checker : mutant.caughtBy()) {
-      if (wrong.stream().noneMatch(one -> one.checker().equals(checker))) {
-        failures.add(mutant.label() + " survived: " + checker + " did not turn red");
+      if (violations.stream().noneMatch(violation -> violation.checker().equals(checker))) {
+        failures.add(mutant.label() + " survived: " + checker + " found no violation");
       }
     }
-    if (!control.isEmpty()) {
-      failures.add("the control of " + mutant.label() + " is red: " + control.get(0));
+    if (!controlViolations.isEmpty()) {
+      failures.add("the control of " + mutant.label() + " failed: " + controlViolations.get(0));
     }
     return failures;
   }

@@ -1,2 +1,2 @@
-/** Wrong versions of the product, which the checkers must catch. */
+/** Deliberately broken versions of the product, which the checkers must catch. */
 package dev.hookline.chaos.mutants;

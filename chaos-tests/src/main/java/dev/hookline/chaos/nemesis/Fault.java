@@ -3,39 +3,30 @@ package dev.hookline.chaos.nemesis;
 import java.time.Duration;
 
 /**
- * One thing that goes wrong. Only a description; {@link Nemesis} does it.
+ * Describes a fault for {@link Nemesis} to inject.
  *
- * @param kind what
- * @param choice decides among victims and sizes where there are several; any number
- * @param after when, from the start of the deliveries; it begins later when one before is not
- *     healed. Some kinds wait from then on for their own moment, such as a checkpoint
- * @param length how long it lasts, at most 20 s; kinds that end by themselves take no notice
+ * @param choice a random number that selects among processes, tables and sizes
+ * @param delay the earliest start, from the start of the traffic
+ * @param duration at most 20 s; one-shot faults ignore it
  */
-public record Fault(FaultKind kind, int choice, Duration after, Duration length) {
+public record Fault(FaultKind kind, int choice, Duration delay, Duration duration) {
 
-  private static final Duration LONGEST = Duration.ofSeconds(20);
+  private static final Duration MAX_DURATION = Duration.ofSeconds(20);
 
-  /**
-   * Checks the limits.
-   *
-   * @throws IllegalArgumentException naming the field and its limit
-   */
+  /** Validates the duration, on which the checkers' tolerances depend. */
   public Fault {
-    if (after.isNegative()) {
-      throw new IllegalArgumentException("after must not be negative; got " + after);
-    }
-    if (length.isNegative() || length.compareTo(LONGEST) > 0) {
-      throw new IllegalArgumentException("length must be 0 to " + LONGEST + "; got " + length);
+    if (duration.isNegative() || duration.compareTo(MAX_DURATION) > 0) {
+      throw new IllegalArgumentException("duration must be 0 to 20 s; got " + duration);
     }
   }
 
-  /** One of some things, decided by {@link #choice}. */
-  public int oneOf(int things) {
-    return Math.floorMod(choice, things);
+  /** Maps {@link #choice} to a number from 0 to {@code bound - 1}. */
+  public int choose(int bound) {
+    return Math.floorMod(choice, bound);
   }
 
   @Override
   public String toString() {
-    return kind.label() + " after " + after.toMillis() / 1000.0 + " s";
+    return kind.label() + " after " + delay.toMillis() / 1000.0 + " s";
   }
 }

@@ -1,6 +1,6 @@
 package dev.hookline.chaos.nemesis;
 
-/** What a fault touches or needs to be well; two faults at once share none of them. */
+/** What a fault affects or depends on. Concurrent faults share no resource. */
 public enum Resource {
   GATEWAY,
   KAFKA,

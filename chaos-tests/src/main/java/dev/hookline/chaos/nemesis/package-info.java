@@ -1,2 +1,2 @@
-/** Faults, each with its healing, aimed at recorded processes and own ports. */
+/** Injects faults into the stack's own processes and proxies, and heals them. */
 package dev.hookline.chaos.nemesis;

@@ -2,36 +2,34 @@ package dev.hookline.chaos.run;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import com.fasterxml.jackson.annotation.PropertyAccessor;
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
-import com.fasterxml.jackson.databind.SerializationFeature;
+import dev.hookline.chaos.checker.Violation;
 import dev.hookline.chaos.mutants.Trial;
-import dev.hookline.chaos.nemesis.Done;
+import dev.hookline.chaos.nemesis.FaultResult;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
+import dev.hookline.simulator.traffic.History;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Formatter;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * The result of a run. Its fields are those of the JSON report; docs/chaos-reference.md explains
- * them.
- */
+/** The result of a run. Its fields form the JSON report; see docs/chaos-reference.md. */
 public final class ChaosReport {
 
-  /** Of one schedule there may be thousands. The evidence has them all. */
-  private static final int MOST_FINDINGS = 50;
+  /** Per schedule. The failure dump has all findings. */
+  private static final int MAX_FINDINGS = 50;
 
   private static final ObjectMapper JSON =
       new ObjectMapper()
           .setPropertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
-          .setVisibility(PropertyAccessor.FIELD, Visibility.ANY)
-          .enable(SerializationFeature.INDENT_OUTPUT);
+          .setVisibility(PropertyAccessor.FIELD, Visibility.ANY);
 
   private final long seed;
   private final String commit;
@@ -48,18 +46,17 @@ public final class ChaosReport {
   private long viewDifference;
   private long aggregateDifference;
   private long objectDifference;
-  private final Map<String, Tally> recoverySeconds = new TreeMap<>();
-  private final Map<String, Integer> revived = new TreeMap<>();
+  private final Map<String, DurationStats> recoverySeconds = new TreeMap<>();
+  private final Map<String, Integer> restarted = new TreeMap<>();
   private final Mutants mutants = new Mutants();
   private final Map<String, String> skipped = new TreeMap<>();
   private final List<Finding> failures = new ArrayList<>();
-  private final List<Finding> undecided = new ArrayList<>();
+  private final List<Finding> inconclusive = new ArrayList<>();
 
-  /** Faults that were started, that did harm for certain, and that started with another. */
   private static final class Faults {
     private int injected;
-    private int bit;
-    private int atOnce;
+    private int effective;
+    private int concurrent;
     private final Map<String, Integer> byKind = new TreeMap<>();
   }
 
@@ -69,15 +66,14 @@ public final class ChaosReport {
     private final List<String> survivors = new ArrayList<>();
   }
 
-  /**
-   * What senders did.
-   *
-   * @param sent deliveries that were tried
-   * @param acknowledged those with a 2xx
-   * @param unknown those without a 2xx that may have been accepted
-   * @param redelivered attempts beyond a delivery's first
-   */
   record Deliveries(long sent, long acknowledged, long unknown, long redelivered) {
+
+    static Deliveries of(History history) {
+      long acknowledged = history.acknowledged().size();
+      long unknown = history.possible().size() - acknowledged;
+      return new Deliveries(history.sent().size(), acknowledged, unknown, history.redelivered());
+    }
+
     Deliveries plus(Deliveries other, int sign) {
       return new Deliveries(
           sent + sign * other.sent,
@@ -87,74 +83,51 @@ public final class ChaosReport {
     }
   }
 
-  /**
-   * Something that is wrong, or that kept the run from deciding.
-   *
-   * @param checker which found it; {@code run} for the run itself
-   * @param reproduce the command that does the same again
-   */
-  private record Finding(long seed, String checker, String text, String reproduce) {}
+  private record Finding(long seed, String checker, String text, String reproduce) {
 
-  /**
-   * An empty report.
-   *
-   * @param seed the first
-   * @param root the checkout, for the commit
-   */
-  public ChaosReport(long seed, Path root) {
-    this.seed = seed;
-    this.commit = CodeVersion.of(root);
-  }
-
-  /** Adds a schedule. It counts only when a fault bit: without one nothing was tested. */
-  void add(ScheduleResult result, String reproduce) {
-    faults.injected += result.done().size();
-    faults.atOnce += result.atOnce();
-    List<Done> bit = result.done().stream().filter(Done::bit).toList();
-    faults.bit += bit.size();
-    bit.forEach(one -> faults.byKind.merge(one.fault().kind().label(), 1, Integer::sum));
-    if (!bit.isEmpty()) {
-      schedules++;
-      seeds.add(result.seed());
+    String line(String verdict) {
+      return "%s: seed %d, %s: %s; reproduce: %s%n"
+          .formatted(verdict, seed, checker, text, reproduce);
     }
-    deliveries = deliveries.plus(result.deliveries(), 1);
-    rows += result.rows();
-    lost += count(result, "NoLoss");
-    duplicated += count(result, "NoDuplicates");
-    invented += count(result, "NothingInvented");
-    payloadMismatch += count(result, "PayloadIntact");
-    viewDifference += count(result, "ViewsAgree");
-    aggregateDifference += count(result, "AggregatesAgree");
-    objectDifference += count(result, "ObjectsAgree");
-    result
-        .recoverySeconds()
-        .forEach(
-            (kind, time) -> recoverySeconds.computeIfAbsent(kind, any -> new Tally()).add(time));
-    result.revived().forEach((part, times) -> revived.merge(part, times, Integer::sum));
-    result.violations().stream()
-        .limit(MOST_FINDINGS)
-        .map(
-            one ->
-                new Finding(
-                    result.seed(), one.checker(), one.subject() + ": " + one.text(), reproduce))
-        .forEach(failures::add);
-    result.undecided().forEach(why -> addUndecided(result.seed(), why, reproduce));
   }
 
-  private static long count(ScheduleResult result, String checker) {
-    return result.violations().stream().filter(one -> one.checker().equals(checker)).count();
+  /** Creates an empty report for the commit of a checkout. */
+  public ChaosReport(long firstSeed, Path checkout) {
+    this.seed = firstSeed;
+    this.commit = GitVersion.of(checkout);
   }
 
-  void addUndecided(long ofSeed, String why, String reproduce) {
-    undecided.add(new Finding(ofSeed, "run", why, reproduce));
+  /** Adds a schedule. It counts as one only if a fault took effect. */
+  void add(ScheduleResult result, String reproduce) {
+    List<FaultResult> effective = result.faults.stream().filter(FaultResult::tookEffect).toList();
+    faults.injected += result.faults.size();
+    faults.concurrent += result.concurrentFaults;
+    faults.effective += effective.size();
+    effective.forEach(each -> faults.byKind.merge(each.fault().kind().label(), 1, Integer::sum));
+    if (!effective.isEmpty()) {
+      schedules++;
+      seeds.add(result.seed);
+    }
+    deliveries = deliveries.plus(result.deliveries, 1);
+    rows += result.newRows;
+    lost += result.countViolations("NoLoss");
+    duplicated += result.countViolations("NoDuplicates");
+    invented += result.countViolations("NothingInvented");
+    payloadMismatch += result.countViolations("PayloadIntact");
+    viewDifference += result.countViolations("ViewsAgree");
+    aggregateDifference += result.countViolations("AggregatesAgree");
+    objectDifference += result.countViolations("ObjectsAgree");
+    result.recoverySeconds.forEach(
+        (kind, time) -> recoverySeconds.computeIfAbsent(kind, k -> new DurationStats()).add(time));
+    result.restarted.forEach(process -> restarted.merge(process, 1, Integer::sum));
+    for (Violation violation : result.violations.stream().limit(MAX_FINDINGS).toList()) {
+      String text = violation.subject() + ": " + violation.text();
+      failures.add(new Finding(result.seed, violation.checker(), text, reproduce));
+    }
+    result.inconclusive.forEach(reason -> addInconclusive(result.seed, reason, reproduce));
   }
 
-  /** Notes a kind of fault that cannot be done here. */
-  void skip(String kind, String why) {
-    skipped.put(kind, why);
-  }
-
-  /** Adds the mutants that were tried. */
+  /** Adds the results of the mutants. */
   public void add(List<Trial> trials) {
     for (Trial trial : trials) {
       mutants.total++;
@@ -169,41 +142,35 @@ public final class ChaosReport {
     }
   }
 
+  void addInconclusive(long scheduleSeed, String reason, String reproduce) {
+    inconclusive.add(new Finding(scheduleSeed, "run", reason, reproduce));
+  }
+
+  void skip(String kind, String reason) {
+    skipped.put(kind, reason);
+  }
+
   /** Marks the run as complete. */
   public void complete() {
     complete = true;
   }
 
-  /**
-   * 0 all is well; 1 something is wrong; 2 undecided: a fault did not bite, none did at all, or the
-   * run was broken off.
-   */
+  /** Returns 0 if the run passed, 1 if it failed, and 2 if it is inconclusive or incomplete. */
   public int exitCode() {
     if (!failures.isEmpty()) {
       return ExitCode.CHECK_FAILED;
     }
-    boolean something = schedules + mutants.total > 0;
-    return something && undecided.isEmpty() && complete ? ExitCode.OK : ExitCode.ERROR;
+    boolean tested = schedules + mutants.total > 0;
+    return tested && inconclusive.isEmpty() && complete ? ExitCode.OK : ExitCode.ERROR;
   }
 
-  /** The report as JSON. */
+  /** Formats the report as JSON. */
   public String json() {
-    try {
-      return JSON.writeValueAsString(this);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("a report that is no JSON", e);
-    }
+    return JSON.valueToTree(this).toPrettyString();
   }
 
-  /**
-   * Writes the JSON.
-   *
-   * @throws HooklineException when the file cannot be written
-   */
+  /** Writes the JSON to a file. */
   public void write(Path file) {
-    if (Files.isDirectory(file)) {
-      throw HooklineException.error("--report " + file + " is a folder: name a file in it");
-    }
     try {
       Files.createDirectories(file.toAbsolutePath().getParent());
       Files.writeString(file, json() + "\n");
@@ -212,50 +179,34 @@ public final class ChaosReport {
     }
   }
 
-  /** A few lines for a person. */
+  /** Formats a summary for the terminal. */
   public String text() {
-    StringBuilder text = new StringBuilder();
+    Formatter text = new Formatter(Locale.ROOT);
     if (mutants.total > 0) {
-      text.append("mutants    %d of %d caught%n".formatted(mutants.caught, mutants.total));
+      text.format("mutants    %d of %d caught%n", mutants.caught, mutants.total);
     }
     if (faults.injected > 0) {
-      text.append(
-          """
-          commit     %s
-          schedules  %d, seeds %s
-          faults     %d of %d bit, %d started together with another: %s
-          deliveries %d, %d acknowledged, %d unknown; %d rows
-          wrong      %d lost, %d duplicated, %d invented, %d payloads, %d views, %d aggregates, %d objects
-          """
-              .formatted(
-                  commit,
-                  schedules,
-                  seeds,
-                  faults.bit,
-                  faults.injected,
-                  faults.atOnce,
-                  faults.byKind,
-                  deliveries.sent,
-                  deliveries.acknowledged,
-                  deliveries.unknown,
-                  rows,
-                  lost,
-                  duplicated,
-                  invented,
-                  payloadMismatch,
-                  viewDifference,
-                  aggregateDifference,
-                  objectDifference));
+      text.format("commit     %s%n", commit);
+      text.format("schedules  %d, seeds %s%n", schedules, seeds);
+      text.format(
+          "faults     %d of %d took effect, %d concurrent: %s%n",
+          faults.effective, faults.injected, faults.concurrent, faults.byKind);
+      text.format(
+          "deliveries %d, %d acknowledged, %d unknown; %d rows%n",
+          deliveries.sent, deliveries.acknowledged, deliveries.unknown, rows);
+      text.format(
+          "violations %d lost, %d duplicated, %d invented, %d payloads, %d views, %d aggregates, %d objects%n",
+          lost,
+          duplicated,
+          invented,
+          payloadMismatch,
+          viewDifference,
+          aggregateDifference,
+          objectDifference);
     }
-    skipped.forEach((kind, why) -> text.append("skipped    %s: %s%n".formatted(kind, why)));
-    failures.forEach(one -> append(text, "WRONG", one));
-    undecided.forEach(one -> append(text, "UNDECIDED", one));
+    skipped.forEach((kind, reason) -> text.format("skipped    %s: %s%n", kind, reason));
+    failures.forEach(finding -> text.format("%s", finding.line("FAILED")));
+    inconclusive.forEach(finding -> text.format("%s", finding.line("INCONCLUSIVE")));
     return text.toString();
-  }
-
-  private static void append(StringBuilder text, String what, Finding one) {
-    text.append(
-        "%s: seed %d, %s: %s; again with: %s%n"
-            .formatted(what, one.seed, one.checker, one.text, one.reproduce));
   }
 }

@@ -7,40 +7,32 @@ import dev.hookline.clients.HooklineException;
 import dev.hookline.standalone.servers.FileTree;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.EnumSet;
+import java.time.Instant;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
 /**
- * Runs schedules one after the other. A stack serves many of them. It is replaced when a schedule
- * has shown something on it, when the next one needs other brokers, and after {@value
- * #MOST_ON_ONE_STACK}, since its history grows.
+ * Runs schedules one after the other on a shared stack. It replaces the stack when a schedule does
+ * not pass, when the next one needs another number of brokers, and when the history grows large.
  */
 public final class ChaosRun {
 
-  private static final int MOST_ON_ONE_STACK = 25;
+  private static final int MAX_SCHEDULES_PER_STACK = 25;
 
-  /** A run that fails all the time shows nothing new. */
-  private static final int MOST_SPOILED = 10;
+  /** The run ends early when this many schedules have not passed. */
+  private static final int MAX_FAILURES = 10;
 
   private final ChaosSettings settings;
   private final LongFunction<Schedule> schedules;
   private final Consumer<String> progress;
   private final ChaosReport report;
-  private final Set<FaultKind> impossible = EnumSet.noneOf(FaultKind.class);
-  private Session session;
+  private MonitoredStack stack;
   private StackPlan plan;
   private long firstSeed;
   private long rows;
 
-  /**
-   * Starts nothing yet.
-   *
-   * @param settings what to do
-   * @param schedules the schedule of a seed
-   * @param progress gets a line for each thing that happens
-   */
+  /** Creates a run. {@code schedules} maps each seed to its schedule. */
   public ChaosRun(
       ChaosSettings settings, LongFunction<Schedule> schedules, Consumer<String> progress) {
     this.settings = settings;
@@ -50,121 +42,103 @@ public final class ChaosRun {
   }
 
   /**
-   * Runs.
+   * Runs all schedules, and stops the stack.
    *
-   * @param soFar gets the report after each schedule, so that a run that is broken off has one
-   * @return the report of all schedules
-   * @throws InterruptedException when the thread is interrupted; everything is stopped then
+   * @param onSchedule receives the report after each schedule, in case the run is aborted
    */
-  public ChaosReport run(Consumer<ChaosReport> soFar) throws InterruptedException {
-    long start = System.nanoTime();
-    int spoiled = 0;
-    findImpossibleKinds();
+  public ChaosReport run(Consumer<ChaosReport> onSchedule) throws InterruptedException {
+    Instant deadline = settings.maxDuration().map(Instant.now()::plus).orElse(Instant.MAX);
+    boolean smallDisk = settings.kinds().contains(FaultKind.FULL_DISK) && canMount();
+    Set<FaultKind> skipped = smallDisk ? Set.of() : Set.of(FaultKind.FULL_DISK);
+    int failures = 0;
     try {
-      for (long seed = settings.seed();
-          seed < settings.seed() + settings.schedules() && spoiled < MOST_SPOILED;
-          seed++) {
-        if (settings.time().isPresent()
-            && System.nanoTime() - start > settings.time().get().toNanos()) {
-          break;
+      for (int i = 0; i < settings.schedules() && Instant.now().isBefore(deadline); i++) {
+        boolean passed = run(schedules.apply(settings.seed() + i).without(skipped), smallDisk);
+        onSchedule.accept(report);
+        if (!passed && ++failures == MAX_FAILURES) {
+          return report;
         }
-        spoiled += runOne(schedules.apply(seed).without(impossible)) ? 0 : 1;
-        soFar.accept(report);
       }
-      if (spoiled < MOST_SPOILED) {
-        report.complete();
-      }
+      report.complete();
       return report;
     } finally {
-      leave(true);
+      stopStack(/* keepFiles= */ false);
     }
   }
 
-  /** Runs one schedule; false when it has shown something. */
-  private boolean runOne(Schedule schedule) throws InterruptedException {
+  private boolean run(Schedule schedule, boolean smallDisk) throws InterruptedException {
     long seed = schedule.seed();
-    Consumer<String> say = line -> progress.accept("[seed " + seed + "] " + line);
-    say.accept(schedule.steps().stream().flatMap(step -> step.faults().stream()).toList() + "");
-    if (session != null
-        && (seed - firstSeed >= MOST_ON_ONE_STACK || plan.brokers() != schedule.brokers())) {
-      leave(true);
+    Consumer<String> log = line -> progress.accept("[seed " + seed + "] " + line);
+    log.accept(schedule.faults().toString());
+    if (stack != null
+        && (seed - firstSeed >= MAX_SCHEDULES_PER_STACK || plan.brokers() != schedule.brokers())) {
+      stopStack(/* keepFiles= */ false);
     }
     try {
-      if (session == null) {
-        open(schedule, say);
+      if (stack == null) {
+        startStack(schedule, smallDisk && schedule.brokers() == 1, log);
       }
     } catch (RuntimeException e) {
-      say.accept(
-          "the stack did not start: " + e.getMessage() + "; its logs are in " + plan.folder());
-      report.addUndecided(
-          seed, "the stack did not start: " + e.getMessage(), settings.reproduce(seed, 1));
+      String reason = "the stack did not start: " + e.getMessage();
+      log.accept(reason + "; its logs are in " + plan.directory());
+      report.addInconclusive(seed, reason, settings.reproduceCommand(seed, 1));
       return false;
     }
-    String reproduce = settings.reproduce(firstSeed, seed - firstSeed + 1);
-    ScheduleResult result = new ScheduleRun(session, say).run(schedule, rows);
-    rows += result.rows();
+    String reproduce = settings.reproduceCommand(firstSeed, seed - firstSeed + 1);
+    ScheduleResult result = new ScheduleRun(stack, schedule, log).run(rows);
+    rows += result.newRows;
     report.add(result, reproduce);
-    if (result.isSpoiled()) {
-      Path folder = plan.folder();
-      new Evidence(session, folder).write(result, reproduce);
-      leave(false);
-      say.accept("kept in " + folder + "; again with: " + reproduce);
+    if (!result.passed()) {
+      new FailureDump(stack.processes(), plan.directory()).write(result, reproduce);
+      stopStack(/* keepFiles= */ true);
+      log.accept("details are in " + plan.directory() + "; reproduce: " + reproduce);
     }
-    return !result.isSpoiled();
+    return result.passed();
   }
 
-  private void open(Schedule schedule, Consumer<String> say) {
+  private void startStack(Schedule schedule, boolean smallDisk, Consumer<String> log) {
+    Path directory = settings.directory().resolve(Long.toString(schedule.seed()));
     plan =
-        new StackPlan(
-            settings.dist(),
-            settings.root(),
-            settings.folder().resolve(Long.toString(schedule.seed())),
-            schedule.brokers(),
-            schedule.brokers() == 1
-                && settings.kinds().contains(FaultKind.FULL_DISK)
-                && !impossible.contains(FaultKind.FULL_DISK));
-    delete(plan.folder());
-    session = Session.open(plan, say);
+        new StackPlan(settings.dist(), settings.root(), directory, schedule.brokers(), smallDisk);
+    delete(directory);
+    stack = MonitoredStack.start(plan, log);
     firstSeed = schedule.seed();
     rows = 0;
   }
 
-  /** Stops the stack. Its folder stays when it is evidence. */
-  private void leave(boolean deleteFolder) {
-    if (session == null) {
+  private void stopStack(boolean keepFiles) {
+    if (stack == null) {
       return;
     }
-    Session leaving = session;
-    session = null;
     try {
-      leaving.close();
-      if (deleteFolder) {
-        delete(plan.folder());
+      stack.close();
+      if (!keepFiles) {
+        delete(plan.directory());
       }
     } catch (RuntimeException e) {
-      progress.accept("the stack was not stopped in order: " + e.getMessage());
+      progress.accept("the stack did not stop cleanly: " + e.getMessage());
     }
+    stack = null;
   }
 
-  private void findImpossibleKinds() {
-    if (!settings.kinds().contains(FaultKind.FULL_DISK)) {
-      return;
-    }
-    Path folder = settings.folder().resolve("disk");
-    try (SmallDisk disk = SmallDisk.mount(folder, 1)) {
-      progress.accept("full-disk is possible, with " + disk.free() + " bytes in a test");
-    } catch (IOException e) {
-      impossible.add(FaultKind.FULL_DISK);
-      report.skip(FaultKind.FULL_DISK.label(), e.getMessage());
-    }
-    delete(folder);
-  }
-
-  private static void delete(Path folder) {
+  private boolean canMount() {
+    Path directory = settings.directory().resolve("disk");
     try {
-      FileTree.delete(folder);
+      SmallDisk.mount(directory, 1).close();
+      return true;
     } catch (IOException e) {
-      throw HooklineException.error("cannot delete " + folder + ": " + e.getMessage(), e);
+      report.skip(FaultKind.FULL_DISK.label(), e.getMessage());
+      return false;
+    } finally {
+      delete(directory);
+    }
+  }
+
+  private static void delete(Path directory) {
+    try {
+      FileTree.delete(directory);
+    } catch (IOException e) {
+      throw HooklineException.error("cannot delete " + directory + ": " + e.getMessage(), e);
     }
   }
 }

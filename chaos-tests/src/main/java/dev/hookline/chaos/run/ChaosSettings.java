@@ -7,36 +7,28 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a run is asked to do.
+ * The options of a run. All paths are absolute.
  *
- * @param seed of the first schedule; the next ones count up
- * @param schedules how many at most, 1 or more
- * @param time after which no schedule is started any more; empty for no such limit
- * @param kinds faults that may be used
+ * @param seed of the first schedule; the following ones count up
+ * @param maxDuration no schedule starts after this time
  * @param root the checkout
  * @param dist the built distribution
- * @param folder for the stacks and for what a failure leaves: {@code target/chaos}
+ * @param directory for the stacks and the failure dumps
  */
 public record ChaosSettings(
     long seed,
     int schedules,
-    Optional<Duration> time,
+    Optional<Duration> maxDuration,
     List<FaultKind> kinds,
     Path root,
     Path dist,
-    Path folder) {
+    Path directory) {
 
-  /** Copies the list. */
-  public ChaosSettings {
-    kinds = List.copyOf(kinds);
-  }
-
-  /** The command that does one or more schedules again. */
-  String reproduce(long first, long count) {
-    String some =
+  String reproduceCommand(long firstSeed, long count) {
+    String faults =
         kinds.size() == FaultKind.values().length
             ? ""
             : " --faults " + String.join(",", kinds.stream().map(FaultKind::label).toList());
-    return "./hookline chaos --seed " + first + " --schedules " + count + some;
+    return "./hookline chaos --seed " + firstSeed + " --schedules " + count + faults;
   }
 }

@@ -2,7 +2,7 @@ package dev.hookline.chaos.run;
 
 import dev.hookline.chaos.nemesis.Fault;
 import dev.hookline.chaos.nemesis.FaultKind;
-import dev.hookline.chaos.nemesis.FaultKind.Needs;
+import dev.hookline.chaos.nemesis.FaultKind.Requirement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -11,147 +11,125 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * Which faults happen when. A function of its seed and of the kinds that may be used: over seeds in
- * a row each kind has its turn.
+ * The faults of one seed. Over consecutive seeds each kind comes first once.
  *
- * @param seed also of the deliveries
- * @param brokers of the stack that it needs: 1 or 3
- * @param steps in their order
+ * @param brokers the number that the stack needs: 1 or 3
  */
 public record Schedule(long seed, int brokers, List<Step> steps) {
 
-  /** Of so many seeds in a row … */
-  private static final int BLOCK = 25;
+  /** The last two seeds of each cycle run on three brokers. */
+  private static final int CYCLE = 25;
 
-  /** … the last ones run on three brokers, where a broker may be lost. */
-  private static final int ON_THREE_BROKERS = 2;
+  private static final long SHUFFLE_SEED = 7;
 
-  /** The order of the kinds over the seeds: any one that is not sorted by part. */
-  private static final long ORDER = 7;
+  // Cumulative probabilities for the number of faults.
+  private static final double P_ONE_FAULT = 0.3;
+  private static final double P_UP_TO_TWO_FAULTS = 0.8;
 
-  private static final double ONE_FAULT = 0.3;
-  private static final double TWO_FAULTS = 0.8;
-  private static final double AT_ONCE = 0.4;
-  private static final double WITH_RECOVERY = 0.6;
-  private static final int MOST_AT_ONCE = 3;
-  private static final double SHORT = 0.2;
+  private static final double P_CONCURRENT = 0.4;
+  private static final double P_AWAIT_RECOVERY = 0.6;
+  private static final int MAX_CONCURRENT = 3;
+  private static final double SHORT_FRACTION = 0.2;
   private static final int FIRST_MILLIS = 4_000;
   private static final int GAP_MILLIS = 8_000;
 
-  /** Copies the list. */
-  public Schedule {
-    steps = List.copyOf(steps);
-  }
-
-  /**
-   * The schedule of a seed: one to three faults, the second sometimes together with the first.
-   *
-   * @param seed any number
-   * @param kinds what may be used, one or more
-   */
+  /** Generates one to three faults of the given kinds. The first two may start together. */
   public static Schedule of(long seed, List<FaultKind> kinds) {
-    boolean three =
+    boolean threeBrokers =
         kinds.contains(FaultKind.KILL_LEADER)
-            && (kinds.size() == 1 || Math.floorMod(seed, BLOCK) >= BLOCK - ON_THREE_BROKERS);
+            && (kinds.size() == 1 || Math.floorMod(seed, CYCLE) >= CYCLE - 2);
     List<FaultKind> order = new ArrayList<>(kinds);
     order.removeIf(
         kind ->
-            three
-                ? kind.needs() == Needs.ONE_BROKER || kind.needs() == Needs.SMALL_DISK
-                : kind.needs() == Needs.THREE_BROKERS);
-    Collections.shuffle(order, new Random(ORDER));
+            threeBrokers
+                ? kind.requirement() == Requirement.ONE_BROKER
+                    || kind.requirement() == Requirement.SMALL_DISK
+                : kind.requirement() == Requirement.THREE_BROKERS);
+    Collections.shuffle(order, new Random(SHUFFLE_SEED));
     Random random = new Random(seed * 0x9E3779B97F4A7C15L);
-    FaultKind first = three ? FaultKind.KILL_LEADER : order.get(Math.floorMod(seed, order.size()));
-    double many = random.nextDouble();
-    int faults = many < ONE_FAULT ? 1 : many < TWO_FAULTS ? 2 : 3;
+    FaultKind first =
+        threeBrokers ? FaultKind.KILL_LEADER : order.get(Math.floorMod(seed, order.size()));
+    double draw = random.nextDouble();
+    int faults = draw < P_ONE_FAULT ? 1 : draw < P_UP_TO_TWO_FAULTS ? 2 : 3;
     int at = FIRST_MILLIS + random.nextInt(GAP_MILLIS);
     List<Step> steps = new ArrayList<>();
-    List<Fault> now = new ArrayList<>(List.of(fault(first, at, random)));
+    List<Fault> concurrent = new ArrayList<>(List.of(fault(first, at, random)));
     for (int i = 1; i < faults; i++) {
       FaultKind next = order.get(random.nextInt(order.size()));
-      if (now.size() == 1 && random.nextDouble() < AT_ONCE && next.goesWith(now.get(0).kind())) {
-        now.add(fault(next, at, random));
+      if (concurrent.size() == 1
+          && random.nextDouble() < P_CONCURRENT
+          && next.canRunWith(concurrent.get(0).kind())) {
+        concurrent.add(fault(next, at, random));
       } else {
-        steps.add(new Step(now, random.nextDouble() < WITH_RECOVERY));
+        steps.add(new Step(concurrent, random.nextDouble() < P_AWAIT_RECOVERY));
         at += GAP_MILLIS + random.nextInt(GAP_MILLIS);
-        now = new ArrayList<>(List.of(fault(next, at, random)));
+        concurrent = new ArrayList<>(List.of(fault(next, at, random)));
       }
     }
-    steps.add(new Step(now, true));
-    return new Schedule(seed, three ? 3 : 1, steps);
+    steps.add(new Step(concurrent, true));
+    return new Schedule(seed, threeBrokers ? 3 : 1, steps);
   }
 
-  /**
-   * Each kind once, up to three at once where they go together, short and as fast as they are
-   * healed.
-   *
-   * @param seed any number
-   * @param kinds in the order in which they are done; none that needs three brokers
-   */
+  /** Generates one short fault of each kind, in order and up to three at a time, on one broker. */
   public static Schedule ofEach(long seed, List<FaultKind> kinds) {
     Random random = new Random(seed);
-    List<FaultKind> left = new ArrayList<>(kinds);
+    List<FaultKind> remaining = new ArrayList<>(kinds);
     List<Step> steps = new ArrayList<>();
-    while (!left.isEmpty()) {
-      List<FaultKind> together = new ArrayList<>(List.of(left.remove(0)));
-      for (FaultKind other : List.copyOf(left)) {
-        if (together.size() < MOST_AT_ONCE && together.stream().allMatch(other::goesWith)) {
+    while (!remaining.isEmpty()) {
+      List<FaultKind> together = new ArrayList<>(List.of(remaining.remove(0)));
+      for (FaultKind other : List.copyOf(remaining)) {
+        if (together.size() < MAX_CONCURRENT && together.stream().allMatch(other::canRunWith)) {
           together.add(other);
-          left.remove(other);
+          remaining.remove(other);
         }
       }
-      List<Fault> now = together.stream().map(kind -> shortFault(kind, random)).toList();
-      steps.add(new Step(now, false));
+      List<Fault> concurrent = together.stream().map(kind -> shortFault(kind, random)).toList();
+      steps.add(new Step(concurrent, false));
     }
     return new Schedule(seed, 1, steps);
   }
 
-  /** How many faults there are. */
-  public int faults() {
-    return steps.stream().mapToInt(step -> step.faults().size()).sum();
+  /** Returns the faults of all steps. */
+  public List<Fault> faults() {
+    return steps.stream().flatMap(step -> step.faults().stream()).toList();
   }
 
-  /** The same without kinds that cannot be done here. */
+  /** Returns this schedule without the given kinds. */
   public Schedule without(Set<FaultKind> kinds) {
-    List<Step> left = new ArrayList<>();
+    List<Step> remaining = new ArrayList<>();
     for (Step step : steps) {
       List<Fault> faults =
           step.faults().stream().filter(fault -> !kinds.contains(fault.kind())).toList();
       if (!faults.isEmpty()) {
-        left.add(new Step(faults, step.withRecovery()));
+        remaining.add(new Step(faults, step.awaitRecovery()));
       }
     }
-    return new Schedule(seed, brokers, left);
+    return new Schedule(seed, brokers, remaining);
   }
 
   private static Fault shortFault(FaultKind kind, Random random) {
-    return new Fault(
-        kind,
-        random.nextInt(Integer.MAX_VALUE),
-        Duration.ofMillis(FIRST_MILLIS),
-        length(kind, SHORT));
+    int choice = random.nextInt(Integer.MAX_VALUE);
+    return new Fault(kind, choice, Duration.ofMillis(FIRST_MILLIS), duration(kind, SHORT_FRACTION));
   }
 
   private static Fault fault(FaultKind kind, int atMillis, Random random) {
+    int choice = random.nextInt(Integer.MAX_VALUE);
     return new Fault(
-        kind,
-        random.nextInt(Integer.MAX_VALUE),
-        Duration.ofMillis(atMillis),
-        length(kind, random.nextDouble()));
+        kind, choice, Duration.ofMillis(atMillis), duration(kind, random.nextDouble()));
   }
 
-  /** Between two bounds in seconds; shorter where a part is away that everything needs. */
-  private static Duration length(FaultKind kind, double share) {
+  /** Interpolates between a minimum and a maximum in seconds. */
+  private static Duration duration(FaultKind kind, double fraction) {
     int[] bounds =
         switch (kind) {
           case KILL_TASKMANAGER, KILL_JOBMANAGER -> new int[] {0, 3};
           case PAUSE_TASKMANAGER -> new int[] {2, 12};
-          case PAUSE_JOBMANAGER -> new int[] {4, 14}; // most of them outlive its session of 3 s
+          case PAUSE_JOBMANAGER -> new int[] {4, 14}; // longer than its session of 3 s
           case KILL_KAFKA, PAUSE_KAFKA, CUT_KAFKA -> new int[] {1, 7};
           case DELAY_KAFKA, DELAY_REDIS, DELAY_CLICKHOUSE -> new int[] {4, 10};
           case JOB_DOWN, SAVEPOINT, RESCALE -> new int[] {1, 5};
           default -> new int[] {1, 9};
         };
-    return Duration.ofMillis((long) (1000 * (bounds[0] + share * (bounds[1] - bounds[0]))));
+    return Duration.ofMillis((long) (1000 * (bounds[0] + fraction * (bounds[1] - bounds[0]))));
   }
 }

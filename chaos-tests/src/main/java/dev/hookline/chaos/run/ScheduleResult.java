@@ -1,36 +1,41 @@
 package dev.hookline.chaos.run;
 
 import dev.hookline.chaos.checker.Violation;
-import dev.hookline.chaos.nemesis.Done;
+import dev.hookline.chaos.nemesis.FaultResult;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
-/**
- * The result of one schedule.
- *
- * @param seed its seed
- * @param done all faults, also those that did not bite
- * @param atOnce how many faults started together with another
- * @param recoverySeconds by kind, from a fault that was alone to the next completed checkpoint
- * @param revived by part, how often its process had ended by itself and was started again
- * @param violations what the checkers found
- * @param undecided what kept the schedule from deciding, such as a fault that did not bite
- * @param deliveries what senders did in this schedule
- * @param rows events that analysts read after this schedule and did not before it
- */
-record ScheduleResult(
-    long seed,
-    List<Done> done,
-    int atOnce,
-    Map<String, Double> recoverySeconds,
-    Map<String, Integer> revived,
-    List<Violation> violations,
-    List<String> undecided,
-    ChaosReport.Deliveries deliveries,
-    long rows) {
+/** The result of one schedule. {@link ScheduleRun} fills it in as it proceeds. */
+final class ScheduleResult {
 
-  /** Whether it has shown something, so that the next schedule needs a new stack. */
-  boolean isSpoiled() {
-    return !violations.isEmpty() || !undecided.isEmpty();
+  final long seed;
+  final List<FaultResult> faults = new ArrayList<>();
+  final List<Violation> violations = new ArrayList<>();
+
+  /** Why the schedule is inconclusive, such as a fault that had no effect. */
+  final List<String> inconclusive = new ArrayList<>();
+
+  /** By kind, the time from a single fault to the next completed checkpoint. */
+  final Map<String, Double> recoverySeconds = new TreeMap<>();
+
+  /** The name of a process for each time that it exited unexpectedly and was restarted. */
+  final List<String> restarted = new ArrayList<>();
+
+  int concurrentFaults;
+  ChaosReport.Deliveries deliveries;
+  long newRows;
+
+  ScheduleResult(long seed) {
+    this.seed = seed;
+  }
+
+  boolean passed() {
+    return violations.isEmpty() && inconclusive.isEmpty();
+  }
+
+  long countViolations(String checker) {
+    return violations.stream().filter(violation -> violation.checker().equals(checker)).count();
   }
 }

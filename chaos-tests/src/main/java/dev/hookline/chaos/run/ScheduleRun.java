@@ -2,21 +2,23 @@ package dev.hookline.chaos.run;
 
 import dev.hookline.chaos.checker.Checkers;
 import dev.hookline.chaos.checker.DrainedInTime;
-import dev.hookline.chaos.checker.Measures;
+import dev.hookline.chaos.checker.Measurements;
 import dev.hookline.chaos.checker.ObjectsAgree.Comparison;
 import dev.hookline.chaos.checker.Observations;
 import dev.hookline.chaos.checker.Tables;
 import dev.hookline.chaos.checker.Violation;
-import dev.hookline.chaos.nemesis.Done;
+import dev.hookline.chaos.nemesis.FaultResult;
 import dev.hookline.chaos.nemesis.Nemesis;
 import dev.hookline.chaos.stack.BreakableView;
 import dev.hookline.chaos.stack.ChaosStack;
+import dev.hookline.chaos.stack.Polling;
 import dev.hookline.chaos.stack.StackPlan;
 import dev.hookline.chaos.tables.ObjectsReader;
 import dev.hookline.chaos.tables.TablesReader;
 import dev.hookline.chaos.workload.ChaosWorkload;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.simulator.traffic.History;
+import dev.hookline.simulator.traffic.HistoryLog;
 import dev.hookline.simulator.traffic.Sender;
 import dev.hookline.simulator.traffic.Traffic;
 import dev.hookline.standalone.servers.Service;
@@ -26,89 +28,64 @@ import java.io.StringWriter;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
+import org.awaitility.core.ConditionTimeoutException;
 
 /**
- * One schedule on a running stack: deliveries under faults, the wait until everything has settled,
- * and the checks of all that was ever sent to this stack. The checks run even if a step before them
- * fails.
+ * Runs one schedule: sends deliveries under faults, waits for the job to catch up, and checks
+ * everything that this stack has ever received. The checks run even if an earlier phase fails.
  */
 final class ScheduleRun {
 
-  /** The minimum duration of the deliveries, which also continue until the last fault is over. */
-  private static final Duration TRAFFIC = Duration.ofSeconds(30);
+  /** The traffic also continues until the last fault is healed. */
+  private static final Duration MIN_TRAFFIC = Duration.ofSeconds(30);
 
-  private static final double PER_SECOND = 20;
+  private static final double DELIVERIES_PER_SECOND = 20;
 
-  /** Several recoveries on a busy machine that also stops for half a minute at a time. */
-  private static final Duration RECOVERY_LIMIT = Duration.ofMinutes(5);
+  /** Over a minute of deliveries, so that no fault stalls the traffic. */
+  private static final int MAX_PENDING_DELIVERIES = 2_000;
 
-  private static final Duration DRAIN_LIMIT = Duration.ofMinutes(8);
-  private static final Duration ANSWER_LIMIT = Duration.ofMinutes(5);
-  private static final Duration POLL = Duration.ofMillis(100);
+  private static final Duration RECOVERY_TIMEOUT = Duration.ofMinutes(5);
+  private static final Duration DRAIN_TIMEOUT = Duration.ofMinutes(8);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofMinutes(5);
 
-  /** Deliveries without a final answer: a minute of them, so that no fault stops the others. */
-  private static final int MOST_OPEN = 2_000;
-
-  private final Session session;
   private final ChaosStack stack;
+  private final HistoryLog log;
+  private final CheckpointMonitor checkpoints;
+  private final Schedule schedule;
   private final Consumer<String> progress;
-  private final Nemesis nemesis;
-  private final List<Done> done = new ArrayList<>();
-  private final Map<String, Double> recoverySeconds = new TreeMap<>();
-  private final Map<String, Integer> revived = new TreeMap<>();
-  private final List<Violation> violations = new ArrayList<>();
-  private final List<String> undecided = new ArrayList<>();
-  private int atOnce;
-  private long rows;
-
-  ScheduleRun(Session session, Consumer<String> progress) {
-    this.session = session;
-    this.stack = session.stack();
-    this.progress = progress;
-    this.nemesis = new Nemesis(stack, session.log());
-  }
+  private final ScheduleResult result;
 
   private interface Phase {
     void run() throws IOException, InterruptedException;
   }
 
-  /**
-   * Runs it.
-   *
-   * @param rowsBefore how many events analysts read before
-   */
-  ScheduleResult run(Schedule schedule, long rowsBefore) throws InterruptedException {
-    ChaosReport.Deliveries before = deliveries(session.log().history());
-    attempt("the deliveries", () -> deliver(schedule));
-    rows = rowsBefore;
-    attempt("the start of a part", this::revive);
-    attempt("the checks", this::check);
-    done.stream()
-        .filter(one -> !one.bit())
-        .forEach(one -> undecided.add(one.fault() + " did not bite: " + one.evidence()));
-    progress.accept("%d events, %d violations".formatted(rows, violations.size()));
-    return new ScheduleResult(
-        schedule.seed(),
-        done,
-        atOnce,
-        recoverySeconds,
-        revived,
-        violations,
-        undecided,
-        deliveries(session.log().history()).plus(before, -1),
-        rows - rowsBefore);
+  ScheduleRun(MonitoredStack monitored, Schedule schedule, Consumer<String> progress) {
+    this.stack = monitored.processes();
+    this.log = monitored.history();
+    this.checkpoints = monitored.checkpoints();
+    this.schedule = schedule;
+    this.progress = progress;
+    this.result = new ScheduleResult(schedule.seed());
   }
 
-  /** A failure leaves the schedule undecided. The checks are made nevertheless. */
+  ScheduleResult run(long rowsBefore) throws InterruptedException {
+    var before = ChaosReport.Deliveries.of(log.history());
+    attempt("sending deliveries", this::deliver);
+    attempt("restarting a process", this::restartDeadProcesses);
+    attempt("checking", () -> check(rowsBefore));
+    result.deliveries = ChaosReport.Deliveries.of(log.history()).plus(before, -1);
+    progress.accept(
+        "%d events, %d violations"
+            .formatted(rowsBefore + result.newRows, result.violations.size()));
+    return result;
+  }
+
+  /** An exception makes the schedule inconclusive. */
   private void attempt(String what, Phase phase) throws InterruptedException {
     try {
       phase.run();
@@ -116,147 +93,125 @@ final class ScheduleRun {
       StringWriter trace = new StringWriter();
       e.printStackTrace(new PrintWriter(trace));
       progress.accept(what + " failed: " + e);
-      undecided.add(what + " failed: " + trace);
+      result.inconclusive.add(what + " failed: " + trace);
       if (Thread.interrupted()) {
         throw new InterruptedException(what);
       }
     }
   }
 
-  private void deliver(Schedule schedule) throws InterruptedException {
+  private void deliver() throws InterruptedException {
     try (Traffic traffic =
         new Traffic(
-            new Sender(stack.gatewayAddresses(), session.log()),
+            new Sender(stack.gatewayAddresses(), log),
             new ChaosWorkload(schedule.seed(), Clock.systemUTC(), StackPlan::secret),
             Integer.MAX_VALUE,
-            PER_SECOND,
-            MOST_OPEN)) {
+            DELIVERIES_PER_SECOND,
+            MAX_PENDING_DELIVERIES)) {
       Instant start = Instant.now();
       traffic.start();
-      attempt("the faults", () -> strike(schedule.steps(), start));
-      waitUntil(start.plus(TRAFFIC));
+      attempt("injecting faults", () -> injectFaults(start));
+      sleepUntil(start.plus(MIN_TRAFFIC));
       traffic.stop();
-      int givenUp = traffic.awaitAnswered(ANSWER_LIMIT);
-      if (givenUp > 0) {
-        progress.accept(givenUp + " deliveries were given up without a final answer");
+      int abandoned = traffic.awaitAnswered(RESPONSE_TIMEOUT);
+      if (abandoned > 0) {
+        progress.accept(abandoned + " deliveries got no final response");
       }
     }
   }
 
-  private void strike(List<Step> steps, Instant start) throws InterruptedException {
+  private void injectFaults(Instant start) throws InterruptedException {
+    Nemesis nemesis = new Nemesis(stack, log);
     boolean recovered = true;
-    for (Step step : steps) {
-      waitUntil(start.plus(step.faults().get(0).after()));
-      List<Done> healed = nemesis.run(step.faults());
-      done.addAll(healed);
-      atOnce += healed.size() > 1 ? healed.size() : 0;
-      healed.forEach(this::tell);
-      revive();
-      boolean broke = healed.stream().anyMatch(one -> one.broken().isPresent());
-      if (!step.withRecovery() && !broke) {
+    for (Step step : schedule.steps()) {
+      sleepUntil(start.plus(step.faults().get(0).delay()));
+      List<FaultResult> faults = nemesis.run(step.faults());
+      faults.forEach(this::record);
+      result.concurrentFaults += faults.size() > 1 ? faults.size() : 0;
+      restartDeadProcesses();
+      boolean injectorFailed = faults.stream().anyMatch(FaultResult::injectorFailed);
+      if (!step.awaitRecovery() && !injectorFailed) {
         recovered = false;
         continue;
       }
-      Optional<Duration> time = awaitRecovery(healed);
-      if (time.isPresent() && recovered && healed.size() == 1 && healed.get(0).bit()) {
-        recoverySeconds.put(healed.get(0).fault().kind().label(), time.get().toMillis() / 1000.0);
+      Optional<Duration> time = awaitRecovery(faults);
+      FaultResult first = faults.get(0);
+      if (time.isPresent() && recovered && faults.size() == 1 && first.tookEffect()) {
+        result.recoverySeconds.put(first.fault().kind().label(), time.get().toMillis() / 1000.0);
       }
       recovered = time.isPresent();
-      if (broke && !recovered) {
+      if (injectorFailed && !recovered) {
         throw new IllegalStateException("the job did not recover; later faults were skipped");
       }
     }
   }
 
-  private void tell(Done one) {
+  private void record(FaultResult fault) {
+    result.faults.add(fault);
+    if (!fault.tookEffect()) {
+      result.inconclusive.add(fault.fault() + " had no effect: " + fault.evidence());
+    }
     progress.accept(
-        "%s %s in %.1f s: %s"
+        "%s %s (%.1f s): %s"
             .formatted(
-                one.fault().kind().label(),
-                one.bit() ? "bit and was healed" : "DID NOT BITE",
-                one.lasted().toMillis() / 1000.0,
-                one.evidence()));
+                fault.fault().kind().label(),
+                fault.tookEffect() ? "took effect" : "HAD NO EFFECT",
+                Duration.between(fault.startedAt(), fault.healedAt()).toMillis() / 1000.0,
+                fault.evidence()));
   }
 
-  /** Starts every process again that has ended by itself, as a service manager does. */
-  private void revive() {
+  /** Does what a service manager does in production. */
+  private void restartDeadProcesses() {
     for (Service service : stack.services()) {
       if (!service.isAlive()) {
-        progress.accept(service.name() + " had ended by itself and is started again");
-        revived.merge(service.name(), 1, Integer::sum);
+        progress.accept(service.name() + " exited unexpectedly; restarting it");
+        result.restarted.add(service.name());
         service.restart();
       }
     }
   }
 
-  /** Waits for a checkpoint that was triggered after the fault that was over last. */
-  private Optional<Duration> awaitRecovery(List<Done> healed) throws InterruptedException {
-    Instant from =
-        healed.stream().map(Done::recoveryFrom).max(Comparator.naturalOrder()).orElseThrow();
-    Instant deadline = Instant.now().plus(RECOVERY_LIMIT);
-    Optional<Duration> recovery = session.checkpoints().recovery(from);
-    while (recovery.isEmpty() && Instant.now().isBefore(deadline)) {
-      pause();
-      recovery = session.checkpoints().recovery(from);
+  /** Waits for a checkpoint that was triggered after all of the faults. */
+  private Optional<Duration> awaitRecovery(List<FaultResult> faults) {
+    Instant start = Collections.max(faults.stream().map(FaultResult::recoveryStart).toList());
+    try {
+      return Polling.await("a checkpoint", RECOVERY_TIMEOUT)
+          .until(() -> checkpoints.recoveryTime(start), Optional::isPresent);
+    } catch (ConditionTimeoutException e) {
+      List<String> kinds = faults.stream().map(each -> each.fault().kind().label()).toList();
+      String text = "no checkpoint completed within " + RECOVERY_TIMEOUT.toSeconds() + " s";
+      result.violations.add(new Violation("RecoveredInTime", String.join(" with ", kinds), text));
+      return Optional.empty();
     }
-    if (recovery.isEmpty()) {
-      violations.add(
-          new Violation(
-              "RecoveredInTime",
-              healed.stream()
-                  .map(one -> one.fault().kind().label())
-                  .collect(Collectors.joining(" with ")),
-              "no checkpoint was completed within " + RECOVERY_LIMIT.toSeconds() + " s"));
-    }
-    return recovery;
   }
 
-  private void check() throws IOException, InterruptedException {
+  private void check(long rowsBefore) throws IOException, InterruptedException {
+    List<Violation> violations = result.violations;
     Instant start = Instant.now();
-    new Settled(stack)
-        .await(DRAIN_LIMIT)
-        .ifPresent(
-            why -> violations.add(new Violation("DrainedInTime", "drain", "not settled: " + why)));
+    JobCatchUp.await(stack, DRAIN_TIMEOUT)
+        .ifPresent(reason -> violations.add(new Violation("DrainedInTime", "drain", reason)));
     Duration drain = Duration.between(start, Instant.now());
-    History history = session.log().history();
-    violations.addAll(DrainedInTime.unanswered(history));
-    Tables tables = new TablesReader(stack.sql(), TablesReader.MOST_ROWS).read();
-    rows = tables.events().size();
-    Measures measures = Sizes.measure(session, history.intents().size(), drain, DRAIN_LIMIT);
+    History history = log.history();
+    violations.addAll(new DrainedInTime().neverAccepted(history));
+    Tables tables = new TablesReader(stack.sql(), TablesReader.MAX_ROWS).read();
+    result.newRows = tables.events().size() - rowsBefore;
+    Measurements measurements =
+        ResourceUsage.measure(stack, checkpoints, history.intents().size(), drain, DRAIN_TIMEOUT);
     List<Comparison> objects = ObjectsReader.read(stack.sql(), MigrationSettings.DEFAULT_DATABASE);
-    progress.accept(
-        "%d objects in %d tables compared"
-            .formatted(objects.stream().mapToLong(Comparison::objects).sum(), objects.size()));
+    long compared = objects.stream().mapToLong(Comparison::objects).sum();
+    progress.accept("compared %d objects in %d tables".formatted(compared, objects.size()));
     violations.addAll(
-        Checkers.check(Checkers.all(), new Observations(history, tables, measures, objects)));
-    long difference = new BreakableView(stack.sql()).difference();
-    if (difference != 0) {
+        Checkers.check(Checkers.all(), new Observations(history, tables, measurements, objects)));
+    long blocks = new BreakableView(stack.sql()).differingBlocks();
+    if (blocks != 0) {
       violations.add(
           new Violation(
-              "ViewsAgree", BreakableView.TARGET, difference + " blocks differ from the table"));
+              "ViewsAgree", BreakableView.TARGET, blocks + " blocks differ from the table"));
     }
-    revive();
+    restartDeadProcesses();
   }
 
-  private static ChaosReport.Deliveries deliveries(History history) {
-    long acknowledged = history.acknowledged().size();
-    return new ChaosReport.Deliveries(
-        history.sent().size(),
-        acknowledged,
-        history.possible().size() - acknowledged,
-        history.redelivered());
-  }
-
-  private static void waitUntil(Instant moment) throws InterruptedException {
-    while (Instant.now().isBefore(moment)) {
-      pause();
-    }
-  }
-
-  private static void pause() throws InterruptedException {
-    LockSupport.parkNanos(POLL.toNanos());
-    if (Thread.interrupted()) {
-      throw new InterruptedException("in a schedule");
-    }
+  private static void sleepUntil(Instant time) throws InterruptedException {
+    TimeUnit.MILLISECONDS.sleep(Duration.between(Instant.now(), time).toMillis());
   }
 }

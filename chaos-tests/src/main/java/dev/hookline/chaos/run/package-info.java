@@ -1,2 +1,2 @@
-/** Schedules on one stack, and the report. */
+/** Runs schedules and reports their results. */
 package dev.hookline.chaos.run;

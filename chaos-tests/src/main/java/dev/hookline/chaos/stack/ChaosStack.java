@@ -3,7 +3,10 @@ package dev.hookline.chaos.stack;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.clients.flink.Reply;
+import dev.hookline.clients.kafka.KafkaConfig;
 import dev.hookline.clients.kafka.TopicSetup;
+import dev.hookline.clients.kafka.WebhookLog;
+import dev.hookline.config.KafkaAccess;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
 import dev.hookline.standalone.flink.FlinkJob;
@@ -25,13 +28,14 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import redis.clients.jedis.Jedis;
 
 /**
- * The product as real processes: two gateways, the job on two TaskManagers of which one is enough,
- * and what they need. Gateways and job reach Kafka, Redis and ClickHouse through proxies. The suite
- * itself asks the parts directly.
+ * Runs the product as real processes: two gateways, the job, Kafka, Redis and ClickHouse. Gateways
+ * and job connect through proxies. The suite itself connects directly.
  *
  * <pre>
  *   traffic ─► gateway-1, gateway-2 ─► proxy ─► Redis
@@ -40,58 +44,55 @@ import java.util.function.Consumer;
  */
 public final class ChaosStack implements AutoCloseable {
 
-  /** How many gateways there are. */
+  /** The number of gateways. */
   public static final int GATEWAYS = 2;
 
   private static final int SMALL_DISK_MIB = 512;
 
-  private static final int BROKER_OF_THREE_HEAP_MIB = 192;
-  private static final Duration JOB_LIMIT = Duration.ofMinutes(5);
+  private static final int BROKER_HEAP_MIB = 192;
+  private static final Duration JOB_TIMEOUT = Duration.ofMinutes(5);
+  private static final int REDIS_TIMEOUT_MILLIS = 60_000;
 
-  /** Two producers, the job's consumers and producers, and what dead clients leave for a while. */
-  private static final int MOST_CONNECTIONS = 512;
+  /** Enough for all Kafka clients, and for the connections that killed clients leave behind. */
+  private static final int MAX_CONNECTIONS = 512;
 
   private final StackPlan plan;
   private final Consumer<String> progress;
-  private final DataDirectory folder;
+  private final DataDirectory directory;
   private final Map<String, FaultyProxy> proxies = new LinkedHashMap<>();
   private final List<ServerProcess> gateways = new ArrayList<>();
 
   private final List<AutoCloseable> opened = new ArrayList<>();
 
-  private ServerGroup parts;
+  private ServerGroup servers;
   private KafkaCluster brokers;
   private SmallDisk disk;
   private JobCluster job;
   private FlinkClient flink;
-  private Log log;
 
   private ChaosStack(StackPlan plan, Consumer<String> progress) {
     this.plan = plan;
     this.progress = progress;
-    this.folder = new DataDirectory(plan.folder());
+    this.directory = new DataDirectory(plan.directory());
   }
 
   /**
-   * Starts everything, with the tables made and every task of the job running.
+   * Starts all processes and waits until the job runs. After a failure nothing is left running.
    *
-   * @param plan what it is made of
-   * @param prepare what to do with the tables before the job starts, such as adding a view
-   * @param progress receives what is being started
-   * @throws StandaloneException naming the part that did not start; nothing is left running
+   * @param prepare changes the migrated database before the job starts
    */
   public static ChaosStack start(
       StackPlan plan, Consumer<ClickHouseClient> prepare, Consumer<String> progress) {
     ChaosStack stack = new ChaosStack(plan, progress);
     try {
-      stack.startParts();
+      stack.startServers();
       stack.migrate();
       prepare.accept(stack.sql());
       stack.startJob();
       for (int number = 1; number <= GATEWAYS; number++) {
         stack.startGateway(number);
       }
-      stack.awaitJob(JOB_LIMIT);
+      stack.awaitJob();
       return stack;
     } catch (RuntimeException e) {
       try {
@@ -103,42 +104,38 @@ public final class ChaosStack implements AutoCloseable {
     }
   }
 
-  private void startParts() {
+  private void startServers() {
     if (plan.smallDisk()) {
       try {
-        disk = opened(SmallDisk.mount(folder.data("clickhouse"), SMALL_DISK_MIB));
+        disk = opened(SmallDisk.mount(directory.data("clickhouse"), SMALL_DISK_MIB));
       } catch (IOException e) {
-        throw new StandaloneException("no small disk: " + e.getMessage(), e);
+        throw new StandaloneException("cannot mount a small disk: " + e.getMessage(), e);
       }
     }
     List<ServerType> chosen = new ArrayList<>(List.of(ServerType.REDIS, ServerType.CLICKHOUSE));
     ServerGroup.Builder builder =
-        ServerGroup.builder(plan.folder(), plan.dist()).progress(progress);
+        ServerGroup.builder(plan.directory(), plan.dist()).progress(progress);
     if (plan.brokers() == 1) {
       chosen.add(ServerType.KAFKA);
       int proxied = LoopbackPort.free();
       FaultyProxy proxy = proxy("kafka", proxied);
       builder.broker(broker -> broker.proxied(proxied, proxy.port()));
     }
-    parts = opened(builder.parts(chosen).start());
+    servers = opened(builder.parts(chosen).start());
     if (plan.brokers() > 1) {
       progress.accept("Starting " + plan.brokers() + " brokers ...");
       brokers =
           opened(
               KafkaCluster.start(
-                  plan.dist().resolve("lib/kafka"),
-                  folder,
-                  plan.brokers(),
-                  BROKER_OF_THREE_HEAP_MIB));
+                  plan.dist().resolve("lib/kafka"), directory, plan.brokers(), BROKER_HEAP_MIB));
     }
-    proxy("redis", URI.create(parts.redis().url()).getPort());
-    proxy("clickhouse", parts.clickHouse().port());
-    log = opened(new Log(kafka().endpoint()));
+    proxy("redis", URI.create(servers.redis().url()).getPort());
+    proxy("clickhouse", servers.clickHouse().port());
   }
 
-  private FaultyProxy proxy(String part, int port) {
-    FaultyProxy proxy = opened(FaultyProxy.to(port, MOST_CONNECTIONS));
-    proxies.put(part, proxy);
+  private FaultyProxy proxy(String component, int port) {
+    FaultyProxy proxy = opened(FaultyProxy.to(port, MAX_CONNECTIONS));
+    proxies.put(component, proxy);
     return proxy;
   }
 
@@ -146,10 +143,10 @@ public final class ChaosStack implements AutoCloseable {
     progress.accept("Migrating ...");
     new Migrator(
             MigrationSettings.of(
-                URI.create(parts.clickHouse().httpUrl()),
+                URI.create(servers.clickHouse().httpUrl()),
                 MigrationSettings.WRITER,
-                parts.clickHouse().writerPassword(),
-                parts.clickHouse().analystPassword()))
+                servers.clickHouse().writerPassword(),
+                servers.clickHouse().analystPassword()))
         .migrate();
     TopicSetup.apply(kafka().endpoint());
   }
@@ -160,32 +157,32 @@ public final class ChaosStack implements AutoCloseable {
         Map.of(
             "HOOKLINE_KAFKA", kafkaForClients(),
             "HOOKLINE_CLICKHOUSE", proxy("clickhouse").httpUrl(),
-            "HOOKLINE_WRITER_PASSWORD", parts.clickHouse().writerPassword(),
-            "HOOKLINE_REJECTED_BLOCKS_DIR", plan.rejectedBlocks().toString());
+            "HOOKLINE_WRITER_PASSWORD", servers.clickHouse().writerPassword(),
+            "HOOKLINE_REJECTED_BLOCKS_DIR", plan.directory().resolve("rejected-blocks").toString());
     job =
         opened(
             new JobCluster(
                 plan.dist().resolve("lib/flink"),
-                folder,
+                directory,
                 FlinkJob.of(plan.dist().resolve("job/flink-jobs.jar"))
                     .withArgs("--config", plan.root().resolve("conf/job.yaml").toString())
                     .withEnvironment(environment)));
-    job.start();
-    flink = job.processes().rest();
+    job.start(JobCluster.PARALLELISM);
+    flink = job.cluster().rest();
   }
 
   private void startGateway(int number) {
     String name = "gateway-" + number;
     progress.accept("Starting " + name + " ...");
-    int port = folder.choosePort(name, 0, "");
-    int admin = folder.choosePort(name + "-admin", 0, "");
+    int port = directory.choosePort(name, 0, "");
+    int admin = directory.choosePort(name + "-admin", 0, "");
     Path file =
         GatewayFile.write(
-            plan.folder().resolve(name + ".yaml"),
+            plan.directory().resolve(name + ".yaml"),
             port,
             admin,
             kafkaForClients(),
-            "redis://127.0.0.1:" + proxy("redis").port());
+            proxy("redis").port());
     gateways.add(
         opened(
             ServerProcess.startGateway(
@@ -196,137 +193,110 @@ public final class ChaosStack implements AutoCloseable {
                     Map.of(),
                     "http://127.0.0.1:" + port,
                     "http://127.0.0.1:" + admin,
-                    folder.log(name)))));
+                    directory.log(name)))));
   }
 
-  private <T extends AutoCloseable> T opened(T one) {
-    opened.add(one);
-    return one;
+  private <T extends AutoCloseable> T opened(T resource) {
+    opened.add(resource);
+    return resource;
   }
 
   private String kafkaForClients() {
     return plan.brokers() == 1 ? "127.0.0.1:" + proxy("kafka").port() : kafka().endpoint();
   }
 
-  /**
-   * Waits until every task of the job runs.
-   *
-   * @param limit for how long at most
-   * @throws StandaloneException saying why it does not, when the limit passes
-   */
-  public void awaitJob(Duration limit) {
-    Reply<FlinkClient.Job> running = Reply.await(limit, flink::runningJob);
+  /** Waits until all tasks of the job run. */
+  public void awaitJob() {
+    Reply<FlinkClient.Job> running = Reply.await(JOB_TIMEOUT, flink::runningJob);
     if (running.value().isEmpty()) {
-      throw new StandaloneException("the job does not run: " + running.reason());
+      throw new StandaloneException("the job is not running: " + running.reason());
     }
   }
 
-  /** Where each part keeps its data and its log. */
-  public DataDirectory folder() {
-    return folder;
-  }
-
-  /** The addresses that accept webhooks, the first gateway first. */
+  /** Returns the gateways' webhook addresses, in the order of their numbers. */
   public List<URI> gatewayAddresses() {
-    return gateways.stream().map(one -> URI.create(one.endpoint())).toList();
+    return gateways.stream().map(gateway -> URI.create(gateway.endpoint())).toList();
   }
 
-  /**
-   * One gateway.
-   *
-   * @param number 1 to {@link #GATEWAYS}
-   */
+  /** Returns a gateway by its number, from 1. */
   public Service gateway(int number) {
     return gateways.get(number - 1);
   }
 
-  /** The broker, or the three brokers as one. */
+  /** Returns the broker, or all three brokers as one service. */
   public Service kafka() {
-    return brokers == null ? parts.kafka() : brokers;
+    return brokers == null ? servers.kafka() : brokers;
   }
 
-  /**
-   * One of three brokers.
-   *
-   * @param node 1 to 3
-   * @throws IllegalStateException in a stack with one
-   */
+  /** Returns one of three brokers by its node id, from 1. */
   public Service broker(int node) {
-    if (brokers == null) {
-      throw new IllegalStateException("this stack has one broker");
-    }
-    return brokers.broker(node);
+    return Objects.requireNonNull(brokers, "this stack has one broker").broker(node);
   }
 
-  /** Redis. */
+  /** Returns the Redis process. */
   public Service redis() {
-    return parts.redis();
+    return servers.redis();
   }
 
-  /** ClickHouse. */
+  /** Returns the ClickHouse process. */
   public Service clickHouse() {
-    return parts.clickHouse();
+    return servers.clickHouse();
   }
 
-  /** Flink's processes. */
+  /** Returns Flink's processes. */
   public JobCluster job() {
     return job;
   }
 
-  /** A client of Flink. */
+  /** Returns the client for Flink's REST API. */
   public FlinkClient flink() {
     return flink;
   }
 
-  /** The main topic, past the proxies. */
-  public Log log() {
-    return log;
+  /** Opens a new client for the webhook topic, which the caller must close. */
+  public WebhookLog openLog() {
+    return new WebhookLog(new KafkaConfig(kafka().endpoint(), KafkaAccess.NONE));
   }
 
-  /** ClickHouse as the writer, past the proxy. */
+  /** Runs a query on a new connection to Redis. */
+  public <T> T queryRedis(Function<Jedis, T> query) {
+    try (Jedis client = new Jedis(URI.create(redis().endpoint()), REDIS_TIMEOUT_MILLIS)) {
+      return query.apply(client);
+    }
+  }
+
+  /** Returns a ClickHouse client with the writer's rights. */
   public ClickHouseClient sql() {
     return new ClickHouseClient(
-        URI.create(parts.clickHouse().httpUrl()),
+        URI.create(servers.clickHouse().httpUrl()),
         MigrationSettings.WRITER,
-        parts.clickHouse().writerPassword(),
+        servers.clickHouse().writerPassword(),
         MigrationSettings.DEFAULT_DATABASE);
   }
 
-  /** The file system that ClickHouse's folder is on, where the plan asked for a small one. */
-  public Optional<SmallDisk> disk() {
-    return Optional.ofNullable(disk);
+  /** Returns the file system of ClickHouse's data. The plan must have asked for it. */
+  public SmallDisk smallDisk() {
+    return Objects.requireNonNull(disk, "this stack has no small disk");
   }
 
-  /**
-   * What stands before a part.
-   *
-   * @param part {@code kafka}, {@code redis} or {@code clickhouse}
-   * @throws IllegalArgumentException when nothing does in this stack
-   */
-  public FaultyProxy proxy(String part) {
-    FaultyProxy proxy = proxies.get(part);
-    if (proxy == null) {
-      throw new IllegalArgumentException("no proxy stands before " + part + " in this stack");
-    }
-    return proxy;
+  /** Returns the proxy in front of {@code kafka}, {@code redis} or {@code clickhouse}. */
+  public FaultyProxy proxy(String component) {
+    return Objects.requireNonNull(proxies.get(component), "no proxy for " + component);
   }
 
-  /** Every process, in the order of the start. */
+  /** Returns all processes in the order of their start. */
   public List<Service> services() {
-    List<Service> all = new ArrayList<>(parts.services());
+    List<Service> services = new ArrayList<>(servers.services());
     if (brokers != null) {
       for (int node = 1; node <= plan.brokers(); node++) {
-        all.add(brokers.broker(node));
+        services.add(brokers.broker(node));
       }
     }
-    if (job != null) {
-      all.addAll(job.all());
-    }
-    all.addAll(gateways);
-    return all;
+    services.addAll(job.services());
+    services.addAll(gateways);
+    return services;
   }
 
-  /** Stops everything, the last started first, and loses no exception. */
   @Override
   public void close() {
     try {

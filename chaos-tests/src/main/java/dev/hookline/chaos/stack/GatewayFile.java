@@ -7,36 +7,29 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The configuration of one of the gateways: its own ports, all organisations. */
+/** Writes the configuration file of a gateway. */
 final class GatewayFile {
 
   private GatewayFile() {}
 
-  /**
-   * Writes it.
-   *
-   * @param file where to
-   * @param port for webhooks
-   * @param admin for health and metrics
-   * @param kafka as the gateway reaches it
-   * @param redis as the gateway reaches it
-   */
-  static Path write(Path file, int port, int admin, String kafka, String redis) {
-    StringBuilder yaml = new StringBuilder();
-    yaml.append("listen: 127.0.0.1:").append(port).append("\n");
-    yaml.append("admin: 127.0.0.1:").append(admin).append("\n");
-    yaml.append("kafka: {bootstrapServers: \"").append(kafka).append("\"}\n");
-    yaml.append("redis: {url: \"").append(redis).append("\"}\n");
-    yaml.append("organisations:\n");
+  static Path write(Path file, int port, int adminPort, String kafka, int redisPort) {
+    StringBuilder yaml =
+        new StringBuilder(
+            """
+            listen: 127.0.0.1:%d
+            admin: 127.0.0.1:%d
+            kafka: {bootstrapServers: "%s"}
+            redis: {url: "redis://127.0.0.1:%d"}
+            organisations:
+            """
+                .formatted(port, adminPort, kafka, redisPort));
     for (String org : ChaosWorkload.ORGS) {
-      yaml.append("  ").append(org).append(":\n    secrets:\n");
+      yaml.append("  " + org + ":\n    secrets:\n");
       for (String source : List.of("github", "jira", "pagerduty")) {
-        yaml.append("      ").append(source).append(": [");
-        yaml.append(StackPlan.secret(org, source)).append("]\n");
+        yaml.append("      " + source + ": [" + StackPlan.secret(org, source) + "]\n");
       }
     }
     try {
-      Files.createDirectories(file.getParent());
       return Files.writeString(file, yaml);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write " + file, e);

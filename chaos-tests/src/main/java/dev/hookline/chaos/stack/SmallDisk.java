@@ -10,60 +10,46 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/**
- * A small file system in memory, mounted over a folder, that can be filled to its last byte and
- * emptied again. Needs the right to mount.
- */
+/** An in-memory file system that can be filled to its last byte. It needs the right to mount. */
 public final class SmallDisk implements AutoCloseable {
 
   private static final String FILLER = "filler";
-  private static final int PIECE = 1 << 20;
+  private static final int CHUNK_BYTES = 1 << 20;
 
-  private final Path folder;
+  private final Path directory;
   private final Thread onExit = new Thread(this::unmount, "unmount");
 
-  private SmallDisk(Path folder) {
-    this.folder = folder;
+  private SmallDisk(Path directory) {
+    this.directory = directory;
   }
 
-  /**
-   * Mounts one.
-   *
-   * @param folder made when missing; must be empty
-   * @param mebibytes its size
-   * @throws IOException with the system's words, when it cannot be mounted
-   */
-  public static SmallDisk mount(Path folder, int mebibytes) throws IOException {
-    Files.createDirectories(folder);
-    SmallDisk disk = new SmallDisk(folder);
-    run(List.of("mount", "-t", "tmpfs", "-o", "size=" + mebibytes + "m", "tmpfs", folder + ""));
-    // A mount outlives the process that made it.
+  /** Mounts a tmpfs over an empty or missing directory. */
+  public static SmallDisk mount(Path directory, int mebibytes) throws IOException {
+    Files.createDirectories(directory);
+    SmallDisk disk = new SmallDisk(directory);
+    run(List.of("mount", "-t", "tmpfs", "-o", "size=" + mebibytes + "m", "tmpfs", directory + ""));
+    // A mount outlives the process that created it.
     Runtime.getRuntime().addShutdownHook(disk.onExit);
     return disk;
   }
 
-  /**
-   * Fills all free space.
-   *
-   * @return how many bytes
-   */
+  /** Fills all free space, and returns the number of bytes written. */
   public long fill() {
-    byte[] piece = new byte[PIECE];
-    Arrays.fill(piece, (byte) 1);
+    byte[] chunk = new byte[CHUNK_BYTES];
+    Arrays.fill(chunk, (byte) 1);
     long written = 0;
-    try (OutputStream out = Files.newOutputStream(folder.resolve(FILLER))) {
-      int length = PIECE;
+    try (OutputStream out = Files.newOutputStream(directory.resolve(FILLER))) {
+      int length = CHUNK_BYTES;
       while (length > 0) {
         try {
-          out.write(piece, 0, length);
+          out.write(chunk, 0, length);
           written += length;
         } catch (IOException full) {
-          length /= 2; // the last bytes too: a small insert must not find room
+          length /= 2; // fill the last bytes too, so that even a small insert fails
         }
       }
     } catch (IOException e) {
       // Closing a file on a full disk may fail as well.
-      return written;
     }
     return written;
   }
@@ -71,18 +57,18 @@ public final class SmallDisk implements AutoCloseable {
   /** Frees the space again. */
   public void empty() {
     try {
-      Files.deleteIfExists(folder.resolve(FILLER));
+      Files.deleteIfExists(directory.resolve(FILLER));
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot free the space in " + folder, e);
+      throw new UncheckedIOException("cannot free the space in " + directory, e);
     }
   }
 
-  /** Bytes that are left. */
+  /** Returns the number of free bytes. */
   public long free() {
     try {
-      return Files.getFileStore(folder).getUsableSpace();
+      return Files.getFileStore(directory).getUsableSpace();
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot read the free space of " + folder, e);
+      throw new UncheckedIOException("cannot read the free space of " + directory, e);
     }
   }
 
@@ -94,9 +80,9 @@ public final class SmallDisk implements AutoCloseable {
 
   private void unmount() {
     try {
-      run(List.of("umount", "--lazy", folder.toString()));
+      run(List.of("umount", "--lazy", directory.toString()));
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot unmount " + folder, e);
+      throw new UncheckedIOException("cannot unmount " + directory, e);
     }
   }
 

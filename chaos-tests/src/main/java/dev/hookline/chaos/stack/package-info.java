@@ -1,2 +1,2 @@
-/** The whole product as real processes, with a proxy before each part that others talk to. */
+/** Runs the product as real processes, with proxies in front of Kafka, Redis and ClickHouse. */
 package dev.hookline.chaos.stack;

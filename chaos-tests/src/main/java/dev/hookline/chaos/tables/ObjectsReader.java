@@ -8,22 +8,17 @@ import dev.hookline.schema.ObjectTables;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Compares the object tables with the events, by the queries of the audit. */
+/** Compares the object tables with the events, using the audit's queries. */
 public final class ObjectsReader {
 
   private ObjectsReader() {}
 
-  /**
-   * Compares all tables. Use it only when everything has settled.
-   *
-   * @param writer must be allowed to create a table
-   * @throws IllegalStateException if the database has no object table
-   */
+  /** Compares all object tables. The job must have caught up. */
   public static List<Comparison> read(ClickHouseClient writer, String database) {
     ObjectQueries queries = new ObjectQueries(database);
     String events = database + ".v_events";
     String copy = database + ".chaos_events";
-    // With merges held, the events are in thousands of parts. So they are read only once.
+    // Without merges the events are in thousands of parts, so read them only once.
     writer.text(
         "CREATE OR REPLACE TABLE " + copy + " ENGINE = Memory AS SELECT * FROM " + events, "TSV");
     List<Comparison> comparisons = new ArrayList<>();

@@ -16,15 +16,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
-/**
- * Reads all tables and views that the checkers need. An analyst's SELECT on the database is
- * sufficient. Each table is read by its own statement, so use it only when everything has settled.
- */
+/** Reads the tables and views that the checkers need. The job must have caught up. */
 public final class TablesReader {
 
-  /** More than the longest run brings; a row is some 500 bytes here. */
-  public static final int MOST_ROWS = 500_000;
+  /** More than the longest run writes. A row takes about 500 bytes of heap. */
+  public static final int MAX_ROWS = 500_000;
 
   private static final List<String> AMOUNTS =
       List.of(
@@ -39,38 +37,27 @@ public final class TablesReader {
           "issues_resolved",
           "events");
 
-  /** No metric: how many rows an hour has that must have one. */
+  /** A pseudo-metric: the number of rows of an hour that has more than one. */
   static final String ROWS = "rows";
 
   private static final String IDENTITY = "concat(org, ':', source, ':', event_id)";
 
-  private static final String EVENT =
-      "SELECT "
-          + IDENTITY
+  private static final String EVENT_COLUMNS =
+      IDENTITY
           + ", event_type, content_hash, ifNull(lower(hex(SHA256(payload))), ''), payload_size,"
           + " toUnixTimestamp64Milli(event_time), toUnixTimestamp64Milli(received_at), late,"
-          + " toString(ingest_block) FROM ";
+          + " toString(ingest_block)";
 
   private final ClickHouseClient clickHouse;
-  private final int most;
+  private final int maxRows;
 
-  /**
-   * A reader.
-   *
-   * @param clickHouse must be allowed to read its configured database
-   * @param most how many rows one table may have here, such as {@link #MOST_ROWS}
-   */
-  public TablesReader(ClickHouseClient clickHouse, int most) {
+  /** Creates a reader that fails if a table has more than {@code maxRows} rows. */
+  public TablesReader(ClickHouseClient clickHouse, int maxRows) {
     this.clickHouse = clickHouse;
-    this.most = most;
+    this.maxRows = maxRows;
   }
 
-  /**
-   * Reads.
-   *
-   * @throws IllegalStateException when a table has more rows than it may
-   * @throws dev.hookline.clients.HooklineException when ClickHouse refuses or does not answer
-   */
+  /** Reads all tables, each with its own query. */
   public Tables read() {
     return new Tables(
         events("normalized_events"),
@@ -84,32 +71,27 @@ public final class TablesReader {
   }
 
   private List<EventRow> events(String table) {
-    List<EventRow> rows = new ArrayList<>();
-    each(
+    return list(
         table,
-        EVENT + table,
+        EVENT_COLUMNS,
         row ->
-            rows.add(
-                new EventRow(
-                    row.get(0).textValue(),
-                    row.get(1).textValue(),
-                    row.get(2).textValue(),
-                    row.get(3).textValue(),
-                    row.get(4).asLong(),
-                    row.get(5).asLong(),
-                    row.get(6).asLong(),
-                    row.get(7).asInt() == 1,
-                    row.get(8).textValue())));
-    return rows;
+            new EventRow(
+                row.get(0).textValue(),
+                row.get(1).textValue(),
+                row.get(2).textValue(),
+                row.get(3).textValue(),
+                row.get(4).asLong(),
+                row.get(5).asLong(),
+                row.get(6).asLong(),
+                row.get(7).asInt() == 1,
+                row.get(8).textValue()));
   }
 
   private List<LedgerRow> ledger() {
-    List<LedgerRow> rows = new ArrayList<>();
-    each(
+    return list(
         Ledger.TABLE,
-        "SELECT toString(ingest_block), identity FROM " + Ledger.TABLE,
-        row -> rows.add(new LedgerRow(row.get(0).textValue(), row.get(1).textValue())));
-    return rows;
+        "toString(ingest_block), identity",
+        row -> new LedgerRow(row.get(0).textValue(), row.get(1).textValue()));
   }
 
   /**
@@ -121,10 +103,7 @@ public final class TablesReader {
     Map<PersonCell, Long> rows = new HashMap<>();
     each(
         view,
-        "SELECT org, source, person_id, toUnixTimestamp64Milli(hour), "
-            + String.join(", ", AMOUNTS)
-            + " FROM "
-            + view,
+        "org, source, person_id, toUnixTimestamp64Milli(hour), " + String.join(", ", AMOUNTS),
         row -> {
           rows.merge(personCell(row, ROWS), 1L, Long::sum);
           for (int i = 0; i < AMOUNTS.size(); i++) {
@@ -156,12 +135,12 @@ public final class TablesReader {
     Map<PersonCell, Double> cells = new HashMap<>();
     each(
         "v_employee_metrics_hourly",
-        "SELECT org, source, person_id, toUnixTimestamp64Milli(hour), review_latency_avg_ms,"
-            + " review_latency_avg_ms IS NULL FROM v_employee_metrics_hourly",
+        "org, source, person_id, toUnixTimestamp64Milli(hour), review_latency_avg_ms,"
+            + " review_latency_avg_ms IS NULL",
         row -> {
           PersonCell cell = personCell(row, AggregatesAgree.AVERAGE);
           double average = row.get(5).asInt() == 1 ? Double.NaN : finite(row.get(4));
-          cells.merge(cell, average, (one, other) -> Double.POSITIVE_INFINITY);
+          cells.merge(cell, average, (first, second) -> Double.POSITIVE_INFINITY);
         });
     return cells;
   }
@@ -174,8 +153,7 @@ public final class TablesReader {
     Map<TypeCell, TypeCount> cells = new HashMap<>();
     each(
         "v_events_by_hour",
-        "SELECT org, source, event_type, toUnixTimestamp64Milli(hour), events, payload_size_avg"
-            + " FROM v_events_by_hour",
+        "org, source, event_type, toUnixTimestamp64Milli(hour), events, payload_size_avg",
         row -> {
           TypeCell cell =
               new TypeCell(
@@ -195,25 +173,28 @@ public final class TablesReader {
   }
 
   private List<RejectedRow> rejected() {
-    List<RejectedRow> rows = new ArrayList<>();
-    each(
+    return list(
         "v_rejected_events",
-        "SELECT " + IDENTITY + ", reason, content_hash FROM v_rejected_events",
+        IDENTITY + ", reason, content_hash",
         row ->
-            rows.add(
-                new RejectedRow(
-                    row.get(0).textValue(), row.get(1).textValue(), row.get(2).textValue())));
+            new RejectedRow(
+                row.get(0).textValue(), row.get(1).textValue(), row.get(2).textValue()));
+  }
+
+  private <T> List<T> list(String table, String columns, Function<JsonNode, T> mapper) {
+    List<T> rows = new ArrayList<>();
+    each(table, columns, row -> rows.add(mapper.apply(row)));
     return rows;
   }
 
-  private void each(String table, String sql, Consumer<JsonNode> reader) {
+  private void each(String table, String columns, Consumer<JsonNode> reader) {
     AtomicInteger count = new AtomicInteger();
     clickHouse.rows(
-        sql + " LIMIT " + (most + 1L),
+        "SELECT " + columns + " FROM " + table + " LIMIT " + (maxRows + 1L),
         row -> {
-          if (count.incrementAndGet() > most) {
+          if (count.incrementAndGet() > maxRows) {
             throw new IllegalStateException(
-                table + " has more than " + most + " rows; run fewer schedules on one stack");
+                table + " has more than " + maxRows + " rows; run fewer schedules on one stack");
           }
           reader.accept(row);
         });

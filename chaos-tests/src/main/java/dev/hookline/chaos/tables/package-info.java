@@ -1,2 +1,2 @@
-/** Reads what ClickHouse holds, and keeps it from tidying up before it is read. */
+/** Reads ClickHouse's tables, and keeps merges from hiding duplicates. */
 package dev.hookline.chaos.tables;

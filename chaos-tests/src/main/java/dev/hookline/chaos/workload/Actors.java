@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** Who does something: some people, one of whom only sounds like a bot, and two real bots. */
+/** The users in generated events: eight people, one with "bot" in the name, and some real bots. */
 final class Actors {
 
   private static final List<String> NAMES =
@@ -15,27 +15,24 @@ final class Actors {
 
   private Actors() {}
 
-  /** A person's number, from 0. */
+  /** Returns a random person's number, from 0. */
   static int any(RandomGenerator random) {
     return random.nextInt(NAMES.size());
   }
 
-  /** Somebody other than the given person. */
+  /** Returns a random person other than the given one. */
   static int other(int person, RandomGenerator random) {
     return (person + 1 + random.nextInt(NAMES.size() - 1)) % NAMES.size();
   }
 
-  /** The id under which a person counts at GitHub. */
   static String githubId(int person) {
     return Long.toString(FIRST_ID + person);
   }
 
-  /** The id under which a person counts at Jira. */
   static String jiraId(int person) {
     return "chaos:" + NAMES.get(person);
   }
 
-  /** A person as GitHub writes one. */
   static ObjectNode github(int person) {
     return JsonNodeFactory.instance
         .objectNode()
@@ -45,7 +42,7 @@ final class Actors {
         .put("site_admin", false);
   }
 
-  /** A bot at GitHub, recognisable by its type or by its name alone. */
+  /** Returns a bot that is recognisable either by its type or by its name. */
   static ObjectNode githubBot(RandomGenerator random) {
     boolean byType = random.nextBoolean();
     return JsonNodeFactory.instance
@@ -55,7 +52,6 @@ final class Actors {
         .put("type", byType ? "Bot" : "User");
   }
 
-  /** A person as Jira Cloud writes one. */
   static ObjectNode jira(int person) {
     return JsonNodeFactory.instance
         .objectNode()
@@ -65,7 +61,6 @@ final class Actors {
         .put("accountType", "atlassian");
   }
 
-  /** An app at Jira Cloud. */
   static ObjectNode jiraApp() {
     return JsonNodeFactory.instance
         .objectNode()

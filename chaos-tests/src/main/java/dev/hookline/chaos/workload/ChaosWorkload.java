@@ -32,86 +32,80 @@ import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 
 /**
- * Makes a schedule's deliveries, each with what it means. The seed decides all but the times, which
- * follow the clock. Not thread-safe.
+ * Generates deliveries with their expected results. The seed decides everything but the times,
+ * which follow the clock. Not thread-safe.
  *
- * <p>Some deliveries have a twin: the same event id and the same bytes, sent to another
- * organisation. Twins are two events.
+ * <p>Some deliveries are also sent to another organisation, with the same id and bytes. Such an id
+ * collision is two events.
  */
 public final class ChaosWorkload implements Supplier<Shipment> {
 
-  /** The organisations that it sends to. */
+  /** The organisations that receive deliveries. */
   public static final List<String> ORGS = List.of("acme", "globex", "initech");
 
   private static final String JSON = "application/json";
   private static final String FORM = "application/x-www-form-urlencoded";
   private static final String FIRST_HOOK = "424242";
   private static final String SECOND_HOOK = "515151";
-  private static final int MOST_TWINS_WAITING = 16;
-  private static final Duration LONGEST_DELAY = Duration.ofSeconds(8);
+  private static final int MAX_PENDING_COLLISIONS = 16;
+  private static final Duration MAX_DELAY = Duration.ofSeconds(8);
 
-  /**
-   * The only delivery that is over the limit. It costs one of the machine's cores a second, so
-   * chance must not leave it out or make it two.
-   */
-  static final int TOO_LARGE_ONE = 100;
+  /** Exactly one delivery is too large, because sending it costs a second of CPU. */
+  static final int TOO_LARGE_NUMBER = 100;
 
-  /** Sent for the first time when all faults are over. */
-  private static final int KEPT_OF_A_HUNDRED = 2;
+  /** These deliveries are first sent after the last fault. */
+  private static final int DEFERRED_PERCENT = 2;
 
   private final ObjectMapper mapper = new ObjectMapper();
   private final long seed;
   private final BinaryOperator<String> secrets;
   private final RandomGenerator random;
-  private final Moments moments;
+  private final EventTimes times;
   private final GitHubBodies github;
   private final JiraBodies jira;
-  private final Deque<Twin> twins = new ArrayDeque<>();
-  private int made;
+  private final Deque<IdCollision> collisions = new ArrayDeque<>();
+  private int count;
 
-  private record Twin(int due, String org, String id, boolean form, Meant meant) {}
+  private record IdCollision(int due, String org, String id, boolean form, ExpectedEvent event) {}
 
   /**
-   * A workload.
+   * Creates a workload. Different seeds share no identity.
    *
-   * @param seed no two seeds share an identity
-   * @param clock decides the times in the bodies
-   * @param secrets organisation and source to the hook's secret
+   * @param secrets maps organisation and source to the webhook's secret
    */
   public ChaosWorkload(long seed, Clock clock, BinaryOperator<String> secrets) {
     this.seed = seed;
     this.secrets = secrets;
     this.random = RandomGeneratorFactory.of("L64X128MixRandom").create(seed);
-    this.moments = new Moments(random, clock);
-    this.github = new GitHubBodies(random, moments);
-    this.jira = new JiraBodies(random, moments);
+    this.times = new EventTimes(random, clock);
+    this.github = new GitHubBodies(random, times);
+    this.jira = new JiraBodies(random, times);
   }
 
-  /** The next delivery. */
   @Override
   public Shipment get() {
-    int number = made++;
-    Twin twin = twins.peek();
-    if (twin != null && twin.due <= number && number != TOO_LARGE_ONE) {
-      twins.remove();
-      return ship(twin.org, twin.id, twin.form, twin.meant);
+    int number = count++;
+    IdCollision collision = collisions.peek();
+    if (collision != null && collision.due <= number && number != TOO_LARGE_NUMBER) {
+      collisions.remove();
+      return ship(collision.org, collision.id, collision.form, collision.event);
     }
     String id = new UUID(seed, number).toString();
     int org = random.nextInt(ORGS.size());
     int kind = random.nextInt(100);
-    if (kind < 3 || number == TOO_LARGE_ONE) {
-      return refused(number, ORGS.get(org), id);
+    if (kind < 3 || number == TOO_LARGE_NUMBER) {
+      return invalidDelivery(number, ORGS.get(org), id);
     }
-    Meant meant = meant(kind, id);
-    boolean form = meant.source().equals("github") && random.nextInt(10) == 0;
-    if (random.nextInt(20) == 0 && twins.size() < MOST_TWINS_WAITING) {
+    ExpectedEvent event = nextEvent(kind, id);
+    boolean form = event.source().equals("github") && random.nextInt(10) == 0;
+    if (random.nextInt(20) == 0 && collisions.size() < MAX_PENDING_COLLISIONS) {
       String other = ORGS.get((org + 1 + random.nextInt(ORGS.size() - 1)) % ORGS.size());
-      twins.add(new Twin(number + 1 + random.nextInt(8), other, id, form, meant));
+      collisions.add(new IdCollision(number + 1 + random.nextInt(8), other, id, form, event));
     }
-    return ship(ORGS.get(org), id, form, meant);
+    return ship(ORGS.get(org), id, form, event);
   }
 
-  private Meant meant(int kind, String id) {
+  private ExpectedEvent nextEvent(int kind, String id) {
     if (kind < 5) {
       return random.nextInt(4) == 0 ? jira.unreadable(id) : github.unreadable(id);
     } else if (kind < 8) {
@@ -119,14 +113,14 @@ public final class ChaosWorkload implements Supplier<Shipment> {
     } else if (kind < 28) {
       return jira.next(id);
     } else if (kind < 38) {
-      return github.ofObject(id);
+      return github.objectEvent(id);
     }
     return kind < 47 ? github.uncounted(id) : github.counted(id);
   }
 
-  /** An event about one of a few incidents at PagerDuty. */
-  private Meant incident(String id) {
-    long time = moments.next();
+  /** Generates an event for one of ten PagerDuty incidents. */
+  private ExpectedEvent incident(String id) {
+    long time = times.next();
     String status = random.nextBoolean() ? "triggered" : "resolved";
     ObjectNode body = mapper.createObjectNode();
     body.putObject("event")
@@ -136,68 +130,70 @@ public final class ChaosWorkload implements Supplier<Shipment> {
         .putObject("data")
         .put("number", 1 + random.nextInt(10))
         .put("status", status);
-    return Meant.row("pagerduty", "incident." + status, body, time);
+    return ExpectedEvent.row("pagerduty", "incident." + status, body, time);
   }
 
-  private Shipment refused(int number, String org, String id) {
-    Meant meant = random.nextBoolean() ? jira.uncounted(id) : github.ping(id);
-    List<Flaw> flaws = new ArrayList<>(Flaw.of(meant.source()));
+  private Shipment invalidDelivery(int number, String org, String id) {
+    ExpectedEvent event = random.nextBoolean() ? jira.uncounted(id) : github.ping(id);
+    List<Flaw> flaws = new ArrayList<>(Flaw.of(event.source()));
     flaws.remove(Flaw.TOO_LARGE);
-    Flaw flaw = number == TOO_LARGE_ONE ? Flaw.TOO_LARGE : flaws.get(random.nextInt(flaws.size()));
-    String named = flaw == Flaw.UNKNOWN_ORGANISATION ? Flaw.NOBODY : org;
-    OutgoingDelivery good = delivery(named, id, JSON, meant, json(meant.body()));
-    String secret = secrets.apply(org, meant.source());
-    Request bad = flaw.in(good.request(secret), secret);
-    return Shipment.now(Intent.of(good, Fate.REFUSED), bad, Repeat.NEVER);
+    Flaw flaw =
+        number == TOO_LARGE_NUMBER ? Flaw.TOO_LARGE : flaws.get(random.nextInt(flaws.size()));
+    String urlOrg = flaw == Flaw.UNKNOWN_ORGANISATION ? Flaw.NOBODY : org;
+    OutgoingDelivery valid = delivery(urlOrg, id, JSON, event, json(event.body()));
+    String secret = secrets.apply(org, event.source());
+    Request invalid = flaw.in(valid.request(secret), secret);
+    return Shipment.now(Intent.of(valid, Fate.REFUSED), invalid, Repeat.NEVER);
   }
 
-  private Shipment ship(String org, String id, boolean form, Meant meant) {
-    byte[] json = json(meant.body());
+  private Shipment ship(String org, String id, boolean form, ExpectedEvent event) {
+    byte[] json = json(event.body());
     byte[] body =
         form
             ? ("payload=" + URLEncoder.encode(new String(json, UTF_8), UTF_8)).getBytes(UTF_8)
             : json;
     // Old Jira servers send no id. The event then has the hash of its type and body.
-    boolean nameless = meant.source().equals("jira") && id.hashCode() % 8 == 0;
+    boolean withoutId = event.source().equals("jira") && id.hashCode() % 8 == 0;
     Request request =
-        delivery(org, nameless ? "" : id, form ? FORM : JSON, meant, body)
-            .request(secrets.apply(org, meant.source()));
-    String eventId = nameless ? sha256((meant.eventType() + "\0").getBytes(UTF_8), body) : id;
+        delivery(org, withoutId ? "" : id, form ? FORM : JSON, event, body)
+            .request(secrets.apply(org, event.source()));
+    String eventId = withoutId ? sha256((event.eventType() + "\0").getBytes(UTF_8), body) : id;
     Intent intent =
         new Intent(
-            org + ":" + meant.source() + ":" + eventId,
+            org + ":" + event.source() + ":" + eventId,
             org,
-            meant.source(),
-            meant.eventType(),
+            event.source(),
+            event.eventType(),
             sha256(body),
             sha256(json),
             body.length,
-            meant.timeMillis(),
-            meant.fate(),
-            meant.person(),
-            meant.contributions());
-    return planned(intent, request);
+            event.timeMillis(),
+            event.fate(),
+            event.person(),
+            event.contributions());
+    return withTiming(intent, request);
   }
 
-  private Shipment planned(Intent intent, Request request) {
-    int when = random.nextInt(100);
+  private Shipment withTiming(Intent intent, Request request) {
+    int delayDraw = random.nextInt(100);
     Duration delay =
-        when < 75
+        delayDraw < 75
             ? Duration.ZERO
-            : moments.between(
-                Duration.ZERO, when < 94 ? LONGEST_DELAY.dividedBy(8) : LONGEST_DELAY);
-    int again = random.nextInt(100);
+            : times.between(Duration.ZERO, delayDraw < 94 ? MAX_DELAY.dividedBy(8) : MAX_DELAY);
+    int repeatDraw = random.nextInt(100);
     Repeat repeat =
-        again < 3
+        repeatDraw < 3
             ? Repeat.AT_ONCE
-            : again < 9 ? Repeat.AFTER_THE_ANSWER : again < 13 ? Repeat.AT_THE_END : Repeat.NEVER;
+            : repeatDraw < 9
+                ? Repeat.AFTER_THE_ANSWER
+                : repeatDraw < 13 ? Repeat.AT_THE_END : Repeat.NEVER;
     Duration pause =
-        again < 6 ? Duration.ZERO : moments.between(LONGEST_DELAY.dividedBy(16), LONGEST_DELAY);
+        repeatDraw < 6 ? Duration.ZERO : times.between(MAX_DELAY.dividedBy(16), MAX_DELAY);
     boolean otherHook = random.nextInt(3) == 0 && intent.source().equals("github");
     return new Shipment(
         intent,
         request,
-        when < KEPT_OF_A_HUNDRED ? Start.AT_THE_END : Start.NOW,
+        delayDraw < DEFERRED_PERCENT ? Start.AT_THE_END : Start.NOW,
         delay,
         otherHook ? request.with("X-GitHub-Hook-ID", SECOND_HOOK) : request,
         repeat,
@@ -205,10 +201,10 @@ public final class ChaosWorkload implements Supplier<Shipment> {
   }
 
   private static OutgoingDelivery delivery(
-      String org, String id, String contentType, Meant meant, byte[] body) {
-    String hook = meant.source().equals("github") ? FIRST_HOOK : "";
+      String org, String id, String contentType, ExpectedEvent event, byte[] body) {
+    String hook = event.source().equals("github") ? FIRST_HOOK : "";
     return new OutgoingDelivery(
-        meant.source(), org, meant.eventType(), id, hook, contentType, body);
+        event.source(), org, event.eventType(), id, hook, contentType, body);
   }
 
   private byte[] json(ObjectNode body) {

@@ -8,26 +8,26 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 
 /**
- * GitHub's bodies, cut down to what a reader may look at, and beside each what it means by
- * docs/hourly-metrics.md. Traps of real bodies are kept: times that look like the right one, a
- * merge commit on what was not merged, people who sound like bots.
+ * Generates minimal GitHub bodies with the results that docs/hourly-metrics.md prescribes. They
+ * keep the pitfalls of real bodies, such as misleading times and merge commits of unmerged pull
+ * requests.
  */
 final class GitHubBodies {
 
   private static final String GITHUB = "github";
-  private static final long LONGEST_REVIEW_MILLIS = 48L * 3_600_000;
+  private static final long MAX_REVIEW_MILLIS = 48L * 3_600_000;
 
   private final RandomGenerator random;
-  private final Moments moments;
+  private final EventTimes times;
   private int objects;
 
-  GitHubBodies(RandomGenerator random, Moments moments) {
+  GitHubBodies(RandomGenerator random, EventTimes times) {
     this.random = random;
-    this.moments = moments;
+    this.times = times;
   }
 
-  /** An event that counts for a person, or would if it were a person's. */
-  Meant counted(String id) {
+  /** Generates an event that has a metric. It credits a person, unless a bot caused it. */
+  ExpectedEvent counted(String id) {
     return switch (random.nextInt(9)) {
       case 0, 1 -> pullRequest(id, "opened", false);
       case 2, 3 -> pullRequest(id, "closed", true);
@@ -38,8 +38,8 @@ final class GitHubBodies {
     };
   }
 
-  private Meant pullRequest(String id, String action, boolean merged) {
-    long time = moments.next();
+  private ExpectedEvent pullRequest(String id, String action, boolean merged) {
+    long time = times.next();
     int author = Actors.any(random);
     boolean bot = random.nextInt(10) == 0;
     ObjectNode pull = pull(bot ? Actors.githubBot(random) : Actors.github(author), time);
@@ -48,41 +48,41 @@ final class GitHubBodies {
     pull.put("merged", merged);
     pull.put("merge_commit_sha", "%040x".formatted(random.nextLong(Long.MAX_VALUE)));
     if (closed) {
-      // only the one of the two that decides has the time; the other would be another hour
-      write(pull, "closed_at", merged ? time + 7_200_000 : time);
-      write(pull, "created_at", time - 86_400_000);
+      // Only the relevant field has the event time. The other one lies in another hour.
+      putTime(pull, "closed_at", merged ? time + 7_200_000 : time);
+      putTime(pull, "created_at", time - 86_400_000);
       if (merged) {
-        write(pull, "merged_at", time);
+        putTime(pull, "merged_at", time);
       } else {
         pull.putNull("merged_at");
       }
     } else {
-      write(pull, "created_at", time);
+      putTime(pull, "created_at", time);
     }
     ObjectNode body = body(id, action, Actors.github(Actors.any(random)));
     body.set("pull_request", pull);
     String metric = closed ? merged ? "pr_merged" : "pr_closed_unmerged" : "pr_opened";
-    return count(
+    return credited(
         "pull_request", body, time, bot ? "" : Actors.githubId(author), Map.of(metric, 1L));
   }
 
-  private Meant review(String id) {
-    long submitted = moments.next();
+  private ExpectedEvent review(String id) {
+    long submitted = times.next();
     int author = Actors.any(random);
     int kind = random.nextInt(10);
     boolean own = kind == 0;
     boolean bot = kind == 1;
     boolean negative = kind == 2;
     int reviewer = own ? author : Actors.other(author, random);
-    long latency = random.nextLong(LONGEST_REVIEW_MILLIS);
+    long latency = random.nextLong(MAX_REVIEW_MILLIS);
     ObjectNode pull = pull(Actors.github(author), submitted);
-    write(pull, "created_at", negative ? submitted + 60_000 : submitted - latency);
+    putTime(pull, "created_at", negative ? submitted + 60_000 : submitted - latency);
     ObjectNode review = object();
     review.put("id", random.nextLong(1, 1L << 40));
-    review.put("body", Texts.any(random));
+    review.put("body", RandomText.any(random));
     review.put("state", random.nextBoolean() ? "approved" : "changes_requested");
     review.set("user", bot ? Actors.githubBot(random) : Actors.github(reviewer));
-    write(review, "submitted_at", submitted);
+    putTime(review, "submitted_at", submitted);
     ObjectNode body = body(id, "submitted", Actors.github(reviewer));
     body.set("review", review);
     body.set("pull_request", pull);
@@ -91,23 +91,23 @@ final class GitHubBodies {
       amounts.put("review_latency_ms", latency);
       amounts.put("review_latency_count", 1L);
     }
-    return count(
+    return credited(
         "pull_request_review", body, submitted, bot ? "" : Actors.githubId(reviewer), amounts);
   }
 
-  private Meant reviewComment(String id) {
-    long time = moments.next();
+  private ExpectedEvent reviewComment(String id) {
+    long time = times.next();
     int commenter = Actors.any(random);
     ObjectNode comment = object();
     comment.put("id", random.nextLong(1, 1L << 40));
-    comment.put("body", Texts.any(random));
+    comment.put("body", RandomText.any(random));
     comment.set("user", Actors.github(commenter));
-    write(comment, "created_at", time);
-    write(comment, "updated_at", time + 3_600_000);
+    putTime(comment, "created_at", time);
+    putTime(comment, "updated_at", time + 3_600_000);
     ObjectNode body = body(id, "created", Actors.github(commenter));
     body.set("comment", comment);
     body.set("pull_request", pull(Actors.github(Actors.any(random)), time - 7_200_000));
-    return count(
+    return credited(
         "pull_request_review_comment",
         body,
         time,
@@ -115,80 +115,80 @@ final class GitHubBodies {
         Map.of("review_comments", 1L));
   }
 
-  private Meant issue(String id, String action) {
-    long time = moments.next();
+  private ExpectedEvent issue(String id, String action) {
+    long time = times.next();
     boolean closed = action.equals("closed");
     int reporter = Actors.any(random);
     int sender = Actors.other(reporter, random);
     ObjectNode issue = object();
     issue.put("id", random.nextLong(1, 1L << 40));
-    issue.put("title", Texts.any(random));
+    issue.put("title", RandomText.any(random));
     issue.set("user", Actors.github(reporter));
-    write(issue, "created_at", closed ? time - 86_400_000 : time);
-    write(issue, "updated_at", time + 3_600_000);
+    putTime(issue, "created_at", closed ? time - 86_400_000 : time);
+    putTime(issue, "updated_at", time + 3_600_000);
     if (closed) {
-      write(issue, "closed_at", time);
+      putTime(issue, "closed_at", time);
     }
     ObjectNode body = body(id, action, Actors.github(sender));
     body.set("issue", issue);
     return closed
-        ? count("issues", body, time, Actors.githubId(sender), Map.of("issues_resolved", 1L))
-        : count("issues", body, time, Actors.githubId(reporter), Map.of("issues_created", 1L));
+        ? credited("issues", body, time, Actors.githubId(sender), Map.of("issues_resolved", 1L))
+        : credited("issues", body, time, Actors.githubId(reporter), Map.of("issues_created", 1L));
   }
 
-  /** What GitHub sends when a hook is made. It has no time. */
-  Meant ping(String id) {
-    return Meant.row(GITHUB, "ping", object().put("zen", id), 0);
+  /** Generates a ping, which has no event time. */
+  ExpectedEvent ping(String id) {
+    return ExpectedEvent.row(GITHUB, "ping", object().put("zen", id), 0);
   }
 
-  /** An event that counts for no person: of a type, or of an action, that has no metric. */
-  Meant uncounted(String id) {
-    long time = moments.next();
+  /** Generates an event whose type or action has no metric. */
+  ExpectedEvent uncounted(String id) {
+    long time = times.next();
     ObjectNode body = body(id, "created", Actors.github(Actors.any(random)));
     return switch (random.nextInt(7)) {
       case 0 -> {
         ObjectNode comment = object().put("id", random.nextLong(1, 1L << 40));
-        write(comment, "created_at", time);
+        putTime(comment, "created_at", time);
         body.set("comment", comment);
-        yield Meant.row(GITHUB, "issue_comment", body, time);
+        yield ExpectedEvent.row(GITHUB, "issue_comment", body, time);
       }
       case 1 -> {
         body.put("action", "synchronize");
         ObjectNode pull = pull(Actors.github(Actors.any(random)), time - 3_600_000);
-        write(pull, "created_at", time - 86_400_000);
-        write(pull, "updated_at", time);
+        putTime(pull, "created_at", time - 86_400_000);
+        putTime(pull, "updated_at", time);
         body.set("pull_request", pull);
-        yield Meant.row(GITHUB, "pull_request", body, time);
+        yield ExpectedEvent.row(GITHUB, "pull_request", body, time);
       }
-      // no time of their own, or none that anybody knows how to read
-      case 2 -> Meant.row(GITHUB, "create", body.put("ref", "main"), 0);
-      case 3 -> Meant.row(GITHUB, "delete", body.put("ref", "main"), 0);
-      case 4 -> Meant.row(GITHUB, "label", body, 0);
+      // These have no time that the job knows how to read.
+      case 2 -> ExpectedEvent.row(GITHUB, "create", body.put("ref", "main"), 0);
+      case 3 -> ExpectedEvent.row(GITHUB, "delete", body.put("ref", "main"), 0);
+      case 4 -> ExpectedEvent.row(GITHUB, "label", body, 0);
       case 5 -> {
-        write(body, "created_at", time);
-        yield Meant.row(GITHUB, "never_heard_of", body, 0);
+        putTime(body, "created_at", time);
+        yield ExpectedEvent.row(GITHUB, "never_heard_of", body, 0);
       }
       default -> {
-        // of a counted kind, but its time is none, so it feeds no metric
+        // The type has a metric, but the time is invalid.
         ObjectNode pull = pull(Actors.github(Actors.any(random)), time);
         pull.put("created_at", "yesterday");
         body.put("action", "opened");
         body.set("pull_request", pull);
-        yield Meant.row(GITHUB, "pull_request", body, 0);
+        yield ExpectedEvent.row(GITHUB, "pull_request", body, 0);
       }
     };
   }
 
   /**
-   * An event for each object table that the counted events leave empty, in turn. Every object is
-   * new, so no later version can hide a lost row.
+   * Cycles through the object tables that the counted events leave empty. Every object is new, so
+   * no later version can hide a lost row.
    */
-  Meant ofObject(String id) {
-    long time = moments.next();
-    String at = moments.github(time);
+  ExpectedEvent objectEvent(String id) {
+    long time = times.next();
+    String at = times.github(time);
     ObjectNode body = body(id, "created", Actors.github(Actors.any(random)));
-    ObjectNode thing = object().put("id", random.nextLong(1, 1L << 40));
-    thing.put("created_at", at).put("updated_at", at);
+    ObjectNode entity = object().put("id", random.nextLong(1, 1L << 40));
+    entity.put("created_at", at).put("updated_at", at);
     return switch (objects++ % 6) {
       case 0 -> {
         ObjectNode commit = object().put("id", id).put("distinct", true).put("timestamp", at);
@@ -196,60 +196,62 @@ final class GitHubBodies {
         body.set("head_commit", commit);
         body.putArray("commits").add(commit);
         ((ObjectNode) body.get("repository")).put("pushed_at", time / 1_000);
-        yield Meant.row(GITHUB, "push", body, time);
+        yield ExpectedEvent.row(GITHUB, "push", body, time);
       }
       case 1 -> {
-        body.set("deployment", thing.deepCopy());
-        yield about("deployment_status", thing.put("state", "success"), body, time);
+        body.set("deployment", entity.deepCopy());
+        yield withEntity("deployment_status", entity.put("state", "success"), body, time);
       }
-      case 2 -> about("release", thing.put("published_at", at), body, time);
-      case 3 -> about("workflow_run", thing, body.put("action", "requested"), time);
-      case 4 -> about("workflow_job", thing.put("run_id", 1), body.put("action", "queued"), time);
+      case 2 -> withEntity("release", entity.put("published_at", at), body, time);
+      case 3 -> withEntity("workflow_run", entity, body.put("action", "requested"), time);
+      case 4 ->
+          withEntity("workflow_job", entity.put("run_id", 1), body.put("action", "queued"), time);
       default -> {
-        body.put("action", "added").set("team", thing);
+        body.put("action", "added").set("team", entity);
         body.set("member", Actors.github(Actors.any(random)));
-        yield Meant.row(GITHUB, "membership", body, 0);
+        yield ExpectedEvent.row(GITHUB, "membership", body, 0);
       }
     };
   }
 
-  private static Meant about(String eventType, ObjectNode thing, ObjectNode body, long time) {
-    body.set(eventType, thing);
-    return Meant.row(GITHUB, eventType, body, time);
+  private static ExpectedEvent withEntity(
+      String eventType, ObjectNode entity, ObjectNode body, long time) {
+    body.set(eventType, entity);
+    return ExpectedEvent.row(GITHUB, eventType, body, time);
   }
 
-  /** Well-formed JSON whose main object is none. */
-  Meant unreadable(String id) {
-    String[] place =
+  /** Generates well-formed JSON with a string or an array in variant of the main object. */
+  ExpectedEvent unreadable(String id) {
+    String[] variant =
         List.of(
                 new String[] {"pull_request", "pull_request", "opened"},
                 new String[] {"pull_request_review", "review", "submitted"},
                 new String[] {"pull_request_review_comment", "comment", "created"},
                 new String[] {"issues", "issue", "opened"})
             .get(random.nextInt(4));
-    ObjectNode body = body(id, place[2], Actors.github(Actors.any(random)));
+    ObjectNode body = body(id, variant[2], Actors.github(Actors.any(random)));
     if (random.nextBoolean()) {
-      body.put(place[1], "a text where an object should be");
+      body.put(variant[1], "a text where an object should be");
     } else {
-      body.putArray(place[1]).add(1);
+      body.putArray(variant[1]).add(1);
     }
-    return Meant.reject(GITHUB, place[0], body);
+    return ExpectedEvent.reject(GITHUB, variant[0], body);
   }
 
-  private Meant count(
+  private ExpectedEvent credited(
       String eventType, ObjectNode body, long time, String person, Map<String, Long> amounts) {
-    Meant row = Meant.row(GITHUB, eventType, body, time);
-    return person.isEmpty() || moments.isFuture(time) ? row : row.countingFor(person, amounts);
+    ExpectedEvent row = ExpectedEvent.row(GITHUB, eventType, body, time);
+    return person.isEmpty() || times.isFuture(time) ? row : row.creditedTo(person, amounts);
   }
 
   private ObjectNode pull(ObjectNode author, long updated) {
     ObjectNode pull = object();
     pull.put("id", random.nextLong(1, 1L << 40));
     pull.put("number", random.nextInt(1, 100_000));
-    pull.put("title", Texts.any(random));
+    pull.put("title", RandomText.any(random));
     pull.set("user", author);
-    write(pull, "created_at", updated);
-    write(pull, "updated_at", updated + 3_600_000);
+    putTime(pull, "created_at", updated);
+    putTime(pull, "updated_at", updated + 3_600_000);
     return pull;
   }
 
@@ -260,17 +262,17 @@ final class GitHubBodies {
     ObjectNode repository = object();
     repository.put("id", random.nextInt(1, 1_000));
     repository.put("full_name", "chaos/repository");
-    repository.put("description", Texts.any(random));
+    repository.put("description", RandomText.any(random));
     body.set("repository", repository);
     body.set("sender", sender);
     return body;
   }
 
-  /** A time, now and then as the seconds since 1970 that some of GitHub's fields hold. */
-  private void write(ObjectNode object, String name, long millis) {
-    // All is drawn in any case: what comes next must not depend on the clock.
+  /** Writes a time, sometimes in epoch seconds as in some of GitHub's fields. */
+  private void putTime(ObjectNode object, String name, long millis) {
+    // Always draw both values, so that later random numbers do not depend on the clock.
     boolean asSeconds = random.nextInt(3) == 0;
-    String text = moments.github(millis);
+    String text = times.github(millis);
     if (asSeconds && millis % 1_000 == 0) {
       object.put(name, millis / 1_000);
     } else {

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 
-/** Jira Cloud's bodies, and beside each what it means by docs/hourly-metrics.md. */
+/** Generates Jira Cloud bodies with the results that docs/hourly-metrics.md prescribes. */
 final class JiraBodies {
 
   private static final String JIRA = "jira";
@@ -13,43 +13,42 @@ final class JiraBodies {
   private static final String UPDATED = "jira:issue_updated";
 
   private final RandomGenerator random;
-  private final Moments moments;
+  private final EventTimes times;
 
-  JiraBodies(RandomGenerator random, Moments moments) {
+  JiraBodies(RandomGenerator random, EventTimes times) {
     this.random = random;
-    this.moments = moments;
+    this.times = times;
   }
 
-  /** Any event. */
-  Meant next(String id) {
-    long time = moments.next();
+  ExpectedEvent next(String id) {
+    long time = times.next();
     return switch (random.nextInt(10)) {
       case 0, 1, 2 -> created(id, time);
       case 3, 4, 5 -> resolved(id, time, null);
-      // from one resolution to another: nothing was resolved, and only "timestamp" says when
+      // A change of resolution resolves nothing. Its time is "timestamp".
       case 6 -> resolved(id, time, "10001");
       case 7 -> {
         ObjectNode body = body(id, UPDATED, time, Actors.jira(Actors.any(random)));
         body.set("issue", issue(id, time - 3_600_000));
-        yield Meant.row(JIRA, UPDATED, body, time);
+        yield ExpectedEvent.row(JIRA, UPDATED, body, time);
       }
       case 8 -> {
         ObjectNode body = body(id, "comment_created", time + 3_600_000, null);
-        ObjectNode comment = object().put("id", "30001").put("body", Texts.any(random));
+        ObjectNode comment = object().put("id", "30001").put("body", RandomText.any(random));
         comment.set("author", Actors.jira(Actors.any(random)));
-        comment.put("created", moments.jira(time));
+        comment.put("created", times.jira(time));
         body.set("comment", comment);
-        yield Meant.row(JIRA, "comment_created", body, time);
+        yield ExpectedEvent.row(JIRA, "comment_created", body, time);
       }
       default -> {
         ObjectNode body = body(id, "sprint_started", time, Actors.jira(Actors.any(random)));
         body.set("sprint", object().put("id", random.nextInt(1, 1_000)));
-        yield Meant.row(JIRA, "sprint_started", body, time);
+        yield ExpectedEvent.row(JIRA, "sprint_started", body, time);
       }
     };
   }
 
-  private Meant created(String id, long time) {
+  private ExpectedEvent created(String id, long time) {
     int creator = Actors.any(random);
     int kind = random.nextInt(6);
     ObjectNode issue = issue(id, time);
@@ -58,22 +57,22 @@ final class JiraBodies {
     if (kind == 0) {
       fields.set("creator", Actors.jiraApp());
     } else if (kind == 1) {
-      // no creator is named, so it is the user's
+      // Without a creator, the user is credited.
       user = Actors.jira(creator);
     } else {
       fields.set("creator", Actors.jira(creator));
     }
     ObjectNode body = body(id, CREATED, time + 3_600_000, user);
     body.set("issue", issue);
-    return count(
+    return credited(
         CREATED, body, time, kind == 0 ? "" : Actors.jiraId(creator), Map.of("issues_created", 1L));
   }
 
-  private Meant resolved(String id, long time, String before) {
+  private ExpectedEvent resolved(String id, long time, String before) {
     int person = Actors.any(random);
     ObjectNode issue = issue(id, time - 86_400_000);
     boolean counts = before == null;
-    ((ObjectNode) issue.get("fields")).put("resolutiondate", moments.jira(time));
+    ((ObjectNode) issue.get("fields")).put("resolutiondate", times.jira(time));
     long timestamp = counts ? time + 3_600_000 : time;
     ObjectNode body = body(id, UPDATED, timestamp, Actors.jira(person));
     body.set("issue", issue);
@@ -83,29 +82,31 @@ final class JiraBodies {
     status.put("from", "10001").put("to", "10002").put("toString", "Done");
     body.putObject("changelog").putArray("items").add(status).add(item);
     return counts
-        ? count(UPDATED, body, time, Actors.jiraId(person), Map.of("issues_resolved", 1L))
-        : Meant.row(JIRA, UPDATED, body, timestamp);
+        ? credited(UPDATED, body, time, Actors.jiraId(person), Map.of("issues_resolved", 1L))
+        : ExpectedEvent.row(JIRA, UPDATED, body, timestamp);
   }
 
-  /** An event without a time that counts for no person. */
-  Meant uncounted(String id) {
-    return Meant.row(JIRA, "jira:issue_deleted", body(id, "jira:issue_deleted", 0, null), 0);
+  /** Generates an event that has no time and credits nobody. */
+  ExpectedEvent uncounted(String id) {
+    return ExpectedEvent.row(
+        JIRA, "jira:issue_deleted", body(id, "jira:issue_deleted", 0, null), 0);
   }
 
-  /** Well-formed JSON whose issue is none. */
-  Meant unreadable(String id) {
+  /** Generates well-formed JSON with a string in place of the issue. */
+  ExpectedEvent unreadable(String id) {
     String eventType = random.nextBoolean() ? CREATED : UPDATED;
-    ObjectNode body = body(id, eventType, moments.next(), Actors.jira(Actors.any(random)));
-    return Meant.reject(JIRA, eventType, body.put("issue", "a text where an object should be"));
+    ObjectNode body = body(id, eventType, times.next(), Actors.jira(Actors.any(random)));
+    return ExpectedEvent.reject(
+        JIRA, eventType, body.put("issue", "a text where an object should be"));
   }
 
-  private Meant count(
+  private ExpectedEvent credited(
       String eventType, ObjectNode body, long time, String person, Map<String, Long> amounts) {
-    Meant row = Meant.row(JIRA, eventType, body, time);
-    return person.isEmpty() || moments.isFuture(time) ? row : row.countingFor(person, amounts);
+    ExpectedEvent row = ExpectedEvent.row(JIRA, eventType, body, time);
+    return person.isEmpty() || times.isFuture(time) ? row : row.creditedTo(person, amounts);
   }
 
-  /** The id is in the body, for where the provider gives none the body's hash is the event's. */
+  /** The body contains the id, because a delivery without an id is identified by its hash. */
   private ObjectNode body(String id, String eventType, long timestamp, ObjectNode user) {
     ObjectNode body = object();
     body.put("timestamp", timestamp);
@@ -122,9 +123,9 @@ final class JiraBodies {
     issue.put("id", Integer.toString(random.nextInt(1, 1_000_000)));
     issue.put("key", "CHAOS-1");
     ObjectNode fields = issue.putObject("fields");
-    fields.put("summary", id + " " + Texts.any(random));
-    fields.put("created", moments.jira(created));
-    fields.put("updated", moments.jira(created));
+    fields.put("summary", id + " " + RandomText.any(random));
+    fields.put("created", times.jira(created));
+    fields.put("updated", times.jira(created));
     fields.putObject("project").put("id", "10000").put("key", "CHAOS");
     return issue;
   }

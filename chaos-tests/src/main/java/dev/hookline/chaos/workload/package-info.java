@@ -1,2 +1,2 @@
-/** Seeded deliveries, and the clients that send them as providers would. */
+/** Generates seeded deliveries together with their expected results. */
 package dev.hookline.chaos.workload;

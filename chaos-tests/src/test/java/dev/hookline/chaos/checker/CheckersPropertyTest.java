@@ -20,7 +20,7 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 
-/** Whatever the correct world, it is green; whatever single thing is changed in it, it is red. */
+/** Any correct data passes all checkers, and any single corruption fails at least one. */
 class CheckersPropertyTest {
 
   private static final List<String> METRICS =
@@ -28,10 +28,10 @@ class CheckersPropertyTest {
 
   private enum Change {
     LOSE,
-    DOUBLE_FOR_READERS,
-    DOUBLE_BELOW,
-    DOUBLE_IN_A_BLOCK,
-    DOUBLE_IN_A_VIEW,
+    DUPLICATE_IN_V_EVENTS,
+    DUPLICATE_WITHOUT_FINAL,
+    DUPLICATE_BLOCK_IN_VIEW,
+    DUPLICATE_EVENT_IN_VIEW,
     INVENT,
     OTHER_CONTENT,
     OTHER_PAYLOAD,
@@ -39,52 +39,52 @@ class CheckersPropertyTest {
     OTHER_HOUR,
     OTHER_RECEIPT,
     MORE_IN_AN_HOUR,
-    FORGET_A_WINDOW,
+    MISSING_WINDOW,
     OTHER_AVERAGE,
     MORE_IN_A_VIEW,
-    FORGET_IN_A_VIEW,
-    REJECT_A_GOOD_ONE
+    MISSING_IN_VIEW,
+    REJECT_VALID_EVENT
   }
 
   @Property(seed = "1", tries = 200)
-  void aCorrectWorldIsGreen(@ForAll long seed, @ForAll @IntRange(min = 1, max = 60) int size) {
-    World world = world(new Random(seed), size);
-    assertThat(Checkers.check(Checkers.all(), world.findings())).isEmpty();
+  void correctDataPasses(@ForAll long seed, @ForAll @IntRange(min = 1, max = 60) int size) {
+    Fixture fixture = fixture(new Random(seed), size);
+    assertThat(Checkers.check(Checkers.all(), fixture.observations())).isEmpty();
   }
 
   @Property(seed = "1", tries = 600)
-  void oneChangeIsRed(
+  void anySingleCorruptionFails(
       @ForAll long seed, @ForAll @IntRange(min = 1, max = 60) int size, @ForAll Change change) {
     Random random = new Random(seed);
-    World world = world(random, size);
-    plant(world, change, random);
-    assertThat(Checkers.check(Checkers.all(), world.findings()))
+    Fixture fixture = fixture(random, size);
+    corrupt(fixture, change, random);
+    assertThat(Checkers.check(Checkers.all(), fixture.observations()))
         .as("after %s", change)
         .isNotEmpty();
   }
 
   /** The first delivery is acknowledged, counts, and is not late, so that each change finds one. */
-  private static World world(Random random, int size) {
-    World world = new World();
+  private static Fixture fixture(Random random, int size) {
+    Fixture fixture = new Fixture();
     for (int i = 0; i < size; i++) {
       Outcome outcome = i > 0 && random.nextInt(5) == 0 ? Outcome.UNKNOWN : Outcome.OK;
       boolean late = i > 0 && random.nextInt(4) == 0;
       Intent intent = intent(random, i, late);
-      world.event(intent, late, outcome);
+      fixture.event(intent, late, outcome);
       if (random.nextInt(10) == 0) {
-        world.attempt(intent.identity(), Outcome.OK, 200);
+        fixture.attempt(intent.identity(), Outcome.OK, 200);
       }
     }
     for (int i = 0; i < random.nextInt(4); i++) {
-      Intent refused = World.intent("acme:github:bad" + i, Fate.REFUSED, 0, "", Map.of());
-      world.intents.add(refused);
-      world.attempt(refused.identity(), Outcome.FAIL, 401);
-      Intent rejected = World.intent("acme:github:odd" + i, Fate.REJECTED, 0, "", Map.of());
-      world.intents.add(rejected);
-      world.attempt(rejected.identity(), Outcome.OK, 202);
-      world.rejected.add(HandWrittenHistory.rejectOf(rejected));
+      Intent refused = Fixture.intent("acme:github:bad" + i, Fate.REFUSED, 0, "", Map.of());
+      fixture.intents.add(refused);
+      fixture.attempt(refused.identity(), Outcome.FAIL, 401);
+      Intent rejected = Fixture.intent("acme:github:odd" + i, Fate.REJECTED, 0, "", Map.of());
+      fixture.intents.add(rejected);
+      fixture.attempt(rejected.identity(), Outcome.OK, 202);
+      fixture.rejected.add(HandWrittenHistory.rejectOf(rejected));
     }
-    return world;
+    return fixture;
   }
 
   private static Intent intent(Random random, int number, boolean late) {
@@ -92,42 +92,48 @@ class CheckersPropertyTest {
     String source = random.nextBoolean() ? "github" : "jira";
     boolean counts = number == 0 || random.nextInt(4) > 0;
     long age =
-        late ? 5 * World.DAY + random.nextLong(5 * World.DAY) : random.nextLong(3 * World.DAY);
+        late
+            ? 5 * Fixture.DAY + random.nextLong(5 * Fixture.DAY)
+            : random.nextLong(3 * Fixture.DAY);
     boolean timeless = !counts && !late && random.nextInt(3) == 0;
-    return World.intent(
+    return Fixture.intent(
         org + ":" + source + ":" + number,
         Fate.ROW,
-        timeless ? 0 : World.NOW - age,
+        timeless ? 0 : Fixture.NOW - age,
         counts ? "p" + random.nextInt(3) : "",
         counts ? Map.of(METRICS.get(random.nextInt(METRICS.size())), 1L) : Map.of());
   }
 
-  private static void plant(World world, Change change, Random random) {
+  private static void corrupt(Fixture fixture, Change change, Random random) {
     int acknowledged = 0;
-    int any = random.nextInt(world.events.size());
-    EventRow row = world.events.get(any);
+    int any = random.nextInt(fixture.events.size());
+    EventRow row = fixture.events.get(any);
     switch (change) {
-      case LOSE -> world.events.remove(acknowledged);
-      case DOUBLE_FOR_READERS -> world.events.add(row);
-      case DOUBLE_BELOW -> world.physical.add(row);
-      case DOUBLE_IN_A_BLOCK -> world.ledger.add(new LedgerRow(row.ingestBlock(), row.identity()));
-      case DOUBLE_IN_A_VIEW -> world.ledger.add(new LedgerRow("another block", row.identity()));
+      case LOSE -> fixture.events.remove(acknowledged);
+      case DUPLICATE_IN_V_EVENTS -> fixture.events.add(row);
+      case DUPLICATE_WITHOUT_FINAL -> fixture.physical.add(row);
+      case DUPLICATE_BLOCK_IN_VIEW ->
+          fixture.ledger.add(new LedgerRow(row.ingestBlock(), row.identity()));
+      case DUPLICATE_EVENT_IN_VIEW ->
+          fixture.ledger.add(new LedgerRow("another block", row.identity()));
       case INVENT ->
-          world.row(World.intent("acme:github:no", Fate.ROW, 1, "", Map.of()), true, "block-1");
-      case OTHER_CONTENT -> world.events.set(any, with(row, "x", row.payloadHash(), 0, false));
-      case OTHER_PAYLOAD -> world.physical.set(any, with(row, row.contentHash(), "x", 0, false));
+          fixture.row(Fixture.intent("acme:github:no", Fate.ROW, 1, "", Map.of()), true, "block-1");
+      case OTHER_CONTENT -> fixture.events.set(any, with(row, "x", row.payloadHash(), 0, false));
+      case OTHER_PAYLOAD -> fixture.physical.set(any, with(row, row.contentHash(), "x", 0, false));
       case OTHER_LATENESS ->
-          world.events.set(any, with(row, row.contentHash(), row.payloadHash(), 0, true));
+          fixture.events.set(any, with(row, row.contentHash(), row.payloadHash(), 0, true));
       case OTHER_HOUR ->
-          world.events.set(any, with(row, row.contentHash(), row.payloadHash(), World.HOUR, false));
-      case OTHER_RECEIPT -> world.events.set(any, receivedBeforeItWasSent(row));
-      case MORE_IN_AN_HOUR -> world.hours.merge(one(world.hours), 1L, Long::sum);
-      case FORGET_A_WINDOW -> world.windows.remove(one(world.windows));
-      case OTHER_AVERAGE -> world.averages.put(one(world.averages), 7.0);
-      case MORE_IN_A_VIEW -> world.eventsByHour.compute(type(world), (cell, count) -> more(count));
-      case FORGET_IN_A_VIEW -> world.eventsByHour.remove(type(world));
-      case REJECT_A_GOOD_ONE ->
-          world.rejected.add(new RejectedRow(row.identity(), "why", row.contentHash()));
+          fixture.events.set(
+              any, with(row, row.contentHash(), row.payloadHash(), Fixture.HOUR, false));
+      case OTHER_RECEIPT -> fixture.events.set(any, receivedBeforeItWasSent(row));
+      case MORE_IN_AN_HOUR -> fixture.hours.merge(one(fixture.hours), 1L, Long::sum);
+      case MISSING_WINDOW -> fixture.windows.remove(one(fixture.windows));
+      case OTHER_AVERAGE -> fixture.averages.put(one(fixture.averages), 7.0);
+      case MORE_IN_A_VIEW ->
+          fixture.eventsByHour.compute(type(fixture), (cell, count) -> more(count));
+      case MISSING_IN_VIEW -> fixture.eventsByHour.remove(type(fixture));
+      case REJECT_VALID_EVENT ->
+          fixture.rejected.add(new RejectedRow(row.identity(), "why", row.contentHash()));
     }
   }
 
@@ -136,8 +142,8 @@ class CheckersPropertyTest {
         .stream().min(Comparator.comparing(PersonCell::toString)).orElseThrow();
   }
 
-  private static TypeCell type(World world) {
-    return world.eventsByHour.keySet().stream()
+  private static TypeCell type(Fixture fixture) {
+    return fixture.eventsByHour.keySet().stream()
         .min(Comparator.comparing(TypeCell::toString))
         .orElseThrow();
   }
@@ -154,7 +160,7 @@ class CheckersPropertyTest {
         row.payloadHash(),
         row.payloadSize(),
         row.eventTimeMillis(),
-        World.NOW - 11,
+        Fixture.NOW - 11,
         row.late(),
         row.ingestBlock());
   }

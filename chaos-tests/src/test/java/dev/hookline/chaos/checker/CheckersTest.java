@@ -5,11 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hookline.clients.gateway.Outcome;
 import org.junit.jupiter.api.Test;
 
-/** All checkers together, and the one that demands that there is something to check. */
 class CheckersTest extends HandWrittenHistory {
 
   @Test
-  void aCorrectWorldIsGreen() {
+  void correctDataPasses() {
     assertThat(violations()).isEmpty();
   }
 
@@ -21,7 +20,7 @@ class CheckersTest extends HandWrittenHistory {
 
   @Test
   void anEmptyHistoryFails() {
-    Observations nothing = new World().findings();
+    Observations nothing = new Fixture().observations();
     assertThat(Checkers.check(Checkers.ofData(), nothing))
         .extracting(Violation::checker)
         .containsOnly("NotVacuous")
@@ -29,8 +28,8 @@ class CheckersTest extends HandWrittenHistory {
   }
 
   @Test
-  void aHistoryWithoutAnAcknowledgedRowFailsWhateverElseWasAnswered() {
-    world.attempts.removeIf(
+  void aHistoryWithoutAnAcknowledgedEventFails() {
+    fixture.attempts.removeIf(
         one -> one.outcome() == Outcome.OK && !one.identity().equals(UNREADABLE.identity()));
     assertThat(violations()).anyMatch(one -> one.checker().equals("NotVacuous"));
   }

@@ -5,38 +5,37 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hookline.chaos.checker.Tables.LedgerRow;
 import org.junit.jupiter.api.Test;
 
-/** Copies for readers, below FINAL, and in what a view was given. */
 class NoDuplicatesTest extends HandWrittenHistory {
 
   @Test
-  void aSecondRowForReadersIsADuplicate() {
-    world.events.add(World.rowOf(OPENED, false, "block-1"));
-    assertRed("NoDuplicates");
+  void detectsADuplicateInVEvents() {
+    fixture.events.add(Fixture.rowOf(OPENED, false, "block-1"));
+    assertViolated("NoDuplicates");
   }
 
   @Test
   void aSecondPhysicalRowIsADuplicateThoughFinalHidesIt() {
-    world.physical.add(World.rowOf(OPENED, false, "block-1"));
-    assertRed("NoDuplicates");
+    fixture.physical.add(Fixture.rowOf(OPENED, false, "block-1"));
+    assertViolated("NoDuplicates");
   }
 
   @Test
-  void aBlockThatAViewWasGivenTwiceIsADuplicate() {
-    world.ledger.add(new LedgerRow("block-1", OPENED.identity()));
-    assertRed("NoDuplicates");
+  void detectsABlockThatReachedAViewTwice() {
+    fixture.ledger.add(new LedgerRow("block-1", OPENED.identity()));
+    assertViolated("NoDuplicates");
   }
 
   @Test
-  void anEventThatTwoBlocksBroughtToAViewIsADuplicate() {
-    world.ledger.add(new LedgerRow("block-2", OPENED.identity()));
-    assertRed("NoDuplicates");
+  void detectsAnEventThatReachedAViewInTwoBlocks() {
+    fixture.ledger.add(new LedgerRow("block-2", OPENED.identity()));
+    assertViolated("NoDuplicates");
   }
 
   @Test
-  void aCopyCountsOnceInTheViolationsWhereverItIsSeen() {
-    world.events.add(World.rowOf(OPENED, false, "block-2"));
-    world.physical.add(World.rowOf(OPENED, false, "block-2"));
-    world.ledger.add(new LedgerRow("block-2", OPENED.identity()));
+  void reportsOneViolationPerDuplicatedEvent() {
+    fixture.events.add(Fixture.rowOf(OPENED, false, "block-2"));
+    fixture.physical.add(Fixture.rowOf(OPENED, false, "block-2"));
+    fixture.ledger.add(new LedgerRow("block-2", OPENED.identity()));
     assertThat(violations())
         .singleElement()
         .satisfies(one -> assertThat(one.subject()).isEqualTo(OPENED.identity()))

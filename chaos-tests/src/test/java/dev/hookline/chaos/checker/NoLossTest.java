@@ -6,28 +6,28 @@ import dev.hookline.chaos.checker.Tables.TypeCell;
 import dev.hookline.clients.gateway.Outcome;
 import org.junit.jupiter.api.Test;
 
-/** What is missing, hidden from readers, or refused for good. */
 class NoLossTest extends HandWrittenHistory {
 
   @Test
-  void aDeliveryThatMustBeTakenAndIsRefusedForGoodIsLost() {
-    world.attempt(UNLUCKY.identity(), Outcome.FAIL, 408);
-    assertThat(violations()).as("these say: send it again").isEmpty();
+  void detectsAPermanentlyRejectedValidDelivery() {
+    fixture.attempt(THROTTLED.identity(), Outcome.FAIL, 408);
+    assertThat(violations()).as("408 and 429 are retryable").isEmpty();
 
-    world.attempt(UNLUCKY.identity(), Outcome.FAIL, 401);
-    assertRed("NoLoss");
+    fixture.attempt(THROTTLED.identity(), Outcome.FAIL, 401);
+    assertViolated("NoLoss");
   }
 
   @Test
   void anEventThatIsMissingEverywhereIsLost() {
-    forget(TIMELESS);
-    world.eventsByHour.remove(new TypeCell("acme", "github", "pull_request", HOUR + World.HOUR));
-    assertRed("NoLoss");
+    removeRows(WITHOUT_TIME);
+    fixture.eventsByHour.remove(
+        new TypeCell("acme", "github", "pull_request", HOUR + Fixture.HOUR));
+    assertViolated("NoLoss");
   }
 
   @Test
-  void aRowThatNoReaderSeesIsLostThoughItWasNotAcknowledged() {
-    world.physical.add(World.rowOf(GONE, false, "block-1"));
-    assertRed("NoLoss");
+  void detectsAHiddenRowEvenWithoutAcknowledgement() {
+    fixture.physical.add(Fixture.rowOf(UNKNOWN_NOT_STORED, false, "block-1"));
+    assertViolated("NoLoss");
   }
 }

@@ -12,49 +12,48 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** Bodies and payloads that are not those that were sent. */
 class PayloadIntactTest extends HandWrittenHistory {
 
   @Test
-  void anotherHashOfTheBodyIsAChangedPayload() {
-    change(world.events, OPENED, row -> with(row, "other", row.payloadHash(), row.late()));
-    assertRed("PayloadIntact");
+  void detectsAChangedContentHash() {
+    change(fixture.events, OPENED, row -> with(row, "other", row.payloadHash(), row.late()));
+    assertViolated("PayloadIntact");
   }
 
   @Test
-  void anotherPayloadUnderTheRightHashIsAChangedPayload() {
-    change(world.physical, OPENED, row -> with(row, row.contentHash(), "other", row.late()));
-    assertRed("PayloadIntact");
+  void detectsAChangedPayloadWithACorrectHash() {
+    change(fixture.physical, OPENED, row -> with(row, row.contentHash(), "other", row.late()));
+    assertViolated("PayloadIntact");
   }
 
   @Test
-  void aPayloadThatIsNotThereIsAChangedPayload() {
-    change(world.events, OPENED, row -> with(row, row.contentHash(), "", row.late()));
-    assertRed("PayloadIntact");
+  void detectsAMissingPayload() {
+    change(fixture.events, OPENED, row -> with(row, row.contentHash(), "", row.late()));
+    assertViolated("PayloadIntact");
   }
 
   @Test
-  void anotherSizeIsAChangedPayload() {
+  void detectsAChangedSize() {
     UnaryOperator<EventRow> oneByteMore = row -> with(row, row.eventType(), row.payloadSize() + 1);
-    change(world.physical, TWIN, oneByteMore);
-    assertRed("PayloadIntact");
-    change(world.events, TWIN, oneByteMore);
+    change(fixture.physical, OTHER_ORG, oneByteMore);
+    assertViolated("PayloadIntact");
+    change(fixture.events, OTHER_ORG, oneByteMore);
     TypeCell cell = new TypeCell("globex", "github", "pull_request", HOUR);
-    world.eventsByHour.compute(
+    fixture.eventsByHour.compute(
         cell, (any, count) -> new TypeCount(count.events(), count.averagePayloadBytes() + 1));
-    assertRed("PayloadIntact", "ViewsAgree");
+    assertViolated("PayloadIntact", "ViewsAgree");
   }
 
   @Test
-  void anotherTypeIsAChangedPayload() {
+  void detectsAChangedEventType() {
     UnaryOperator<EventRow> retyped = row -> with(row, "push", row.payloadSize());
-    change(world.physical, TWIN, retyped);
-    assertRed("PayloadIntact");
-    change(world.events, TWIN, retyped);
+    change(fixture.physical, OTHER_ORG, retyped);
+    assertViolated("PayloadIntact");
+    change(fixture.events, OTHER_ORG, retyped);
     TypeCell cell = new TypeCell("globex", "github", "pull_request", HOUR);
-    world.eventsByHour.put(
-        new TypeCell("globex", "github", "push", HOUR), world.eventsByHour.remove(cell));
-    assertRed("PayloadIntact", "ViewsAgree");
+    fixture.eventsByHour.put(
+        new TypeCell("globex", "github", "push", HOUR), fixture.eventsByHour.remove(cell));
+    assertViolated("PayloadIntact", "ViewsAgree");
   }
 
   private static EventRow with(EventRow row, String eventType, long payloadSize) {
@@ -85,11 +84,11 @@ class PayloadIntactTest extends HandWrittenHistory {
             Fate.ROW,
             "",
             Map.of());
-    world.event(large, false, Outcome.OK);
-    assertRed("PayloadIntact");
+    fixture.event(large, false, Outcome.OK);
+    assertViolated("PayloadIntact");
     UnaryOperator<EventRow> without = row -> with(row, row.contentHash(), "", row.late());
-    change(world.events, large, without);
-    change(world.physical, large, without);
+    change(fixture.events, large, without);
+    change(fixture.physical, large, without);
     assertThat(violations()).isEmpty();
   }
 }

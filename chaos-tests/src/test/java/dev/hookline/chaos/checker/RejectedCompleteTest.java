@@ -8,53 +8,52 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Rejects that are not told, told too often, or rows as well. */
 class RejectedCompleteTest extends HandWrittenHistory {
 
   @Test
   void anAcceptedRejectThatIsNotReportedIsMissing() {
-    world.rejected.clear();
-    assertRed("RejectedComplete");
+    fixture.rejected.clear();
+    assertViolated("RejectedComplete");
   }
 
   @Test
   void aRejectMayBeReportedForEachAttemptOfUnknownOutcomeAndNoMore() {
-    world.rejected.add(rejectOf(UNREADABLE));
+    fixture.rejected.add(rejectOf(UNREADABLE));
     assertThat(violations()).isEmpty();
-    world.rejected.add(rejectOf(UNREADABLE));
-    assertRed("RejectedComplete");
+    fixture.rejected.add(rejectOf(UNREADABLE));
+    assertViolated("RejectedComplete");
   }
 
   @Test
-  void aRejectThatWasTakenTwiceMustBeReportedTwice() {
-    world.attempt(UNREADABLE.identity(), Outcome.OK, 202);
-    assertRed("RejectedComplete");
-    world.rejected.add(rejectOf(UNREADABLE));
+  void aRejectThatWasAcceptedTwiceMustBeReportedTwice() {
+    fixture.attempt(UNREADABLE.identity(), Outcome.OK, 202);
+    assertViolated("RejectedComplete");
+    fixture.rejected.add(rejectOf(UNREADABLE));
     assertThat(violations()).isEmpty();
   }
 
   @Test
-  void aGoodDeliveryMustNotBeRejected() {
-    world.rejected.add(new RejectedRow(OPENED.identity(), "identity_conflict", "other"));
-    assertRed("RejectedComplete");
+  void aValidDeliveryMustNotBeRejected() {
+    fixture.rejected.add(new RejectedRow(OPENED.identity(), "identity_conflict", "other"));
+    assertViolated("RejectedComplete");
   }
 
   @Test
-  void aRejectWithOtherContentDiffers() {
-    world.rejected.set(0, new RejectedRow(UNREADABLE.identity(), "unreadable_payload", "other"));
-    assertRed("RejectedComplete");
+  void detectsARejectWithAnotherHash() {
+    fixture.rejected.set(0, new RejectedRow(UNREADABLE.identity(), "unreadable_payload", "other"));
+    assertViolated("RejectedComplete");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"identity_conflict", "malformed_body", "content_hash_mismatch", ""})
-  void aRejectWithAnotherReasonDiffers(String reason) {
-    world.rejected.set(0, new RejectedRow(UNREADABLE.identity(), reason, UNREADABLE.bodyHash()));
-    assertRed("RejectedComplete");
+  void detectsARejectWithAnotherReason(String reason) {
+    fixture.rejected.set(0, new RejectedRow(UNREADABLE.identity(), reason, UNREADABLE.bodyHash()));
+    assertViolated("RejectedComplete");
   }
 
   @Test
   void aRejectMustNotBeARowAsWell() {
-    world.row(UNREADABLE, false, "block-1");
-    assertRed("RejectedComplete");
+    fixture.row(UNREADABLE, false, "block-1");
+    assertViolated("RejectedComplete");
   }
 }

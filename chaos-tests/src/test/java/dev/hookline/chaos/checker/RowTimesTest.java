@@ -8,16 +8,15 @@ import dev.hookline.simulator.traffic.Attempt;
 import dev.hookline.simulator.traffic.Intent;
 import org.junit.jupiter.api.Test;
 
-/** Times of receipt that no attempt explains, and those that one does. */
 class RowTimesTest extends HandWrittenHistory {
 
   private static final long SECOND = 1_000;
 
   /** Moves the receipt only: the hour and the lateness of a delivery that names its time stay. */
-  private void receive(Intent whose, long millis) {
+  private void receive(Intent intent, long millis) {
     change(
-        world.events,
-        whose,
+        fixture.events,
+        intent,
         row ->
             new EventRow(
                 row.identity(),
@@ -31,30 +30,30 @@ class RowTimesTest extends HandWrittenHistory {
                 row.ingestBlock()));
   }
 
-  private void attempt(Intent whose, long start, long end, Outcome outcome) {
+  private void attempt(Intent intent, long start, long end, Outcome outcome) {
     int status = outcome == Outcome.OK ? 202 : outcome == Outcome.FAIL ? 429 : 0;
-    world.attempts.add(new Attempt(whose.identity(), 9, 2, start, end, outcome, status, ""));
+    fixture.attempts.add(new Attempt(intent.identity(), 9, 2, start, end, outcome, status, ""));
   }
 
   @Test
-  void aRowThatWasReceivedBeforeItWasSentDiffers() {
-    receive(OPENED, World.NOW - 10);
+  void detectsAReceiptBeforeTheRequest() {
+    receive(OPENED, Fixture.NOW - 10);
     assertThat(violations()).isEmpty();
-    receive(OPENED, World.NOW - 11);
-    assertRed("AggregatesAgree");
+    receive(OPENED, Fixture.NOW - 11);
+    assertViolated("AggregatesAgree");
   }
 
   @Test
-  void aRowThatWasReceivedAfterItsLastAnswerDiffers() {
-    receive(TWIN, World.NOW + 1);
+  void detectsAReceiptAfterTheLastResponse() {
+    receive(OTHER_ORG, Fixture.NOW + 1);
     assertThat(violations()).isEmpty();
-    receive(TWIN, World.NOW + 2);
-    assertRed("AggregatesAgree");
+    receive(OTHER_ORG, Fixture.NOW + 2);
+    assertViolated("AggregatesAgree");
   }
 
   @Test
-  void aGatewayWhoseClockIsDaysAheadDiffersThoughHourAndLatenessFollowFromIt() {
-    long ahead = World.NOW + 5 * World.DAY;
+  void detectsAGatewayClockThatIsDaysAhead() {
+    long ahead = Fixture.NOW + 5 * Fixture.DAY;
     receive(LATE, ahead);
     assertThat(violations())
         .singleElement()
@@ -63,31 +62,31 @@ class RowTimesTest extends HandWrittenHistory {
   }
 
   @Test
-  void whatWasGivenUpMayBeReceivedAMinuteLaterAndNotAfterThat() {
-    receive(MAYBE, World.NOW + 1 + 60 * SECOND);
+  void aTimedOutRequestMayBeReceivedUpToAMinuteLater() {
+    receive(UNKNOWN_STORED, Fixture.NOW + 1 + 60 * SECOND);
     assertThat(violations()).isEmpty();
-    receive(MAYBE, World.NOW + 2 + 60 * SECOND);
-    assertRed("AggregatesAgree");
+    receive(UNKNOWN_STORED, Fixture.NOW + 2 + 60 * SECOND);
+    assertViolated("AggregatesAgree");
   }
 
   @Test
-  void anyAttemptThatMayHaveBeenTakenExplainsARow() {
-    long later = World.NOW + 600 * SECOND;
-    attempt(MAYBE, later, later + SECOND, Outcome.OK);
-    receive(MAYBE, World.NOW);
+  void anyPossiblyAcceptedAttemptExplainsARow() {
+    long later = Fixture.NOW + 600 * SECOND;
+    attempt(UNKNOWN_STORED, later, later + SECOND, Outcome.OK);
+    receive(UNKNOWN_STORED, Fixture.NOW);
     assertThat(violations()).isEmpty();
-    receive(MAYBE, later + SECOND);
+    receive(UNKNOWN_STORED, later + SECOND);
     assertThat(violations()).isEmpty();
-    receive(MAYBE, later - SECOND);
-    assertRed("AggregatesAgree");
+    receive(UNKNOWN_STORED, later - SECOND);
+    assertViolated("AggregatesAgree");
   }
 
   @Test
-  void anAttemptThatWasRefusedExplainsNoRow() {
-    long before = World.NOW - 600 * SECOND;
+  void aFailedAttemptExplainsNoRow() {
+    long before = Fixture.NOW - 600 * SECOND;
     attempt(OPENED, before, before + SECOND, Outcome.FAIL);
     assertThat(violations()).isEmpty();
     receive(OPENED, before);
-    assertRed("AggregatesAgree");
+    assertViolated("AggregatesAgree");
   }
 }

@@ -6,43 +6,42 @@ import dev.hookline.chaos.checker.Tables.TypeCount;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** A view that is not the count of the rows, or of what the history says of them. */
 class ViewsAgreeTest extends HandWrittenHistory {
 
   @Test
-  void aViewThatCountsOneMoreDiffers() {
-    world.eventsByHour.compute(
+  void detectsAnExtraCount() {
+    fixture.eventsByHour.compute(
         new TypeCell("acme", "github", "pull_request", HOUR),
         (cell, count) -> new TypeCount(count.events() + 1, count.averagePayloadBytes()));
-    assertRed("ViewsAgree");
+    assertViolated("ViewsAgree");
   }
 
   @Test
-  void aViewWithAnotherAverageDiffers() {
-    world.eventsByHour.compute(
+  void detectsAWrongAverage() {
+    fixture.eventsByHour.compute(
         new TypeCell("acme", "github", "pull_request", HOUR),
         (cell, count) -> new TypeCount(count.events(), count.averagePayloadBytes() / 2));
-    assertRed("ViewsAgree");
+    assertViolated("ViewsAgree");
   }
 
   @Test
-  void aViewWithoutAnAverageDiffers() {
-    world.eventsByHour.compute(
+  void detectsAMissingAverage() {
+    fixture.eventsByHour.compute(
         new TypeCell("acme", "github", "pull_request", HOUR),
         (cell, count) -> new TypeCount(count.events(), Double.NaN));
-    assertRed("ViewsAgree");
+    assertViolated("ViewsAgree");
   }
 
   @Test
-  void aViewThatLacksACellDiffers() {
-    world.eventsByHour.remove(new TypeCell("globex", "github", "pull_request", HOUR));
-    assertRed("ViewsAgree");
+  void detectsAMissingCell() {
+    fixture.eventsByHour.remove(new TypeCell("globex", "github", "pull_request", HOUR));
+    assertViolated("ViewsAgree");
   }
 
   @Test
-  void aRowThatAViewWasNotGivenDiffers() {
-    world.ledger.removeIf(row -> row.identity().equals(OPENED.identity()));
-    assertRed("ViewsAgree");
+  void detectsARowThatReachedNoView() {
+    fixture.ledger.removeIf(row -> row.identity().equals(OPENED.identity()));
+    assertViolated("ViewsAgree");
   }
 
   @Test
@@ -55,15 +54,15 @@ class ViewsAgreeTest extends HandWrittenHistory {
                 row.contentHash(),
                 row.payloadHash(),
                 row.payloadSize(),
-                HOUR - World.HOUR,
+                HOUR - Fixture.HOUR,
                 row.receivedAtMillis(),
                 row.late(),
                 row.ingestBlock());
-    change(world.events, TWIN, moved);
+    change(fixture.events, OTHER_ORG, moved);
     TypeCount count =
-        world.eventsByHour.remove(new TypeCell("globex", "github", "pull_request", HOUR));
-    world.eventsByHour.put(
-        new TypeCell("globex", "github", "pull_request", HOUR - World.HOUR), count);
-    assertRed("ViewsAgree", "AggregatesAgree");
+        fixture.eventsByHour.remove(new TypeCell("globex", "github", "pull_request", HOUR));
+    fixture.eventsByHour.put(
+        new TypeCell("globex", "github", "pull_request", HOUR - Fixture.HOUR), count);
+    assertViolated("ViewsAgree", "AggregatesAgree");
   }
 }

@@ -19,23 +19,23 @@ class MutantsIT {
   private static final Violation LOSS = new Violation("NoLoss", "acme:github:1", "no row");
 
   @Test
-  void everyMutantTurnsItsCheckersRedAndEveryControlIsGreen(@TempDir Path folder) throws Exception {
-    List<Trial> trials = Mutants.run(1, folder, Path.of(System.getProperty("hookline.dist")));
+  void everyMutantIsCaughtAndEveryControlPasses(@TempDir Path directory) throws Exception {
+    List<Trial> trials = Mutants.run(1, directory, Path.of(System.getProperty("hookline.dist")));
 
     assertThat(trials).extracting(Trial::mutant).containsExactly(Mutant.values());
     assertThat(trials).allSatisfy(trial -> assertThat(trial.failures()).isEmpty());
   }
 
   @Test
-  void aMutantThatNoCheckerSeesIsAFailureAndSoIsARedControl() {
+  void aSurvivingMutantOrAFailingControlFailsTheTrial() {
     assertThat(new Trial(Mutant.DONE_BEFORE_THE_SEND, List.of(), List.of()).failures())
-        .containsExactly("done-before-the-send survived: NoLoss did not turn red");
+        .containsExactly("done-before-the-send survived: NoLoss found no violation");
     assertThat(new Trial(Mutant.DONE_BEFORE_THE_SEND, List.of(LOSS), List.of()).failures())
         .isEmpty();
     assertThat(new Trial(Mutant.DONE_BEFORE_THE_SEND, List.of(LOSS), List.of(LOSS)).failures())
         .singleElement()
         .asString()
-        .startsWith("the control of done-before-the-send is red: ");
+        .startsWith("the control of done-before-the-send failed:  ");
   }
 
   @Test
@@ -46,7 +46,7 @@ class MutantsIT {
   }
 
   @Test
-  void theDocumentListsExactlyThese() throws IOException {
+  void theDocsListExactlyTheseMutants() throws IOException {
     String document =
         Files.readString(Path.of(System.getProperty("hookline.root"), "docs", "chaos.md"));
     List<String> listed =

@@ -3,7 +3,6 @@ package dev.hookline.chaos.nemesis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.simulator.traffic.HistoryLog;
-import dev.hookline.standalone.servers.StandaloneException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,21 +15,21 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Whatever a worker does, the result has its fault and the others'. */
+/** A fault without a proven effect must never count as effective. No passing run shows that. */
 class NemesisTest {
   private static final Fault REDIS = fault(FaultKind.KILL_REDIS);
   private static final Fault SAVEPOINT = fault(FaultKind.SAVEPOINT);
 
-  @TempDir Path folder;
+  @TempDir Path directory;
   private HistoryLog log;
 
   @BeforeEach
-  void begin() {
-    log = new HistoryLog(folder.resolve("history.jsonl"));
+  void openHistory() {
+    log = new HistoryLog(directory.resolve("history.jsonl"));
   }
 
   @AfterEach
-  void end() {
+  void closeHistory() {
     log.close();
   }
 
@@ -38,30 +37,30 @@ class NemesisTest {
     return new Fault(kind, 1, Duration.ZERO, Duration.ZERO);
   }
 
-  /** Throws where it is told to. */
-  private static final class Breaking implements Worker {
-    private final String where;
+  /** Throws in the named phase. */
+  private static final class FailingInjector implements FaultInjector {
+    private final String phase;
     private boolean healed;
 
-    Breaking(String where) {
-      this.where = where;
+    FailingInjector(String phase) {
+      this.phase = phase;
     }
 
     private String at(String step) {
-      if (where.equals(step)) {
-        throw new StandaloneException("the job does not run");
+      if (phase.equals(step)) {
+        throw new IllegalStateException("the job does not run");
       }
       return step;
     }
 
     @Override
-    public String strike() {
-      return at("strike");
+    public String inject() {
+      return at("inject");
     }
 
     @Override
-    public String beforeHealing() {
-      return at("beforeHealing");
+    public String verifyBeforeHeal() {
+      return at("verifyBeforeHeal");
     }
 
     @Override
@@ -71,85 +70,83 @@ class NemesisTest {
     }
 
     @Override
-    public String afterHealing() {
-      return at("afterHealing");
+    public String verifyAfterHeal() {
+      return at("verifyAfterHeal");
     }
   }
 
-  private List<Done> run(Map<FaultKind, Worker> workers, List<Fault> faults)
+  private List<FaultResult> run(Map<FaultKind, FaultInjector> injectors, List<Fault> faults)
       throws InterruptedException {
-    Nemesis nemesis =
-        new Nemesis(null, log) {
-          @Override
-          Worker worker(Fault fault) {
-            return workers.get(fault.kind());
-          }
-        };
+    Nemesis nemesis = new Nemesis(fault -> injectors.get(fault.kind()), log);
     return nemesis.run(faults);
   }
 
   @Test
-  void aWorkerThatBreaksAnywhereIsAFaultThatDidNotBiteAndCostsNoOther() throws Exception {
-    for (String where : List.of("strike", "beforeHealing", "heal", "afterHealing")) {
-      Breaking breaking = new Breaking(where);
+  void anExceptionInAnyPhaseMeansNoEffectForThatFaultOnly() throws Exception {
+    for (String phase : List.of("inject", "verifyBeforeHeal", "heal", "verifyAfterHeal")) {
+      FailingInjector failing = new FailingInjector(phase);
 
-      List<Done> done =
+      List<FaultResult> result =
           run(
-              Map.of(FaultKind.SAVEPOINT, breaking, FaultKind.KILL_REDIS, new Breaking("nowhere")),
+              Map.of(
+                  FaultKind.SAVEPOINT,
+                  failing,
+                  FaultKind.KILL_REDIS,
+                  new FailingInjector("nowhere")),
               List.of(SAVEPOINT, REDIS));
 
-      assertThat(done).as(where).extracting(Done::fault).containsExactly(SAVEPOINT, REDIS);
-      assertThat(done).as(where).extracting(Done::bit).containsExactly(false, true);
-      assertThat(done.get(0).evidence()).as(where).contains("the job does not run");
-      assertThat(done.get(0).evidence().contains("could not be healed"))
-          .as(where)
-          .isEqualTo(where.equals("heal"));
-      assertThat(done.get(0).broken()).as(where).isPresent();
-      assertThat(done.get(1).broken()).as(where).isEmpty();
-      assertThat(breaking.healed).as(where).isTrue();
+      assertThat(result).as(phase).extracting(FaultResult::fault).containsExactly(SAVEPOINT, REDIS);
+      assertThat(result).as(phase).extracting(FaultResult::tookEffect).containsExactly(false, true);
+      assertThat(result.get(0).evidence()).as(phase).contains("the job does not run");
+      assertThat(result.get(0).evidence().contains("could not be healed"))
+          .as(phase)
+          .isEqualTo(phase.equals("heal"));
+      assertThat(result.get(0).injectorFailed()).as(phase).isTrue();
+      assertThat(result.get(1).injectorFailed()).as(phase).isFalse();
+      assertThat(failing.healed).as(phase).isTrue();
     }
   }
 
   @Test
-  void whenAFaultStruckIsKeptAlsoIfItDidNotBite() throws Exception {
-    Instant struck = Instant.parse("2026-03-01T10:00:00Z");
-    Worker missed =
-        new Worker() {
+  void keepsTheInjectionTimeOfAFaultWithoutEffect() throws Exception {
+    Instant injectedAt = Instant.parse("2026-03-01T10:00:00Z");
+    FaultInjector missed =
+        new FaultInjector() {
           @Override
-          public String strike() throws DidNotBite {
-            throw new DidNotBite("killed, and the insert had gone on");
+          public String inject() throws FaultHadNoEffectException {
+            throw new FaultHadNoEffectException("the kill came too late");
           }
 
           @Override
-          public Optional<Instant> struckAt() {
-            return Optional.of(struck);
+          public Optional<Instant> injectedAt() {
+            return Optional.of(injectedAt);
           }
 
           @Override
           public void heal() {
-            // nothing to put right
+            // Nothing to heal.
           }
         };
 
-    Done done = run(Map.of(FaultKind.KILL_REDIS, missed), List.of(REDIS)).get(0);
+    FaultResult result = run(Map.of(FaultKind.KILL_REDIS, missed), List.of(REDIS)).get(0);
 
-    assertThat(done.bit()).isFalse();
-    assertThat(done.struck()).isEqualTo(struck);
+    assertThat(result.tookEffect()).isFalse();
+    assertThat(result.injectedAt()).isEqualTo(injectedAt);
   }
 
   @Test
-  void whenAWorkerHadPutAllRightBeforeIsWhenItWasHealed() throws Exception {
+  void usesTheInjectorsOwnTimeOfHealing() throws Exception {
     Instant healed = Instant.parse("2026-03-01T10:00:00Z");
-    Worker early =
-        new Worker() {
+    FaultInjector early =
+        new FaultInjector() {
           @Override
-          public String strike() {
+          public String inject() {
             return "killed, and started again";
           }
 
           @Override
           public void heal() {
-            // all is right
+            // Already healed.
           }
 
           @Override
@@ -158,59 +155,58 @@ class NemesisTest {
           }
         };
 
-    assertThat(run(Map.of(FaultKind.KILL_REDIS, early), List.of(REDIS)).get(0).healed())
+    assertThat(run(Map.of(FaultKind.KILL_REDIS, early), List.of(REDIS)).get(0).healedAt())
         .isEqualTo(healed);
   }
 
   @Test
-  void aWorkerThatCannotBeMadeIsAFaultThatDidNotBite() throws Exception {
+  void anInjectorThatCannotBeCreatedHasNoEffect() throws Exception {
     Nemesis nemesis =
-        new Nemesis(null, log) {
-          @Override
-          Worker worker(Fault fault) {
-            throw new IllegalStateException("this stack has no disk of its own");
-          }
-        };
+        new Nemesis(
+            fault -> {
+              throw new IllegalStateException("this stack has no small disk");
+            },
+            log);
 
     assertThat(nemesis.run(List.of(REDIS)))
         .singleElement()
         .satisfies(
-            done -> {
-              assertThat(done.bit()).isFalse();
-              assertThat(done.evidence()).contains("no disk of its own");
-              assertThat(done.broken()).isPresent();
+            result -> {
+              assertThat(result.tookEffect()).isFalse();
+              assertThat(result.evidence()).contains("no small disk");
+              assertThat(result.injectorFailed()).isTrue();
             });
   }
 
   @Test
-  void aFaultThatWasOnlyInVainHasBrokenNothing() throws Exception {
-    Worker inVain =
-        new Worker() {
+  void aMissingEffectIsNoFailureOfTheInjector() throws Exception {
+    FaultInjector ineffective =
+        new FaultInjector() {
           @Override
-          public String strike() throws DidNotBite {
-            throw new DidNotBite("nobody was there");
+          public String inject() throws FaultHadNoEffectException {
+            throw new FaultHadNoEffectException("no process found");
           }
 
           @Override
           public void heal() {
-            // It has touched nothing.
+            // Nothing to heal.
           }
         };
 
-    Done done = run(Map.of(FaultKind.KILL_REDIS, inVain), List.of(REDIS)).get(0);
+    FaultResult result = run(Map.of(FaultKind.KILL_REDIS, ineffective), List.of(REDIS)).get(0);
 
-    assertThat(done.bit()).isFalse();
-    assertThat(done.evidence()).startsWith("nobody was there");
-    assertThat(done.broken()).isEmpty();
+    assertThat(result.tookEffect()).isFalse();
+    assertThat(result.evidence()).startsWith("no process found");
+    assertThat(result.injectorFailed()).isFalse();
   }
 
   @Test
-  void theHistoryHasALineBeforeTheHarmAndOneWhenTheFaultIsOver() throws Exception {
-    run(Map.of(FaultKind.SAVEPOINT, new Breaking("heal")), List.of(SAVEPOINT));
+  void recordsStartAndEndOfAFaultInTheHistory() throws Exception {
+    run(Map.of(FaultKind.SAVEPOINT, new FailingInjector("heal")), List.of(SAVEPOINT));
 
     assertThat(Files.readAllLines(log.file()))
         .satisfiesExactly(
             start -> assertThat(start).contains("\"savepoint\"", "\"start\""),
-            over -> assertThat(over).contains("\"bit\":false", "the job does not run"));
+            over -> assertThat(over).contains("\"took_effect\":false", "the job does not run"));
   }
 }

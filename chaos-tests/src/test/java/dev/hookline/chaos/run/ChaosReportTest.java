@@ -8,16 +8,15 @@ import dev.hookline.chaos.checker.ObjectsAgree;
 import dev.hookline.chaos.checker.Violation;
 import dev.hookline.chaos.mutants.Mutant;
 import dev.hookline.chaos.mutants.Trial;
-import dev.hookline.chaos.nemesis.Done;
 import dev.hookline.chaos.nemesis.Fault;
 import dev.hookline.chaos.nemesis.FaultKind;
+import dev.hookline.chaos.nemesis.FaultResult;
 import dev.hookline.clients.ExitCode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class ChaosReportTest {
@@ -26,18 +25,17 @@ class ChaosReportTest {
       new ChaosReport(7, Path.of(System.getProperty("hookline.root")));
 
   private static ScheduleResult result(
-      long seed, boolean bit, List<Violation> violations, List<String> undecided) {
+      long seed, boolean tookEffect, List<Violation> violations, List<String> inconclusive) {
     Fault fault = new Fault(FaultKind.KILL_KAFKA, 1, Duration.ZERO, Duration.ZERO);
-    return new ScheduleResult(
-        seed,
-        List.of(new Done(fault, bit, "seen", Instant.EPOCH, Instant.EPOCH, Instant.EPOCH)),
-        0,
-        Map.of("kill-kafka", (double) seed),
-        Map.of(),
-        violations,
-        undecided,
-        new ChaosReport.Deliveries(10, 9, 1, 2),
-        9);
+    Instant time = Instant.EPOCH;
+    ScheduleResult result = new ScheduleResult(seed);
+    result.faults.add(new FaultResult(fault, tookEffect, "evidence", time, time, time, false));
+    result.recoverySeconds.put("kill-kafka", (double) seed);
+    result.violations.addAll(violations);
+    result.inconclusive.addAll(inconclusive);
+    result.deliveries = new ChaosReport.Deliveries(10, 9, 1, 2);
+    result.newRows = 9;
+    return result;
   }
 
   private JsonNode json() throws IOException {
@@ -45,7 +43,7 @@ class ChaosReportTest {
   }
 
   @Test
-  void schedulesAddUpAndACompleteRunWithoutFindingsIsGood() throws IOException {
+  void sumsSchedulesAndPassesWhenComplete() throws IOException {
     for (long seed = 7; seed < 10; seed++) {
       report.add(result(seed, true, List.of(), List.of()), "again");
     }
@@ -61,11 +59,11 @@ class ChaosReportTest {
     assertThat(json.path("rows").asInt()).isEqualTo(27);
     assertThat(json.at("/recovery_seconds/kill-kafka").toString())
         .isEqualTo("{\"n\":3,\"median\":8.0,\"max\":9.0}");
-    assertThat(report.text()).contains("3 of 3 bit");
+    assertThat(report.text()).contains("3 of 3 took effect");
   }
 
   @Test
-  void aViolationIsWrongAndHasTheCommandThatReproducesIt() throws IOException {
+  void aViolationFailsTheRunWithACommandToReproduceIt() throws IOException {
     Violation loss = new Violation("NoLoss", "acme:github:1", "no row");
     Violation object = new Violation(new ObjectsAgree().name(), "commits", "lacks version 1");
     report.add(result(7, true, List.of(loss, object), List.of()), "./hookline chaos --seed 7");
@@ -75,18 +73,18 @@ class ChaosReportTest {
     assertThat(json().path("lost").asInt()).isEqualTo(1);
     assertThat(json().path("object_difference").asInt()).isEqualTo(1);
     assertThat(json().at("/failures/0/reproduce").asText()).isEqualTo("./hookline chaos --seed 7");
-    assertThat(report.text()).contains("WRONG: seed 7, NoLoss: acme:github:1: no row");
+    assertThat(report.text()).contains("FAILED: seed 7, NoLoss: acme:github:1: no row");
   }
 
   @Test
-  void aFaultThatDidNotBiteDecidesNothing() throws IOException {
-    report.add(result(7, true, List.of(), List.of("kill-redis did not bite")), "again");
+  void aFaultWithoutEffectIsInconclusive() throws IOException {
+    report.add(result(7, true, List.of(), List.of("kill-redis had no effect")), "again");
     report.complete();
     assertThat(report.exitCode()).isEqualTo(ExitCode.ERROR);
   }
 
   @Test
-  void aRunInWhichNoFaultBitDecidesNothing() throws IOException {
+  void aRunWithoutAnEffectiveFaultIsInconclusive() throws IOException {
     report.add(result(7, false, List.of(), List.of()), "again");
     report.complete();
     assertThat(report.exitCode()).isEqualTo(ExitCode.ERROR);
@@ -94,7 +92,7 @@ class ChaosReportTest {
   }
 
   @Test
-  void aMutantThatSurvivesIsWrong() throws IOException {
+  void aSurvivingMutantFailsTheRun() throws IOException {
     report.complete();
     report.add(List.of(new Trial(Mutant.DEDUP_IN_MEMORY, List.of(), List.of())));
 

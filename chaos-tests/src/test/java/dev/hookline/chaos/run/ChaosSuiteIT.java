@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.chaos.nemesis.FaultKind;
-import dev.hookline.chaos.nemesis.FaultKind.Needs;
+import dev.hookline.chaos.nemesis.FaultKind.Requirement;
 import dev.hookline.chaos.nemesis.Resource;
 import dev.hookline.clients.ExitCode;
 import java.io.IOException;
@@ -21,22 +21,21 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
- * Nearly every kind of fault once, on one stack, under deliveries that go on all the time. The long
- * run, by {@code ./hookline chaos}, has what needs a stack of its own or more time as well: three
- * brokers, a disk that is full, another parallelism.
+ * Injects nearly every kind of fault once, on one stack. Only {@code ./hookline chaos} covers three
+ * brokers, a full disk and rescaling.
  */
 class ChaosSuiteIT {
-  /** One with which an insert of hours is cut, and the answer to one of rejects lost. */
+  /** With this seed the insert faults hit the tables of hours and rejects. */
   static final long SEED = 20_268;
 
-  /** A fault that a slow machine kept from having an effect proves nothing, so all are repeated. */
-  private static final int MOST_RUNS = 3;
+  /** Only an inconclusive run is repeated, never one with a violation. */
+  private static final int MAX_RUNS = 3;
 
   private static final Set<FaultKind> LONG_RUN_ONLY = EnumSet.of(FaultKind.RESCALE);
 
   /**
    * Faults that would repeat another test. The rolling restart restarts each part. FlinkClusterTest
-   * stops all of Flink and continues from a savepoint. DemoIT kills a worker in a checkpoint.
+   * stops all of Flink and continues from a savepoint. DemoIT kills a TaskManager in a checkpoint.
    */
   private static final Set<FaultKind> COVERED =
       EnumSet.of(
@@ -52,19 +51,21 @@ class ChaosSuiteIT {
 
   private static final Path ROOT = Path.of(System.getProperty("hookline.root"));
 
-  /** What it has, in the order in which the schedule takes them. */
+  /** Returns the kinds in the order of the schedule. */
   static List<FaultKind> kinds() {
     return Arrays.stream(FaultKind.values())
-        .filter(kind -> kind.needs() == Needs.ANY || kind.needs() == Needs.ONE_BROKER)
+        .filter(
+            kind ->
+                kind.requirement() == Requirement.ANY
+                    || kind.requirement() == Requirement.ONE_BROKER)
         .filter(kind -> !LONG_RUN_ONLY.contains(kind))
-        // Those of the job take longest and go with others: each begins a step.
-        .sorted(Comparator.comparing(kind -> !kind.touches().contains(Resource.JOB)))
+        // The job's faults take longest, so each starts a step that shorter faults join.
+        .sorted(Comparator.comparing(kind -> !kind.resources().contains(Resource.JOB)))
         .toList();
   }
 
   @Test
-  void everyKindOfFaultBitesAndLosesDoublesAndInventsNothing()
-      throws InterruptedException, IOException {
+  void everyFaultTakesEffectWithoutViolations() throws InterruptedException, IOException {
     List<FaultKind> kinds = kinds().stream().filter(kind -> !COVERED.contains(kind)).toList();
     ChaosSettings settings =
         new ChaosSettings(
@@ -77,8 +78,8 @@ class ChaosSuiteIT {
             ROOT.resolve("chaos-tests/target/chaos"));
 
     ChaosReport report = run(settings);
-    for (int runs = 1; runs < MOST_RUNS && report.exitCode() == ExitCode.ERROR; runs++) {
-      print("undecided, so it is run again: " + report.text());
+    for (int runs = 1; runs < MAX_RUNS && report.exitCode() == ExitCode.ERROR; runs++) {
+      print("inconclusive, so it runs again: " + report.text());
       report = run(settings);
     }
 
@@ -87,7 +88,7 @@ class ChaosSuiteIT {
     assertThat(json.at("/faults/by_kind").fieldNames())
         .toIterable()
         .containsExactlyInAnyOrderElementsOf(kinds.stream().map(FaultKind::label).toList());
-    assertThat(json.at("/faults/at_once").asInt()).isPositive();
+    assertThat(json.at("/faults/concurrent").asInt()).isPositive();
     assertThat(json.at("/deliveries/acknowledged").asInt()).isPositive();
     assertThat(json.path("rows").asInt()).isPositive();
   }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.chaos.nemesis.Fault;
 import dev.hookline.chaos.nemesis.FaultKind;
-import dev.hookline.chaos.nemesis.FaultKind.Needs;
+import dev.hookline.chaos.nemesis.FaultKind.Requirement;
 import dev.hookline.chaos.nemesis.Resource;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -20,10 +20,6 @@ class ScheduleTest {
     return LongStream.range(1, 101).mapToObj(seed -> Schedule.of(seed, ALL)).toList();
   }
 
-  private static List<Fault> faults(Schedule schedule) {
-    return schedule.steps().stream().flatMap(step -> step.faults().stream()).toList();
-  }
-
   @Test
   void theSameSeedGivesTheSameSchedule() {
     assertThat(Schedule.of(7, ALL)).isEqualTo(Schedule.of(7, ALL));
@@ -33,31 +29,31 @@ class ScheduleTest {
   @Test
   void aHundredSeedsReachEveryKindAndHaveOneAndAHalfFaultsEach() {
     Set<FaultKind> reached = EnumSet.noneOf(FaultKind.class);
-    hundred().forEach(schedule -> faults(schedule).forEach(fault -> reached.add(fault.kind())));
+    hundred().forEach(schedule -> schedule.faults().forEach(fault -> reached.add(fault.kind())));
 
     assertThat(reached).containsExactlyInAnyOrderElementsOf(ALL);
-    assertThat(hundred().stream().mapToInt(Schedule::faults).sum()).isGreaterThan(150);
+    assertThat(hundred().stream().mapToInt(each -> each.faults().size()).sum()).isGreaterThan(150);
     assertThat(hundred()).anyMatch(schedule -> schedule.steps().get(0).faults().size() == 2);
   }
 
   @Test
-  void theShortSuitesInsertFaultsMeetTheTablesThatAreNotEvents() {
-    List<Fault> faults = faults(Schedule.ofEach(ChaosSuiteIT.SEED, ChaosSuiteIT.kinds()));
+  void theShortSuitesInsertFaultsHitHoursAndRejects() {
+    List<Fault> faults = Schedule.ofEach(ChaosSuiteIT.SEED, ChaosSuiteIT.kinds()).faults();
 
     assertThat(faults)
         .filteredOn(
-            one -> one.kind() == FaultKind.CUT_INSERT || one.kind() == FaultKind.SWALLOW_ANSWER)
-        .extracting(one -> one.oneOf(4))
-        .as("of events twice, hours, rejects")
+            one -> one.kind() == FaultKind.CUT_INSERT || one.kind() == FaultKind.DROP_RESPONSE)
+        .extracting(one -> one.choose(4))
+        .as("indexes of hours and rejects in InsertInjector.TABLES")
         .containsExactlyInAnyOrder(2, 3);
   }
 
   @Test
-  void twoAtOnceTouchNothingInCommon() {
+  void concurrentFaultsShareNoResource() {
     for (Schedule schedule : hundred()) {
       for (Step step : schedule.steps()) {
         if (step.faults().size() == 2) {
-          assertThat(step.faults().get(0).kind().goesWith(step.faults().get(1).kind()))
+          assertThat(step.faults().get(0).kind().canRunWith(step.faults().get(1).kind()))
               .as("%s", schedule)
               .isTrue();
         }
@@ -68,13 +64,13 @@ class ScheduleTest {
   @Test
   void theStackHasWhatTheFaultsNeed() {
     for (Schedule schedule : hundred()) {
-      Set<Needs> impossible =
+      Set<Requirement> impossible =
           schedule.brokers() == 1
-              ? Set.of(Needs.THREE_BROKERS)
-              : Set.of(Needs.ONE_BROKER, Needs.SMALL_DISK);
-      assertThat(faults(schedule))
+              ? Set.of(Requirement.THREE_BROKERS)
+              : Set.of(Requirement.ONE_BROKER, Requirement.SMALL_DISK);
+      assertThat(schedule.faults())
           .as("%s", schedule)
-          .noneMatch(fault -> impossible.contains(fault.kind().needs()));
+          .noneMatch(fault -> impossible.contains(fault.kind().requirement()));
     }
     assertThat(hundred()).anyMatch(schedule -> schedule.brokers() == 3);
     assertThat(Schedule.of(1, List.of(FaultKind.KILL_LEADER)).brokers()).isEqualTo(3);
@@ -86,23 +82,23 @@ class ScheduleTest {
 
     Schedule schedule = Schedule.ofEach(3, kinds);
 
-    assertThat(faults(schedule).stream().map(Fault::kind))
+    assertThat(schedule.faults().stream().map(Fault::kind))
         .containsExactlyInAnyOrderElementsOf(kinds);
     assertThat(schedule.steps()).anyMatch(step -> step.faults().size() == 3);
     for (Step step : schedule.steps()) {
       Set<Resource> touched = EnumSet.noneOf(Resource.class);
       for (Fault fault : step.faults()) {
-        assertThat(touched).as("%s", step).doesNotContainAnyElementsOf(fault.kind().touches());
-        touched.addAll(fault.kind().touches());
+        assertThat(touched).as("%s", step).doesNotContainAnyElementsOf(fault.kind().resources());
+        touched.addAll(fault.kind().resources());
       }
     }
   }
 
   @Test
-  void whatCannotBeDoneIsLeftOut() {
+  void withoutRemovesKinds() {
     Schedule schedule = Schedule.ofEach(3, List.of(FaultKind.FULL_DISK, FaultKind.KILL_REDIS));
 
-    assertThat(faults(schedule.without(Set.of(FaultKind.FULL_DISK))))
+    assertThat(schedule.without(Set.of(FaultKind.FULL_DISK)).faults())
         .extracting(Fault::kind)
         .containsExactly(FaultKind.KILL_REDIS);
     assertThat(schedule.without(EnumSet.allOf(FaultKind.class)).steps()).isEmpty();

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** On the real engine, since it is the engine that decides what a view's error leaves behind. */
+/** Verifies that the check of the breakable view can fail. No passing chaos run shows that. */
 class BreakableViewTest {
 
   @RegisterExtension
@@ -51,30 +51,34 @@ class BreakableViewTest {
   }
 
   @Test
-  void whileItIsBrokenTheTableTakesRowsThatItMissesAndItTellsOfThem() {
+  void reportsTheBlocksThatTheFailingViewMissed() {
     insert("one");
-    assertThat(view.counted()).isEqualTo(1);
-    assertThat(view.difference()).isZero();
+    assertThat(counted()).isEqualTo(1);
+    assertThat(view.differingBlocks()).isZero();
 
-    view.breakIt();
+    view.startFailing();
     assertThatThrownBy(() -> insert("two"))
         .isInstanceOf(HooklineException.class)
         .hasMessageContaining("this view is broken on purpose");
     assertThat(rows()).as("rows in the table").isEqualTo(2);
-    assertThat(view.counted()).isEqualTo(1);
-    assertThat(view.difference()).isEqualTo(1);
+    assertThat(counted()).isEqualTo(1);
+    assertThat(view.differingBlocks()).isEqualTo(1);
 
-    view.fix();
+    view.stopFailing();
     insert("three");
-    assertThat(view.counted()).isEqualTo(2);
-    assertThat(view.difference()).as("what it missed is still missing").isEqualTo(1);
+    assertThat(counted()).isEqualTo(2);
+    assertThat(view.differingBlocks()).as("the missed block stays missing").isEqualTo(1);
+  }
+
+  private long counted() {
+    return Long.parseLong(sql.text("SELECT sum(events) FROM chaos_counted FINAL", "TSV").strip());
   }
 
   private long rows() {
     return Long.parseLong(sql.text("SELECT count() FROM normalized_events", "TSV").strip());
   }
 
-  /** A block of one row. */
+  /** Inserts a block of one row. */
   private void insert(String id) {
     sql.text(
         "INSERT INTO normalized_events (event_type, event_id, event_time, received_at,"

@@ -27,21 +27,21 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A disk that somebody else fills to its last byte while blocks are written. The engine asks for 1
- * MiB before a block, and takes what it could not write for written.
+ * Another program fills the disk during inserts. The engine only checks for 1 MiB of free space
+ * before a block, and reports success even if the write then fails.
  */
 class FullDiskIT {
 
-  private static final Duration LIMIT = Duration.ofSeconds(60);
+  private static final Duration TIMEOUT = Duration.ofSeconds(60);
   private static final int DISK_MIB = 512;
 
-  /** A little more than the engine asks for. */
-  private static final int LEFT = (1 << 20) + (200 << 10);
+  /** Slightly more than the engine checks for. */
+  private static final int FREE_BYTES = (1 << 20) + (200 << 10);
 
   private static final int BLOCKS = 15;
 
   @TempDir private Path temp;
-  private Path folder;
+  private Path directory;
   private SmallDisk disk;
   private MigrationSettings settings;
   private EmbeddedClickHouse server;
@@ -49,14 +49,14 @@ class FullDiskIT {
 
   @BeforeEach
   void start() {
-    folder = temp.resolve("disk");
+    directory = temp.resolve("disk");
     try {
-      disk = SmallDisk.mount(folder, DISK_MIB);
+      disk = SmallDisk.mount(directory, DISK_MIB);
     } catch (IOException e) {
       System.err.println("Skipped: FullDiskIT: nothing can be mounted here: " + e.getMessage());
       assumeTrue(false, "nothing can be mounted here");
     }
-    server = EmbeddedClickHouse.start(folder, 0);
+    server = EmbeddedClickHouse.start(directory, 0);
     settings =
         MigrationSettings.of(
             URI.create(server.httpUrl()),
@@ -84,28 +84,28 @@ class FullDiskIT {
   }
 
   @Test
-  void noBlockIsTakenWithoutRoomAndNoneThatWasTakenIsLostByARestart() throws Exception {
-    List<UUID> taken = new ArrayList<>();
-    List<UUID> refused = new ArrayList<>();
-    Path base = folder.resolve("others");
-    take(base, disk.free() - LEFT);
+  void rejectsInsertsWithoutSpaceAndLosesNoneAtARestart() throws Exception {
+    List<UUID> accepted = new ArrayList<>();
+    List<UUID> rejected = new ArrayList<>();
+    Path base = directory.resolve("others");
+    fill(base, disk.free() - FREE_BYTES);
     AtomicBoolean stop = new AtomicBoolean();
-    Thread other = new Thread(() -> takeAndGiveBack(stop), "others");
+    Thread other = new Thread(() -> fillAndFreeRepeatedly(stop), "others");
     other.start();
     try {
       for (int i = 0; i < BLOCKS; i++) {
         UUID block = UUID.randomUUID();
-        (insert(block) ? taken : refused).add(block);
+        (insert(block) ? accepted : rejected).add(block);
       }
     } finally {
       stop.set(true);
       other.join();
       Files.delete(base);
     }
-    assertThat(taken).as("blocks that were taken without room").isEmpty();
+    assertThat(accepted).as("blocks that were accepted without space").isEmpty();
 
-    for (UUID block : refused) {
-      await("the block to be taken").atMost(LIMIT).until(() -> insert(block));
+    for (UUID block : rejected) {
+      await("the block to be accepted").atMost(TIMEOUT).until(() -> insert(block));
     }
     server.restart();
     assertThat(count("normalized_events FINAL")).isEqualTo(BLOCKS);
@@ -151,12 +151,12 @@ class FullDiskIT {
     return Long.parseLong(writer.text("SELECT count() FROM " + from, "TSV").strip());
   }
 
-  /** What is left, again and again, so that it is gone in the midst of some block. */
-  private void takeAndGiveBack(AtomicBoolean stop) {
-    Path file = folder.resolve("and-others");
+  /** Makes the free space run out in the middle of some insert. */
+  private void fillAndFreeRepeatedly(AtomicBoolean stop) {
+    Path file = directory.resolve("and-others");
     try {
       while (!stop.get()) {
-        take(file, 2L * LEFT);
+        fill(file, 2L * FREE_BYTES);
         Files.delete(file);
       }
     } catch (IOException e) {
@@ -164,14 +164,14 @@ class FullDiskIT {
     }
   }
 
-  private static void take(Path file, long bytes) throws IOException {
-    byte[] piece = new byte[1 << 16];
+  private static void fill(Path file, long bytes) throws IOException {
+    byte[] chunk = new byte[1 << 16];
     try (OutputStream out = Files.newOutputStream(file)) {
-      for (long taken = 0; taken < bytes; taken += piece.length) {
-        out.write(piece, 0, (int) Math.min(piece.length, bytes - taken));
+      for (long written = 0; written < bytes; written += chunk.length) {
+        out.write(chunk, 0, (int) Math.min(chunk.length, bytes - written));
       }
     } catch (IOException full) {
-      // it is all that there was
+      // The disk is full.
     }
   }
 }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hookline.chaos.checker.Checker;
-import dev.hookline.chaos.checker.Measures;
+import dev.hookline.chaos.checker.Measurements;
 import dev.hookline.chaos.checker.NoDuplicates;
 import dev.hookline.chaos.checker.NotVacuous;
 import dev.hookline.chaos.checker.ObjectsAgree;
@@ -74,8 +74,8 @@ class TablesReaderIT {
         new ClickHouseClient(uri, EmbeddedClickHouse.WRITER, server.writerPassword(), database);
     analyst =
         new ClickHouseClient(uri, EmbeddedClickHouse.ANALYST, server.analystPassword(), database);
-    run(Ledger.create(database));
-    run(MergeHold.hold(database));
+    Ledger.create(writer);
+    MergeBlocker.apply(writer);
     definitionChanged = false;
   }
 
@@ -104,10 +104,6 @@ class TablesReaderIT {
     writer.text(sql, "TabSeparated");
   }
 
-  private void run(List<String> statements) {
-    statements.forEach(this::run);
-  }
-
   private Tables read() {
     return new TablesReader(analyst, 1_000).read();
   }
@@ -133,7 +129,7 @@ class TablesReaderIT {
   private static List<Violation> check(Checker checker, Tables tables) {
     return checker.check(
         new Observations(
-            History.of(List.of(), List.of()), tables, new Measures(0, 1, Map.of(), Map.of())));
+            History.of(List.of(), List.of()), tables, new Measurements(0, 1, Map.of(), Map.of())));
   }
 
   private long parts() {
@@ -211,7 +207,7 @@ class TablesReaderIT {
   }
 
   @Test
-  void anAverageIsReadAsItIsAndNoneAsNone() {
+  void readsAnAverageAndNull() {
     run(
         "INSERT INTO employee_metrics_hourly (org, source, person_id, hour, review_latency_ms,"
             + " review_latency_count, events, version) VALUES ('acme', 'github', '7', '2026-03-02"
@@ -223,7 +219,7 @@ class TablesReaderIT {
   }
 
   @Test
-  void anAverageThatIsNoNumberIsNotTakenForNone() {
+  void aNanAverageIsNotReadAsNull() {
     run(
         "CREATE OR REPLACE VIEW v_employee_metrics_hourly AS SELECT *, review_latency_ms /"
             + " review_latency_count AS review_latency_avg_ms FROM v_employee_windows");
@@ -235,7 +231,7 @@ class TablesReaderIT {
   }
 
   @Test
-  void twoRowsOfAnHoursEventsAreForACheckerToTellAndNoError() {
+  void twoRowsForOneHourOfEventsAreAViolation() {
     insertEvent("a", BLOCK);
     insertEvent("b", BLOCK);
     String event =
@@ -250,21 +246,22 @@ class TablesReaderIT {
                 new TypeCount(2, Double.POSITIVE_INFINITY)));
     assertThat(check(new ViewsAgree(), tables))
         .singleElement()
-        .satisfies(one -> assertThat(one.text()).contains("v_events_by_hour says 2 events of"));
+        .satisfies(
+            one -> assertThat(one.text()).contains("v_events_by_hour has TypeCount[events=2"));
   }
 
   @Test
-  void twoRowsOfAPersonsHourAreNotTakenForOneWithTheirSum() {
+  void twoRowsForOneHourOfAPersonAreNotSummed() {
     run(
         "INSERT INTO employee_metrics_hourly (org, source, person_id, hour, reviews, events,"
             + " version) VALUES ('acme', 'github', '7', '2026-03-02 10:00:00', 4, 2, 1)");
-    Map<PersonCell, Long> right = Map.of(cell("reviews"), 4L, cell("events"), 2L);
-    assertThat(read().windows()).isEqualTo(right);
+    Map<PersonCell, Long> correct = Map.of(cell("reviews"), 4L, cell("events"), 2L);
+    assertThat(read().windows()).isEqualTo(correct);
     String half =
         "SELECT * REPLACE (intDiv(reviews, 2) AS reviews, intDiv(events, 2) AS events) FROM"
             + " employee_metrics_hourly FINAL";
     run("CREATE OR REPLACE VIEW v_employee_windows AS " + half + " UNION ALL " + half);
-    assertThat(read().hours()).as("the product's view over it sums").isEqualTo(right);
+    assertThat(read().hours()).as("the product's view over it sums").isEqualTo(correct);
     assertThat(read().windows())
         .isEqualTo(Map.of(cell("reviews"), 4L, cell("events"), 2L, cell(TablesReader.ROWS), 2L));
   }
@@ -275,9 +272,9 @@ class TablesReaderIT {
     definitionChanged = true;
     run(
         "INSERT INTO normalized_events (org, source, event_type, event_id, repo_id, repo_name) SELECT 'acme', 'github', 'push', toString(number), number, 'shop' FROM numbers(1, 3)");
-    Observations right = withObjects();
-    assertThat(new ObjectsAgree().check(right)).isEmpty();
-    assertThat(new NotVacuous().check(right))
+    Observations correct = withObjects();
+    assertThat(new ObjectsAgree().check(correct)).isEmpty();
+    assertThat(new NotVacuous().check(correct))
         .extracting(Violation::subject)
         .contains("commits")
         .doesNotContain("repositories");
@@ -300,12 +297,12 @@ class TablesReaderIT {
     return new Observations(
         History.of(List.of(), List.of()),
         read(),
-        new Measures(0, 1, Map.of(), Map.of()),
+        new Measurements(0, 1, Map.of(), Map.of()),
         ObjectsReader.read(writer, database));
   }
 
   @Test
-  void aTableWithMoreRowsThanItMayHaveIsAnError() {
+  void failsAboveMaxRows() {
     insertEvent("a", BLOCK);
     insertEvent("b", BLOCK);
     assertThatThrownBy(() -> new TablesReader(analyst, 1).read())
@@ -315,7 +312,7 @@ class TablesReaderIT {
   }
 
   @Test
-  void aCopiedPartIsADuplicateThoughReadersSeeOneRowAndNoViewWasGivenIt() {
+  void aCopiedPartIsADuplicateOnlyWithoutFinal() {
     insertEvent("a", BLOCK);
     run("CREATE TABLE copy AS normalized_events");
     run("ALTER TABLE copy ATTACH PARTITION 202603 FROM normalized_events");
@@ -330,7 +327,7 @@ class TablesReaderIT {
   }
 
   @Test
-  void aBlockThatIsTakenTwiceIsADuplicateInTheTableAndInTheLedger() {
+  void aBlockInsertedTwiceIsADuplicateInTableAndLedger() {
     insertEvent("a", BLOCK);
     insertEvent("a", BLOCK);
     assertThat(read().ledger()).hasSize(2);
@@ -343,7 +340,7 @@ class TablesReaderIT {
   }
 
   @Test
-  void aBlockThatComesAgainUnderItsTokenIsNoDuplicate() {
+  void aBlockRetriedWithItsTokenIsNoDuplicate() {
     for (int i = 0; i < 3; i++) {
       insertEvent("a", BLOCK, "insert_deduplication_token = 'one'");
     }
@@ -352,7 +349,7 @@ class TablesReaderIT {
   }
 
   @Test
-  void aCopyInsideOneInsertIsDroppedByTheTableAndCountedByTheView() {
+  void aDuplicateWithinOneInsertShowsOnlyInTheView() {
     run(
         "INSERT INTO normalized_events (org, source, event_type, event_id, event_time, payload_size)"
             + " VALUES ('acme', 'github', 'push', 'a', '2026-03-02 10:20:30.456', 5), ('acme',"
@@ -365,7 +362,7 @@ class TablesReaderIT {
   }
 
   @Test
-  void heldPartsAreNotMergedAndARestartDoesNotChangeThat() {
+  void mergesStayBlockedAfterARestart() {
     // They would take most of the time of each insert.
     tables("startsWith(name, 'fill_') AND name <> 'fill_chaos_ledger'")
         .forEach(view -> run("DROP VIEW " + view));
@@ -375,7 +372,7 @@ class TablesReaderIT {
     assertThat(parts()).isEqualTo(40);
     STACK.clickHouse().kill();
     STACK.clickHouse().restart();
-    // Merges are chosen at inserts as well: without the hold these would be merged by now.
+    // Merges are chosen at inserts as well: without the blocker these would be merged by now.
     for (int i = 0; i < 40; i++) {
       insertEvent("a", BLOCK);
     }

@@ -33,18 +33,18 @@ class ChaosWorkloadTest {
   private static final long DAY = 24 * HOUR;
   private static final Clock CLOCK = Clock.fixed(NOW, ZoneOffset.UTC);
 
-  private static List<Shipment> made(long seed, Clock clock, int number) {
+  private static List<Shipment> generate(long seed, Clock clock, int number) {
     ChaosWorkload workload = new ChaosWorkload(seed, clock, (org, source) -> "secret");
     return Stream.generate(workload).limit(number).toList();
   }
 
   private static List<Intent> intents(int number) {
-    return made(7, CLOCK, number).stream().map(Shipment::intent).toList();
+    return generate(7, CLOCK, number).stream().map(Shipment::intent).toList();
   }
 
-  /** Everything but the bodies, whose times follow the clock. */
+  /** Everything but the bodies, intent times follow the clock. */
   private static List<List<Object>> plans(Clock clock) {
-    return made(7, clock, 300).stream()
+    return generate(7, clock, 300).stream()
         .map(one -> List.<Object>of(one.start(), one.delay(), one.repeat(), one.pause()))
         .toList();
   }
@@ -55,7 +55,7 @@ class ChaosWorkloadTest {
     assertThat(plans(CLOCK)).isEqualTo(plans(CLOCK));
   }
 
-  /** Some of these clocks make a moment fall on a whole second that is none by others. */
+  /** Whether a time falls on a whole second depends on the clock, and changes its format. */
   @Test
   void anotherClockChangesNoPlan() {
     List<List<Object>> plans = plans(CLOCK);
@@ -69,14 +69,14 @@ class ChaosWorkloadTest {
   void noTwoDeliveriesOfAnySeedsShareAnIdentity() {
     Set<String> seen = new TreeSet<>();
     for (long seed = -2; seed < 10; seed++) {
-      for (Shipment one : made(seed, CLOCK, 600)) {
+      for (Shipment one : generate(seed, CLOCK, 600)) {
         assertThat(seen.add(one.intent().identity())).as(one.intent().identity()).isTrue();
       }
     }
   }
 
   @Test
-  void everyMetricOfTheDocumentationAndEveryFateComesInAScheduleOfAMinute() throws IOException {
+  void aMinuteCoversEveryDocumentedMetricAndOutcome() throws IOException {
     List<Intent> intents = intents(1_200);
     Set<String> metrics =
         intents.stream()
@@ -87,7 +87,7 @@ class ChaosWorkloadTest {
     assertThat(intents).extracting(Intent::source).contains("github", "jira");
     assertThat(intents).extracting(Intent::org).contains("acme", "globex", "initech", "nobody");
     assertThat(intents)
-        .as("what counts for nobody says nothing of amounts")
+        .as("an event without a person has no contributions")
         .filteredOn(intent -> intent.person().isEmpty())
         .allSatisfy(intent -> assertThat(intent.contributions()).isEmpty())
         .hasSizeGreaterThan(100);
@@ -131,7 +131,7 @@ class ChaosWorkloadTest {
   }
 
   @Test
-  void whatIsFromAFarFutureCountsForNobody() {
+  void eventsFromTheFarFutureCreditNobody() {
     assertThat(intents(2_000))
         .filteredOn(intent -> intent.payloadTimeMillis() > NOW.toEpochMilli() + DAY)
         .isNotEmpty()
@@ -139,7 +139,7 @@ class ChaosWorkloadTest {
   }
 
   @Test
-  void twinsShareEventIdAndBytesUnderTwoOrganisations() {
+  void idCollisionsShareIdAndBytesAcrossOrganisations() {
     Map<String, List<Intent>> byEventId = new HashMap<>();
     for (Intent intent : intents(600)) {
       String eventId = intent.identity().split(":", 3)[2];
@@ -157,37 +157,43 @@ class ChaosWorkloadTest {
   }
 
   @Test
-  void everyKindOfRepeatComesAndSomeAreSentByAnotherHook() {
-    List<Shipment> made = made(7, CLOCK, 600);
-    assertThat(made).extracting(Shipment::repeat).contains(Repeat.values());
-    assertThat(made)
+  void coversEveryKindOfDuplicateAndASecondHook() {
+    List<Shipment> shipments = generate(7, CLOCK, 600);
+    assertThat(shipments).extracting(Shipment::repeat).contains(Repeat.values());
+    assertThat(shipments)
         .filteredOn(one -> one.repeat() != Repeat.NEVER)
         .anySatisfy(
             one ->
                 assertThat(one.repeated().headers().get("X-GitHub-Hook-ID"))
                     .isNotEqualTo(one.request().headers().get("X-GitHub-Hook-ID")));
-    assertThat(made).extracting(Shipment::delay).anyMatch(Duration::isZero);
-    assertThat(made).extracting(Shipment::delay).anyMatch(delay -> delay.toSeconds() >= 5);
+    assertThat(shipments).extracting(Shipment::delay).anyMatch(Duration::isZero);
+    assertThat(shipments).extracting(Shipment::delay).anyMatch(delay -> delay.toSeconds() >= 5);
   }
 
   @Test
-  void eachSeedKeepsAFewForTheEndAndHasOneThatIsTooLarge() {
+  void eachSeedDefersAFewDeliveriesAndHasOneThatIsTooLarge() {
     for (long seed = 0; seed < 20; seed++) {
-      List<Shipment> made = made(seed, CLOCK, 600);
-      assertThat(made)
+      List<Shipment> shipments = generate(seed, CLOCK, 600);
+      assertThat(shipments)
           .filteredOn(one -> one.start() == Start.AT_THE_END)
           .hasSizeBetween(3, 30)
           .allSatisfy(one -> assertThat(one.intent().fate()).isNotEqualTo(Fate.REFUSED));
-      assertThat(made).filteredOn(one -> one.request().times() > 25).containsExactly(made.get(100));
+      assertThat(shipments)
+          .filteredOn(one -> one.request().times() > 25)
+          .containsExactly(shipments.get(100));
     }
   }
 
   @Test
   void bodiesAreSmallAndSomeAreForms() {
-    List<Shipment> made = made(7, CLOCK, 600);
-    assertThat(made.stream().mapToLong(one -> one.request().body().length).average().orElseThrow())
+    List<Shipment> shipments = generate(7, CLOCK, 600);
+    assertThat(
+            shipments.stream()
+                .mapToLong(one -> one.request().body().length)
+                .average()
+                .orElseThrow())
         .isLessThan(4_000);
-    assertThat(made)
+    assertThat(shipments)
         .filteredOn(one -> one.intent().fate() == Fate.ROW)
         .filteredOn(one -> one.request().headers().get("Content-Type").contains("form"))
         .hasSizeGreaterThan(10)

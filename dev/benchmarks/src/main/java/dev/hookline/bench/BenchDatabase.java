@@ -6,8 +6,9 @@ import dev.hookline.schema.Migrator;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import java.net.URI;
 
-/** A database with the product's schema. */
+/** Creates and queries a database with the product's schema. */
 public final class BenchDatabase {
+
   private BenchDatabase() {}
 
   /** Migrates a database, and returns a client that may write to it. */
@@ -20,7 +21,7 @@ public final class BenchDatabase {
   }
 
   /** Runs a query whose result is one integer. */
-  public static long number(ClickHouseClient database, String select) {
+  public static long queryLong(ClickHouseClient database, String select) {
     return Long.parseLong(database.text(select, "TSV").strip());
   }
 }

@@ -43,7 +43,7 @@ public final class Deliveries {
     this.bodies = bodies;
   }
 
-  /** The 16 examples whose size is nearest to the given one. */
+  /** Returns the 16 examples whose size is nearest to the given one. */
   public static Deliveries near(int bytes) throws IOException {
     return new Deliveries(
         examples().stream()
@@ -52,7 +52,7 @@ public final class Deliveries {
             .toList());
   }
 
-  /** All examples, and the smaller ones again until the average has the given size. */
+  /** Returns all examples, with the smaller ones repeated until the average has the given size. */
   public static Deliveries averaging(int bytes) throws IOException {
     List<Body> bodies = examples();
     Deliveries deliveries = new Deliveries(bodies);
@@ -83,23 +83,23 @@ public final class Deliveries {
     return bodies;
   }
 
-  /** The different bodies. */
+  /** Returns the bodies. */
   public List<Body> bodies() {
     return bodies;
   }
 
-  /** The average size of a body. */
+  /** Returns the average size of a body. */
   public double averageBytes() {
     return bodies.stream().mapToInt(body -> body.bytes.length).average().orElseThrow();
   }
 
-  /** A random delivery id, without the cost of a secure generator. */
+  /** Returns a random delivery id, without the cost of a secure generator. */
   public static String newId() {
     return new UUID(ThreadLocalRandom.current().nextLong(), ThreadLocalRandom.current().nextLong())
         .toString();
   }
 
-  /** A record as the gateway writes it. The number chooses its body. */
+  /** Returns a record as the gateway writes it. The number selects its body. */
   public ProducerRecord<byte[], byte[]> record(int number) {
     Body body = bodies.get(number % bodies.size());
     String id = newId();
@@ -115,7 +115,7 @@ public final class Deliveries {
             body.bytes));
   }
 
-  /** A producer with the gateway's settings, but with time to wait for a busy broker. */
+  /** Creates a producer with the gateway's settings, but with longer timeouts. */
   public static KafkaProducer<byte[], byte[]> producer(String bootstrapServers) {
     Map<String, Object> settings =
         KafkaEventPublisher.settings(

@@ -20,22 +20,22 @@ public final class Report {
   }
 
   /** Adds a figure with a lower limit. */
-  public void atLeast(String name, double value, double limit) {
-    figures.add(new Figure(name, value, "at least " + number(limit), value >= limit));
+  public void atLeast(String name, double value, double goal) {
+    figures.add(new Figure(name, value, "at least " + format(goal), value >= goal));
   }
 
   /** Adds a figure with an upper limit. */
-  public void atMost(String name, double value, double limit) {
-    figures.add(new Figure(name, value, "at most " + number(limit), value <= limit));
+  public void atMost(String name, double value, double goal) {
+    figures.add(new Figure(name, value, "at most " + format(goal), value <= goal));
   }
 
-  /** The figures in the order in which they were added. */
+  /** Returns the figures in the order in which they were added. */
   @JsonProperty
   public List<Figure> figures() {
     return List.copyOf(figures);
   }
 
-  /** Whether all goals are met. */
+  /** Returns whether all goals are met. */
   @JsonProperty
   public boolean met() {
     return figures.stream().allMatch(figure -> figure.goal() == null || figure.met());
@@ -45,7 +45,7 @@ public final class Report {
     return figures.stream()
         .map(
             figure ->
-                "%-60s %10s%s".formatted(figure.name(), number(figure.value()), verdict(figure)))
+                "%-60s %10s%s".formatted(figure.name(), format(figure.value()), verdict(figure)))
         .toList();
   }
 
@@ -55,7 +55,7 @@ public final class Report {
         : "  (goal: %s: %s)".formatted(figure.goal(), figure.met() ? "met" : "MISSED");
   }
 
-  private static String number(double value) {
+  private static String format(double value) {
     return String.format(Locale.ROOT, value < 10 ? "%.2f" : "%,.0f", value);
   }
 }

@@ -1,8 +1,8 @@
 package dev.hookline.bench.analytics;
 
 import dev.hookline.bench.BenchDatabase;
-import dev.hookline.bench.Report;
-import dev.hookline.bench.StackBench;
+import dev.hookline.bench.Benchmark;
+import dev.hookline.bench.rows.Blocks;
 import dev.hookline.bench.sink.BareInserter;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.config.Secret;
@@ -14,6 +14,7 @@ import dev.hookline.schema.Panel;
 import dev.hookline.schema.Panels;
 import dev.hookline.schema.RefreshableViews;
 import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
+import dev.hookline.sink.clickhouse.internal.settings.BlockLimits;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import java.io.IOException;
@@ -27,24 +28,22 @@ import java.util.stream.LongStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/**
- * Measures the metrics' tables on the history of a large organisation: what they add to an insert,
- * how long a refresh takes, and how fast panels are.
- */
+/** Measures inserts, refreshes and panels on the history of a large organisation. */
 @Command(
     name = "analytics",
     description = {
       "Measure what the metrics add to inserts, their refresh, and the panels.",
       "It generates two years of an organisation with 500 people and 200 repositories."
     })
-public final class AnalyticsBench extends StackBench {
+public final class AnalyticsBench extends Benchmark {
   private static final String WITH_VIEWS = MigrationSettings.DEFAULT_DATABASE;
   private static final String WITHOUT_VIEWS = "hookline_without_views";
   private static final long PROGRESS_ROWS = 500_000;
+  private static final int BLOCK_ROWS = 10_000;
   private static final int REFRESH_RUNS = 3;
   private static final int PANEL_RUNS = 9;
 
-  @Option(names = "--events", paramLabel = "N", description = "About how many events.")
+  @Option(names = "--events", paramLabel = "N", description = "Approximate number of events.")
   private long events = 10_000_000;
 
   @Option(
@@ -59,57 +58,53 @@ public final class AnalyticsBench extends StackBench {
   private int blockBytes = 128_000_000;
 
   @Override
-  protected void measure(DataDirectory folder, Report report)
-      throws IOException, InterruptedException {
+  protected void measure(DataDirectory directory) throws IOException, InterruptedException {
     requireAtLeast("--events", events, 1);
-    try (EmbeddedClickHouse clickHouse = EmbeddedClickHouse.start(folder, 0, "")) {
+    try (EmbeddedClickHouse clickHouse = EmbeddedClickHouse.start(directory, 0, "")) {
       ClickHouseClient server = BenchDatabase.create(clickHouse, WITH_VIEWS);
       ClickHouseClient baseline = BenchDatabase.create(clickHouse, WITHOUT_VIEWS);
-      // The migrations before the object tables made one view, which both databases keep.
+      // Both databases keep fill_events_by_hour, which is no object view.
       String views =
           "SELECT name FROM system.tables WHERE engine = 'MaterializedView'"
               + " AND name <> 'fill_events_by_hour' AND database = currentDatabase()";
       for (String view : baseline.text(views, "TSV").lines().toList()) {
         baseline.text("DROP TABLE " + view + " SYNC", "TSV");
       }
-      // No refresh by itself, which would take time from the others or be measured twice.
+      // Scheduled refreshes would disturb the measurements.
       for (String view : RefreshableViews.names()) {
         server.text("ALTER TABLE " + view + " MODIFY REFRESH EVERY 1 YEAR", "TSV");
       }
-      insert(clickHouse, report);
+      insert(clickHouse);
       server.text("DROP DATABASE " + WITHOUT_VIEWS + " SYNC", "TSV");
-      refresh(server, report);
+      refresh(server);
       report.add(
           "pull requests",
-          (double) BenchDatabase.number(server, "SELECT count() FROM v_pull_requests"));
-      panels(clickHouse, report);
+          (double) BenchDatabase.queryLong(server, "SELECT count() FROM v_pull_requests"));
+      panels(clickHouse);
     }
   }
 
   /** Each block goes into both databases, so that changes of the machine's speed affect both. */
-  private void insert(EmbeddedClickHouse clickHouse, Report report)
-      throws IOException, InterruptedException {
+  private void insert(EmbeddedClickHouse clickHouse) throws IOException, InterruptedException {
     try (BareInserter with = inserter(clickHouse, WITH_VIEWS);
         BareInserter without = inserter(clickHouse, WITHOUT_VIEWS)) {
-      HistoryBlocks history = new HistoryBlocks(events, fullBodies, blockBytes);
+      GeneratedHistory history = new GeneratedHistory(fullBodies);
+      Blocks blocks = new Blocks(history.events(events), BlockLimits.of(BLOCK_ROWS, blockBytes));
       long rows = 0;
       long nanosWith = 0;
       long nanosWithout = 0;
       long count = 0;
-      for (List<SealedBlock> blocks = history.next(); !blocks.isEmpty(); blocks = history.next()) {
-        for (SealedBlock block : blocks) {
-          boolean withFirst = count++ % 2 == 1;
-          if (withFirst) {
-            nanosWith += nanos(with, block);
-          }
-          nanosWithout += nanos(without, block);
-          if (!withFirst) {
-            nanosWith += nanos(with, block);
-          }
-          rows += block.rows();
-          if (rows / PROGRESS_ROWS > (rows - block.rows()) / PROGRESS_ROWS) {
-            progress("inserted %,d events".formatted(rows));
-          }
+      for (SealedBlock block = blocks.next(); block != null; block = blocks.next()) {
+        if (count++ % 2 == 0) {
+          nanosWithout += timeInsert(without, block);
+          nanosWith += timeInsert(with, block);
+        } else {
+          nanosWith += timeInsert(with, block);
+          nanosWithout += timeInsert(without, block);
+        }
+        rows += block.rows();
+        if (rows % PROGRESS_ROWS < block.rows()) {
+          progress("inserted %,d events".formatted(rows));
         }
       }
       report.add("events", (double) rows);
@@ -123,18 +118,17 @@ public final class AnalyticsBench extends StackBench {
   }
 
   private static BareInserter inserter(EmbeddedClickHouse clickHouse, String database) {
-    return new BareInserter(
-        clickHouse.httpUrl(), EmbeddedClickHouse.WRITER, clickHouse.writerPassword(), database);
+    return new BareInserter(clickHouse.httpUrl(), clickHouse.writerPassword(), database);
   }
 
-  private static long nanos(BareInserter inserter, SealedBlock block)
+  private static long timeInsert(BareInserter inserter, SealedBlock block)
       throws IOException, InterruptedException {
-    long begun = System.nanoTime();
+    long start = System.nanoTime();
     inserter.insert(EventRows.TABLE, block.token().toString(), block.frame());
-    return System.nanoTime() - begun;
+    return System.nanoTime() - start;
   }
 
-  private void refresh(ClickHouseClient server, Report report) {
+  private void refresh(ClickHouseClient server) {
     progress("refreshing the views");
     double all = 0;
     for (String view : RefreshableViews.names()) {
@@ -149,18 +143,18 @@ public final class AnalyticsBench extends StackBench {
     for (String action : List.of("REFRESH", "WAIT")) {
       server.text("SYSTEM " + action + " VIEW " + WITH_VIEWS + "." + view, "TSV");
     }
-    return BenchDatabase.number(
+    return BenchDatabase.queryLong(
         server,
         "SELECT last_success_duration_ms FROM system.view_refreshes WHERE view = '" + view + "'");
   }
 
   /** Reads each panel over the whole history, with the client of the web page. */
-  private void panels(EmbeddedClickHouse clickHouse, Report report) {
+  private void panels(EmbeddedClickHouse clickHouse) {
     progress("reading the panels");
-    Instant start = HistoryBlocks.END.minus(HistoryBlocks.SPAN);
+    Instant from = GeneratedHistory.END.minus(GeneratedHistory.SPAN);
     PanelFilter filter =
         new PanelFilter(
-            HistoryBlocks.ORG, "", 0, "", start, HistoryBlocks.END, "week", ZoneId.of("UTC"));
+            GeneratedHistory.ORG, "", 0, "", from, GeneratedHistory.END, "week", ZoneId.of("UTC"));
     try (AnalystClient analyst =
         new AnalystClient(
             URI.create(clickHouse.httpUrl()),
@@ -172,9 +166,9 @@ public final class AnalyticsBench extends StackBench {
             median(
                 PANEL_RUNS,
                 () -> {
-                  long begun = System.nanoTime();
+                  long start = System.nanoTime();
                   analyst.query(panel.sql(), filter.parameters());
-                  return System.nanoTime() - begun;
+                  return System.nanoTime() - start;
                 });
         report.atMost("panel " + panel.name() + ", median ms", nanos / 1e6, 100);
       }

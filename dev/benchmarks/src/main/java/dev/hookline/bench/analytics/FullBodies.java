@@ -17,7 +17,7 @@ final class FullBodies {
   private final ObjectMapper json = new ObjectMapper();
   private final Map<String, JsonNode> examples = new HashMap<>();
 
-  /** Reads the examples, and downloads them first if they are not in the cache folder. */
+  /** Reads the examples, and downloads them first if they are not in the cache directory. */
   FullBodies() throws IOException {
     for (GitHubExamples.Example example :
         GitHubExamples.read(NpmPackage.OCTOKIT_WEBHOOKS_EXAMPLES.fetch())) {

@@ -5,7 +5,7 @@ import io.javalin.compression.CompressionStrategy;
 import io.javalin.http.HttpStatus;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 
-/** The baseline for HTTP: it reads the body and answers. */
+/** The baseline for HTTP: it reads the body and responds. */
 public final class BareServer {
   private BareServer() {}
 

@@ -2,10 +2,9 @@ package dev.hookline.bench.gateway;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.hookline.bench.Benchmark;
 import dev.hookline.bench.CpuTimes;
 import dev.hookline.bench.Deliveries;
-import dev.hookline.bench.Report;
-import dev.hookline.bench.StackBench;
 import dev.hookline.bench.gateway.OpenLoop.Result;
 import dev.hookline.clients.kafka.TopicSetup;
 import dev.hookline.config.Secret;
@@ -33,22 +32,19 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import redis.clients.jedis.RedisClient;
 
-/** {@code hookline bench gateway}. */
+/** Compares the gateway with a bare HTTP server and a bare Kafka producer. */
 @Command(
     name = "gateway",
     description = "Measure (a) a bare HTTP server, (b) a bare Kafka producer and (c) the gateway.")
-public final class GatewayBench extends StackBench {
+public final class GatewayBench extends Benchmark {
   private static final Secret SECRET = new Secret("bench-secret");
   private static final Duration BURST = Duration.ofMillis(300);
   private static final double UNLIMITED = Double.POSITIVE_INFINITY;
 
-  @Option(names = "--seconds", paramLabel = "N", description = "Of each measurement.")
+  @Option(names = "--seconds", paramLabel = "N", description = "Duration of each measurement.")
   private int seconds = 8;
 
-  @Option(
-      names = "--warm-up",
-      paramLabel = "SECONDS",
-      description = "Of each variant, for the JVM's compiler.")
+  @Option(names = "--warmup", paramLabel = "N", description = "Seconds before each variant.")
   private int warmUp = 30;
 
   private ServerGroup stack;
@@ -57,29 +53,28 @@ public final class GatewayBench extends StackBench {
   private int barePort;
 
   @Override
-  protected void measure(DataDirectory folder, Report report)
-      throws IOException, InterruptedException {
+  protected void measure(DataDirectory directory) throws IOException, InterruptedException {
     requireAtLeast("--seconds", seconds, 1);
-    requireAtLeast("--warm-up", warmUp, 1);
+    requireAtLeast("--warmup", warmUp, 1);
     barePort = LoopbackPort.free();
-    try (ServerGroup parts =
-            ServerGroup.builder(folder.root(), DIST)
+    try (ServerGroup servers =
+            ServerGroup.builder(directory.root(), DIST)
                 .parts(List.of(ServerType.KAFKA, ServerType.REDIS))
                 .start();
-        ChildProcess bare = startBareServer(folder)) {
-      stack = parts;
+        ChildProcess bare = startBareServer(directory)) {
+      stack = servers;
       TopicSetup.apply(stack.kafka().bootstrapServers());
       bare.awaitReady("an open port", this::bareServerListens, Duration.ofMinutes(2));
-      try (ServerProcess started = startGateway(folder);
+      try (ServerProcess started = startGateway(directory);
           var producer = Deliveries.producer(stack.kafka().bootstrapServers())) {
         gateway = started;
-        compare(2, Duration.ofSeconds(warmUp), producer, report);
-        compare(20, Duration.ofSeconds(warmUp).dividedBy(6), producer, report);
+        compare(2, Duration.ofSeconds(warmUp), producer);
+        compare(20, Duration.ofSeconds(warmUp).dividedBy(6), producer);
       }
     }
   }
 
-  private void compare(int kB, Duration warm, KafkaProducer<byte[], byte[]> producer, Report report)
+  private void compare(int kB, Duration warmupTime, KafkaProducer<byte[], byte[]> producer)
       throws IOException, InterruptedException {
     Deliveries deliveries = Deliveries.near(kB * 1000);
     Duration time = Duration.ofSeconds(seconds);
@@ -89,25 +84,26 @@ public final class GatewayBench extends StackBench {
     progress(size + "(a) bare HTTP server");
     Result a;
     try (HttpLoad http = new HttpLoad(barePort, deliveries, SECRET)) {
-      warmUp(http, warm);
+      warmUp(http, warmupTime);
       a = OpenLoop.run(http, UNLIMITED, time);
     }
     report.add(size + "(a) bare HTTP server, requests/s", a.perSecond());
 
     progress(size + "(b) bare producer");
     OpenLoop.Endpoint kafka =
-        (number, answered) -> {
+        (number, onResponse) -> {
           var unused =
-              producer.send(deliveries.record(number), (where, error) -> answered.accept(error));
+              producer.send(
+                  deliveries.record(number), (metadata, error) -> onResponse.accept(error));
         };
-    warmUp(kafka, warm.dividedBy(2));
+    warmUp(kafka, warmupTime.dividedBy(2));
     Result b = OpenLoop.run(kafka, UNLIMITED, time);
     report.add(size + "(b) bare producer, records/s", b.perSecond());
 
     progress(size + "(c) gateway");
     try (HttpLoad http =
         new HttpLoad(URI.create(gateway.endpoint()).getPort(), deliveries, SECRET)) {
-      warmUp(http, warm.multipliedBy(3)); // it has the code of both to compile
+      warmUp(http, warmupTime.multipliedBy(3)); // the JIT has more code to compile
       List<Service> busy = List.of(gateway, stack.kafka(), stack.redis());
       double withoutClaim = withoutClaim();
       CpuTimes before = CpuTimes.of(busy);
@@ -137,15 +133,15 @@ public final class GatewayBench extends StackBench {
       throws IOException, InterruptedException {
     long end = System.nanoTime() + time.toNanos();
     while (end - System.nanoTime() > 0) {
-      double most = OpenLoop.run(endpoint, UNLIMITED, BURST).perSecond();
-      OpenLoop.run(endpoint, most / 4, BURST.multipliedBy(2));
+      double maxRate = OpenLoop.run(endpoint, UNLIMITED, BURST).perSecond();
+      OpenLoop.run(endpoint, maxRate / 4, BURST.multipliedBy(2));
       try (RedisClient redis = RedisClient.create(stack.redis().url())) {
-        redis.flushAll(); // a full Redis refuses claims
+        redis.flushAll(); // a full Redis rejects claims
       }
     }
   }
 
-  /** A gateway that gives up on Redis does less work, which would flatter its rate. */
+  /** A gateway that skips Redis after a timeout does less work, which would inflate its rate. */
   private double withoutClaim() throws IOException {
     URLConnection metrics = URI.create(admin + "/metrics").toURL().openConnection();
     metrics.setReadTimeout(60_000);
@@ -157,14 +153,14 @@ public final class GatewayBench extends StackBench {
     }
   }
 
-  private ChildProcess startBareServer(DataDirectory folder) {
+  private ChildProcess startBareServer(DataDirectory directory) {
     List<String> command =
         Jvm.command(
             "512m",
             DIST.resolve("lib/bench"),
             BareServer.class.getName(),
             Integer.toString(barePort));
-    return ChildProcess.builder("bare-server", command).log(folder.log("bare-server")).start();
+    return ChildProcess.builder("bare-server", command).log(directory.log("bare-server")).start();
   }
 
   private boolean bareServerListens() {
@@ -175,7 +171,7 @@ public final class GatewayBench extends StackBench {
     }
   }
 
-  private ServerProcess startGateway(DataDirectory folder) {
+  private ServerProcess startGateway(DataDirectory directory) {
     int port = LoopbackPort.free();
     int adminPort = LoopbackPort.free();
     admin = "http://127.0.0.1:" + adminPort;
@@ -199,6 +195,6 @@ public final class GatewayBench extends StackBench {
             environment,
             "http://127.0.0.1:" + port,
             admin,
-            folder.log("gateway")));
+            directory.log("gateway")));
   }
 }

@@ -25,7 +25,8 @@ import java.util.function.Consumer;
  * cost little.
  */
 final class HttpLoad implements OpenLoop.Endpoint, AutoCloseable {
-  private static final String FIRST = "POST /webhooks/github/acme HTTP/1.1\r\nX-GitHub-Delivery: ";
+  private static final String REQUEST_PREFIX =
+      "POST /webhooks/github/acme HTTP/1.1\r\nX-GitHub-Delivery: ";
   private final Selector selector = Selector.open();
   private final List<ByteBuffer> requests = new ArrayList<>();
   private final Deque<Connection> idle = new ConcurrentLinkedDeque<>();
@@ -35,7 +36,7 @@ final class HttpLoad implements OpenLoop.Endpoint, AutoCloseable {
       byte[] head =
           String.join(
                   "\r\n",
-                  FIRST + Deliveries.newId(),
+                  REQUEST_PREFIX + Deliveries.newId(),
                   "Host: localhost",
                   "Content-Type: application/json",
                   "Content-Length: " + body.bytes().length,
@@ -47,32 +48,32 @@ final class HttpLoad implements OpenLoop.Endpoint, AutoCloseable {
       requests.add(
           ByteBuffer.allocateDirect(head.length + body.bytes().length).put(head).put(body.bytes()));
     }
-    for (int i = 0; i < OpenLoop.IN_FLIGHT; i++) {
+    for (int i = 0; i < OpenLoop.MAX_IN_FLIGHT; i++) {
       idle.add(new Connection(port));
     }
-    Thread reader = new Thread(this::readAnswers, "answers");
+    Thread reader = new Thread(this::readResponses, "responses");
     reader.setDaemon(true);
     reader.start();
   }
 
   @Override
-  public void send(int number, Consumer<Exception> answered) throws IOException {
+  public void send(int number, Consumer<Exception> onResponse) throws IOException {
     Connection connection = idle.remove();
-    connection.answered = answered;
+    connection.onResponse = onResponse;
     ByteBuffer request = requests.get(number % requests.size()).clear();
-    request.put(FIRST.length(), Deliveries.newId().getBytes(ISO_8859_1));
+    request.put(REQUEST_PREFIX.length(), Deliveries.newId().getBytes(ISO_8859_1));
     while (request.hasRemaining()) { // the socket's buffer is empty, and larger than a request
       connection.channel.write(request);
     }
   }
 
-  private void readAnswers() {
+  private void readResponses() {
     try {
       while (selector.isOpen()) {
         selector.select(key -> ((Connection) key.attachment()).read(key));
       }
     } catch (IOException | ClosedSelectorException e) {
-      // OpenLoop reports the answers that are missing
+      // OpenLoop reports the responses that are missing
     }
   }
 
@@ -86,8 +87,8 @@ final class HttpLoad implements OpenLoop.Endpoint, AutoCloseable {
 
   private final class Connection {
     private final SocketChannel channel;
-    private final ByteBuffer answer = ByteBuffer.allocate(2048);
-    private volatile Consumer<Exception> answered = error -> {};
+    private final ByteBuffer response = ByteBuffer.allocate(2048);
+    private volatile Consumer<Exception> onResponse = error -> {};
 
     Connection(int port) throws IOException {
       channel = SocketChannel.open(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
@@ -95,22 +96,22 @@ final class HttpLoad implements OpenLoop.Endpoint, AutoCloseable {
       channel.configureBlocking(false).register(selector, SelectionKey.OP_READ, this);
     }
 
-    /** Both servers answer with one flat JSON object, so a brace ends the answer. */
+    /** Both servers respond with one flat JSON object, so a brace ends the response. */
     void read(SelectionKey key) {
-      Consumer<Exception> waiting = answered;
+      Consumer<Exception> callback = onResponse;
       try {
-        if (channel.read(answer) < 0) {
+        if (channel.read(response) < 0) {
           throw new IOException("the server closed the connection");
         }
-        String text = new String(answer.array(), 0, answer.position(), ISO_8859_1);
+        String text = new String(response.array(), 0, response.position(), ISO_8859_1);
         if (text.endsWith("}")) {
-          answer.clear();
+          response.clear();
           idle.add(this);
-          waiting.accept(text.startsWith("HTTP/1.1 202") ? null : new IOException(text));
+          callback.accept(text.startsWith("HTTP/1.1 202") ? null : new IOException(text));
         }
       } catch (IOException e) {
         key.cancel();
-        waiting.accept(e);
+        callback.accept(e);
       }
     }
   }

@@ -1,6 +1,6 @@
 package dev.hookline.bench.gateway;
 
-import dev.hookline.bench.BenchFailure;
+import dev.hookline.bench.BenchException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
@@ -11,34 +11,34 @@ import java.util.function.Consumer;
 import java.util.stream.LongStream;
 
 /**
- * Sends requests by a timetable. A latency starts when the request was due, so a server that stalls
- * is charged for all requests that it delays.
+ * Sends requests on a fixed schedule. A latency starts when the request was due, so a server that
+ * stalls is charged for all requests that it delays.
  */
 final class OpenLoop {
-  /** The most requests without an answer. */
-  static final int IN_FLIGHT = 512;
 
-  private static final long ANSWER_SECONDS = 60;
+  static final int MAX_IN_FLIGHT = 512;
+
+  private static final long TIMEOUT_SECONDS = 60;
 
   private OpenLoop() {}
 
-  /** What takes the requests. */
+  /** The system under load. */
   interface Endpoint {
-    /** Sends a request. {@code answered} gets null for a success, or the failure. */
-    void send(int number, Consumer<Exception> answered) throws IOException;
+    /** Sends a request. {@code onResponse} gets null for a success, or the failure. */
+    void send(int number, Consumer<Exception> onResponse) throws IOException;
   }
 
   /** The successful requests of a run. */
   record Result(int requests, double perSecond, double p99Millis) {}
 
   /**
-   * Runs it. One failed request ends the benchmark.
+   * Sends requests for the given time. One failed request ends the benchmark.
    *
    * @param perSecond infinite to find the maximum; the latencies then mean nothing
    */
   static Result run(Endpoint endpoint, double perSecond, Duration time)
       throws IOException, InterruptedException {
-    Semaphore free = new Semaphore(IN_FLIGHT);
+    Semaphore free = new Semaphore(MAX_IN_FLIGHT);
     LongStream.Builder latencies = LongStream.builder();
     AtomicReference<Exception> failure = new AtomicReference<>();
     long start = System.nanoTime();
@@ -61,7 +61,7 @@ final class OpenLoop {
             free.release();
           });
     }
-    acquire(free, IN_FLIGHT, failure);
+    acquire(free, MAX_IN_FLIGHT, failure);
     long nanos = System.nanoTime() - start;
     long[] sorted = latencies.build().sorted().toArray();
     return new Result(
@@ -70,11 +70,11 @@ final class OpenLoop {
 
   private static void acquire(Semaphore free, int permits, AtomicReference<Exception> failure)
       throws InterruptedException {
-    if (!free.tryAcquire(permits, ANSWER_SECONDS, TimeUnit.SECONDS)) {
-      throw new BenchFailure("no answer within " + ANSWER_SECONDS + " s");
+    if (!free.tryAcquire(permits, TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+      throw new BenchException("no response within " + TIMEOUT_SECONDS + " s");
     }
     if (failure.get() != null) {
-      throw new BenchFailure("a request failed: " + failure.get());
+      throw new BenchException("a request failed: " + failure.get());
     }
   }
 }

@@ -1,2 +1,2 @@
-/** The gateway beside a bare HTTP server and a bare Kafka producer. */
+/** Benchmarks the gateway against a bare HTTP server and a bare Kafka producer. */
 package dev.hookline.bench.gateway;

@@ -2,7 +2,7 @@ package dev.hookline.bench.job;
 
 import dev.hookline.audit.Audit;
 import dev.hookline.audit.AuditReport;
-import dev.hookline.bench.BenchFailure;
+import dev.hookline.bench.BenchException;
 import dev.hookline.bench.Report;
 import dev.hookline.cli.installation.Installation;
 import java.time.Duration;
@@ -14,16 +14,21 @@ final class AuditCost {
 
   private AuditCost() {}
 
-  static void measure(Installation target, Report report) throws InterruptedException {
+  static void measure(Installation installation, Report report) throws InterruptedException {
     AuditCost cost = new AuditCost();
     long heapBefore = liveHeap();
     long start = System.nanoTime();
     AuditReport audit =
-        new Audit(target.connections(), Optional.empty(), Duration.ofMinutes(5), false, cost::at)
+        new Audit(
+                installation.connections(),
+                Optional.empty(),
+                Duration.ofMinutes(5),
+                false,
+                cost::onStep)
             .run();
     double seconds = (System.nanoTime() - start) / 1e9;
     if (!audit.good()) {
-      throw new BenchFailure("the audit failed: " + audit.toJson());
+      throw new BenchException("the audit failed: " + audit.toJson());
     }
     long records = audit.cut().size();
     report.add("audit: exact, records", (double) records);
@@ -32,7 +37,7 @@ final class AuditCost {
         "audit, bytes of heap/record", (double) (cost.heapBytes - heapBefore) / records, 200);
   }
 
-  private void at(String step) {
+  private void onStep(String step) {
     if (step.equals(Audit.COMPARING)) {
       heapBytes = liveHeap();
     }

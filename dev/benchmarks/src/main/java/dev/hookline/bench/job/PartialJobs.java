@@ -62,7 +62,7 @@ public final class PartialJobs {
 
   private static NormalizedEvent unparsed(KafkaRecord record) {
     UnaryOperator<String> header = name -> new String(record.wire().headers().get(name), UTF_8);
-    return event(
+    var receipt =
         new NormalizedEvent.Receipt(
             header.apply(Headers.EVENT_TYPE),
             header.apply(Headers.DELIVERY_ID),
@@ -70,11 +70,7 @@ public final class PartialJobs {
             Instant.ofEpochMilli(record.timestamp()),
             header.apply(Headers.CONTENT_HASH),
             record.partition(),
-            record.offset()),
-        record.wire().value());
-  }
-
-  private static NormalizedEvent event(NormalizedEvent.Receipt receipt, byte[] body) {
+            record.offset());
     return new NormalizedEvent(
         new EventIdentity("acme", "github", receipt.deliveryId()),
         receipt,
@@ -82,6 +78,6 @@ public final class PartialJobs {
         new NormalizedEvent.EventTime(
             receipt.receivedAt(), receipt.receivedAt(), EventTimeSource.PAYLOAD, false),
         NormalizedEvent.Credit.NOTHING,
-        NormalizedEvent.Payload.of(body, ContentType.JSON));
+        NormalizedEvent.Payload.of(record.wire().value(), ContentType.JSON));
   }
 }

@@ -1,10 +1,9 @@
 package dev.hookline.bench.job;
 
-import dev.hookline.bench.BenchFailure;
+import dev.hookline.bench.BenchException;
+import dev.hookline.bench.Benchmark;
 import dev.hookline.bench.CpuTimes;
 import dev.hookline.bench.Deliveries;
-import dev.hookline.bench.Report;
-import dev.hookline.bench.StackBench;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.cli.installation.Migrations;
 import dev.hookline.clients.flink.Reply;
@@ -34,12 +33,12 @@ import org.apache.kafka.clients.admin.Admin;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code hookline bench pipeline}. */
+/** Measures the job on a backlog, its failover, and the audit of its result. */
 @Command(
     name = "pipeline",
     description =
         "Drain a backlog with (a) the sink alone, (b) the whole job and (c) the job without ClickHouse. Then fail over, and audit.")
-public final class PipelineBench extends StackBench {
+public final class PipelineBench extends Benchmark {
   private static final Path SETTINGS = ROOT.resolve("conf/job.yaml");
   private static final int BODY_BYTES = 8_500;
   private static final Duration AFTER_FAILOVER = Duration.ofSeconds(30);
@@ -47,34 +46,28 @@ public final class PipelineBench extends StackBench {
   @Option(
       names = "--events",
       paramLabel = "N",
-      description = "Of the backlog. Its first half warms up the JVM.")
+      description = "Size of the backlog. Its first half warms up the JVM.")
   private int events = 300_000;
-
-  @Option(names = "--slots", paramLabel = "N", description = "The job's parallelism, 1 to 4.")
-  private int slots = 1;
 
   private ServerGroup stack;
   private Deliveries deliveries;
-  private Installation target;
-  private Report report;
+  private Installation installation;
 
   @Override
-  protected void measure(DataDirectory folder, Report into)
-      throws IOException, InterruptedException {
+  protected void measure(DataDirectory directory) throws IOException, InterruptedException {
     requireAtLeast("--events", events, 100_000);
-    requireAtLeast("--slots", slots, 1);
-    report = into;
+
     deliveries = Deliveries.averaging(BODY_BYTES);
     report.add("bodies, bytes", deliveries.averageBytes());
-    try (ServerGroup parts =
-        ServerGroup.builder(folder.root(), DIST)
+    try (ServerGroup servers =
+        ServerGroup.builder(directory.root(), DIST)
             .parts(List.of(ServerType.KAFKA, ServerType.CLICKHOUSE))
             .start()) {
-      stack = parts;
-      target = target();
-      Migrations.apply(target);
+      stack = servers;
+      installation = installation();
+      Migrations.apply(installation);
       append(events);
-      try (WebhookLog log = new WebhookLog(target.kafka())) {
+      try (WebhookLog log = new WebhookLog(installation.kafka())) {
         compare(() -> log.committed().values().stream().mapToLong(Long::longValue).sum());
       }
     }
@@ -100,24 +93,23 @@ public final class PipelineBench extends StackBench {
       if (a >= 15_000) {
         report.atLeast("(b) where (a) allows 15,000, events/s", b, 15_000);
       }
-      failOver(flink, committed);
+      failover(flink, committed);
       progress("audit");
-      AuditCost.measure(target, report);
+      AuditCost.measure(installation, report);
     }
   }
 
   /** Progress is what checkpoints cover. The sink's limit keeps its inserts close behind. */
-  private double drain(String variant, FlinkCluster flink, LongSupplier committed)
-      throws InterruptedException {
+  private double drain(String variant, FlinkCluster flink, LongSupplier committed) {
     progress(variant);
     List<Service> busy = new ArrayList<>(stack.services());
     busy.addAll(flink.taskManagers());
-    Mark half = Mark.await(flink, committed, mark -> mark.events() >= events / 2);
+    Progress half = Progress.await(flink, committed, now -> now.events() >= events / 2);
     CpuTimes before = CpuTimes.of(busy);
     // The source commits its last offsets some 10 s late, so the last tenth is not measured.
-    Mark end = Mark.await(flink, committed, mark -> mark.events() >= events * 0.9);
+    Progress end = Progress.await(flink, committed, now -> now.events() >= events * 0.9);
     if (end.events() == events) {
-      throw new BenchFailure("the backlog was too short for this machine; use more --events");
+      throw new BenchException("the backlog was too short for this machine; use more --events");
     }
     report.add(variant + ", events/s", end.perSecondSince(half));
     CpuTimes.of(busy).reportSince(before, (double) (end.events() - half.events()), variant, report);
@@ -126,8 +118,8 @@ public final class PipelineBench extends StackBench {
   }
 
   /** The worst failover: all of Flink is killed, so no JVM has compiled code. */
-  private void failOver(FlinkCluster flink, LongSupplier committed) throws InterruptedException {
-    Mark.await(flink, committed, mark -> mark.events() == events);
+  private void failover(FlinkCluster flink, LongSupplier committed) {
+    Progress.await(flink, committed, now -> now.events() == events);
     flink.kill();
     append(events / 2);
     long all = events + events / 2L;
@@ -135,22 +127,22 @@ public final class PipelineBench extends StackBench {
     long restarted = System.nanoTime();
     flink.restart();
     Reply.await(Duration.ofMinutes(3), flink.rest()::runningJob);
-    Mark start = new Mark(events, System.nanoTime());
+    Progress start = new Progress(events, System.nanoTime());
     report.add("(b) from the restart until the job runs, s", (start.nanos() - restarted) / 1e9);
-    Mark later =
-        Mark.await(
+    Progress later =
+        Progress.await(
             flink,
             committed,
-            mark ->
-                mark.events() >= all - events / 15
-                    || mark.nanos() - start.nanos() >= AFTER_FAILOVER.toNanos());
+            now ->
+                now.events() >= all - events / 15
+                    || now.nanos() - start.nanos() >= AFTER_FAILOVER.toNanos());
     report.add("(b) first 30 s after a failover, events/s", later.perSecondSince(start));
-    Mark.await(flink, committed, mark -> mark.events() == all);
+    Progress.await(flink, committed, now -> now.events() == all);
   }
 
   private void append(int count) {
     progress("writing " + count + " records");
-    try (var producer = Deliveries.producer(target.kafka().bootstrapServers())) {
+    try (var producer = Deliveries.producer(installation.kafka().bootstrapServers())) {
       for (int number = 0; number < count; number++) {
         var unused =
             producer.send(deliveries.record(number)); // if one fails, no job reaches the end
@@ -162,20 +154,20 @@ public final class PipelineBench extends StackBench {
     Map<String, String> environment =
         Map.of(
             "HOOKLINE_KAFKA",
-            target.kafka().bootstrapServers(),
+            installation.kafka().bootstrapServers(),
             "HOOKLINE_CLICKHOUSE",
             stack.clickHouse().httpUrl());
     return FlinkCluster.builder(
             DIST.resolve("lib/flink"),
             stack.folder(),
-            job.withEnvironment(environment).withParallelism(slots))
+            job.withEnvironment(environment).withParallelism(1))
         .start();
   }
 
   /** Removes the state, the offsets and the rows of a job. */
   private void reset() throws IOException {
     FileTree.delete(stack.folder().data("flink"));
-    try (Admin admin = Admin.create(target.kafka().clientSettings())) {
+    try (Admin admin = Admin.create(installation.kafka().clientSettings())) {
       admin
           .deleteConsumerGroups(List.of(WebhookLog.JOB_GROUP))
           .all()
@@ -183,15 +175,15 @@ public final class PipelineBench extends StackBench {
           .toCompletableFuture()
           .join();
     }
-    target
+    installation
         .writer()
         .orElseThrow()
-        .text("DROP DATABASE " + target.clickhouse().database() + " SYNC", "TSV");
-    Migrations.apply(target);
+        .text("DROP DATABASE " + installation.clickhouse().database() + " SYNC", "TSV");
+    Migrations.apply(installation);
   }
 
   /** The stack has no gateway, and the audit needs none. */
-  private Installation target() {
+  private Installation installation() {
     EmbeddedClickHouse server = stack.clickHouse();
     URI flink = URI.create("http://127.0.0.1:" + stack.folder().choosePort("flink", 0, ""));
     return new Installation(
@@ -213,8 +205,8 @@ public final class PipelineBench extends StackBench {
         Optional.empty());
   }
 
-  /** One of the {@link PartialJobs}, with the classes of the real job's jar. */
-  static FlinkJob partialJob(String name) {
+  /** Returns one of the {@link PartialJobs}, with the classes of the real job's jar. */
+  private static FlinkJob partialJob(String name) {
     Path own =
         Path.of(
             URI.create(

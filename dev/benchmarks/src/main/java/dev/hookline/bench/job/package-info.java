@@ -1,2 +1,2 @@
-/** The job on a Flink cluster of processes: its rate, its state, and the audit of its rows. */
+/** Benchmarks the job on a Flink cluster of real processes. */
 package dev.hookline.bench.job;

@@ -2,16 +2,9 @@ package dev.hookline.bench.rows;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.hookline.contract.ContentHash;
-import dev.hookline.contract.ContentType;
 import dev.hookline.contract.EventIdentity;
-import dev.hookline.contract.WebhookRecord;
 import dev.hookline.provider.EventTimeSource;
-import dev.hookline.provider.Lateness;
-import dev.hookline.provider.NormalizeResult.Normalized;
 import dev.hookline.provider.NormalizedEvent;
-import dev.hookline.provider.WebhookNormalizer;
 import dev.hookline.simulator.examples.GitHubExamples;
 import dev.hookline.standalone.servers.npm.NpmPackage;
 import java.io.IOException;
@@ -46,18 +39,15 @@ public final class ExampleRows {
     this.examples = examples.toArray(NormalizedEvent[]::new);
   }
 
-  /**
-   * Normalizes the examples, and downloads them first if they are not in the cache folder.
-   *
-   * @throws UncheckedIOException when they cannot be read
-   */
+  /** Normalizes the examples, and downloads them first if they are not cached. */
   public static ExampleRows load() {
-    WebhookNormalizer normalizer = new WebhookNormalizer(new Lateness(Duration.ofDays(4)));
+    EventIdentity identity = new EventIdentity("acme", "github", "example");
     List<NormalizedEvent> events = new ArrayList<>();
     try {
       for (GitHubExamples.Example example :
           GitHubExamples.read(NpmPackage.OCTOKIT_WEBHOOKS_EXAMPLES.fetch())) {
-        events.add(normalized(normalizer, example.eventType(), example.body()));
+        byte[] body = example.body().toString().getBytes(UTF_8);
+        events.add(Events.normalize(identity, example.eventType(), body, FIRST, 0));
       }
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read GitHub's examples", e);
@@ -65,27 +55,29 @@ public final class ExampleRows {
     return new ExampleRows(events);
   }
 
-  /** The number of different bodies. They repeat in this order. */
+  /** Returns the number of different bodies. They repeat in this order. */
   public int examples() {
     return examples.length;
   }
 
-  /**
-   * Makes a row.
-   *
-   * @param number below {@link #MAX_ROWS}
-   */
+  /** Returns the row with a number below {@link #MAX_ROWS}. */
   public NormalizedEvent row(long number) {
     NormalizedEvent example = examples[(int) (number % examples.length)];
     String id = new UUID(number * SPREAD, number).toString();
     Instant time = FIRST.plusMillis(number);
     Instant receivedAt = time.plus(DELAY);
     boolean timed = example.time().source() == EventTimeSource.PAYLOAD;
-    NormalizedEvent.Receipt came = example.receipt();
+    NormalizedEvent.Receipt receipt = example.receipt();
     return new NormalizedEvent(
         new EventIdentity(example.identity().org(), example.identity().source(), id),
         new NormalizedEvent.Receipt(
-            came.eventType(), id, came.hookId(), receivedAt, came.contentHash(), 0, number),
+            receipt.eventType(),
+            id,
+            receipt.hookId(),
+            receivedAt,
+            receipt.contentHash(),
+            0,
+            number),
         example.subject(),
         new NormalizedEvent.EventTime(
             timed ? time : Instant.EPOCH,
@@ -94,27 +86,5 @@ public final class ExampleRows {
             false),
         example.credit(),
         example.payload());
-  }
-
-  private static NormalizedEvent normalized(
-      WebhookNormalizer normalizer, String eventType, JsonNode body) {
-    byte[] bytes = body.toString().getBytes(UTF_8);
-    WebhookRecord record =
-        new WebhookRecord(
-            new EventIdentity("acme", "github", "example"),
-            "1",
-            "example",
-            eventType,
-            ContentType.JSON,
-            FIRST,
-            ContentHash.of(bytes),
-            bytes);
-    return normalizer
-        .normalize(record, 0, 0)
-        .match(
-            Normalized::event,
-            unreadable -> {
-              throw new IllegalStateException("example of " + eventType + ": " + unreadable);
-            });
   }
 }

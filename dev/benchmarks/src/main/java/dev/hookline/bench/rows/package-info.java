@@ -1,2 +1,2 @@
-/** The rows that every measurement writes. */
+/** Generates the events and blocks that the benchmarks insert. */
 package dev.hookline.bench.rows;

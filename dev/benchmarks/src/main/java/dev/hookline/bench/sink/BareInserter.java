@@ -6,6 +6,7 @@ import com.clickhouse.client.api.DataStreamWriter;
 import com.clickhouse.client.api.insert.InsertSettings;
 import com.clickhouse.data.ClickHouseFormat;
 import dev.hookline.sink.clickhouse.internal.settings.ReservedSettings;
+import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.concurrent.ExecutionException;
@@ -15,12 +16,12 @@ public final class BareInserter implements AutoCloseable {
 
   private final Client client;
 
-  /** A client for one database. It does not connect yet. */
-  public BareInserter(String url, String user, String password, String database) {
+  /** Creates a client for one database. It does not connect yet. */
+  public BareInserter(String url, String password, String database) {
     this.client =
         new Client.Builder()
             .addEndpoint(url)
-            .setUsername(user)
+            .setUsername(EmbeddedClickHouse.WRITER)
             .setPassword(password)
             .setDefaultDatabase(database)
             .setMaxRetries(0)
@@ -31,12 +32,7 @@ public final class BareInserter implements AutoCloseable {
             .build();
   }
 
-  /**
-   * Inserts a block and waits for the answer.
-   *
-   * @param token its deduplication token
-   * @param frame rows in RowBinaryWithNamesAndTypes, as one LZ4 frame
-   */
+  /** Inserts one LZ4 frame of RowBinaryWithNamesAndTypes, and waits for the response. */
   public void insert(String table, String token, byte[] frame)
       throws InterruptedException, IOException {
     InsertSettings settings = new InsertSettings();

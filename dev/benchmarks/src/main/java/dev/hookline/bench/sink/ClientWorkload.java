@@ -1,11 +1,8 @@
 package dev.hookline.bench.sink;
 
 import dev.hookline.bench.rows.ExampleRows;
-import dev.hookline.bench.sink.PreparedBlocks.Block;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -30,21 +27,21 @@ final class ClientWorkload implements Workload {
 
   ClientWorkload(VariantTask task) {
     this.task = task;
-    this.inserter = new BareInserter(task.url(), task.user(), task.password(), task.database());
+    this.inserter = new BareInserter(task.url(), task.password(), VariantTask.DATABASE);
   }
 
   @Override
   public void start() throws Exception {
     ExampleRows rows = ExampleRows.load();
-    Path file = Path.of(task.folder(), "blocks.bin");
-    long begun;
-    try (PreparedBlocks trial = PreparedBlocks.make(rows, 0, TRIAL_ROWS, file)) {
-      begun = System.nanoTime();
+    Path file = task.file("blocks.bin");
+    long start;
+    try (PreparedBlocks trial = new PreparedBlocks(rows, 0, TRIAL_ROWS, file)) {
+      start = System.nanoTime();
       thread.submit(() -> send(trial)).get(2, TimeUnit.MINUTES);
     }
-    double rowsPerSecond = TRIAL_ROWS * 1e9 / (System.nanoTime() - begun);
+    double rowsPerSecond = TRIAL_ROWS * 1e9 / (System.nanoTime() - start);
     long needed = (long) (rowsPerSecond * MARGIN * (task.warmupSeconds() + task.seconds()));
-    blocks = PreparedBlocks.make(rows, TRIAL_ROWS, TRIAL_ROWS + needed, file);
+    blocks = new PreparedBlocks(rows, TRIAL_ROWS, TRIAL_ROWS + needed, file);
     sender = thread.submit(() -> send(blocks));
   }
 
@@ -69,11 +66,6 @@ final class ClientWorkload implements Workload {
   }
 
   @Override
-  public List<VariantRun.Checkpoint> checkpoints(long sinceMillis) {
-    return List.of();
-  }
-
-  @Override
   public void close() throws IOException {
     thread.shutdownNow();
     inserter.close();
@@ -82,11 +74,9 @@ final class ClientWorkload implements Workload {
     }
   }
 
-  private Void send(PreparedBlocks from) throws IOException, InterruptedException {
-    for (Optional<Block> next = from.next(); next.isPresent() && !finishing; next = from.next()) {
-      Block block = next.get();
-      inserter.insert(task.table(), block.token(), block.frame());
-      rowsWritten.addAndGet(block.rows());
+  private Void send(PreparedBlocks source) throws IOException, InterruptedException {
+    while (source.hasNext() && !finishing) {
+      rowsWritten.addAndGet(source.insertNext(inserter, VariantTask.TABLE));
     }
     return null;
   }

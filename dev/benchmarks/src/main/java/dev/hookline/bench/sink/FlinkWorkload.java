@@ -1,7 +1,6 @@
 package dev.hookline.bench.sink;
 
 import dev.hookline.provider.NormalizedEvent;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,10 +28,10 @@ import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
 
 /** Runs a job with a source and a sink on a MiniCluster in this process. It never restarts. */
 final class FlinkWorkload implements Workload {
-  private static final int HISTORY = 10_000;
+  private static final int CHECKPOINT_HISTORY_SIZE = 10_000;
 
   /** For each request to the cluster. */
-  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   private final VariantTask task;
   private final Sink<NormalizedEvent> sink;
@@ -51,15 +50,14 @@ final class FlinkWorkload implements Workload {
     settings.set(PipelineOptions.OBJECT_REUSE, true);
     settings.set(RestOptions.BIND_PORT, "0");
     settings.set(RestartStrategyOptions.RESTART_STRATEGY, "none");
-    settings.set(CheckpointingOptions.CHECKPOINTING_INTERVAL, task.variant().checkpointInterval());
+    settings.set(CheckpointingOptions.CHECKPOINTING_INTERVAL, task.variant().checkpointInterval);
     settings.set(
-        CheckpointingOptions.CHECKPOINTS_DIRECTORY,
-        Path.of(task.folder(), "checkpoints").toUri().toString());
+        CheckpointingOptions.CHECKPOINTS_DIRECTORY, task.file("checkpoints").toUri().toString());
     settings.set(RpcOptions.ASK_TIMEOUT_DURATION, TIMEOUT);
-    settings.set(WebOptions.CHECKPOINTS_HISTORY_SIZE, HISTORY);
+    settings.set(WebOptions.CHECKPOINTS_HISTORY_SIZE, CHECKPOINT_HISTORY_SIZE);
     StreamExecutionEnvironment env = StreamExecutionEnvironment.getExecutionEnvironment(settings);
     env.setParallelism(1);
-    RowSource.in(env, task.rowsPerSecond()).sinkTo(sink).name(task.variant().label());
+    RowSource.stream(env, task.rowsPerSecond()).sinkTo(sink).name(task.variant().label());
     JobGraph graph = env.getStreamGraph().getJobGraph();
     job = graph.getJobID();
     cluster =
@@ -70,12 +68,12 @@ final class FlinkWorkload implements Workload {
                 .setNumSlotsPerTaskManager(1)
                 .build());
     cluster.start();
-    cluster.submitJob(graph).get(1, TimeUnit.MINUTES);
+    get(cluster.submitJob(graph));
   }
 
   @Override
   public void check() throws Exception {
-    JobStatus status = cluster.getJobStatus(job).get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+    JobStatus status = get(cluster.getJobStatus(job));
     if (status.isTerminalState() || status == JobStatus.FAILING) {
       throw failure(status);
     }
@@ -83,35 +81,28 @@ final class FlinkWorkload implements Workload {
 
   @Override
   public void finish() throws Exception {
-    CompletableFuture<String> stopped =
-        cluster.stopWithSavepoint(
-            job,
-            Path.of(task.folder(), "savepoint").toUri().toString(),
-            true,
-            SavepointFormatType.CANONICAL);
-    stopped.get(3, TimeUnit.MINUTES);
-    if (!cluster.requestJobResult(job).get(3, TimeUnit.MINUTES).isSuccess()) {
-      throw failure(cluster.getJobStatus(job).get(TIMEOUT.toSeconds(), TimeUnit.SECONDS));
+    String savepoint = task.file("savepoint").toUri().toString();
+    get(cluster.stopWithSavepoint(job, savepoint, true, SavepointFormatType.CANONICAL));
+    if (!get(cluster.requestJobResult(job)).isSuccess()) {
+      throw failure(get(cluster.getJobStatus(job)));
     }
   }
 
   @Override
   public long rowsWritten() {
-    return RowSource.count();
+    return RowSource.ROWS.sum();
   }
 
   @Override
-  public List<VariantRun.Checkpoint> checkpoints(long sinceMillis) throws Exception {
+  public List<VariantResult.Checkpoint> checkpoints(long sinceMillis) throws Exception {
     CheckpointStatsSnapshot stats =
-        cluster
-            .getExecutionGraph(job)
-            .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
-            .getCheckpointStatsSnapshot();
-    List<VariantRun.Checkpoint> completed = new ArrayList<>();
+        get(cluster.getExecutionGraph(job)).getCheckpointStatsSnapshot();
+    List<VariantResult.Checkpoint> completed = new ArrayList<>();
     for (AbstractCheckpointStats checkpoint : stats.getHistory().getCheckpoints()) {
       if (checkpoint instanceof CompletedCheckpointStats done
           && done.getTriggerTimestamp() >= sinceMillis) {
-        completed.add(new VariantRun.Checkpoint(done.getEndToEndDuration(), done.getStateSize()));
+        completed.add(
+            new VariantResult.Checkpoint(done.getEndToEndDuration(), done.getStateSize()));
       }
     }
     return completed;
@@ -124,10 +115,13 @@ final class FlinkWorkload implements Workload {
     }
   }
 
+  private static <T> T get(CompletableFuture<T> future) throws Exception {
+    return future.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+  }
+
   private IllegalStateException failure(JobStatus status) throws Exception {
-    ErrorInfo why =
-        cluster.getExecutionGraph(job).get(TIMEOUT.toSeconds(), TimeUnit.SECONDS).getFailureInfo();
+    ErrorInfo error = get(cluster.getExecutionGraph(job)).getFailureInfo();
     return new IllegalStateException(
-        "the job is " + status, why == null ? null : why.getException());
+        "the job is " + status, error == null ? null : error.getException());
   }
 }

@@ -28,12 +28,8 @@ final class JdbcRow implements RowWriter {
   }
 
   /** Sets one parameter for each column of {@link EventRows#SCHEMA}, in its order. */
-  static void fill(PreparedStatement statement, NormalizedEvent event) throws SQLException {
-    try {
-      EventRows.write(event, new JdbcRow(statement));
-    } catch (RefusedException e) {
-      throw e.why;
-    }
+  static void fill(PreparedStatement statement, NormalizedEvent event) {
+    EventRows.write(event, new JdbcRow(statement));
   }
 
   @Override
@@ -118,7 +114,7 @@ final class JdbcRow implements RowWriter {
     try {
       parameter.set();
     } catch (SQLException e) {
-      throw new RefusedException(e);
+      throw new IllegalStateException("cannot set parameter " + next, e);
     }
     next++;
     return this;
@@ -126,16 +122,5 @@ final class JdbcRow implements RowWriter {
 
   private interface Parameter {
     void set() throws SQLException;
-  }
-
-  private static final class RefusedException extends RuntimeException {
-    private static final long serialVersionUID = 1L;
-
-    private final transient SQLException why;
-
-    RefusedException(SQLException why) {
-      super(why);
-      this.why = why;
-    }
   }
 }

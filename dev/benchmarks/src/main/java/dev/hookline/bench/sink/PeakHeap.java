@@ -22,29 +22,24 @@ final class PeakHeap {
           .filter(pool -> pool.getType() == MemoryType.HEAP)
           .map(MemoryPoolMXBean::getName)
           .collect(Collectors.toSet());
-  private final AtomicLong most = new AtomicLong();
+  private final AtomicLong max = new AtomicLong();
 
-  private PeakHeap() {}
-
-  /** Starts to measure. */
-  static PeakHeap start() {
-    PeakHeap watch = new PeakHeap();
+  PeakHeap() {
     for (GarbageCollectorMXBean collector : ManagementFactory.getGarbageCollectorMXBeans()) {
       if (collector instanceof NotificationEmitter emitter) {
-        emitter.addNotificationListener((event, handback) -> watch.collected(event), null, null);
+        emitter.addNotificationListener((event, handback) -> onCollection(event), null, null);
       }
     }
-    return watch;
   }
 
-  /** In bytes; the current use if there was no collection. */
+  /** Returns the current use if there was no collection. */
   long bytes() {
-    return most.get() > 0
-        ? most.get()
+    return max.get() > 0
+        ? max.get()
         : ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
   }
 
-  private void collected(Notification event) {
+  private void onCollection(Notification event) {
     if (event.getType().equals(GarbageCollectionNotificationInfo.GARBAGE_COLLECTION_NOTIFICATION)) {
       long used =
           GarbageCollectionNotificationInfo.from((CompositeData) event.getUserData())
@@ -55,7 +50,7 @@ final class PeakHeap {
               .filter(pool -> heapPools.contains(pool.getKey()))
               .mapToLong(pool -> pool.getValue().getUsed())
               .sum();
-      most.accumulateAndGet(used, Math::max);
+      max.accumulateAndGet(used, Math::max);
     }
   }
 }

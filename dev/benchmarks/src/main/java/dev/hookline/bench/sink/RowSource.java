@@ -12,22 +12,21 @@ import org.apache.flink.connector.datagen.source.GeneratorFunction;
 import org.apache.flink.streaming.api.datastream.DataStream;
 import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
 
-/** An endless stream of rows. */
-final class RowSource {
+/** Generates the {@link ExampleRows} in a Flink job. */
+final class RowSource implements GeneratorFunction<Long, NormalizedEvent> {
+
+  private static final long serialVersionUID = 1L;
+
   /** The process runs one job without restarts, so each row counts once. */
-  private static final LongAdder ROWS = new LongAdder();
+  static final LongAdder ROWS = new LongAdder();
 
-  private RowSource() {}
+  private transient ExampleRows rows;
 
-  /**
-   * The stream.
-   *
-   * @param rowsPerSecond limit for all tasks together; 0 for none
-   */
-  static DataStream<NormalizedEvent> in(StreamExecutionEnvironment env, long rowsPerSecond) {
+  /** Adds the source to a job. A rate of 0 means no limit. */
+  static DataStream<NormalizedEvent> stream(StreamExecutionEnvironment env, long rowsPerSecond) {
     return env.fromSource(
         new DataGeneratorSource<>(
-            new Numbered(),
+            new RowSource(),
             ExampleRows.MAX_ROWS,
             rowsPerSecond == 0
                 ? RateLimiterStrategy.noOp()
@@ -37,25 +36,14 @@ final class RowSource {
         "rows");
   }
 
-  /** The number of rows so far. */
-  static long count() {
-    return ROWS.sum();
+  @Override
+  public void open(SourceReaderContext context) {
+    rows = ExampleRows.load();
   }
 
-  private static final class Numbered implements GeneratorFunction<Long, NormalizedEvent> {
-    private static final long serialVersionUID = 1L;
-
-    private transient ExampleRows rows;
-
-    @Override
-    public void open(SourceReaderContext context) {
-      rows = ExampleRows.load();
-    }
-
-    @Override
-    public NormalizedEvent map(Long number) {
-      ROWS.increment();
-      return rows.row(number);
-    }
+  @Override
+  public NormalizedEvent map(Long number) {
+    ROWS.increment();
+    return rows.row(number);
   }
 }

@@ -6,7 +6,8 @@ import dev.hookline.sink.clickhouse.ClickHouseSink;
 import dev.hookline.sink.clickhouse.Column;
 import dev.hookline.sink.clickhouse.DeliveryMode;
 import java.time.Duration;
-import java.util.stream.Collectors;
+import java.util.Collections;
+import java.util.List;
 import org.apache.flink.api.connector.sink2.Sink;
 import org.apache.flink.connector.jdbc.JdbcConnectionOptions.JdbcConnectionOptionsBuilder;
 import org.apache.flink.connector.jdbc.JdbcExecutionOptions;
@@ -24,14 +25,13 @@ final class Sinks {
 
   private Sinks() {}
 
-  /** This project's sink. */
   static Sink<NormalizedEvent> clickHouse(VariantTask task, DeliveryMode mode) {
     return ClickHouseSink.<NormalizedEvent>builder()
         .endpoint(task.url())
-        .user(task.user())
+        .user(VariantTask.USER)
         .password(task.password())
-        .database(task.database())
-        .table(task.table())
+        .database(VariantTask.DATABASE)
+        .table(VariantTask.TABLE)
         .schema(EventRows.SCHEMA)
         .rowMapper(EventRows::write)
         .partitionedBy(EventRows.PARTITION_BY, EventRows::partition)
@@ -42,10 +42,9 @@ final class Sinks {
         .build();
   }
 
-  /** Flink's JDBC sink with ClickHouse's driver. */
   static Sink<NormalizedEvent> jdbc(VariantTask task) {
     return JdbcSink.<NormalizedEvent>builder()
-        .withQueryStatement(statement(task), JdbcRow::fill)
+        .withQueryStatement(statement(), JdbcRow::fill)
         .withExecutionOptions(
             JdbcExecutionOptions.builder()
                 .withBatchSize(JDBC_BATCH_ROWS)
@@ -55,22 +54,19 @@ final class Sinks {
         .buildAtLeastOnce(
             new JdbcConnectionOptionsBuilder()
                 .withUrl(
-                    task.url().replaceFirst("^http:", "jdbc:clickhouse:") + "/" + task.database())
+                    task.url().replaceFirst("^http:", "jdbc:clickhouse:")
+                        + "/"
+                        + VariantTask.DATABASE)
                 .withDriverName("com.clickhouse.jdbc.ClickHouseDriver")
-                .withUsername(task.user())
+                .withUsername(VariantTask.USER)
                 .withPassword(task.password())
                 .build());
   }
 
-  private static String statement(VariantTask task) {
-    return "INSERT INTO "
-        + task.table()
-        + EventRows.SCHEMA.columns().stream()
-            .map(Column::name)
-            .collect(Collectors.joining(", ", " (", ")"))
-        + " VALUES "
-        + EventRows.SCHEMA.columns().stream()
-            .map(column -> "?")
-            .collect(Collectors.joining(", ", "(", ")"));
+  private static String statement() {
+    List<String> columns = EventRows.SCHEMA.columns().stream().map(Column::name).toList();
+    String parameters = String.join(", ", Collections.nCopies(columns.size(), "?"));
+    return "INSERT INTO %s (%s) VALUES (%s)"
+        .formatted(VariantTask.TABLE, String.join(", ", columns), parameters);
   }
 }

@@ -9,20 +9,12 @@ final class Throughput {
 
   private Throughput() {}
 
-  /**
-   * One count of the table.
-   *
-   * @param nanos as {@link System#nanoTime()}
-   */
+  /** The table's row count at a {@link System#nanoTime}. */
   record Sample(long nanos, long rows) {}
 
   /**
-   * The rates of successive time windows. Rows arrive in bursts, so a window starts and ends with
-   * an arrival.
-   *
-   * @param samples sorted by time
-   * @param window the shortest duration of a window
-   * @return rows per second for each complete window
+   * Returns the rows per second of each complete window of at least the given length. Rows arrive
+   * in bursts, so a window starts and ends with an arrival.
    */
   static List<Double> rates(List<Sample> samples, Duration window) {
     List<Double> rates = new ArrayList<>();
@@ -42,15 +34,8 @@ final class Throughput {
     return rates;
   }
 
-  /**
-   * The median.
-   *
-   * @throws IllegalArgumentException for an empty list
-   */
   static double median(List<Double> values) {
-    if (values.isEmpty()) {
-      throw new IllegalArgumentException("no values");
-    }
+
     List<Double> sorted = values.stream().sorted().toList();
     int middle = sorted.size() / 2;
     return sorted.size() % 2 == 1

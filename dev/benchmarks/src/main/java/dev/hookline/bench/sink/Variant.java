@@ -1,61 +1,42 @@
 package dev.hookline.bench.sink;
 
+import dev.hookline.bench.BenchException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 
 /** The compared ways to write rows. */
-public enum Variant {
+enum Variant {
   /** client-v2 with prepared blocks. */
-  CLIENT('a', "client", Duration.ZERO),
-  EXACTLY_ONCE_1S('b', "exactly_once_1s", Duration.ofSeconds(1)),
-  EXACTLY_ONCE_5S('b', "exactly_once_5s", Duration.ofSeconds(5)),
-  AT_LEAST_ONCE('c', "at_least_once", Duration.ofSeconds(5)),
+  CLIENT("a", Duration.ZERO),
+  EXACTLY_ONCE_1S("b", Duration.ofSeconds(1)),
+  EXACTLY_ONCE_5S("b", Duration.ofSeconds(5)),
+  AT_LEAST_ONCE("c", Duration.ofSeconds(5)),
   /** Flink's JDBC sink with ClickHouse's driver. */
-  JDBC('d', "jdbc", Duration.ofSeconds(5));
+  JDBC("d", Duration.ofSeconds(5));
 
-  private final char letter;
-  private final String label;
-  private final Duration checkpointInterval;
+  private final String letter;
+  final Duration checkpointInterval;
 
-  Variant(char letter, String label, Duration checkpointInterval) {
+  Variant(String letter, Duration checkpointInterval) {
     this.letter = letter;
-    this.label = label;
     this.checkpointInterval = checkpointInterval;
   }
 
-  /** The name in reports. */
   String label() {
-    return label;
+    return name().toLowerCase(Locale.ROOT);
   }
 
-  /** Zero without a job. */
-  Duration checkpointInterval() {
-    return checkpointInterval;
-  }
-
-  /** Long enough for two checkpoints. */
+  /** Returns the period for one rate. In exactly-once mode it spans at least two commits. */
   Duration window() {
     return this == EXACTLY_ONCE_5S ? checkpointInterval.multipliedBy(2) : Duration.ofSeconds(5);
   }
 
-  /**
-   * The variants of some letters.
-   *
-   * @throws IllegalArgumentException for an unknown letter
-   */
   static List<Variant> ofLetters(List<String> letters) {
-    return letters.stream().flatMap(letter -> ofLetter(letter).stream()).toList();
-  }
-
-  private static List<Variant> ofLetter(String letter) {
-    List<Variant> found =
-        Arrays.stream(values())
-            .filter(variant -> letter.strip().equals(String.valueOf(variant.letter)))
-            .toList();
-    if (found.isEmpty()) {
-      throw new IllegalArgumentException("no variant '" + letter + "': there are a, b, c and d");
+    if (!Arrays.stream(values()).map(variant -> variant.letter).toList().containsAll(letters)) {
+      throw new BenchException("--variants must be a, b, c or d; got " + letters);
     }
-    return found;
+    return Arrays.stream(values()).filter(variant -> letters.contains(variant.letter)).toList();
   }
 }

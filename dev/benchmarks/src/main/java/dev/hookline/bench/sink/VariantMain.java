@@ -2,6 +2,8 @@ package dev.hookline.bench.sink;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.bench.BenchDatabase;
+import dev.hookline.bench.Benchmark;
+import dev.hookline.bench.CpuTimes;
 import dev.hookline.bench.sink.Throughput.Sample;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.sink.clickhouse.DeliveryMode;
@@ -12,19 +14,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Measures one variant in a new process, so that the variants do not affect each other. */
 final class VariantMain {
-  private static final Logger LOG = LoggerFactory.getLogger(VariantMain.class);
+
   private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(100);
-  private static final Duration FIRST_ROW_LIMIT = Duration.ofMinutes(2);
 
-  /** On a busy machine the first window may end after the measurement's duration. */
-  private static final Duration FIRST_WINDOW_LIMIT = Duration.ofMinutes(2);
-
-  private static final ObjectMapper JSON = new ObjectMapper();
+  /** How much longer than planned a phase may take on a busy machine. */
+  private static final Duration GRACE = Duration.ofMinutes(2);
 
   private final VariantTask task;
   private final ClickHouseClient server;
@@ -32,53 +30,52 @@ final class VariantMain {
   private VariantMain(VariantTask task) {
     this.task = task;
     this.server =
-        new ClickHouseClient(URI.create(task.url()), task.user(), task.password(), task.database());
+        new ClickHouseClient(
+            URI.create(task.url()), VariantTask.USER, task.password(), VariantTask.DATABASE);
   }
 
-  /**
-   * Runs a task and exits.
-   *
-   * @param arguments the file with the {@link VariantTask}
-   */
+  /** Runs the {@link VariantTask} in the JSON file of the first argument, and exits. */
   public static void main(String[] arguments) {
-    int code = 1;
     try {
-      VariantTask task = JSON.readValue(Path.of(arguments[0]).toFile(), VariantTask.class);
-      JSON.writeValue(task.resultFile().toFile(), new VariantMain(task).measure());
-      code = 0;
+      ObjectMapper json = new ObjectMapper();
+      VariantTask task = json.readValue(Path.of(arguments[0]).toFile(), VariantTask.class);
+      json.writeValue(task.file("result.json").toFile(), new VariantMain(task).measure());
+      System.exit(0);
     } catch (Exception e) {
-      LOG.error("{} was not measured", arguments[0], e);
+      LoggerFactory.getLogger(VariantMain.class).error("the measurement failed", e);
+      System.exit(1);
     }
-    System.exit(code);
   }
 
-  private VariantRun measure() throws Exception {
-    PeakHeap heap = PeakHeap.start();
+  private VariantResult measure() throws Exception {
+    PeakHeap heap = new PeakHeap();
     try (Workload workload = workload()) {
       workload.start();
-      sample(workload, Duration.ZERO, FIRST_ROW_LIMIT, samples -> last(samples).rows() > 0);
-      sample(workload, Duration.ofSeconds(task.warmupSeconds()), Duration.ZERO, samples -> true);
-      long startedMillis = System.currentTimeMillis();
-      long ownCpu = cpuNanos(ProcessHandle.current());
-      long serverCpu = cpuNanos(serverProcess());
+      sample(workload, "the first row", 0, samples -> last(samples).rows() > 0);
+      sample(workload, "the warm-up", task.warmupSeconds(), samples -> true);
+
+      long startMillis = System.currentTimeMillis();
+      long writerPid = ProcessHandle.current().pid();
+      long writerCpu = CpuTimes.nanos(writerPid);
+      long serverCpu = CpuTimes.nanos(task.serverPid());
       Duration window = task.variant().window();
       List<Sample> samples =
           sample(
               workload,
-              Duration.ofSeconds(task.seconds()),
-              FIRST_WINDOW_LIMIT,
+              "a full window",
+              task.seconds(),
               seen -> !Throughput.rates(seen, window).isEmpty());
-      ownCpu = cpuNanos(ProcessHandle.current()) - ownCpu;
-      serverCpu = cpuNanos(serverProcess()) - serverCpu;
-      List<VariantRun.Checkpoint> checkpoints = workload.checkpoints(startedMillis);
+      writerCpu = CpuTimes.nanos(writerPid) - writerCpu;
+      serverCpu = CpuTimes.nanos(task.serverPid()) - serverCpu;
+      List<VariantResult.Checkpoint> checkpoints = workload.checkpoints(startMillis);
       workload.finish();
-      return new VariantRun(
+      return new VariantResult(
           Throughput.rates(samples, window),
           workload.rowsWritten(),
           last(samples).rows() - samples.get(0).rows(),
           checkpoints,
           heap.bytes(),
-          ownCpu,
+          writerCpu,
           serverCpu);
     }
   }
@@ -94,45 +91,25 @@ final class VariantMain {
     };
   }
 
-  /**
-   * Counts the table again and again for {@code time}, and then until {@code enough} is true.
-   *
-   * @param more the longest time after {@code time}
-   */
+  /** Samples the table's row count for {@code minSeconds}, and then until there is enough. */
   private List<Sample> sample(
-      Workload workload, Duration time, Duration more, Predicate<List<Sample>> enough)
-      throws Exception {
+      Workload workload, String what, int minSeconds, Predicate<List<Sample>> enough) {
     List<Sample> samples = new ArrayList<>();
-    long started = System.nanoTime();
-    while (true) {
-      workload.check();
-      long rows = BenchDatabase.number(server, "SELECT count() FROM " + task.table());
-      long now = System.nanoTime();
-      samples.add(new Sample(now, rows));
-      if (now - started >= time.toNanos()) {
-        if (enough.test(samples)) {
-          return samples;
-        }
-        if (now - started >= time.plus(more).toNanos()) {
-          throw new IllegalStateException(
-              "too few rows after %s: %d, %d of them new"
-                  .formatted(time.plus(more), rows, rows - samples.get(0).rows()));
-        }
-      }
-      TimeUnit.MILLISECONDS.sleep(SAMPLE_INTERVAL.toMillis());
-    }
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(minSeconds);
+    Benchmark.poll(what, SAMPLE_INTERVAL, GRACE.plusSeconds(minSeconds))
+        .pollDelay(Duration.ZERO)
+        .until(
+            () -> {
+              workload.check();
+              long rows =
+                  BenchDatabase.queryLong(server, "SELECT count() FROM " + VariantTask.TABLE);
+              samples.add(new Sample(System.nanoTime(), rows));
+              return last(samples).nanos() - end >= 0 && enough.test(samples);
+            });
+    return samples;
   }
 
   private static Sample last(List<Sample> samples) {
     return samples.get(samples.size() - 1);
-  }
-
-  private ProcessHandle serverProcess() {
-    return ProcessHandle.of(task.serverPid())
-        .orElseThrow(() -> new IllegalStateException("the server's process is gone"));
-  }
-
-  private static long cpuNanos(ProcessHandle process) {
-    return process.info().totalCpuDuration().map(Duration::toNanos).orElse(0L);
   }
 }

@@ -1,38 +1,31 @@
 package dev.hookline.bench.sink;
 
+import dev.hookline.schema.MigrationSettings;
+import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import java.nio.file.Path;
 
 /**
- * The measurement of one process.
+ * The input of one measuring process.
  *
- * @param url the server's HTTP interface
- * @param table exists and is empty
  * @param warmupSeconds from the first row to the measurement
- * @param rowsPerSecond limit of the input; 0 for none
- * @param folder for results and checkpoints
+ * @param rowsPerSecond limits the input; 0 for no limit
  */
 record VariantTask(
     Variant variant,
     String url,
-    String user,
     String password,
     long serverPid,
-    String database,
-    String table,
     int warmupSeconds,
     int seconds,
     long rowsPerSecond,
     long maxUncommittedBytes,
-    String folder) {
+    String directory) {
 
-  /** The file for the {@link VariantRun}. */
-  Path resultFile() {
-    return Path.of(folder, "result.json");
-  }
+  static final String USER = EmbeddedClickHouse.WRITER;
+  static final String DATABASE = MigrationSettings.DEFAULT_DATABASE;
+  static final String TABLE = "bench_events";
 
-  /** Without the password. */
-  @Override
-  public String toString() {
-    return "VariantTask[" + variant + " into " + database + "." + table + "]";
+  Path file(String name) {
+    return Path.of(directory, name);
   }
 }

@@ -14,15 +14,12 @@ interface Workload extends AutoCloseable {
   /** Ends the input, and returns when all rows are in the table. */
   void finish() throws Exception;
 
-  /** The rows of the input so far. */
   long rowsWritten();
 
-  /**
-   * The completed checkpoints.
-   *
-   * @param sinceMillis only those that were triggered later, in ms since 1970
-   */
-  List<VariantRun.Checkpoint> checkpoints(long sinceMillis) throws Exception;
+  /** Returns the completed checkpoints that were triggered since a time in epoch milliseconds. */
+  default List<VariantResult.Checkpoint> checkpoints(long sinceMillis) throws Exception {
+    return List.of();
+  }
 
   @Override
   void close() throws IOException;

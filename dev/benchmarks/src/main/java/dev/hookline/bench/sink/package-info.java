@@ -1,2 +1,2 @@
-/** Rows a second into ClickHouse: this sink, the bare client, and the official JDBC connector. */
+/** Benchmarks the sink against ClickHouse's client and Flink's JDBC sink. */
 package dev.hookline.bench.sink;

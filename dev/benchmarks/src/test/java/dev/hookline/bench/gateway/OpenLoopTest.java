@@ -14,11 +14,11 @@ class OpenLoopTest {
   void oneStallIsChargedToAllRequestsThatWereDueMeanwhile() throws Exception {
     OpenLoop.Result result =
         OpenLoop.run(
-            (number, answered) -> {
+            (number, onResponse) -> {
               if (number == 0) {
                 new CompletableFuture<>().completeOnTimeout("", 300, TimeUnit.MILLISECONDS).join();
               }
-              answered.accept(null);
+              onResponse.accept(null);
             },
             10_000,
             Duration.ofMillis(100));
@@ -32,8 +32,8 @@ class OpenLoopTest {
     assertThatThrownBy(
             () ->
                 OpenLoop.run(
-                    (number, answered) ->
-                        answered.accept(number == 99 ? new IOException("503") : null),
+                    (number, onResponse) ->
+                        onResponse.accept(number == 99 ? new IOException("503") : null),
                     10_000,
                     Duration.ofMillis(10)))
         .hasMessageContaining("503");

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class ExampleRowsTest {
 
   @Test
-  void makesEachNumberAnotherEventOfTheCurrentMonthOrOfNoTime() {
+  void eachNumberIsANewEventInOneOfTwoPartitions() {
     ExampleRows rows = ExampleRows.load();
     Set<String> ids = new HashSet<>();
     Set<Object> partitions = new TreeSet<>();

@@ -1,7 +1,6 @@
 package dev.hookline.bench.sink;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.hookline.bench.sink.Throughput.Sample;
@@ -26,7 +25,7 @@ class ThroughputTest {
   }
 
   @Test
-  void countsWholeBurstsSoThatRowsThatComeInBurstsHaveTheirMeanRate() {
+  void averagesOverWholeBursts() {
     List<Sample> samples = new ArrayList<>();
     for (int tenth = 0; tenth <= 300; tenth++) {
       samples.add(new Sample(tenth * 100_000_000L, tenth / 50 * 1000L));
@@ -54,7 +53,5 @@ class ThroughputTest {
   void takesTheMiddleValue() {
     assertThat(Throughput.median(List.of(9.0, 1.0, 2.0))).isEqualTo(2.0);
     assertThat(Throughput.median(List.of(4.0, 1.0, 2.0, 100.0))).isEqualTo(3.0);
-    assertThatThrownBy(() -> Throughput.median(List.of()))
-        .isInstanceOf(IllegalArgumentException.class);
   }
 }

@@ -1,0 +1,96 @@
+package dev.hookline.chaos.mutants;
+
+import dev.hookline.chaos.checker.Checkers;
+import dev.hookline.chaos.checker.Measurements;
+import dev.hookline.chaos.checker.Observations;
+import dev.hookline.chaos.checker.Violation;
+import dev.hookline.chaos.tables.Ledger;
+import dev.hookline.chaos.tables.MergeBlocker;
+import dev.hookline.chaos.tables.TablesReader;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.jobs.rows.EventRows;
+import dev.hookline.provider.NormalizedEvent;
+import dev.hookline.schema.MigrationSettings;
+import dev.hookline.schema.Migrator;
+import dev.hookline.simulator.traffic.History;
+import dev.hookline.sink.clickhouse.ClickHouseSink;
+import dev.hookline.sink.clickhouse.ClickHouseSinkBuilder;
+import dev.hookline.sink.clickhouse.DeliveryMode;
+import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import dev.hookline.testsupport.proxy.FaultyProxy;
+import dev.hookline.testsupport.proxy.OneTimeFault;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** A new database with the product's schema and blocked merges. The sink reaches it by a proxy. */
+final class TrialDatabase implements AutoCloseable {
+
+  private static final AtomicInteger NUMBERS = new AtomicInteger();
+
+  /** Generous, because only the trial's own fault may fail an insert. */
+  private static final Duration INSERT_TIMEOUT = Duration.ofMinutes(2);
+
+  private static final Duration RETRY_BUDGET = Duration.ofMinutes(10);
+  private static final Measurements NONE = new Measurements(0, 0, Map.of(), Map.of());
+
+  private final EmbeddedClickHouse clickHouse;
+  private final String name = "mutant_" + NUMBERS.incrementAndGet();
+  private final FaultyProxy proxy;
+  private final ClickHouseClient client;
+
+  TrialDatabase(EmbeddedClickHouse clickHouse) {
+    this.clickHouse = clickHouse;
+    URI server = URI.create(clickHouse.httpUrl());
+    String password = clickHouse.writerPassword();
+    Migrator.withoutObjects(
+            MigrationSettings.of(
+                    server, EmbeddedClickHouse.WRITER, password, clickHouse.analystPassword())
+                .withDatabase(name))
+        .migrate();
+    client = new ClickHouseClient(server, EmbeddedClickHouse.WRITER, password, name);
+    Ledger.create(client);
+    MergeBlocker.apply(client);
+    proxy = FaultyProxy.to(clickHouse.port());
+  }
+
+  void run(String statement) {
+    client.text(statement, "TSV");
+  }
+
+  /** Returns a builder for the product's sink of events. */
+  ClickHouseSinkBuilder<NormalizedEvent> sink() {
+    return ClickHouseSink.<NormalizedEvent>builder()
+        .endpoint(proxy.httpUrl())
+        .user(EmbeddedClickHouse.WRITER)
+        .password(clickHouse.writerPassword())
+        .database(name)
+        .table(EventRows.TABLE)
+        .schema(EventRows.SCHEMA)
+        .rowMapper(EventRows::write)
+        .partitionedBy(EventRows.PARTITION_BY, EventRows::partition)
+        .requestTimeout(INSERT_TIMEOUT)
+        .retryBudget(RETRY_BUDGET)
+        .deliveryMode(DeliveryMode.EXACTLY_ONCE);
+  }
+
+  /** Drops the response to the next successful insert. */
+  OneTimeFault dropNextResponse() {
+    return proxy.swallowAnswer("INSERT");
+  }
+
+  /** Runs the checkers on this database. */
+  List<Violation> check(History history) {
+    return Checkers.check(
+        Checkers.ofData(),
+        new Observations(history, new TablesReader(client, TablesReader.MAX_ROWS).read(), NONE));
+  }
+
+  @Override
+  public void close() {
+    proxy.close();
+    run("DROP DATABASE " + name);
+  }
+}

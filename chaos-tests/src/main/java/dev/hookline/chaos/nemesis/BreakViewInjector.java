@@ -1,0 +1,30 @@
+package dev.hookline.chaos.nemesis;
+
+import dev.hookline.chaos.stack.BreakableView;
+import dev.hookline.clients.flink.FlinkClient;
+import java.util.Optional;
+
+/** Makes a materialized view throw after its source table has stored the rows. */
+record BreakViewInjector(FlinkClient flink, BreakableView view) implements FaultInjector {
+
+  @Override
+  public String inject() throws FaultHadNoEffectException, InterruptedException {
+    Await.reply("the job to run", flink::runningJob);
+    Optional<String> before = failure();
+    view.startFailing();
+    String failure =
+        Await.value(
+            "the job to fail because of the view",
+            () -> failure().filter(text -> !Optional.of(text).equals(before)));
+    return "the job failed because of the view: " + failure;
+  }
+
+  private Optional<String> failure() {
+    return flink.latestFailure().value().filter(text -> text.contains(BreakableView.ERROR));
+  }
+
+  @Override
+  public void heal() {
+    view.stopFailing();
+  }
+}

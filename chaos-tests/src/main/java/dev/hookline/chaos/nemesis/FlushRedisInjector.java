@@ -1,0 +1,34 @@
+package dev.hookline.chaos.nemesis;
+
+import dev.hookline.chaos.stack.ChaosStack;
+import java.util.List;
+import redis.clients.jedis.Jedis;
+
+/** Deletes all keys in Redis. */
+record FlushRedisInjector(ChaosStack stack) implements FaultInjector {
+
+  /** A script runs atomically, so no gateway adds a key between the counts. */
+  private static final String FLUSH =
+      "return {redis.call('DBSIZE'), redis.call('FLUSHALL'), redis.call('DBSIZE')}";
+
+  @Override
+  public String inject() throws FaultHadNoEffectException, InterruptedException {
+    Await.until("a key in Redis", () -> stack.queryRedis(Jedis::dbSize) > 0);
+    List<?> results = (List<?>) stack.queryRedis(redis -> redis.eval(FLUSH));
+    String evidence = "Redis had %s keys, then %s".formatted(results.get(0), results.get(2));
+    if (results.get(0).equals(0L) || !results.get(2).equals(0L)) {
+      throw new FaultHadNoEffectException(evidence);
+    }
+    return evidence;
+  }
+
+  @Override
+  public void heal() {
+    // The keys stay deleted.
+  }
+
+  @Override
+  public boolean isOneShot() {
+    return true;
+  }
+}

@@ -1,0 +1,67 @@
+package dev.hookline.chaos.nemesis;
+
+import dev.hookline.chaos.stack.ChaosStack;
+import dev.hookline.chaos.stack.SmallDisk;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.testsupport.proxy.AnswerWatch;
+import java.util.Optional;
+
+/**
+ * Fills ClickHouse's disk until ClickHouse has rejected an insert of the job. Inserts into a probe
+ * table show when the disk is full and when it has space again.
+ */
+final class FullDiskInjector implements FaultInjector {
+
+  private static final String NOT_ENOUGH_SPACE = "X-ClickHouse-Exception-Code: 243\r\n";
+
+  private final ChaosStack stack;
+  private final SmallDisk disk;
+  private AnswerWatch rejectedInserts;
+
+  FullDiskInjector(ChaosStack stack) {
+    this.stack = stack;
+    this.disk = stack.smallDisk();
+  }
+
+  @Override
+  public String inject() throws FaultHadNoEffectException, InterruptedException {
+    execute("CREATE TABLE IF NOT EXISTS chaos_probe (n UInt64) ENGINE = MergeTree ORDER BY n");
+    long filled = disk.fill();
+    // Any table counts: a rejected insert of hours delays the checkpoint, and so the events.
+    rejectedInserts = stack.proxy("clickhouse").watch("INSERT", NOT_ENOUGH_SPACE);
+    String error = Await.value("ClickHouse to reject an insert", this::probeError);
+    return "filled " + filled + " bytes, and ClickHouse rejects inserts: " + error;
+  }
+
+  private Optional<String> probeError() {
+    try {
+      execute("INSERT INTO chaos_probe SELECT number FROM numbers(100000)");
+      return Optional.empty();
+    } catch (HooklineException e) {
+      return Optional.of(e.getMessage().lines().findFirst().orElse("no message"));
+    }
+  }
+
+  private void execute(String statement) {
+    stack.sql().text(statement, "TSV");
+  }
+
+  @Override
+  public String verifyBeforeHeal() throws FaultHadNoEffectException, InterruptedException {
+    Await.until("ClickHouse to reject an insert of the job", () -> rejectedInserts.seen() > 0);
+    return rejectedInserts.seen() + " inserts of the job were rejected for lack of space";
+  }
+
+  @Override
+  public void heal() throws InterruptedException {
+    if (rejectedInserts != null) {
+      rejectedInserts.close();
+    }
+    disk.empty();
+    try {
+      Await.until("ClickHouse to accept an insert again", () -> probeError().isEmpty());
+    } catch (FaultHadNoEffectException e) {
+      throw new IllegalStateException(e.getMessage(), e);
+    }
+  }
+}

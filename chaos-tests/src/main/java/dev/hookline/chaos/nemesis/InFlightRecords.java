@@ -1,0 +1,44 @@
+package dev.hookline.chaos.nemesis;
+
+import dev.hookline.clients.gateway.Outcome;
+import dev.hookline.simulator.traffic.Attempt;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Finds the Kafka records that only one gateway can have written, and whose senders had no response
+ * when that gateway was killed.
+ *
+ * @param killMillis epoch milliseconds just before the kill
+ */
+record InFlightRecords(int gateway, long killMillis) {
+
+  private static final int NO_RESPONSE = 0;
+
+  /**
+   * Returns the identities of these records.
+   *
+   * @param written identities of records that were written before the kill
+   * @param history must contain all attempts that started before the kill
+   */
+  Set<String> find(Set<String> written, List<Attempt> history) {
+    Set<String> inFlight = new HashSet<>();
+    Set<String> excluded = new HashSet<>();
+    for (Attempt attempt : history) {
+      if (attempt.startMillis() > killMillis || !written.contains(attempt.identity())) {
+        continue;
+      }
+      if (attempt.gateway() != gateway || attempt.outcome() == Outcome.OK) {
+        // This attempt may have written the record. Another gateway can do so even after a timeout.
+        excluded.add(attempt.identity());
+      } else if (attempt.outcome() == Outcome.UNKNOWN
+          && attempt.status() == NO_RESPONSE
+          && attempt.endMillis() >= killMillis) {
+        inFlight.add(attempt.identity());
+      }
+    }
+    inFlight.removeAll(excluded);
+    return inFlight;
+  }
+}

@@ -1,0 +1,78 @@
+package dev.hookline.chaos.nemesis;
+
+import dev.hookline.chaos.stack.BreakableView;
+import dev.hookline.chaos.stack.ChaosStack;
+import dev.hookline.simulator.traffic.HistoryLog;
+import dev.hookline.standalone.servers.Service;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Creates the injector for each kind of fault. */
+record InjectorFactory(ChaosStack stack, HistoryLog history) {
+
+  FaultInjector create(Fault fault) {
+    // Kinds such as kill-kafka end with the name of their component.
+    String component = fault.kind().label().replaceFirst(".*-", "");
+    int gateway = 1 + fault.choose(ChaosStack.GATEWAYS);
+    return switch (fault.kind()) {
+      case KILL_GATEWAY,
+              KILL_KAFKA,
+              KILL_REDIS,
+              KILL_TASKMANAGER,
+              KILL_JOBMANAGER,
+              KILL_CLICKHOUSE ->
+          new KillInjector(selector(component, gateway));
+      case PAUSE_GATEWAY, PAUSE_KAFKA, PAUSE_REDIS, PAUSE_JOBMANAGER, PAUSE_CLICKHOUSE ->
+          new PauseInjector(selector(component, gateway), /* hasEndpoint= */ true);
+      case PAUSE_TASKMANAGER ->
+          new PauseInjector(selector(component, gateway), /* hasEndpoint= */ false);
+      case RESTART_GATEWAY,
+              RESTART_KAFKA,
+              RESTART_REDIS,
+              RESTART_TASKMANAGER,
+              RESTART_JOBMANAGER,
+              RESTART_CLICKHOUSE ->
+          new RestartInjector(List.of(selector(component, gateway)));
+      case CUT_KAFKA, CUT_REDIS, CUT_CLICKHOUSE ->
+          new NetworkInjector(stack.proxy(component), Duration.ZERO);
+      case DELAY_KAFKA, DELAY_REDIS, DELAY_CLICKHOUSE ->
+          new NetworkInjector(stack.proxy(component), Duration.ofMillis(150 + fault.choose(600)));
+      case KILL_IN_CHECKPOINT -> new KillInCheckpointInjector(stack);
+      case KILL_BEFORE_COMMIT -> new KillBeforeCommitInjector(stack);
+      case KILL_BEFORE_RESPONSE -> new KillBeforeResponseInjector(stack, gateway, history);
+      case FLUSH_REDIS -> new FlushRedisInjector(stack);
+      case CUT_INSERT, DROP_RESPONSE -> new InsertInjector(stack.proxy("clickhouse"), fault);
+      case FULL_DISK -> new FullDiskInjector(stack);
+      case BREAK_VIEW -> new BreakViewInjector(stack.flink(), new BreakableView(stack.sql()));
+      case ROLLING_RESTART -> new RestartInjector(allProcesses());
+      case RESCALE -> new JobInjectors.Rescale(stack, fault.choose(2) == 0 ? 4 : 1);
+      case SAVEPOINT -> new JobInjectors.Savepoint(stack);
+      case JOB_DOWN -> new JobInjectors.Down(stack);
+      case KILL_LEADER -> new KillLeaderInjector(stack);
+    };
+  }
+
+  private ProcessSelector selector(String component, int gateway) {
+    return switch (component) {
+      case "gateway" -> ProcessSelector.of(stack.gateway(gateway));
+      case "kafka" -> ProcessSelector.of(stack.kafka());
+      case "redis" -> ProcessSelector.of(stack.redis());
+      case "clickhouse" -> ProcessSelector.of(stack.clickHouse());
+      case "taskmanager" -> ProcessSelector.activeTaskManager(stack);
+      case "jobmanager" -> ProcessSelector.of(stack.job().cluster().jobManager());
+      default -> throw new IllegalArgumentException("unknown component " + component);
+    };
+  }
+
+  private List<ProcessSelector> allProcesses() {
+    List<Service> services = new ArrayList<>();
+    for (int number = 1; number <= ChaosStack.GATEWAYS; number++) {
+      services.add(stack.gateway(number));
+    }
+    services.addAll(List.of(stack.kafka(), stack.redis(), stack.clickHouse()));
+    services.addAll(stack.job().cluster().taskManagers());
+    services.add(stack.job().cluster().jobManager());
+    return services.stream().map(ProcessSelector::of).toList();
+  }
+}

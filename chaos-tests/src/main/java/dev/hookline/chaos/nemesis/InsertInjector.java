@@ -1,0 +1,53 @@
+package dev.hookline.chaos.nemesis;
+
+import dev.hookline.jobs.rows.EventRows;
+import dev.hookline.jobs.rows.HourRows;
+import dev.hookline.jobs.rows.RejectRows;
+import dev.hookline.testsupport.proxy.FaultyProxy;
+import dev.hookline.testsupport.proxy.OneTimeFault;
+import java.util.List;
+
+/** Cuts one insert of the job in the middle of its body, or drops the response to it. */
+final class InsertInjector implements FaultInjector {
+
+  /** Events are listed twice, because only they are written exactly once. */
+  private static final List<String> TABLES =
+      List.of(EventRows.TABLE, EventRows.TABLE, HourRows.TABLE, RejectRows.TABLE);
+
+  private static final int MIN_CUT_BYTES = 40;
+
+  private final FaultyProxy proxy;
+  private final Fault fault;
+  private OneTimeFault armed;
+
+  InsertInjector(FaultyProxy proxy, Fault fault) {
+    this.proxy = proxy;
+    this.fault = fault;
+  }
+
+  @Override
+  public String inject() throws FaultHadNoEffectException, InterruptedException {
+    String table = TABLES.get(fault.choose(TABLES.size()));
+    // The cut must lie inside the smallest possible block of the table.
+    int bytes = MIN_CUT_BYTES + fault.choose(table.equals(EventRows.TABLE) ? 400 : 100);
+    boolean cut = fault.kind() == FaultKind.CUT_INSERT;
+    armed = cut ? proxy.cutBodyAfter(table, bytes) : proxy.swallowAnswer(table);
+    Await.until("an insert into " + table, armed::bit);
+    return cut
+        ? "an insert into " + table + " was cut after " + bytes + " bytes of its body"
+        : "the 200 response to an insert into " + table + " was dropped";
+  }
+
+  /** After a timeout the proxy is still armed, and would hit an insert of a later step. */
+  @Override
+  public void heal() {
+    if (armed != null) {
+      armed.disarm();
+    }
+  }
+
+  @Override
+  public boolean isOneShot() {
+    return true;
+  }
+}

@@ -1,0 +1,102 @@
+package dev.hookline.chaos.nemesis;
+
+import dev.hookline.chaos.stack.ChaosStack;
+import dev.hookline.clients.flink.FlinkClient.CompletedCheckpoint;
+import dev.hookline.jobs.rows.EventRows;
+import dev.hookline.standalone.servers.Service;
+import dev.hookline.testsupport.proxy.RequestHold;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * Kills the active TaskManager between the completion of a checkpoint and its commit. The proxy
+ * holds the inserts of events, which the job sends only after their checkpoint has completed.
+ */
+final class KillBeforeCommitInjector implements FaultInjector {
+
+  /** The sink's client times out after 20 s, so it may have abandoned an older request. */
+  private static final Duration MAX_INSERT_AGE = Duration.ofSeconds(15);
+
+  /** Flink normally reports a completed checkpoint within 0.2 s. */
+  private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(5);
+
+  private final ChaosStack stack;
+  private RequestHold hold;
+  private long checkpointBeforeHold;
+  private Service taskManager;
+  private Instant killedAt;
+
+  KillBeforeCommitInjector(ChaosStack stack) {
+    this.stack = stack;
+  }
+
+  @Override
+  public String inject() throws FaultHadNoEffectException, InterruptedException {
+    ProcessSelector active = ProcessSelector.activeTaskManager(stack);
+    active.select(); // without an active TaskManager there are no inserts
+    Instant deadline = Instant.now().plus(Await.TIMEOUT);
+    long checkpoint;
+    while (true) {
+      checkpoint = Await.value("an insert of a new checkpoint", this::holdInsert);
+      // The other TaskManager may have taken over during the wait.
+      taskManager = active.select();
+      if (hold.standing(MAX_INSERT_AGE) > 0
+          || hold.isReleased()
+          || Instant.now().isAfter(deadline)) {
+        break;
+      }
+      hold.release(); // the job has restarted and abandoned the insert
+    }
+    long held = hold.standing(MAX_INSERT_AGE);
+    killedAt = Instant.now();
+    KillInjector.kill(taskManager);
+    if (held == 0 || hold.isReleased() || hold.standing(Await.TIMEOUT) == 0) {
+      throw new FaultHadNoEffectException("the proxy no longer held an insert at the kill");
+    }
+    return "%s was killed after checkpoint %d had completed, with %d inserts held"
+        .formatted(taskManager.name(), checkpoint, held);
+  }
+
+  /**
+   * Returns the checkpoint of a held insert, if it completed after the hold began. An insert of an
+   * earlier checkpoint is released, because it blocks all later checkpoints.
+   */
+  private Optional<Long> holdInsert() {
+    if (hold == null || hold.isReleased()) {
+      checkpointBeforeHold = latestCheckpoint().orElse(-1L);
+      hold = stack.proxy("clickhouse").hold(EventRows.TABLE);
+    }
+    long held = hold.standing(MAX_INSERT_AGE);
+    if (held == 0) {
+      return Optional.empty();
+    }
+    Optional<Long> checkpoint = latestCheckpoint().filter(id -> id > checkpointBeforeHold);
+    if (checkpoint.isEmpty() && hold.standing(REPORT_TIMEOUT) < held) {
+      hold.release();
+    }
+    return checkpoint;
+  }
+
+  private Optional<Long> latestCheckpoint() {
+    return stack.flink().latestCheckpoint().value().map(CompletedCheckpoint::id);
+  }
+
+  @Override
+  public Optional<Instant> injectedAt() {
+    return Optional.ofNullable(killedAt);
+  }
+
+  @Override
+  public void heal() {
+    if (hold != null) {
+      hold.release();
+    }
+    KillInjector.restartIfDead(taskManager);
+  }
+
+  @Override
+  public boolean isOneShot() {
+    return true;
+  }
+}

@@ -1,0 +1,151 @@
+package dev.hookline.chaos.nemesis;
+
+import dev.hookline.chaos.stack.ChaosStack;
+import dev.hookline.chaos.stack.Polling;
+import dev.hookline.clients.kafka.OffsetRanges;
+import dev.hookline.clients.kafka.WebhookLog;
+import dev.hookline.simulator.traffic.HistoryLog;
+import dev.hookline.standalone.servers.Service;
+import dev.hookline.testsupport.proxy.FaultyProxy;
+import java.net.HttpURLConnection;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import org.awaitility.core.ConditionTimeoutException;
+
+/**
+ * Kills a gateway when Kafka has one of its records and the sender has no response yet. It delays
+ * Kafka's traffic until the topic has grown, then sends SIGKILL. The history shows afterwards which
+ * records only this gateway can have written. If there is none, it tries again.
+ */
+final class KillBeforeResponseInjector implements FaultInjector {
+
+  private static final int MAX_KILLS = 3;
+  private static final Duration KAFKA_DELAY = Duration.ofMillis(1500);
+
+  /** Senders alternate between the gateways, so this many records nearly always include both. */
+  private static final int BURST_RECORDS = 6;
+
+  /** A burst takes 1.5 s, unless a producer must reconnect. Then the wait starts again. */
+  private static final Duration BURST_TIMEOUT = Duration.ofSeconds(5);
+
+  private static final Duration RECENTLY = Duration.ofSeconds(10);
+
+  private final int number;
+  private final Service gateway;
+  private final FaultyProxy kafka;
+  private final ChaosStack stack;
+  private final HistoryLog history;
+  private Instant killedAt;
+  private Instant healedAt;
+
+  KillBeforeResponseInjector(ChaosStack stack, int number, HistoryLog history) {
+    this.number = number;
+    this.gateway = stack.gateway(number);
+    this.kafka = stack.proxy("kafka");
+    this.stack = stack;
+    this.history = history;
+  }
+
+  @Override
+  public String inject() throws FaultHadNoEffectException, InterruptedException {
+    try (WebhookLog log = stack.openLog()) {
+      return inject(log);
+    }
+  }
+
+  private String inject(WebhookLog log) throws FaultHadNoEffectException, InterruptedException {
+    for (int kill = 1; kill <= MAX_KILLS; kill++) {
+      healedAt = null;
+      ProcessSelector.of(gateway).select();
+      OffsetRanges burst =
+          Await.value("records with a delayed acknowledgement", () -> delayBurst(log));
+      // Before the kill: senders may notice it before the call returns.
+      killedAt = Instant.now();
+      gateway.kill();
+      heal();
+      healedAt = Instant.now();
+      Await.until("earlier attempts to end", () -> history.isCompleteUpTo(killedAt));
+      Set<String> written = new HashSet<>();
+      log.read(
+          burst,
+          record -> written.add(new String(record.key(), StandardCharsets.UTF_8)),
+          count -> {});
+      Set<String> inFlight =
+          new InFlightRecords(number, killedAt.toEpochMilli())
+              .find(written, history.history().attempts());
+      if (!inFlight.isEmpty()) {
+        return "kill %d hit %s with %d records in Kafka whose senders had no response"
+            .formatted(kill, gateway.name(), inFlight.size());
+      }
+    }
+    throw new FaultHadNoEffectException(
+        "none of %d kills hit %s between a write and its response"
+            .formatted(MAX_KILLS, gateway.name()));
+  }
+
+  /** Delays Kafka's traffic, and returns the next records' offsets. A timeout ends the delay. */
+  private Optional<OffsetRanges> delayBurst(WebhookLog log) {
+    if (!isProducerConnected()) {
+      return Optional.empty();
+    }
+    kafka.delay(KAFKA_DELAY);
+    try {
+      AtomicReference<OffsetRanges> previous = new AtomicReference<>();
+      OffsetRanges before =
+          Polling.await("earlier records to arrive", Await.TIMEOUT)
+              .until(log::now, now -> now.equals(previous.getAndSet(now)));
+      long expected = before.size() + BURST_RECORDS;
+      OffsetRanges after =
+          Polling.await("a burst of records", BURST_TIMEOUT)
+              .until(log::now, now -> now.size() >= expected);
+      Map<Integer, OffsetRanges.Range> burst = new HashMap<>();
+      before
+          .ranges()
+          .forEach(
+              (id, range) ->
+                  burst.put(id, new OffsetRanges.Range(range.to(), after.ranges().get(id).to())));
+      return Optional.of(new OffsetRanges(burst));
+    } catch (ConditionTimeoutException e) {
+      kafka.pass();
+      return Optional.empty();
+    }
+  }
+
+  private boolean isProducerConnected() {
+    long since = Instant.now().minus(RECENTLY).toEpochMilli();
+    return history.history().attempts().stream()
+        .filter(attempt -> attempt.gateway() == number && attempt.startMillis() >= since)
+        .anyMatch(attempt -> attempt.status() == HttpURLConnection.HTTP_ACCEPTED);
+  }
+
+  @Override
+  public Optional<Instant> injectedAt() {
+    return Optional.ofNullable(killedAt);
+  }
+
+  @Override
+  public void heal() {
+    kafka.pass();
+    if (!gateway.isAlive()) {
+      healedAt = null;
+      gateway.restart();
+    }
+  }
+
+  @Override
+  public Optional<Instant> healedAt() {
+    return Optional.ofNullable(healedAt);
+  }
+
+  @Override
+  public boolean isOneShot() {
+    return true;
+  }
+}

@@ -1,0 +1,107 @@
+package dev.hookline.chaos.nemesis;
+
+import dev.hookline.chaos.stack.ChaosStack;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.simulator.demo.CheckpointKill;
+import dev.hookline.standalone.servers.Service;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * Kills the active TaskManager while a checkpoint waits for the paused ClickHouse. If the
+ * checkpoint completed just before the kill, it tries again.
+ */
+final class KillInCheckpointInjector implements FaultInjector {
+
+  private static final int MAX_KILLS = 3;
+
+  /** Flink detects a lost TaskManager after 5 s; the rest is margin. */
+  private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(30);
+
+  private static final String FAILED = "FAILED";
+  private static final String COMPLETED = "COMPLETED";
+
+  private final ChaosStack stack;
+  private final List<CompletableFuture<Void>> restarts = new ArrayList<>();
+  private CheckpointKill.Strike kill;
+
+  /** Stored as soon as it is known, because Flink keeps only the last ten checkpoints. */
+  private String status;
+
+  KillInCheckpointInjector(ChaosStack stack) {
+    this.stack = stack;
+  }
+
+  @Override
+  public String inject() throws FaultHadNoEffectException, InterruptedException {
+    Await.reply("the job to run", stack.flink()::runningJob);
+    CheckpointKill killer = new CheckpointKill(stack.flink(), stack.clickHouse(), this::kill);
+    try {
+      kill = killer.strike();
+      for (int kills = 1; completedAnyway() && kills < MAX_KILLS; kills++) {
+        // Before the recovery Flink may still report the old TaskManager.
+        var unused = killer.recovered(kill);
+        kill = killer.strike();
+      }
+    } catch (HooklineException e) {
+      throw new FaultHadNoEffectException(e.getMessage());
+    }
+    return kill.taskManager() + " was killed during checkpoint " + kill.checkpoint();
+  }
+
+  /** Restarts it in the background, because ClickHouse stays paused until this returns. */
+  private void kill(String resourceId) {
+    Service taskManager = stack.job().cluster().taskManager(resourceId);
+    taskManager.kill();
+    restarts.add(CompletableFuture.runAsync(taskManager::restart));
+  }
+
+  private boolean completedAnyway() throws InterruptedException {
+    try {
+      status = awaitStatus(STATUS_TIMEOUT);
+    } catch (FaultHadNoEffectException e) {
+      status = null; // verifyAfterHeal waits again
+    }
+    return COMPLETED.equals(status);
+  }
+
+  private String awaitStatus(Duration timeout)
+      throws FaultHadNoEffectException, InterruptedException {
+    return Await.value(
+        "the outcome of checkpoint " + kill.checkpoint(),
+        timeout,
+        () ->
+            CheckpointKill.status(stack.flink(), kill.checkpoint())
+                .value()
+                .filter(Set.of(FAILED, COMPLETED)::contains));
+  }
+
+  @Override
+  public Optional<Instant> injectedAt() {
+    return Optional.ofNullable(kill).map(CheckpointKill.Strike::at);
+  }
+
+  @Override
+  public void heal() {
+    stack.clickHouse().resume();
+    restarts.forEach(CompletableFuture::join); // a restart has its own timeout
+  }
+
+  @Override
+  public String verifyAfterHeal() throws FaultHadNoEffectException, InterruptedException {
+    if (!FAILED.equals(status != null ? status : awaitStatus(Await.TIMEOUT))) {
+      throw new FaultHadNoEffectException("the checkpoint completed anyway");
+    }
+    return "the checkpoint failed";
+  }
+
+  @Override
+  public boolean isOneShot() {
+    return true;
+  }
+}

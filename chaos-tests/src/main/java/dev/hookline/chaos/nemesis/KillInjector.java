@@ -1,0 +1,51 @@
+package dev.hookline.chaos.nemesis;
+
+import dev.hookline.standalone.servers.Service;
+
+/** Sends SIGKILL to a process, and restarts it to heal. */
+final class KillInjector implements FaultInjector {
+
+  private final ProcessSelector selector;
+  private Service service;
+  private long pid;
+
+  KillInjector(ProcessSelector selector) {
+    this.selector = selector;
+  }
+
+  /** Kills a process, verifies that it is gone, and returns its pid. */
+  static long kill(Service service) throws FaultHadNoEffectException {
+    long pid = service.pid();
+    service.kill();
+    if (service.isAlive() || ProcessState.exists(pid)) {
+      throw new FaultHadNoEffectException(service.name() + " (pid " + pid + ") survived SIGKILL");
+    }
+    return pid;
+  }
+
+  static void restartIfDead(Service service) {
+    if (service != null && !service.isAlive()) {
+      service.restart();
+    }
+  }
+
+  @Override
+  public String inject() throws FaultHadNoEffectException, InterruptedException {
+    service = selector.select();
+    pid = kill(service);
+    return service.name() + " (pid " + pid + ") was killed";
+  }
+
+  @Override
+  public void heal() {
+    restartIfDead(service);
+  }
+
+  @Override
+  public String verifyAfterHeal() throws FaultHadNoEffectException {
+    if (!service.isAlive() || service.pid() == pid) {
+      throw new FaultHadNoEffectException(service.name() + " was not restarted after the kill");
+    }
+    return "";
+  }
+}

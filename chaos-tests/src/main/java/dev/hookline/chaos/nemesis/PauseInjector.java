@@ -1,0 +1,49 @@
+package dev.hookline.chaos.nemesis;
+
+import dev.hookline.standalone.servers.Service;
+import java.io.IOException;
+
+/** Sends SIGSTOP to a process, and SIGCONT to heal. */
+final class PauseInjector implements FaultInjector {
+
+  private final ProcessSelector selector;
+  private final boolean hasEndpoint;
+  private Service service;
+  private ProcessState paused;
+
+  PauseInjector(ProcessSelector selector, boolean hasEndpoint) {
+    this.selector = selector;
+    this.hasEndpoint = hasEndpoint;
+  }
+
+  @Override
+  public String inject() throws FaultHadNoEffectException, IOException, InterruptedException {
+    service = selector.select();
+    long pid = service.pid();
+    service.pause();
+    Await.until(
+        "all threads of " + service.name() + " to stop", () -> ProcessState.allThreadsStopped(pid));
+    paused = ProcessState.of(pid);
+    String evidence = service.name() + " (pid " + pid + ") is stopped";
+    if (hasEndpoint && !RequestProbe.timesOut(service.endpoint())) {
+      throw new FaultHadNoEffectException(evidence + ", but a request did not time out");
+    }
+    return hasEndpoint ? evidence + ", and a request timed out" : evidence;
+  }
+
+  @Override
+  public String verifyBeforeHeal() throws FaultHadNoEffectException, IOException {
+    ProcessState now = ProcessState.of(service.pid());
+    if (!now.stopped() || now.cpuTicks() != paused.cpuTicks()) {
+      throw new FaultHadNoEffectException(service.name() + " ran during the pause: " + now);
+    }
+    return "";
+  }
+
+  @Override
+  public void heal() {
+    if (service != null) {
+      service.resume();
+    }
+  }
+}

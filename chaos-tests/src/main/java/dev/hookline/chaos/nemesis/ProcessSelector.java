@@ -1,0 +1,36 @@
+package dev.hookline.chaos.nemesis;
+
+import dev.hookline.chaos.stack.ChaosStack;
+import dev.hookline.clients.flink.FlinkClient;
+import dev.hookline.standalone.servers.Service;
+
+/** Selects the process for a fault at the time of injection. */
+interface ProcessSelector {
+
+  Service select() throws FaultHadNoEffectException, InterruptedException;
+
+  /** Selects a fixed service, which must be running. */
+  static ProcessSelector of(Service service) {
+    return () -> {
+      if (!service.isAlive()) {
+        throw new FaultHadNoEffectException(service.name() + " was already down");
+      }
+      return service;
+    };
+  }
+
+  /** Waits until all tasks of the job run, and selects a TaskManager that has one. */
+  static ProcessSelector activeTaskManager(ChaosStack stack) {
+    FlinkClient flink = stack.flink();
+    return () ->
+        Await.value(
+            "an active TaskManager",
+            () ->
+                flink
+                    .runningJob()
+                    .value()
+                    .flatMap(job -> flink.workingTaskManager().value())
+                    .map(id -> stack.job().cluster().taskManager(id))
+                    .filter(Service::isAlive));
+  }
+}

@@ -1,0 +1,45 @@
+package dev.hookline.chaos.run;
+
+import dev.hookline.clients.flink.FlinkClient;
+import dev.hookline.clients.flink.FlinkClient.CompletedCheckpoint;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+
+/** Records all completed checkpoints, across restarts of the job and of the JobManager. */
+final class CheckpointMonitor implements AutoCloseable {
+
+  /** Shorter than the checkpoint interval, so that it misses none. */
+  private static final long POLL_MILLIS = 250;
+
+  private final ScheduledExecutorService poller = Executors.newSingleThreadScheduledExecutor();
+  private final ConcurrentSkipListSet<CompletedCheckpoint> seen =
+      new ConcurrentSkipListSet<>(Comparator.comparing(CompletedCheckpoint::triggeredAt));
+
+  CheckpointMonitor(FlinkClient flink) {
+    Runnable poll = () -> flink.latestCheckpoint().value().ifPresent(seen::add);
+    var unused = poller.scheduleWithFixedDelay(poll, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
+  }
+
+  /** Returns the time until the first checkpoint that was triggered after {@code start} ended. */
+  Optional<Duration> recoveryTime(Instant start) {
+    return seen.stream()
+        .filter(checkpoint -> checkpoint.triggeredAt().isAfter(start))
+        .map(checkpoint -> Duration.between(start, checkpoint.completedAt()))
+        .min(Comparator.naturalOrder());
+  }
+
+  Optional<Long> latestStateBytes() {
+    return seen.isEmpty() ? Optional.empty() : Optional.of(seen.last().stateBytes());
+  }
+
+  @Override
+  public void close() {
+    poller.shutdownNow();
+  }
+}

@@ -1,0 +1,81 @@
+package dev.hookline.chaos.run;
+
+import dev.hookline.chaos.stack.BreakableView;
+import dev.hookline.chaos.stack.ChaosStack;
+import dev.hookline.chaos.tables.Ledger;
+import dev.hookline.standalone.servers.Service;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
+/** Writes findings, thread dumps and tables into the directory of a stack that still runs. */
+record FailureDump(ChaosStack stack, Path directory) {
+
+  private static final long JCMD_TIMEOUT_SECONDS = 60;
+
+  private static final List<String> TABLES =
+      List.of(
+          "normalized_events",
+          "rejected_events",
+          "v_events",
+          "v_employee_metrics_hourly",
+          "v_employee_windows",
+          "v_events_by_hour",
+          Ledger.TABLE,
+          BreakableView.TARGET);
+
+  private interface Action {
+    void run() throws IOException, InterruptedException;
+  }
+
+  void write(ScheduleResult result, String reproduce) throws InterruptedException {
+    List<String> findings = new ArrayList<>(List.of(reproduce));
+    result.violations.forEach(violation -> findings.add(violation.toString()));
+    findings.addAll(result.inconclusive);
+    for (Service service : stack.services()) {
+      if (!service.name().equals("redis")) {
+        attempt(findings, "the threads of " + service.name(), () -> dumpThreads(service));
+      }
+    }
+    for (String table : TABLES) {
+      attempt(findings, "the rows of " + table, () -> dumpRows(table));
+    }
+    attempt(
+        findings, "the findings", () -> Files.write(directory.resolve("findings.txt"), findings));
+  }
+
+  /** A component that does not respond must not prevent the rest of the dump. */
+  private static void attempt(List<String> findings, String what, Action action)
+      throws InterruptedException {
+    try {
+      action.run();
+    } catch (IOException | RuntimeException e) {
+      findings.add(what + " are missing: " + e.getMessage());
+    }
+  }
+
+  private void dumpRows(String table) throws IOException {
+    try (InputStream rows = stack.sql().run("SELECT * FROM " + table, "TSVWithNames")) {
+      Files.copy(rows, directory.resolve(table + ".tsv"));
+    }
+  }
+
+  private void dumpThreads(Service service) throws IOException, InterruptedException {
+    Process dump =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),
+                Long.toString(service.pid()),
+                "Thread.print")
+            .redirectErrorStream(true)
+            .redirectOutput(directory.resolve("threads-" + service.name() + ".txt").toFile())
+            .start();
+    if (!dump.waitFor(JCMD_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+      dump.destroyForcibly();
+      throw new IOException("jcmd timed out after " + JCMD_TIMEOUT_SECONDS + " s");
+    }
+  }
+}

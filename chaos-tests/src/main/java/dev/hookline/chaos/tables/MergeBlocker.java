@@ -1,0 +1,26 @@
+package dev.hookline.chaos.tables;
+
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import java.util.List;
+
+/**
+ * Keeps merges from removing duplicates before the checkers see them. {@code SYSTEM STOP MERGES}
+ * does not survive a restart, so table settings make every part too large to merge.
+ */
+public final class MergeBlocker {
+
+  /** Each insert adds a part for good, so the default limit of 3,000 parts is too low. */
+  private static final String SETTINGS =
+      """
+      max_bytes_to_merge_at_max_space_in_pool = 1, max_bytes_to_merge_at_min_space_in_pool = 1,
+      parts_to_delay_insert = 100000, parts_to_throw_insert = 100000""";
+
+  private MergeBlocker() {}
+
+  /** Blocks merges of the tables that the checkers read without FINAL. */
+  public static void apply(ClickHouseClient writer) {
+    for (String table : List.of("normalized_events", Ledger.TABLE)) {
+      writer.text("ALTER TABLE " + table + " MODIFY SETTING " + SETTINGS, "TSV");
+    }
+  }
+}

@@ -1,0 +1,34 @@
+package dev.hookline.chaos.workload;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.simulator.traffic.Intent.Fate;
+import java.util.Map;
+
+/**
+ * A generated body and what the job must make of it.
+ *
+ * @param timeMillis the event time in the payload; 0 if it has none
+ * @param person who is credited; empty for nobody
+ * @param contributions the amount for each metric
+ */
+record ExpectedEvent(
+    String source,
+    String eventType,
+    ObjectNode body,
+    long timeMillis,
+    String person,
+    Map<String, Long> contributions,
+    Fate fate) {
+
+  static ExpectedEvent row(String source, String eventType, ObjectNode body, long timeMillis) {
+    return new ExpectedEvent(source, eventType, body, timeMillis, "", Map.of(), Fate.ROW);
+  }
+
+  static ExpectedEvent reject(String source, String eventType, ObjectNode body) {
+    return new ExpectedEvent(source, eventType, body, 0, "", Map.of(), Fate.REJECTED);
+  }
+
+  ExpectedEvent creditedTo(String personId, Map<String, Long> amounts) {
+    return new ExpectedEvent(source, eventType, body, timeMillis, personId, amounts, Fate.ROW);
+  }
+}

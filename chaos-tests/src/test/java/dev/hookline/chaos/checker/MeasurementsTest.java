@@ -1,0 +1,54 @@
+package dev.hookline.chaos.checker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hookline.clients.gateway.Outcome;
+import dev.hookline.simulator.traffic.Attempt;
+import dev.hookline.simulator.traffic.History;
+import dev.hookline.simulator.traffic.Intent;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class MeasurementsTest extends HandWrittenHistory {
+
+  @Test
+  void detectsASizeAboveItsLimit() {
+    fixture.sizes.put("checkpoint bytes", 1_001L);
+    assertViolated("StateBounded");
+  }
+
+  @Test
+  void detectsAMissingMeasurementOrLimit() {
+    fixture.limits.put("keys", 5L);
+    assertViolated("StateBounded");
+    fixture.limits.clear();
+    fixture.sizes.clear();
+    assertViolated("StateBounded");
+    fixture.sizes.put("keys", 5L);
+    assertViolated("StateBounded");
+  }
+
+  @Test
+  void detectsASlowOrUnmeasuredDrain() {
+    fixture.drainSeconds = 60.1;
+    assertViolated("DrainedInTime");
+    fixture.drainSeconds = Double.NaN;
+    assertViolated("DrainedInTime");
+    fixture.drainSeconds = -1;
+    assertViolated("DrainedInTime");
+  }
+
+  @Test
+  void detectsADeliveryThatWasNeverAccepted() {
+    Intent intent = fixture.intents.get(0);
+    Attempt acknowledged = new Attempt(intent.identity(), 1, 1, 1, 2, Outcome.OK, 202, "");
+    Attempt unanswered = new Attempt(intent.identity(), 1, 1, 1, 2, Outcome.UNKNOWN, 503, "");
+
+    assertThat(
+            new DrainedInTime().neverAccepted(History.of(List.of(intent), List.of(acknowledged))))
+        .isEmpty();
+    assertThat(new DrainedInTime().neverAccepted(History.of(List.of(intent), List.of(unanswered))))
+        .extracting(Violation::checker)
+        .containsExactly("DrainedInTime");
+  }
+}

@@ -1,0 +1,93 @@
+package dev.hookline.chaos.workload;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hookline.clients.gateway.Request;
+import dev.hookline.contract.ContentHash;
+import dev.hookline.contract.ContentType;
+import dev.hookline.contract.EventIdentity;
+import dev.hookline.contract.RejectReason;
+import dev.hookline.contract.WebhookRecord;
+import dev.hookline.provider.Lateness;
+import dev.hookline.provider.NormalizeResult;
+import dev.hookline.provider.NormalizedEvent;
+import dev.hookline.provider.WebhookNormalizer;
+import dev.hookline.simulator.traffic.Intent;
+import dev.hookline.simulator.traffic.Intent.Fate;
+import dev.hookline.simulator.traffic.Shipment;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.HashMap;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** The workload and the job implement docs/hourly-metrics.md independently, and must agree. */
+class ExpectedEventTest {
+
+  private static final Instant NOW = Instant.parse("2026-03-02T10:30:00.123Z");
+
+  private final WebhookNormalizer job = new WebhookNormalizer(new Lateness(Duration.ofDays(4)));
+
+  @Test
+  void theJobNormalizesEachDeliveryAsExpected() {
+    ChaosWorkload workload =
+        new ChaosWorkload(2026, Clock.fixed(NOW, ZoneOffset.UTC), (org, source) -> "secret");
+    int rows = 0;
+    for (int i = 0; i < 10_000; i++) {
+      Shipment shipment = workload.get();
+      if (shipment.intent().fate() == Fate.ROW) {
+        rows++;
+        assertRow(shipment);
+      } else if (shipment.intent().fate() == Fate.REJECTED) {
+        assertThat(read(shipment))
+            .isInstanceOfSatisfying(
+                NormalizeResult.Unreadable.class,
+                unreadable ->
+                    assertThat(unreadable.reason()).isEqualTo(RejectReason.UNREADABLE_PAYLOAD));
+      }
+    }
+    assertThat(rows).isGreaterThan(9_000);
+  }
+
+  private void assertRow(Shipment shipment) {
+    Intent intent = shipment.intent();
+    NormalizedEvent event =
+        read(shipment)
+            .match(
+                NormalizeResult.Normalized::event,
+                unreadable -> {
+                  throw new AssertionError(intent + " is unreadable: " + unreadable.detail());
+                });
+    Map<String, Long> contributions = new HashMap<>();
+    event
+        .credit()
+        .contributions()
+        .forEach((metric, count) -> contributions.put(metric.column(), count));
+    assertThat(event.time().payloadTime().toEpochMilli())
+        .as("payload_time of %s", intent)
+        .isEqualTo(intent.payloadTimeMillis());
+    assertThat(event.credit().personId()).as("person_id of %s", intent).isEqualTo(intent.person());
+    if (!intent.person().isEmpty()) {
+      assertThat(contributions).as("contributions of %s", intent).isEqualTo(intent.contributions());
+    }
+    assertThat(event.payload().size()).isEqualTo(intent.payloadBytes());
+  }
+
+  private NormalizeResult read(Shipment shipment) {
+    Intent intent = shipment.intent();
+    Request request = shipment.request();
+    WebhookRecord record =
+        new WebhookRecord(
+            EventIdentity.parse(intent.identity()),
+            "",
+            "",
+            intent.eventType(),
+            ContentType.ofHeader(request.headers().get("Content-Type")).orElseThrow(),
+            NOW,
+            ContentHash.of(request.body()),
+            request.body());
+    return job.normalize(record, 0, 0);
+  }
+}
