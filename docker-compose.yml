@@ -37,12 +37,13 @@ x-job: &job
 
 x-command: &command
   <<: *ours
-  image: hookline/cli:0.1.0-SNAPSHOT
+  image: hookline/cli:local
   build: {context: ., dockerfile: deploy/docker/Dockerfile, target: cli}
   environment:
     HOOKLINE_GATEWAY: http://gateway:8080
     HOOKLINE_ADMIN: http://gateway:8081
     HOOKLINE_FLINK: http://jobmanager:8081
+    HOOKLINE_WORKER: http://worker:8084
     HOOKLINE_CONSOLE_PORT: "${HOOKLINE_CONSOLE_PORT:-}"
     HOOKLINE_KAFKA: "${HOOKLINE_KAFKA:-kafka:9092}"
     HOOKLINE_KAFKA_PROPERTIES: /etc/hookline/kafka.properties
@@ -74,7 +75,7 @@ x-command: &command
 services:
   gateway:
     <<: *ours
-    image: hookline/gateway:0.1.0-SNAPSHOT
+    image: hookline/gateway:local
     build: {context: ., dockerfile: deploy/docker/Dockerfile, target: gateway}
     # in-flight requests have up to 19 s
     stop_grace_period: 30s
@@ -99,14 +100,14 @@ services:
 
   console:
     <<: *ours
-    image: hookline/console:0.1.0-SNAPSHOT
+    image: hookline/console:local
     build: {context: ., dockerfile: deploy/docker/Dockerfile, target: console}
     environment:
       HOOKLINE_CONSOLE_HOST: 0.0.0.0
       # as under ports: any other address than loopback needs the password
       HOOKLINE_CONSOLE_PUBLISHED_ON: "${HOOKLINE_CONSOLE_HOST:-127.0.0.1}"
       HOOKLINE_CONSOLE_PASSWORD: "${HOOKLINE_CONSOLE_PASSWORD:-}"
-      HOOKLINE_DISPATCHER: "${HOOKLINE_DISPATCHER:-}"
+      HOOKLINE_WORKER: http://worker:8084
       HOOKLINE_PEOPLE: "${HOOKLINE_PEOPLE:-}"
       HOOKLINE_ADMIN: http://gateway:8081
       HOOKLINE_FLINK: http://jobmanager:8081
@@ -121,7 +122,7 @@ services:
   jobmanager:
     <<: *job
     # Two names for one image: Docker fails if two services build the same name side by side.
-    image: hookline/jobmanager:0.1.0-SNAPSHOT
+    image: hookline/jobmanager:local
     command: [jobmanager]
     # A materialized view that is created after the job's first inserts would lack them.
     depends_on: {migrations: {condition: service_completed_successfully}}
@@ -131,7 +132,7 @@ services:
   # Both run the job, and one is enough.
   taskmanager:
     <<: *job
-    image: hookline/taskmanager:0.1.0-SNAPSHOT
+    image: hookline/taskmanager:local
     command: [taskmanager]
     scale: 2
 
@@ -147,40 +148,48 @@ services:
     profiles: [commands]
     restart: "no"
 
-  # Has GitHub send missed deliveries again: docker compose --profile reconciler up -d
-  reconciler:
+  # Simulated webhooks: docker compose run --rm simulator demo
+  simulator:
     <<: *command
-    image: hookline/reconciler:0.1.0-SNAPSHOT
-    profiles: [reconciler]
-    command: [reconcile, github, --every, "10"]
-    depends_on: {migrations: {condition: service_completed_successfully}}
+    image: hookline/simulator:local
+    build: {context: ., dockerfile: deploy/docker/Dockerfile, target: simulator}
+    profiles: [commands]
+    restart: "no"
 
-  # Alerts, and events while Kafka is down. The lines for the outbox in .env.example turn both services on.
-  dispatcher:
+  # Background tasks. Alerts need HOOKLINE_OUTBOX, and reconcile needs HOOKLINE_ORG and a token: see .env.example.
+  worker:
     <<: *ours
-    image: hookline/dispatcher:0.1.0-SNAPSHOT
-    build: {context: ., dockerfile: deploy/docker/Dockerfile, target: dispatcher}
-    profiles: [outbox]
+    image: hookline/worker:local
+    build: {context: ., dockerfile: deploy/docker/Dockerfile, target: worker}
+    depends_on: {migrations: {condition: service_completed_successfully}}
     # in-flight requests have 15 s
     stop_grace_period: 30s
     environment:
-      HOOKLINE_DISPATCHER_HOST: 0.0.0.0
-      HOOKLINE_OUTBOX: "${HOOKLINE_OUTBOX:-postgresql://postgres:5432/hookline}"
+      HOOKLINE_WORKER_HOST: 0.0.0.0
+      HOOKLINE_OUTBOX: "${HOOKLINE_OUTBOX:-}"
       HOOKLINE_OUTBOX_PASSWORD: "${HOOKLINE_OUTBOX_PASSWORD:-}"
       HOOKLINE_KAFKA: "${HOOKLINE_KAFKA:-kafka:9092}"
       HOOKLINE_KAFKA_PROPERTIES: /etc/hookline/kafka.properties
       HOOKLINE_FLINK: http://jobmanager:8081
       HOOKLINE_CLICKHOUSE: "${HOOKLINE_CLICKHOUSE:-http://clickhouse:8123}"
       HOOKLINE_ANALYST_PASSWORD: "${HOOKLINE_ANALYST_PASSWORD:-}"
+      HOOKLINE_WRITER_PASSWORD: "${HOOKLINE_WRITER_PASSWORD:-}"
+      HOOKLINE_ORG: "${HOOKLINE_ORG:-}"
+      HOOKLINE_GITHUB_URL: "${HOOKLINE_GITHUB_URL:-}"
+      HOOKLINE_GITHUB_OWNER: "${HOOKLINE_GITHUB_OWNER:-}"
+      HOOKLINE_GITHUB_TOKEN: "${HOOKLINE_GITHUB_TOKEN:-}"
+      HOOKLINE_GITHUB_APP_ID: "${HOOKLINE_GITHUB_APP_ID:-}"
+      HOOKLINE_GITHUB_APP_KEY: "${HOOKLINE_GITHUB_APP_KEY:-}"
       HOOKLINE_ALERT_URL: "${HOOKLINE_ALERT_URL:-}"
       HOOKLINE_ALERT_SECRET: "${HOOKLINE_ALERT_SECRET:-}"
       HOOKLINE_ALERT_NETWORK: "${HOOKLINE_ALERT_NETWORK:-}"
     volumes:
-      - ./conf/worker.yaml:/etc/hookline/dispatcher.yaml:ro
+      - ./conf/worker.yaml:/etc/hookline/worker.yaml:ro
+      - ./conf/apis.yaml:/etc/hookline/apis.yaml:ro
       - ./conf/rules:/etc/hookline/rules:ro
       - "${HOOKLINE_KAFKA_PROPERTIES:-/dev/null}:/etc/hookline/kafka.properties:ro"
     ports:
-      - "127.0.0.1:${HOOKLINE_DISPATCHER_PORT:-8084}:8084"
+      - "127.0.0.1:${HOOKLINE_WORKER_PORT:-8084}:8084"
 
   postgres:
     image: postgres:15.14-bookworm

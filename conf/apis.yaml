@@ -1,4 +1,4 @@
-# How `hookline import` and `hookline reconcile` reach the providers. Each variable can also name a file: append _FILE.
+# How `hookline import`, `hookline reconcile` and the worker reach the providers. Each variable can also name a file: append _FILE.
 org: "${HOOKLINE_ORG:-}"
 github:
   # for an Enterprise Server: https://HOST/api/v3

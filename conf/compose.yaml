@@ -18,6 +18,7 @@ clickhouse:
 outbox:
   url: "${HOOKLINE_OUTBOX:-}"
   password: "${HOOKLINE_OUTBOX_PASSWORD:-demo-outbox-password}"
+worker: "${HOOKLINE_WORKER:-http://127.0.0.1:8084}"
 console: "http://127.0.0.1:${HOOKLINE_CONSOLE_PORT:-8083}"
 # has the secrets that sign what `send` and `demo` send
 gatewayConfig: "${HOOKLINE_GATEWAY_CONFIG:-demo.yaml}"

@@ -12,5 +12,4 @@ clickhouse:
 # where the page Pipeline gets its figures
 admin: "${HOOKLINE_ADMIN:-http://127.0.0.1:8081}"
 flink: "${HOOKLINE_FLINK:-http://127.0.0.1:8082}"
-# where the page Alerts gets its messages
-dispatcher: "${HOOKLINE_DISPATCHER:-}"
+worker: "${HOOKLINE_WORKER:-http://127.0.0.1:8084}"

@@ -1,5 +1,6 @@
-# The settings of the dispatcher, which runs the rules in rules/ and sends their messages. See docs/alerts.md.
-listen: "${HOOKLINE_DISPATCHER_HOST:-127.0.0.1}:${HOOKLINE_DISPATCHER_PORT:-8084}"
+# The settings of the worker. With an outbox it runs the rules in rules/ and sends their messages.
+# With a token in apis.yaml it asks GitHub to redeliver what was missed.
+listen: "${HOOKLINE_WORKER_HOST:-127.0.0.1}:${HOOKLINE_WORKER_PORT:-8084}"
 outbox:
   url: "${HOOKLINE_OUTBOX:-}"
   password: "${HOOKLINE_OUTBOX_PASSWORD:-demo-outbox-password}"
@@ -9,8 +10,9 @@ kafka:
 clickhouse:
   url: "${HOOKLINE_CLICKHOUSE:-http://127.0.0.1:8123}"
   analystPassword: "${HOOKLINE_ANALYST_PASSWORD:-demo-analyst-password}"
+  writerPassword: "${HOOKLINE_WRITER_PASSWORD:-demo-writer-password}"
 flink: "${HOOKLINE_FLINK:-http://127.0.0.1:8082}"
-targets:
+destinations:
   # The shipped rules send here. Without a URL they are off.
   team:
     url: "${HOOKLINE_ALERT_URL:-}"

@@ -11,7 +11,7 @@ FROM maven:3.9.11-eclipse-temurin-17 AS dist
 COPY --from=examples /usr/local /usr/local
 WORKDIR /hookline
 COPY . .
-RUN MAVEN_ARGS="-pl ingest-gateway,flink-jobs,cli -am" ./hookline build
+RUN MAVEN_ARGS="-pl dev/simulator/commands -am" ./hookline build
 
 FROM eclipse-temurin:17.0.16_8-jre-jammy AS gateway
 COPY --from=dist /hookline/target/dist/lib/gateway /opt/hookline/lib
@@ -20,12 +20,12 @@ WORKDIR /tmp
 ENTRYPOINT ["java", "-Xmx512m", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError", \
   "-cp", "/opt/hookline/lib/*", "dev.hookline.gateway.GatewayMain", "--config", "/etc/hookline/gateway.yaml"]
 
-FROM eclipse-temurin:17.0.16_8-jre-jammy AS dispatcher
-COPY --from=dist /hookline/target/dist/lib/dispatcher /opt/hookline/lib
+FROM eclipse-temurin:17.0.16_8-jre-jammy AS worker
+COPY --from=dist /hookline/target/dist/lib/worker /opt/hookline/lib
 USER 10001:10001
 WORKDIR /tmp
-ENTRYPOINT ["java", "-Xmx512m", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError", \
-  "-cp", "/opt/hookline/lib/*", "dev.hookline.worker.WorkerMain", "--config", "/etc/hookline/dispatcher.yaml"]
+ENTRYPOINT ["java", "-Xmx1g", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError", \
+  "-cp", "/opt/hookline/lib/*", "dev.hookline.worker.WorkerMain", "--config", "/etc/hookline/worker.yaml"]
 
 FROM eclipse-temurin:17.0.16_8-jre-jammy AS console
 COPY --from=dist /hookline/target/dist/lib/console /opt/hookline/lib
@@ -36,14 +36,19 @@ ENTRYPOINT ["java", "-Xmx96m", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError"
 
 FROM eclipse-temurin:17.0.16_8-jre-jammy AS cli
 COPY --from=dist /hookline/target/dist/lib/cli /opt/hookline/lib
-COPY --from=examples /examples /opt/hookline/cache/npm/octokit-webhooks-examples-7.6.1-0dee94dd707a
 COPY conf/compose.yaml /etc/hookline/installation.yaml
 COPY conf/apis.yaml /opt/hookline/conf/
-ENV HOOKLINE_INSTALLATION=/etc/hookline/installation.yaml HOOKLINE_CACHE=/opt/hookline/cache HOOKLINE_HOME=/tmp/hookline
+ENV HOOKLINE_INSTALLATION=/etc/hookline/installation.yaml HOOKLINE_HOME=/tmp/hookline
 USER 10001:10001
 WORKDIR /tmp
 ENTRYPOINT ["java", "-Xms64m", "-Xmx3g", "-XX:+UseSerialGC", "-Dhookline.root=/opt/hookline", \
   "-cp", "/opt/hookline/lib/*", "dev.hookline.cli.HooklineMain"]
+
+# Not for servers: the command with the simulator, for `demo` and `send`.
+FROM cli AS simulator
+COPY --from=dist /hookline/target/dist/lib/standalone /opt/hookline/lib
+COPY --from=examples /examples /opt/hookline/cache/npm/octokit-webhooks-examples-7.6.1-0dee94dd707a
+ENV HOOKLINE_CACHE=/opt/hookline/cache
 
 FROM flink:2.2.1-java17 AS job
 COPY --from=dist /hookline/target/dist/job/flink-jobs.jar /opt/flink/usrlib/

@@ -5,8 +5,8 @@ tests:
     input_series:
       - {series: 'up{job="hookline-console"}', values: 1x40}
       - {series: 'up{job="hookline-gateway"}', values: 1x5 0 1x13 0x20}
-      - {series: 'hookline_pipeline_up{part="redis"}', values: 0x40}
-      - {series: 'hookline_pipeline_up{part="clickhouse"}', values: 1x20 0x20}
+      - {series: 'hookline_pipeline_up{component="redis"}', values: 0x40}
+      - {series: 'hookline_pipeline_up{component="clickhouse"}', values: 1x20 0x20}
       - {series: 'hookline_gateway_responses_seconds_count{source="jira",status="401"}', values: 0+1x40}
       - {series: 'hookline_gateway_responses_seconds_count{source="jira",status="429"}', values: 1x35 2x5}
       - {series: 'hookline_gateway_responses_seconds_count{source="github",status="503"}', values: _x35 1x5}
@@ -24,7 +24,7 @@ tests:
       - expr: count by (alertname) (ALERTS{alertstate="firing"})
         eval_time: 40m
         exp_samples:
-          - {labels: '{alertname="HooklinePartDown"}', value: 2}
+          - {labels: '{alertname="HooklineComponentDown"}', value: 2}
           - {labels: '{alertname="HooklineDeliveriesFail"}', value: 2}
           - {labels: '{alertname="HooklineJobStalled"}', value: 1}
           - {labels: '{alertname="HooklineDataBehind"}', value: 2}

@@ -2,9 +2,9 @@
 groups:
   - name: hookline
     rules:
-      - alert: HooklinePartDown
+      - alert: HooklineComponentDown
         # Redis is left out: without it nothing is lost or late.
-        expr: up{job=~"hookline-.+"} == 0 or hookline_pipeline_up{part=~"kafka|clickhouse"} == 0
+        expr: up{job=~"hookline-.+"} == 0 or hookline_pipeline_up{component=~"kafka|clickhouse|worker"} == 0
         for: 2m
         labels: {severity: critical}
         annotations:

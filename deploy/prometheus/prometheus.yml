@@ -19,7 +19,6 @@ scrape_configs:
     static_configs:
       - targets: ["127.0.0.1:8083"]
 
-  # With the outbox:
-  # - job_name: hookline-dispatcher
-  #   static_configs:
-  #     - targets: ["127.0.0.1:8084"]
+  - job_name: hookline-worker
+    static_configs:
+      - targets: ["127.0.0.1:8084"]

@@ -3,14 +3,15 @@ import { parameter } from "./url.js";
 import { get, poller } from "./api.js";
 import { element, setText } from "./dom.js";
 
-const LIMIT_MS = 25_000;
+const TIMEOUT_MS = 60_000;
+const STATES = { up: ["good", "Up"], "not ready": ["bad", "Not ready"], down: ["bad", "Down"] };
 
 function part(name, title, purpose) {
   return element("div", { class: "part" }, element("strong", {}, title), element("span", { class: "label" }, purpose),
-    name && element("span", { class: "state", "data-part": name }, "Unknown"));
+    name && element("span", { class: "state", "data-component": name }, "Unknown"));
 }
 
-/** An arrow with figures of PipelineStatus. In each text, {} stands for the figure. */
+/** An arrow with figures of the status. In each text, {} stands for the figure. */
 function arrow(figures) {
   return element("div", { class: "arrow" }, Object.entries(figures).map(([name, text]) => {
     const [before, after] = text.split("{}");
@@ -46,22 +47,21 @@ function showState(target, level, text) {
   setText(target, text);
 }
 
-function show({ completeness, parts = {}, texts = {} }) {
+function show({ completeness, components = {}, problems: outages = [], texts = {} }) {
   const badge = document.getElementById("completeness");
   showState(badge, completeness.level, completeness.title);
   showState(verdict, completeness.level, completeness.title);
   badge.title = completeness.reason;
   setText(reason, completeness.reason);
-  for (const state of pipelineCard.querySelectorAll("[data-part]")) {
-    const known = parts[state.dataset.part];
-    showState(state, ...!known ? ["", "Unknown"] : known.up ? ["good", "Up"] : ["bad", "Down"]);
+  for (const state of pipelineCard.querySelectorAll("[data-component]")) {
+    showState(state, ...STATES[components[state.dataset.component]] ?? ["", "Unknown"]);
   }
   for (const figure of pipelineCard.querySelectorAll("[data-figure]")) setText(figure, texts[figure.dataset.figure] ?? "–");
-  setText(problems, Object.values(parts).map(({ problem }) => problem).filter(Boolean).join("\n"));
+  setText(problems, outages.join("\n"));
 }
 
 export const watchPipeline = poller(async () => {
-  show(await get("pipeline", {}, LIMIT_MS)
+  show(await get("pipeline", {}, TIMEOUT_MS)
     .catch((error) => ({ completeness: { level: "bad", title: "No connection", reason: error.message } })));
   return parameter("page") === "pipeline" ? 1_500 : 5_000;
 });

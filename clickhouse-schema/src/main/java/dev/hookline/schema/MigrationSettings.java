@@ -1,5 +1,6 @@
 package dev.hookline.schema;
 
+import dev.hookline.clients.clickhouse.ClickHouseConfig;
 import dev.hookline.schema.internal.SqlTemplate;
 import java.net.URI;
 import java.time.Duration;
@@ -25,13 +26,13 @@ public record MigrationSettings(
     String analystPassword,
     Duration statementTimeout) {
 
-  public static final String DEFAULT_DATABASE = "hookline";
+  public static final String DEFAULT_DATABASE = ClickHouseConfig.DEFAULT_DATABASE;
 
   /** The ClickHouse user that writes. */
-  public static final String WRITER = "hookline_writer";
+  public static final String WRITER = ClickHouseConfig.WRITER;
 
   /** The read-only ClickHouse user. */
-  public static final String ANALYST = "hookline_analyst";
+  public static final String ANALYST = ClickHouseConfig.ANALYST;
 
   /** Allows for backfills: filling a table takes about 1 s for 2 million rows. */
   public static final Duration DEFAULT_STATEMENT_TIMEOUT = Duration.ofMinutes(10);

@@ -1,8 +1,8 @@
 package dev.hookline.schema;
 
+import dev.hookline.schema.internal.MigrationClient;
 import dev.hookline.schema.internal.MigrationLog;
 import dev.hookline.schema.internal.Sha256;
-import dev.hookline.schema.internal.SqlClient;
 import dev.hookline.schema.internal.SqlFiles;
 import dev.hookline.schema.internal.SqlTemplate;
 import java.time.Clock;
@@ -66,32 +66,31 @@ public final class Migrator {
             .identifier("database", settings.database())
             .text("writer_password_sha256", Sha256.hex(settings.writerPassword()))
             .text("analyst_password_sha256", Sha256.hex(settings.analystPassword()));
-    try (SqlClient client = new SqlClient(settings)) {
-      MigrationLog log = new MigrationLog(client, template, clock);
-      Map<Integer, MigrationLog.Entry> recorded = log.read();
-      validate(recorded);
-      List<String> applied = new ArrayList<>();
-      List<String> alreadyApplied = new ArrayList<>();
-      List<String> skipped = new ArrayList<>();
-      for (Migration migration : migrations) {
-        String file = migration.fileName();
-        if (recorded.containsKey(migration.version())) {
-          alreadyApplied.add(file);
-        } else if (migration.needsUsers() && !hasUsers(client)) {
-          skipped.add(file);
-          LOG.info("Skipped {}: this server does not support CREATE USER", file);
-        } else {
-          apply(client, template, migration);
-          log.add(migration);
-          applied.add(file);
-          LOG.info("Applied {} to {}", file, settings.database());
-        }
+    MigrationClient client = new MigrationClient(settings);
+    MigrationLog log = new MigrationLog(client, template, clock);
+    Map<Integer, MigrationLog.Entry> recorded = log.read();
+    validate(recorded);
+    List<String> applied = new ArrayList<>();
+    List<String> alreadyApplied = new ArrayList<>();
+    List<String> skipped = new ArrayList<>();
+    for (Migration migration : migrations) {
+      String file = migration.fileName();
+      if (recorded.containsKey(migration.version())) {
+        alreadyApplied.add(file);
+      } else if (migration.needsUsers() && !hasUsers(client)) {
+        skipped.add(file);
+        LOG.info("Skipped {}: this server does not support CREATE USER", file);
+      } else {
+        apply(client, template, migration);
+        log.add(migration);
+        applied.add(file);
+        LOG.info("Applied {} to {}", file, settings.database());
       }
-      return new MigrationReport(settings.database(), applied, alreadyApplied, skipped);
     }
+    return new MigrationReport(settings.database(), applied, alreadyApplied, skipped);
   }
 
-  private static void apply(SqlClient client, SqlTemplate template, Migration migration) {
+  private static void apply(MigrationClient client, SqlTemplate template, Migration migration) {
     int number = 0;
     for (String statement : migration.statements()) {
       number++;
@@ -102,11 +101,11 @@ public final class Migrator {
   /**
    * The embedded engine only has the users of its configuration, and no writable user directory.
    */
-  private static boolean hasUsers(SqlClient client) {
+  private static boolean hasUsers(MigrationClient client) {
     String sql =
         "SELECT count() AS n FROM system.user_directories"
             + " WHERE type IN ('local_directory', 'replicated', 'memory')";
-    return client.run(sql, "looking for user directories").get(0).getLong("n") > 0;
+    return client.run(sql, "looking for user directories").get(0).get(0).asLong() > 0;
   }
 
   private void validate(Map<Integer, MigrationLog.Entry> recorded) {

@@ -1,10 +1,10 @@
 package dev.hookline.console;
 
+import dev.hookline.clients.clickhouse.ClickHouseConfig;
 import dev.hookline.config.Secret;
 import dev.hookline.config.Setting;
 import dev.hookline.config.SettingException;
 import dev.hookline.console.panel.People;
-import dev.hookline.schema.AnalystConfig;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.Optional;
@@ -19,17 +19,17 @@ import java.util.Optional;
  * @param clickhouse the server, which is read as the analyst
  * @param admin where the gateway answers {@code /readyz} and {@code /metrics}
  * @param flink the JobManager's REST API
- * @param dispatcher where the page Alerts gets its messages; empty if there is no outbox
+ * @param worker the worker's address, for its health and the page Alerts
  */
 public record ConsoleConfig(
     @Setting("127.0.0.1:8083") InetSocketAddress listen,
     Optional<String> publishedOn,
     Optional<Secret> password,
     @Setting("hidden") People people,
-    AnalystConfig clickhouse,
+    ClickHouseConfig clickhouse,
     @Setting(example = "http://127.0.0.1:8081") URI admin,
     @Setting(example = "http://127.0.0.1:8082") URI flink,
-    @Setting(example = "http://127.0.0.1:8084") Optional<URI> dispatcher) {
+    @Setting(example = "http://127.0.0.1:8084") Optional<URI> worker) {
 
   /** Refuses a console that other machines can reach without a password. */
   public ConsoleConfig {

@@ -4,11 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.console.panel.ParameterException;
-import dev.hookline.console.pipeline.DispatcherProbe;
-import dev.hookline.console.pipeline.PipelineMonitor;
-import dev.hookline.schema.AnalystClient;
-import dev.hookline.schema.QueryException;
 import io.javalin.Javalin;
 import io.javalin.compression.CompressionStrategy;
 import io.javalin.config.JavalinConfig;
@@ -34,17 +32,13 @@ public final class ConsoleServer implements AutoCloseable {
 
   private final AnswerCache answers = new AnswerCache(System::nanoTime);
 
-  private final AnalystClient clickhouse;
-
-  /** A client of its own, so that slow panels do not look like a ClickHouse that is down. */
-  private final AnalystClient monitorClient;
+  private final ClickHouseClient clickhouse;
 
   private final Javalin server;
 
   /** Creates a server that does not listen yet. */
   public ConsoleServer(ConsoleConfig config) {
-    clickhouse = config.clickhouse().client();
-    monitorClient = config.clickhouse().client();
+    clickhouse = config.clickhouse().analyst();
 
     server =
         Javalin.create(
@@ -68,9 +62,7 @@ public final class ConsoleServer implements AutoCloseable {
     AccessCheck access = new AccessCheck(config.password());
 
     PanelApi panels = new PanelApi(clickhouse, config.people());
-    DispatcherProbe dispatcher = new DispatcherProbe(config.dispatcher());
-    PipelineMonitor pipeline =
-        new PipelineMonitor(config.admin(), config.flink(), dispatcher, monitorClient);
+    StatusApi status = new StatusApi(config);
     JsonNode pages = JSON.valueToTree(PanelApi.pages());
     var routes = javalin.routes;
     routes.before(
@@ -86,11 +78,10 @@ public final class ConsoleServer implements AutoCloseable {
     routes.get(
         "/metrics",
         request ->
-            request.contentType("text/plain; version=0.0.4").result(pipeline.status().metrics()));
+            request.contentType("text/plain; version=0.0.4").result(status.status().metrics()));
     routes.get(
-        "/api/pipeline", request -> send(request, JSON.writeValueAsBytes(pipeline.status())));
-    routes.get(
-        "/api/alerts", request -> send(request, JSON.writeValueAsBytes(dispatcher.alerts())));
+        "/api/pipeline", request -> send(request, JSON.writeValueAsBytes(status.pipeline())));
+    routes.get("/api/alerts", request -> send(request, JSON.writeValueAsBytes(status.alerts())));
     addCached(javalin, "pages", parameters -> pages);
     addCached(javalin, "choices", panels::choices);
     addCached(javalin, "panel", panels::panel);
@@ -100,7 +91,7 @@ public final class ConsoleServer implements AutoCloseable {
         "/api/payload",
         request -> send(request, panels.payload(parameters(request)).getBytes(UTF_8)));
     routes.exception(ParameterException.class, (e, request) -> refuse(request, 400, e));
-    routes.exception(QueryException.class, (e, request) -> refuse(request, 503, e));
+    routes.exception(ClickHouseException.class, (e, request) -> refuse(request, 503, e));
     routes.exception(
         HttpResponseException.class, (e, request) -> refuse(request, e.getStatus(), e));
   }
@@ -139,7 +130,5 @@ public final class ConsoleServer implements AutoCloseable {
   @Override
   public void close() {
     server.stop();
-    clickhouse.close();
-    monitorClient.close();
   }
 }

@@ -30,7 +30,7 @@ public final class HtmlReport {
   /**
    * Reads the panels and returns the file's text.
    *
-   * @throws dev.hookline.schema.QueryException if ClickHouse gives no result
+   * @throws dev.hookline.clients.clickhouse.ClickHouseException if ClickHouse gives no result
    */
   public static String of(PanelReader reader, PanelFilter filter) {
     Map<String, List<PanelApi.PanelHeader>> pages = PanelApi.pages();

@@ -1,5 +1,6 @@
 package dev.hookline.console;
 
+import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.console.panel.ExplanationResult;
 import dev.hookline.console.panel.KnownNames;
 import dev.hookline.console.panel.PanelFilter;
@@ -7,7 +8,6 @@ import dev.hookline.console.panel.PanelReader;
 import dev.hookline.console.panel.ParameterException;
 import dev.hookline.console.panel.People;
 import dev.hookline.console.panel.Table;
-import dev.hookline.schema.AnalystClient;
 import dev.hookline.schema.Panel;
 import dev.hookline.schema.Panels;
 import io.javalin.http.ForbiddenResponse;
@@ -28,7 +28,7 @@ final class PanelApi {
   private final KnownNames names;
   private final PanelReader reader;
 
-  PanelApi(AnalystClient clickhouse, People people) {
+  PanelApi(ClickHouseClient clickhouse, People people) {
     this.people = people;
     this.names = new KnownNames(clickhouse);
     this.reader = new PanelReader(clickhouse, people);

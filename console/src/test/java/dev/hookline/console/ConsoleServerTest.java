@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.clickhouse.client.api.Client;
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.config.Settings;
-import dev.hookline.schema.AnalystClient;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
 import dev.hookline.standalone.servers.ServerType;
@@ -151,32 +151,28 @@ class ConsoleServerTest {
 
   @Test
   void parametersArriveAsTheyAre() {
-    try (AnalystClient client = client()) {
-      for (String text :
-          List.of("", "' OR 1 --", "\\N", "a\\", "a\tb\nc\r", "{x:String}&query=1+%20", "é😀\0")) {
-        assertThat(
-                client.query("SELECT {x:String} AS x", Map.of("x", text)).at("/data/0/x").asText())
-            .isEqualTo(text);
-      }
+    ClickHouseClient client = client();
+    for (String text :
+        List.of("", "' OR 1 --", "\\N", "a\\", "a\tb\nc\r", "{x:String}&query=1+%20", "é😀\0")) {
+      assertThat(client.query("SELECT {x:String} AS x", Map.of("x", text)).at("/data/0/x").asText())
+          .isEqualTo(text);
     }
   }
 
   @Test
   void aQueryHasLimitsOfTimeAndSize() {
-    try (AnalystClient client = client()) {
-      JsonNode row =
-          client
-              .query(
-                  "SELECT getSetting('max_execution_time') AS seconds WHERE 1 IN (SELECT number FROM numbers(20000))",
-                  Map.of())
-              .at("/data/0");
-      assertThat(row.path("seconds").asInt()).isEqualTo(60);
-      assertThatThrownBy(() -> client.query("SELECT 1 FROM numbers(10001)", Map.of()))
-          .hasMessageContaining("TOO_MANY_ROWS");
-      assertThatThrownBy(
-              () -> client.query("SELECT repeat('x', 1000) FROM numbers(5000)", Map.of()))
-          .hasMessageContaining("over 4 MiB");
-    }
+    ClickHouseClient client = client();
+    JsonNode row =
+        client
+            .query(
+                "SELECT getSetting('max_execution_time') AS seconds WHERE 1 IN (SELECT number FROM numbers(20000))",
+                Map.of())
+            .at("/data/0");
+    assertThat(row.path("seconds").asInt()).isEqualTo(60);
+    assertThatThrownBy(() -> client.query("SELECT 1 FROM numbers(10001)", Map.of()))
+        .hasMessageContaining("TOO_MANY_ROWS");
+    assertThatThrownBy(() -> client.query("SELECT repeat('x', 1000) FROM numbers(5000)", Map.of()))
+        .hasMessageContaining("over 4 MiB");
   }
 
   @Test
@@ -209,8 +205,8 @@ class ConsoleServerTest {
         .build();
   }
 
-  private static AnalystClient client() {
-    return config(Map.of()).clickhouse().client();
+  private static ClickHouseClient client() {
+    return config(Map.of()).clickhouse().analyst();
   }
 
   private static ConsoleConfig config(Map<String, String> changes) {

@@ -1,54 +1,89 @@
 package dev.hookline.worker;
 
+import dev.hookline.clients.clickhouse.ClickHouseConfig;
 import dev.hookline.clients.kafka.KafkaConfig;
 import dev.hookline.config.Setting;
 import dev.hookline.config.SettingException;
 import dev.hookline.config.Settings;
 import dev.hookline.contract.Topics;
+import dev.hookline.importer.api.ApiConfig;
 import dev.hookline.outbox.Message;
 import dev.hookline.outbox.OutboxConfig;
-import dev.hookline.schema.AnalystConfig;
 import dev.hookline.worker.rule.BodyTemplate;
 import dev.hookline.worker.send.DestinationConfig;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
- * The dispatcher's settings, described in docs/configuration.md.
+ * The worker's settings, described in docs/configuration.md.
  *
  * @param listen address for health, metrics and the console
  * @param flink the JobManager's REST API
  * @param rules their folder; in the file, relative to that file
  * @param interval between two runs of the rules
- * @param targets by the name that rules use
+ * @param destinations by the name that rules use
  */
 public record WorkerConfig(
     @Setting("127.0.0.1:8084") InetSocketAddress listen,
     OutboxConfig outbox,
     KafkaConfig kafka,
-    AnalystConfig clickhouse,
+    ClickHouseConfig clickhouse,
     @Setting(example = "http://127.0.0.1:8082") URI flink,
     @Setting("rules") String rules,
     @Setting(value = "5s", min = "100ms", max = "30s") Duration interval,
-    @Setting(max = "100") Map<String, DestinationConfig> targets) {
+    @Setting(max = "100") Map<String, DestinationConfig> destinations,
+    Reconcile reconcile) {
 
-  /** Checks the targets' names and topics. */
+  /** Checks the destinations' names and topics. */
   public WorkerConfig {
-    targets.forEach(
+    destinations.forEach(
         (name, target) -> {
           if (!name.matches("[a-z0-9-]{1,64}") || name.equals(Message.EVENTS)) {
             throw new SettingException(
-                "targets." + name,
+                "destinations." + name,
                 "must be renamed: 1 to 64 of a-z, 0-9 and -, and not " + Message.EVENTS);
           }
           if (target.topic().filter(topic -> topic.startsWith(Topics.WEBHOOK_EVENTS)).isPresent()) {
             throw new SettingException(
-                "targets." + name + ".topic", "is a topic of the job; choose another one");
+                "destinations." + name + ".topic", "is a topic of the job; choose another one");
           }
         });
+  }
+
+  /**
+   * The task that finds missed deliveries.
+   *
+   * @param apis the file with the organisation and its token; in the file, relative to that file
+   * @param interval between two runs
+   * @param repositories those with hooks of their own; by default all, if there is no other hook
+   */
+  public record Reconcile(
+      @Setting("apis.yaml") String apis,
+      @Setting(value = "10min", min = "1s", max = "24h") Duration interval,
+      List<String> repositories) {}
+
+  /** Returns the destinations that have an address, and the one for events that wait for Kafka. */
+  Map<String, DestinationConfig> activeDestinations() {
+    Map<String, DestinationConfig> active = new TreeMap<>(destinations);
+    active.values().removeIf(destination -> !destination.isOn());
+    active.put(
+        Message.EVENTS,
+        Settings.of(DestinationConfig.class, Map.of("topic", Topics.WEBHOOK_EVENTS)));
+    return active;
+  }
+
+  /** Loads the API settings. Without their file, no token is configured. */
+  public ApiConfig loadApis(Map<String, String> environment) {
+    Path file = Path.of(reconcile.apis);
+    return Files.exists(file)
+        ? Settings.load(file, ApiConfig.class, environment)
+        : Settings.of(ApiConfig.class, Map.of());
   }
 
   /**
@@ -67,14 +102,20 @@ public record WorkerConfig(
             read.flink,
             file.toAbsolutePath().resolveSibling(read.rules).toString(),
             read.interval,
-            read.targets);
-    config.targets.keySet().forEach(config::template);
+            read.destinations,
+            new Reconcile(
+                file.toAbsolutePath().resolveSibling(read.reconcile.apis).toString(),
+                read.reconcile.interval,
+                read.reconcile.repositories));
+    config.destinations.keySet().forEach(config::template);
     return config;
   }
 
   /** Reads the template of a target. */
   public BodyTemplate template(String target) {
     return BodyTemplate.load(
-        "targets." + target + ".template", targets.get(target).template(), Path.of(rules));
+        "destinations." + target + ".template",
+        destinations.get(target).template(),
+        Path.of(rules));
   }
 }

@@ -5,7 +5,7 @@ import io.javalin.util.JavalinException;
 import java.nio.file.Path;
 import org.slf4j.LoggerFactory;
 
-/** Starts the dispatcher from the command line: {@code WorkerMain --config FILE}. */
+/** Starts the worker from the command line: {@code WorkerMain --config FILE}. */
 public final class WorkerMain {
   private static final int FAILED = 1;
   private static final int BAD_CONFIGURATION = 2;
@@ -14,9 +14,9 @@ public final class WorkerMain {
 
   /** Runs until the process is stopped. */
   public static void main(String[] args) {
-    // The gateway has this jar too, and must find its own log4j2.xml.
+    // The command has this jar too, and must find its own configuration.
     System.getProperties().putIfAbsent("log4j2.configurationFile", "worker-log4j2.xml");
-    // A dispatcher without one of its threads would look healthy and send nothing.
+    // A worker without one of its threads would look healthy and send nothing.
     Thread.setDefaultUncaughtExceptionHandler(
         (thread, error) -> {
           LoggerFactory.getLogger(WorkerMain.class)
@@ -27,10 +27,11 @@ public final class WorkerMain {
       if (args.length != 2 || !args[0].equals("--config")) {
         throw new SettingException("command line", "must be --config FILE");
       }
-      Dispatcher dispatcher = new Dispatcher(WorkerConfig.load(Path.of(args[1]), System.getenv()));
-      Runtime.getRuntime().addShutdownHook(new Thread(dispatcher::close, "stop"));
+      WorkerConfig config = WorkerConfig.load(Path.of(args[1]), System.getenv());
+      Worker worker = new Worker(config, config.loadApis(System.getenv()));
+      Runtime.getRuntime().addShutdownHook(new Thread(worker::close, "stop"));
     } catch (SettingException | JavalinException e) {
-      System.err.println("hookline dispatcher: " + e.getMessage());
+      System.err.println("hookline worker: " + e.getMessage());
       System.exit(e instanceof SettingException ? BAD_CONFIGURATION : FAILED);
     }
   }

@@ -1,37 +1,31 @@
 package dev.hookline.worker;
 
-import dev.hookline.outbox.OutboxAdmin;
-import dev.hookline.outbox.OutboxAdmin.Backlog;
 import dev.hookline.outbox.OutboxException;
-import dev.hookline.worker.rule.RuleRunner;
 import io.javalin.Javalin;
+import io.javalin.http.Context;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 
-/**
- * Serves {@code /readyz}, {@code /metrics}, and {@code /alerts} for the console. It has no
- * authentication.
- */
+/** Serves the worker's health, tasks, metrics and alerts. It has no authentication. */
 final class WorkerServer implements AutoCloseable {
-  private static final int THREADS = 8;
-  private static final int MESSAGES = 50;
 
-  private final OutboxAdmin outbox;
-  private final Set<String> targets;
+  private static final int THREADS = 8;
+  private static final String ALERTS_ARE_OFF =
+      "Alerts are off. Start the stack with “hookline up --with outbox”, or set the worker's outbox.url.";
+
+  private final Supplier<List<TaskStatus>> tasks;
+  private final Optional<OutboxReport> outbox;
   private final Javalin server;
 
   WorkerServer(
-      InetSocketAddress listen,
-      OutboxAdmin outbox,
-      Set<String> targets,
-      RuleRunner rules,
-      DispatcherMetrics metrics) {
+      InetSocketAddress listen, Supplier<List<TaskStatus>> tasks, Optional<OutboxReport> outbox) {
+    this.tasks = tasks;
     this.outbox = outbox;
-    this.targets = targets;
     server =
         Javalin.create(
                 javalin -> {
@@ -40,42 +34,47 @@ final class WorkerServer implements AutoCloseable {
                   javalin.jetty.host = listen.getHostString();
                   javalin.jetty.port = listen.getPort();
                   javalin.jetty.threadPool = new QueuedThreadPool(THREADS, 2);
-                  javalin.routes.get(
-                      "/readyz",
-                      request -> {
-                        outbox.database().ping();
-                        request.result("ok\n");
-                      });
-                  javalin.routes.get(
-                      "/metrics",
-                      request ->
-                          request
-                              .contentType("text/plain; version=0.0.4")
-                              .result(metrics.scrape(backlogs(), rules.statuses())));
+                  javalin.routes.get("/healthz", request -> request.result("ok\n"));
+                  javalin.routes.get("/readyz", this::ready);
+                  javalin.routes.get("/tasks", request -> request.json(tasks.get()));
+                  javalin.routes.get("/metrics", this::metrics);
                   javalin.routes.get(
                       "/alerts",
                       request ->
                           request.json(
-                              Map.of(
-                                  "targets",
-                                  backlogs(),
-                                  "rules",
-                                  rules.statuses(),
-                                  "messages",
-                                  outbox.listOfRules(MESSAGES))));
+                              outbox
+                                  .map(OutboxReport::alerts)
+                                  .orElse(Map.of("problem", ALERTS_ARE_OFF))));
                   javalin.routes.exception(
                       OutboxException.class,
-                      (e, request) -> request.status(503).result(e.getMessage()));
+                      (e, request) ->
+                          request
+                              .status(503)
+                              .result("The worker cannot read the outbox. " + e.getMessage()));
                 })
             .start();
   }
 
-  /** Also those that are empty, and those of targets that are no longer configured. */
-  private List<Backlog> backlogs() {
-    Map<String, Backlog> all = new TreeMap<>();
-    targets.forEach(target -> all.put(target, new Backlog(target, 0, 0, 0, false)));
-    outbox.backlogs().forEach(backlog -> all.put(backlog.target(), backlog));
-    return List.copyOf(all.values());
+  private void ready(Context request) {
+    String failing =
+        tasks.get().stream()
+            .filter(task -> task.state().equals(TaskStatus.FAILING))
+            .map(task -> "task " + task.text() + "\n")
+            .collect(Collectors.joining());
+    request.status(failing.isEmpty() ? 200 : 503).result(failing.isEmpty() ? "ok\n" : failing);
+  }
+
+  private void metrics(Context request) {
+    String states =
+        tasks.get().stream()
+            .map(
+                task ->
+                    "hookline_worker_task{task=\"%s\",state=\"%s\"} 1\n"
+                        .formatted(task.name(), task.state()))
+            .collect(Collectors.joining());
+    request
+        .contentType("text/plain; version=0.0.4")
+        .result(states + outbox.map(OutboxReport::scrape).orElse(""));
   }
 
   @Override

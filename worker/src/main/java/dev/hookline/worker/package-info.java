@@ -1,5 +1,2 @@
-/**
- * The dispatcher: it runs the rules, and sends the messages of the outbox. Start at {@code
- * Dispatcher}.
- */
+/** The process that runs the background tasks. {@link dev.hookline.worker.Worker} lists them. */
 package dev.hookline.worker;

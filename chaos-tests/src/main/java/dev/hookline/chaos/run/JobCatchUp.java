@@ -5,13 +5,11 @@ import dev.hookline.chaos.stack.ChaosStack;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.clients.progress.JobProgress;
-import java.io.IOException;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 
 /** Waits as the audit does, until the job has read and written all records in Kafka. */
-record JobCatchUp(ChaosStack stack, WebhookLog log) implements JobProgress {
+final class JobCatchUp {
 
   /** The job may hold back a changed hour for one timer period and one flush interval. */
   private static final Duration MAX_FLUSH_DELAY = Duration.ofSeconds(8);
@@ -21,27 +19,19 @@ record JobCatchUp(ChaosStack stack, WebhookLog log) implements JobProgress {
       SELECT (SELECT count() FROM normalized_events), (SELECT count() FROM employee_metrics_hourly),
         (SELECT count() FROM rejected_events), (SELECT count() FROM events_by_hour)""";
 
+  private JobCatchUp() {}
+
   /** Returns empty once the job has caught up, or what was still missing at the timeout. */
   static Optional<String> await(ChaosStack stack, Duration timeout) throws InterruptedException {
     try (WebhookLog log = stack.openLog()) {
       Settling wait =
-          new Settling(new JobCatchUp(stack, log), Sleeper.SYSTEM, MAX_FLUSH_DELAY, step -> {});
+          new Settling(
+              JobProgress.of(log, stack.flink()),
+              () -> stack.sql().text(COUNTS, "TSV").strip(),
+              Sleeper.SYSTEM,
+              MAX_FLUSH_DELAY,
+              step -> {});
       return wait.await(log.now(), timeout) ? Optional.empty() : Optional.of(wait.reason());
     }
-  }
-
-  @Override
-  public Map<Integer, Long> committedOffsets() {
-    return log.committed();
-  }
-
-  @Override
-  public long completedCheckpoints() throws IOException {
-    return stack.flink().checkpoints().orElseThrow().completed();
-  }
-
-  @Override
-  public String counts() {
-    return stack.sql().text(COUNTS, "TSV").strip();
   }
 }

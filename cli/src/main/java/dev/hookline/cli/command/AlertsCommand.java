@@ -5,8 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Terminal;
 import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.outbox.Message;
-import dev.hookline.schema.AnalystClient;
 import dev.hookline.worker.WorkerConfig;
 import dev.hookline.worker.rule.Rule;
 import dev.hookline.worker.rule.RuleQuery;
@@ -72,36 +72,36 @@ public final class AlertsCommand {
     Rule rule = Rule.read(find(name, Path.of(config.rules())));
     Terminal terminal = context.terminal(false);
     Set<UUID> ids = new HashSet<>();
-    try (AnalystClient clickhouse = target.load(context).panelClient()) {
-      List<String> orgs =
-          rule.org().map(List::of).orElseGet(() -> RuleRunner.organisations(clickhouse));
-      RuleQuery query = new RuleQuery(rule, config, clickhouse);
-      for (String org : orgs) {
-        query.read(
-            org,
-            from,
-            now.plus(RuleRunner.CLOCK_SKEW),
-            batch ->
-                batch.stream()
-                    .filter(message -> ids.add(message.id()))
-                    .forEach(message -> print(terminal, message, withBody)));
-      }
-      // A second later, now() has another value.
-      TimeUnit.SECONDS.sleep(1);
-      Set<UUID> later = new HashSet<>();
-      RuleQuery again = new RuleQuery(rule, config, clickhouse);
-      orgs.forEach(
-          org ->
-              again.read(
-                  org,
-                  from,
-                  now.plus(RuleRunner.CLOCK_SKEW),
-                  batch -> batch.forEach(message -> later.add(message.id()))));
-      if (!ids.isEmpty() && !later.isEmpty() && Collections.disjoint(ids, later)) {
-        throw HooklineException.checkFailed(
-            "this rule would send at every run: its subject or cause changes; build them without now() and rand()");
-      }
+    ClickHouseClient clickhouse = target.load(context).analyst();
+    List<String> orgs =
+        rule.org().map(List::of).orElseGet(() -> RuleRunner.organisations(clickhouse));
+    RuleQuery query = new RuleQuery(rule, config, clickhouse);
+    for (String org : orgs) {
+      query.read(
+          org,
+          from,
+          now.plus(RuleRunner.CLOCK_SKEW),
+          batch ->
+              batch.stream()
+                  .filter(message -> ids.add(message.id()))
+                  .forEach(message -> print(terminal, message, withBody)));
     }
+    // A second later, now() has another value.
+    TimeUnit.SECONDS.sleep(1);
+    Set<UUID> later = new HashSet<>();
+    RuleQuery again = new RuleQuery(rule, config, clickhouse);
+    orgs.forEach(
+        org ->
+            again.read(
+                org,
+                from,
+                now.plus(RuleRunner.CLOCK_SKEW),
+                batch -> batch.forEach(message -> later.add(message.id()))));
+    if (!ids.isEmpty() && !later.isEmpty() && Collections.disjoint(ids, later)) {
+      throw HooklineException.checkFailed(
+          "this rule would send at every run: its subject or cause changes; build them without now() and rand()");
+    }
+
     terminal.say(
         "%d %s for %s since %s; nothing was sent"
             .formatted(ids.size(), ids.size() == 1 ? "message" : "messages", rule.target(), from));

@@ -7,9 +7,9 @@ import dev.hookline.cli.catalog.CatalogCheck;
 import dev.hookline.cli.catalog.CatalogDocument;
 import dev.hookline.cli.catalog.CatalogTable;
 import dev.hookline.cli.installation.Installation;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.config.Settings;
 import dev.hookline.console.panel.KnownNames;
-import dev.hookline.schema.AnalystClient;
 import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -42,10 +42,10 @@ public final class CatalogCommand {
     Catalog catalog = Settings.load(file, Catalog.class, context.environment());
     Installation deployment = target.load(context);
     CatalogTable table = new CatalogTable(deployment);
-    try (AnalystClient analyst = deployment.panelClient()) {
-      CatalogCheck.warnings(catalog, new KnownNames(analyst))
-          .forEach(warning -> terminal.note("warning: " + warning));
-    }
+    ClickHouseClient analyst = deployment.analyst();
+    CatalogCheck.warnings(catalog, new KnownNames(analyst))
+        .forEach(warning -> terminal.note("warning: " + warning));
+
     CatalogTable.Stored before = table.read(catalog.organisation());
     CatalogDocument document = CatalogDocument.of(catalog);
     List<String> changes = before.document().changesTo(document);

@@ -6,12 +6,12 @@ import dev.hookline.cli.Terminal;
 import dev.hookline.cli.TextTable;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.console.panel.ExplanationResult;
 import dev.hookline.console.panel.KnownNames;
 import dev.hookline.console.panel.PanelFilter;
 import dev.hookline.console.panel.PanelReader;
 import dev.hookline.console.panel.People;
-import dev.hookline.schema.AnalystClient;
 import dev.hookline.schema.Explanation;
 import dev.hookline.schema.Panels;
 import java.util.concurrent.Callable;
@@ -68,8 +68,8 @@ public final class ExplainCommand implements Callable<Integer> {
     Explanation explanation =
         Panels.explanations()
             .get(KnownNames.validate("metric", metric, Panels.explanations().keySet()));
-    try (AnalystClient analyst = target.load(context).panelClient();
-        Progress progress = terminal.progress("querying")) {
+    ClickHouseClient analyst = target.load(context).analyst();
+    try (Progress progress = terminal.progress("querying")) {
       progress.at("ClickHouse");
       PanelFilter asked = filter.load(analyst, "week", explanation.parameters());
       ExplanationResult result =

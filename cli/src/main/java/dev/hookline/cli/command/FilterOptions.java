@@ -1,10 +1,10 @@
 package dev.hookline.cli.command;
 
 import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.console.panel.KnownNames;
 import dev.hookline.console.panel.PanelFilter;
 import dev.hookline.console.panel.ParameterException;
-import dev.hookline.schema.AnalystClient;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
@@ -53,7 +53,7 @@ final class FilterOptions {
    * @param parameters of the query: without repo_id or team it has no numbers of a part
    * @throws HooklineException naming the option and the way out
    */
-  PanelFilter load(AnalystClient analyst, String period, Set<String> parameters) {
+  PanelFilter load(ClickHouseClient analyst, String period, Set<String> parameters) {
     checkUse("--repo", repo, parameters.contains("repo_id"));
     checkUse("--team", team, parameters.contains("team"));
     KnownNames names = new KnownNames(analyst);

@@ -6,12 +6,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
-import dev.hookline.cli.installation.CatchUp;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
+import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.clients.gateway.WebhookClient;
+import dev.hookline.clients.kafka.WebhookLog;
+import dev.hookline.clients.progress.CatchUp;
+import dev.hookline.clients.progress.JobProgress;
 import dev.hookline.config.Secret;
 import dev.hookline.contract.ContentHash;
 import dev.hookline.importer.GatewaySender;
@@ -22,8 +25,11 @@ import dev.hookline.importer.api.GitHubApi;
 import dev.hookline.importer.api.JiraApi;
 import dev.hookline.importer.github.GitHubImport;
 import dev.hookline.importer.jira.JiraImport;
+import dev.hookline.outbox.Outbox;
+import dev.hookline.outbox.OutboxDatabase;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
@@ -46,6 +52,8 @@ import picocli.CommandLine.Parameters;
     },
     mixinStandardHelpOptions = true)
 public final class ImportCommand implements Callable<Integer> {
+  private static final Duration CATCH_UP_TIMEOUT = Duration.ofMinutes(5);
+
   private final CliContext context;
 
   @Mixin private InstallationOption target;
@@ -83,7 +91,7 @@ public final class ImportCommand implements Callable<Integer> {
     Installation deployment = target.load(context);
     ImportPlan plan = plan(config, org, terminal);
     Secret secret = new Secret(deployment.webhookSecret(org, source, context.environment()));
-    CatchUp.await(deployment, terminal);
+    awaitJob(deployment, terminal);
     // Secrets print as a mask, so a new token continues the same import.
     String identity =
         List.of(deployment.clickhouse(), config, org, source, names, since).toString();
@@ -116,6 +124,31 @@ public final class ImportCommand implements Callable<Integer> {
             "skipped",
             result.skipped()));
     return result.skipped().isEmpty() ? ExitCode.OK : ExitCode.CHECK_FAILED;
+  }
+
+  /** Waits until every accepted event is a row. Otherwise the import would send it again. */
+  static void awaitJob(Installation installation, Terminal terminal) throws InterruptedException {
+    if (installation.outbox().url().isPresent()) {
+      try (OutboxDatabase database = new OutboxDatabase(installation.outbox())) {
+        if (new Outbox(database).hasEvents()) {
+          throw HooklineException.error(
+              "accepted events still wait for Kafka; try again when 'hookline outbox list --to webhook-events' is empty");
+        }
+      }
+    }
+    try (WebhookLog log = new WebhookLog(installation.kafka());
+        Progress progress = terminal.progress("waiting")) {
+      progress.at("for the job to write the accepted events");
+      CatchUp catchUp =
+          new CatchUp(
+              JobProgress.of(log, new FlinkClient(installation.flink())),
+              log.now(),
+              Sleeper.SYSTEM);
+      if (!catchUp.await(CATCH_UP_TIMEOUT)) {
+        throw HooklineException.error(
+            "the job is behind, " + catchUp.reason() + "; run 'hookline status'");
+      }
+    }
   }
 
   private ImportPlan plan(ApiConfig config, String org, Terminal terminal) {

@@ -6,15 +6,17 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
-import dev.hookline.cli.installation.HealthChecks;
-import dev.hookline.cli.installation.HealthChecks.Server;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.cli.installation.Migrations;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.Sleeper;
+import dev.hookline.clients.status.Health;
+import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -44,7 +46,7 @@ public final class MigrateCommand implements Callable<Integer> {
   }
 
   @Override
-  public Integer call() {
+  public Integer call() throws InterruptedException {
     if (wait < 0) {
       throw HooklineException.error("--wait must be 0 or more; got " + wait);
     }
@@ -53,9 +55,12 @@ public final class MigrateCommand implements Callable<Integer> {
     List<String> done;
     try (Progress progress = terminal.progress("migrating")) {
       if (wait > 0) {
-        Duration limit = Duration.ofSeconds(wait);
-        HealthChecks.await(deployment, Server.CLICKHOUSE, limit, progress::at);
-        HealthChecks.await(deployment, Server.KAFKA, limit, progress::at);
+        URI clickHouse = deployment.clickhouse().url();
+        await("clickhouse at " + clickHouse, () -> Health.ofHttp(clickHouse, "/ping"), progress);
+        await(
+            "kafka at " + deployment.kafka().bootstrapServers(),
+            () -> Health.ofKafka(deployment.kafka()),
+            progress);
       }
       progress.at("ClickHouse and Kafka");
       done = Migrations.apply(deployment);
@@ -69,5 +74,16 @@ public final class MigrateCommand implements Callable<Integer> {
     done.forEach(lines::add);
     terminal.result(result);
     return ExitCode.OK;
+  }
+
+  private void await(String server, Supplier<Health> check, Progress progress)
+      throws InterruptedException {
+    progress.at("waiting for " + server);
+    long deadline = System.nanoTime() + Duration.ofSeconds(wait).toNanos();
+    if (!Sleeper.SYSTEM.pollUntil(deadline, Duration.ofSeconds(1), () -> check.get().isUp())) {
+      throw HooklineException.error(
+          "%s was not ready within %d s (%s): start it, or increase --wait"
+              .formatted(server, wait, check.get().problem()));
+    }
   }
 }

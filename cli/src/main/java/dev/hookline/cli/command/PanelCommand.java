@@ -5,12 +5,12 @@ import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.TextTable;
 import dev.hookline.clients.ExitCode;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.console.panel.KnownNames;
 import dev.hookline.console.panel.PanelFilter;
 import dev.hookline.console.panel.PanelReader;
 import dev.hookline.console.panel.People;
 import dev.hookline.console.panel.Table;
-import dev.hookline.schema.AnalystClient;
 import dev.hookline.schema.Panel;
 import dev.hookline.schema.Panels;
 import java.util.concurrent.Callable;
@@ -50,8 +50,8 @@ public final class PanelCommand implements Callable<Integer> {
       return ExitCode.OK;
     }
     Panel panel = Panels.all().get(KnownNames.validate("panel", name, Panels.all().keySet()));
-    try (AnalystClient analyst = target.load(context).panelClient();
-        Progress progress = terminal.progress("querying")) {
+    ClickHouseClient analyst = target.load(context).analyst();
+    try (Progress progress = terminal.progress("querying")) {
       progress.at("ClickHouse");
       PanelFilter asked = filter.load(analyst, period, panel.parameters());
       Table table = new PanelReader(analyst, People.VISIBLE).panel(panel, asked);

@@ -5,6 +5,8 @@ import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ExitCode;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.clickhouse.ClickHouseException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.concurrent.Callable;
@@ -51,6 +53,8 @@ public final class QueryCommand implements Callable<Integer> {
     try (Progress progress = terminal.progress("querying")) {
       progress.at("ClickHouse");
       return deployment.analyst().run(sql, format);
+    } catch (ClickHouseException e) {
+      throw e.isRejected() ? HooklineException.checkFailed(e.getMessage()) : e;
     }
   }
 }

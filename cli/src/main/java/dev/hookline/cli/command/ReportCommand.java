@@ -3,11 +3,11 @@ package dev.hookline.cli.command;
 import dev.hookline.cli.CliContext;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.console.HtmlReport;
 import dev.hookline.console.panel.PanelFilter;
 import dev.hookline.console.panel.PanelReader;
 import dev.hookline.console.panel.People;
-import dev.hookline.schema.AnalystClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +45,8 @@ public final class ReportCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    try (AnalystClient analyst = target.load(context).panelClient()) {
+    ClickHouseClient analyst = target.load(context).analyst();
+    try {
       PanelFilter asked = filter.load(analyst, period, Set.of("repo_id", "team"));
       Files.writeString(out, HtmlReport.of(new PanelReader(analyst, People.HIDDEN), asked));
       context.terminal(false).note("wrote " + out + ": " + asked);

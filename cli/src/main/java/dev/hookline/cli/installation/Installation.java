@@ -5,18 +5,23 @@ import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.clients.kafka.KafkaConfig;
+import dev.hookline.clients.progress.ViewRefreshes;
+import dev.hookline.clients.status.Component;
+import dev.hookline.clients.status.Status;
+import dev.hookline.clients.status.StatusReader;
 import dev.hookline.config.Secret;
 import dev.hookline.config.Setting;
 import dev.hookline.config.SettingException;
 import dev.hookline.config.Settings;
 import dev.hookline.gateway.GatewayConfig;
 import dev.hookline.outbox.OutboxConfig;
-import dev.hookline.schema.AnalystClient;
 import dev.hookline.schema.MigrationSettings;
+import dev.hookline.schema.RefreshableViews;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -30,6 +35,7 @@ import java.util.Optional;
  * @param kafka the cluster
  * @param flink the JobManager's REST API
  * @param clickhouse the server and its users
+ * @param worker where the worker responds to {@code /readyz}
  * @param console the web page
  * @param gatewayConfig the gateway's file, for the secrets that sign what is sent; without it
  *     nothing can be sent
@@ -41,6 +47,7 @@ public record Installation(
     KafkaConfig kafka,
     @Setting(example = "http://127.0.0.1:8082") URI flink,
     ClickHouse clickhouse,
+    Optional<URI> worker,
     Optional<URI> console,
     Optional<String> gatewayConfig) {
 
@@ -80,6 +87,7 @@ public record Installation(
           loaded.kafka,
           loaded.flink,
           loaded.clickhouse,
+          loaded.worker,
           loaded.console,
           loaded.gatewayConfig.map(path -> folder.resolve(path).toString()));
     } catch (SettingException e) {
@@ -96,15 +104,35 @@ public record Installation(
         clickhouse.database);
   }
 
+  /** Returns the address of each component that has one. */
+  public Map<Component, String> endpoints() {
+    Map<Component, String> endpoints = new EnumMap<>(Component.class);
+    endpoints.put(Component.GATEWAY, gateway.toString());
+    endpoints.put(Component.ADMIN, admin.toString());
+    endpoints.put(Component.KAFKA, kafka.bootstrapServers());
+    endpoints.put(Component.FLINK, flink.toString());
+    endpoints.put(Component.CLICKHOUSE, clickhouse.url.toString());
+    worker.ifPresent(address -> endpoints.put(Component.WORKER, address.toString()));
+    return endpoints;
+  }
+
+  /** Reads the status from all components. */
+  public Status status() {
+    ClickHouseClient client =
+        new ClickHouseClient(
+            clickhouse.url,
+            MigrationSettings.ANALYST,
+            clickhouse.analystPassword.reveal(),
+            clickhouse.database,
+            Duration.ofSeconds(10));
+    ViewRefreshes views = new ViewRefreshes(client, RefreshableViews.names());
+    return new StatusReader(Optional.of(gateway), admin, Optional.of(kafka), flink, views, worker)
+        .read();
+  }
+
   /** Returns the clients with which the audit reads. */
   public Connections connections() {
     return new Connections(kafka, new FlinkClient(flink), analyst());
-  }
-
-  /** The client with which the console reads panels. The caller closes it. */
-  public AnalystClient panelClient() {
-    return new AnalystClient(
-        clickhouse.url, clickhouse.database, clickhouse.analystPassword, Duration.ofMinutes(5));
   }
 
   /** A client for {@code hookline_writer}; empty if the file has no password for it. */

@@ -4,10 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.hookline.cli.installation.HealthChecks.Server;
-import dev.hookline.cli.installation.HealthChecks.State;
 import dev.hookline.clients.kafka.TopicSetup;
 import dev.hookline.clients.kafka.WebhookLog;
+import dev.hookline.clients.status.Health;
 import dev.hookline.config.Size;
 import dev.hookline.contract.ContentHash;
 import dev.hookline.contract.ContentType;
@@ -149,7 +148,7 @@ class SaslKafkaIT {
   }
 
   private static boolean isUp(Installation target) {
-    return Server.KAFKA.check(target).state() == State.UP;
+    return Health.ofKafka(target.kafka()).isUp();
   }
 
   @Test

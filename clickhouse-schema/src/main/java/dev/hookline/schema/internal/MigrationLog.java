@@ -1,6 +1,6 @@
 package dev.hookline.schema.internal;
 
-import com.clickhouse.client.api.query.GenericRecord;
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.schema.Migration;
 import dev.hookline.schema.MigrationException;
 import java.time.Clock;
@@ -13,7 +13,7 @@ public final class MigrationLog {
   /** An applied migration with the name and checksum that it had then. */
   public record Entry(int version, String name, String checksum) {}
 
-  private final SqlClient client;
+  private final MigrationClient client;
   private final SqlTemplate template;
   private final Clock clock;
 
@@ -23,7 +23,7 @@ public final class MigrationLog {
    * @param template has a value for {@code ${database}}
    * @param clock sets applied_at
    */
-  public MigrationLog(SqlClient client, SqlTemplate template, Clock clock) {
+  public MigrationLog(MigrationClient client, SqlTemplate template, Clock clock) {
     this.client = client;
     this.template = template;
     this.clock = clock;
@@ -41,9 +41,8 @@ public final class MigrationLog {
     }
     String sql =
         "SELECT version, name, checksum FROM ${database}.schema_migrations FINAL ORDER BY applied_at";
-    for (GenericRecord row : client.run(template.fill(sql), "reading schema_migrations")) {
-      Entry entry =
-          new Entry(row.getInteger("version"), row.getString("name"), row.getString("checksum"));
+    for (JsonNode row : client.run(template.fill(sql), "reading schema_migrations")) {
+      Entry entry = new Entry(row.get(0).asInt(), row.get(1).asText(), row.get(2).asText());
       Entry other = entries.putIfAbsent(entry.version(), entry);
       if (other != null) {
         throw new MigrationException(
@@ -61,7 +60,8 @@ public final class MigrationLog {
     String sql =
         "SELECT count() AS n FROM system.tables"
             + " WHERE database = '${database}' AND name = 'schema_migrations'";
-    return client.run(template.fill(sql), "looking for schema_migrations").get(0).getLong("n") > 0;
+    return client.run(template.fill(sql), "looking for schema_migrations").get(0).get(0).asLong()
+        > 0;
   }
 
   /** Records a migration after its last statement. */

@@ -2,6 +2,7 @@ package dev.hookline.console.panel;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.hookline.clients.Numbers;
 import dev.hookline.schema.Unit;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
@@ -9,7 +10,6 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,9 +25,6 @@ public record Cell(JsonNode value, String text) {
 
   private static final String BARS = "▁▂▃▄▅▆▇█";
   private static final DateTimeFormatter MINUTE = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm");
-  private static final long MINUTE_SECONDS = 60;
-  private static final long HOUR_SECONDS = 3_600;
-  private static final long DAY_SECONDS = 86_400;
 
   /**
    * Formats a value of any type.
@@ -78,9 +75,9 @@ public record Cell(JsonNode value, String text) {
   /** Formats a number, such as {@code 2 d 3 h} or {@code 12 %}. */
   public static String number(double value, Unit unit) {
     return switch (unit) {
-      case SECONDS -> duration(Math.round(value));
-      case SHARE -> decimal(value * 100, Math.abs(value) < 0.1) + " %";
-      case NUMBER -> decimal(value, Math.abs(value) < 100);
+      case SECONDS -> Numbers.duration(value);
+      case SHARE -> Numbers.decimal(value * 100, Math.abs(value) < 0.1) + " %";
+      case NUMBER -> Numbers.count(value);
     };
   }
 
@@ -96,27 +93,5 @@ public record Cell(JsonNode value, String text) {
       bars.append(value.isNull() ? ' ' : BARS.charAt(height));
     }
     return new Cell(values, bars.toString());
-  }
-
-  private static String decimal(double value, boolean withTenths) {
-    String text = String.format(Locale.ROOT, withTenths ? "%,.1f" : "%,.0f", value);
-    return text.endsWith(".0") ? text.substring(0, text.length() - 2) : text;
-  }
-
-  private static String duration(long seconds) {
-    if (seconds < MINUTE_SECONDS) {
-      return seconds + " s";
-    }
-    if (seconds < HOUR_SECONDS) {
-      return seconds / MINUTE_SECONDS + " min";
-    }
-    if (seconds < DAY_SECONDS) {
-      return twoUnits(seconds / HOUR_SECONDS, "h", seconds % HOUR_SECONDS / MINUTE_SECONDS, "min");
-    }
-    return twoUnits(seconds / DAY_SECONDS, "d", seconds % DAY_SECONDS / HOUR_SECONDS, "h");
-  }
-
-  private static String twoUnits(long large, String unit, long small, String smallUnit) {
-    return large + " " + unit + (small == 0 ? "" : " " + small + " " + smallUnit);
   }
 }

@@ -1,8 +1,8 @@
 package dev.hookline.console.panel;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.config.NearestName;
-import dev.hookline.schema.AnalystClient;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
@@ -14,7 +14,7 @@ import java.util.TreeSet;
  *
  * @param clickhouse reads the views
  */
-public record KnownNames(AnalystClient clickhouse) {
+public record KnownNames(ClickHouseClient clickhouse) {
 
   /** Organisations with an event. */
   public Set<String> organisations() {

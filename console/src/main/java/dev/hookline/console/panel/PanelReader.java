@@ -1,8 +1,8 @@
 package dev.hookline.console.panel;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.console.panel.Table.Column;
-import dev.hookline.schema.AnalystClient;
 import dev.hookline.schema.Explanation;
 import dev.hookline.schema.Panel;
 import dev.hookline.schema.Panels;
@@ -15,9 +15,9 @@ import java.util.Optional;
 
 /**
  * Queries panels, explanations, and the events of an object. Every method throws a {@link
- * QueryException} if its query fails.
+ * ClickHouseException} if its query fails.
  */
-public record PanelReader(AnalystClient clickhouse, People people) {
+public record PanelReader(ClickHouseClient clickhouse, People people) {
 
   // Both read the table: through v_events they would merge all events of the organisation first.
   private static final String EVENTS =

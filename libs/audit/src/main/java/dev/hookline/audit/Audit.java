@@ -5,7 +5,6 @@ import dev.hookline.clients.Connections;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.clients.kafka.OffsetRanges;
 import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.clients.progress.JobProgress;
@@ -14,7 +13,6 @@ import dev.hookline.contract.RecordCodec;
 import dev.hookline.contract.Topics;
 import dev.hookline.contract.WireRecord;
 import dev.hookline.schema.AuditQueries;
-import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -145,7 +143,12 @@ public final class Audit {
     AuditQueries queries =
         new AuditQueries(tables.database(), Topics.WEBHOOK_EVENTS, cut, since.isPresent());
     Settling settling =
-        new Settling(new Parts(log, cut, queries), sleeper, FIRING_AND_FLUSH, progress);
+        new Settling(
+            JobProgress.of(log, connections.flink()),
+            () -> counts(log, cut, queries),
+            sleeper,
+            FIRING_AND_FLUSH,
+            progress);
     boolean settled = settling.await(cut, bound);
     Recounts recounts = new Recounts(tables, () -> hasGrown(log, cut), FIRING_AND_FLUSH, progress);
     progress.accept(RECOUNTING);
@@ -305,45 +308,22 @@ public final class Audit {
         .anyMatch(span -> now.ranges().get(span.getKey()).to() > span.getValue().to());
   }
 
-  /** What {@link Settling} asks Kafka, Flink and ClickHouse. */
-  private final class Parts implements JobProgress {
-    private final WebhookLog log;
-    private final OffsetRanges cut;
-    private final AuditQueries queries;
-    private final FlinkClient flink = connections.flink();
-
-    Parts(WebhookLog log, OffsetRanges cut, AuditQueries queries) {
-      this.log = log;
-      this.cut = cut;
-      this.queries = queries;
-    }
-
-    @Override
-    public Map<Integer, Long> committedOffsets() {
-      return log.committed();
-    }
-
-    @Override
-    public long completedCheckpoints() throws IOException {
-      return flink.checkpoints().orElseThrow().completed();
-    }
-
-    /** While deliveries arrive the windows keep changing; then only the rows are counted. */
-    @Override
-    public String counts() {
-      boolean live = hasGrown(log, cut);
-      Set<String> counts = new HashSet<>();
-      tables.rows(
-          queries.counts(),
-          row ->
-              counts.add(
-                  String.format(
-                      "%s rows, %s seen, %s rejected%s",
-                      row.get(0).asText(),
-                      row.get(1).asText(),
-                      row.get(2).asText(),
-                      live ? "" : ", windows " + row.get(3).asText())));
-      return String.join("", counts);
-    }
+  /**
+   * Returns the row counts. While events arrive the windows keep changing, so they are left out.
+   */
+  private String counts(WebhookLog log, OffsetRanges cut, AuditQueries queries) {
+    boolean live = hasGrown(log, cut);
+    Set<String> counts = new HashSet<>();
+    tables.rows(
+        queries.counts(),
+        row ->
+            counts.add(
+                String.format(
+                    "%s rows, %s seen, %s rejected%s",
+                    row.get(0).asText(),
+                    row.get(1).asText(),
+                    row.get(2).asText(),
+                    live ? "" : ", windows " + row.get(3).asText())));
+    return String.join("", counts);
   }
 }

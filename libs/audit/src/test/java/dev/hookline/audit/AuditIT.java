@@ -184,7 +184,8 @@ class AuditIT extends AuditedLog {
     assertThat(report.examples().get(0))
         .isEqualTo(
             new AuditReport.Example(
-                "settled", "the job's source has committed, by partition, {0=4 of 5}"));
+                "settled",
+                "waiting for the job to read Kafka: committed offsets by partition are {0=4 of 5}"));
   }
 
   @Test

@@ -25,7 +25,8 @@ class SettlingTest {
 
   private final FakeSleeper time = new FakeSleeper();
   private final ScriptedJob job = new ScriptedJob();
-  private final Settling settling = new Settling(job, time, PERIOD, step -> {});
+  private final Settling settling =
+      new Settling(job, () -> job.counts.get(), time, PERIOD, step -> {});
 
   @Test
   void itIsSettledAfterOffsetsTwoCheckpointsOnePeriodAndTwoEqualCounts() throws Exception {
@@ -167,12 +168,6 @@ class SettlingTest {
     public long completedCheckpoints() throws IOException {
       speak();
       return checkpoints.floorEntry(time.seconds()).getValue();
-    }
-
-    @Override
-    public String counts() throws IOException {
-      speak();
-      return counts.get();
     }
 
     private void speak() throws IOException {

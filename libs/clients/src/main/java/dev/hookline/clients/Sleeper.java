@@ -2,6 +2,7 @@ package dev.hookline.clients;
 
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /** Sleeps and measures elapsed time. Tests replace it to skip the wait. */
 public interface Sleeper {
@@ -25,6 +26,21 @@ public interface Sleeper {
 
   /** Blocks for the duration. */
   void sleep(Duration duration) throws InterruptedException;
+
+  /**
+   * Polls until the condition holds, and returns false once {@link #nanoTime} passes the deadline.
+   */
+  default boolean pollUntil(long deadlineNanos, Duration interval, BooleanSupplier condition)
+      throws InterruptedException {
+    while (!condition.getAsBoolean()) {
+      long remaining = deadlineNanos - nanoTime();
+      if (remaining <= 0) {
+        return false;
+      }
+      sleep(Duration.ofNanos(Math.min(remaining, interval.toNanos())));
+    }
+    return true;
+  }
 
   /** Blocks for the duration, and turns an interrupt into a {@link HooklineException}. */
   default void sleepOrFail(Duration duration) {

@@ -3,7 +3,7 @@ package dev.hookline.importer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.config.Secret;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.console.panel.Cell;
 import dev.hookline.console.panel.PanelFilter;
 import dev.hookline.console.panel.PanelReader;
@@ -12,7 +12,7 @@ import dev.hookline.importer.github.GitHubImport;
 import dev.hookline.importer.jira.JiraImport;
 import dev.hookline.importer.standin.ApiDescriptions;
 import dev.hookline.importer.standin.ApiStandIn;
-import dev.hookline.schema.AnalystClient;
+import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
 import dev.hookline.schema.Panel;
 import dev.hookline.schema.Panels;
@@ -137,21 +137,20 @@ class ImportedNumbersIT {
 
   @Test
   void thePanelsAreThoseOfTheWebhooks() {
-    try (AnalystClient analyst =
-        new AnalystClient(
+    ClickHouseClient analyst =
+        new ClickHouseClient(
             URI.create(STACK.clickHouse().httpUrl()),
-            "imported_numbers",
-            new Secret(STACK.clickHouse().analystPassword()),
-            Duration.ofMinutes(2))) {
-      PanelReader reader = new PanelReader(analyst, People.VISIBLE);
-      assertThat(Panels.all().values())
-          .filteredOn(panel -> !panel.page().equals("data"))
-          .allSatisfy(
-              panel ->
-                  assertThat(texts(reader, panel, "imported"))
-                      .as(panel.name())
-                      .isEqualTo(texts(reader, panel, "hooked")));
-    }
+            MigrationSettings.ANALYST,
+            STACK.clickHouse().analystPassword(),
+            "imported_numbers");
+    PanelReader reader = new PanelReader(analyst, People.VISIBLE);
+    assertThat(Panels.all().values())
+        .filteredOn(panel -> !panel.page().equals("data"))
+        .allSatisfy(
+            panel ->
+                assertThat(texts(reader, panel, "imported"))
+                    .as(panel.name())
+                    .isEqualTo(texts(reader, panel, "hooked")));
   }
 
   private static List<String> texts(PanelReader reader, Panel panel, String org) {

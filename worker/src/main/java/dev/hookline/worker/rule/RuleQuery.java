@@ -3,10 +3,10 @@ package dev.hookline.worker.rule;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.outbox.Message;
 import dev.hookline.outbox.Outbox;
-import dev.hookline.schema.AnalystClient;
-import dev.hookline.schema.QueryException;
 import dev.hookline.worker.WorkerConfig;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -39,7 +39,7 @@ public final class RuleQuery {
 
   private final Rule rule;
   private final MessageFactory factory;
-  private final AnalystClient clickhouse;
+  private final ClickHouseClient clickhouse;
   private final Map<String, String> types = new LinkedHashMap<>();
 
   /** By organisation and minute: the sum of the hashes of the rows that were handed over. */
@@ -49,19 +49,19 @@ public final class RuleQuery {
    * Checks the rule.
    *
    * @throws RuleException if the rule is invalid
-   * @throws QueryException if ClickHouse does not answer
+   * @throws ClickHouseException if ClickHouse does not answer
    */
-  public RuleQuery(Rule rule, WorkerConfig config, AnalystClient clickhouse) {
+  public RuleQuery(Rule rule, WorkerConfig config, ClickHouseClient clickhouse) {
     this.rule = rule;
     this.clickhouse = clickhouse;
     rule.check(
         "to",
-        config.targets().containsKey(rule.target()),
+        config.destinations().containsKey(rule.target()),
         "must be one of the targets in the dispatcher's settings: "
-            + new TreeSet<>(config.targets().keySet()));
+            + new TreeSet<>(config.destinations().keySet()));
     factory =
         new MessageFactory(
-            rule, config.targets().get(rule.target()), config.template(rule.target()));
+            rule, config.destinations().get(rule.target()), config.template(rule.target()));
     run(
         "DESCRIBE (" + rule.sql() + "\n)",
         "",
@@ -195,7 +195,7 @@ public final class RuleQuery {
   private void run(String sql, String org, Consumer<ObjectNode> reader) {
     try {
       clickhouse.forEachRow(sql, Map.of("org", org), reader);
-    } catch (QueryException e) {
+    } catch (ClickHouseException e) {
       if (e.getCause() instanceof StreamConstraintsException) {
         throw rule.errorAt(
             rule.queryLine(), "a value is over 20 MB; select less, as by left(column, 1000)");

@@ -1,10 +1,11 @@
 package dev.hookline.worker.rule;
 
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.config.SettingException;
 import dev.hookline.outbox.Outbox;
 import dev.hookline.outbox.OutboxException;
-import dev.hookline.schema.AnalystClient;
-import dev.hookline.schema.QueryException;
+import dev.hookline.worker.Task;
 import dev.hookline.worker.WorkerConfig;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -24,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * Runs the rules of a folder, and inserts their messages. It may run any number of times, in any
  * number of processes.
  */
-public final class RuleRunner implements AutoCloseable {
+public final class RuleRunner implements Task {
   private static final Logger LOG = LoggerFactory.getLogger(RuleRunner.class);
 
   /** How far a provider's clock may be ahead. A later cause waits for its time. */
@@ -49,8 +50,8 @@ public final class RuleRunner implements AutoCloseable {
 
   private final WorkerConfig config;
   private final Outbox outbox;
-  private final AnalystClient clickhouse;
-  private final JobLag lag;
+  private final ClickHouseClient clickhouse;
+  private final CompleteUntil lag;
   private final Map<Path, RuleQuery> queries = new HashMap<>();
   private Instant lastComplete = Instant.MIN;
   private volatile Map<Path, RuleStatus> statuses = Map.of();
@@ -66,12 +67,12 @@ public final class RuleRunner implements AutoCloseable {
   public RuleRunner(WorkerConfig config, Outbox outbox) {
     this.config = config;
     this.outbox = outbox;
-    clickhouse = config.clickhouse().client();
-    lag = new JobLag(config, outbox, clickhouse);
+    clickhouse = config.clickhouse().analyst();
+    lag = new CompleteUntil(config, outbox, clickhouse);
   }
 
   /** The organisations that have events, or a hook that was checked. */
-  public static List<String> organisations(AnalystClient clickhouse) {
+  public static List<String> organisations(ClickHouseClient clickhouse) {
     return clickhouse
         .query(
             "SELECT DISTINCT org FROM events_by_hour UNION DISTINCT SELECT org FROM hook_checks",
@@ -81,7 +82,8 @@ public final class RuleRunner implements AutoCloseable {
   }
 
   /** Reads the folder again, and runs each rule. A broken rule stops no other. For one thread. */
-  public void runOnce() throws InterruptedException {
+  @Override
+  public void runOnce() {
     Map<Path, RuleStatus> now = new TreeMap<>();
     Round round = new Round();
     try {
@@ -117,7 +119,7 @@ public final class RuleRunner implements AutoCloseable {
     private boolean lagChecked;
     private boolean complete;
 
-    RuleStatus run(Path file) throws InterruptedException {
+    RuleStatus run(Path file) {
       String name = file.getFileName().toString();
       try {
         Rule rule = Rule.read(file);
@@ -126,7 +128,7 @@ public final class RuleRunner implements AutoCloseable {
         if (!queries.containsKey(file) || !queries.get(file).rule().sql().equals(rule.sql())) {
           queries.put(file, new RuleQuery(rule, config, clickhouse));
         }
-        if (!config.targets().get(rule.target()).isOn()) {
+        if (!config.destinations().get(rule.target()).isOn()) {
           return new RuleStatus(name, "off", "target " + rule.target() + " has no URL");
         }
         return rule.needsCompleteData()
@@ -134,19 +136,19 @@ public final class RuleRunner implements AutoCloseable {
             : insert(queries.get(file), Instant.now().plus(CLOCK_SKEW), Map.of());
       } catch (RuleException | SettingException e) {
         return new RuleStatus(name, "broken", e.getMessage());
-      } catch (QueryException | OutboxException e) {
+      } catch (ClickHouseException | OutboxException e) {
         return new RuleStatus(name, "waiting", e.getMessage());
       } catch (RuntimeException e) {
-        // The dispatcher must go on: it also hands accepted events to Kafka.
+        // The other rules must still run.
         LOG.error("rule {} has failed", name, e);
-        return new RuleStatus(name, "broken", "internal error; see the dispatcher's log");
+        return new RuleStatus(name, "broken", "internal error; see the worker's log");
       }
     }
 
-    private RuleStatus runIfComplete(Path file) throws InterruptedException {
+    private RuleStatus runIfComplete(Path file) {
       if (!lagChecked) {
         lagChecked = true;
-        Optional<Instant> until = lag.check();
+        Optional<Instant> until = lag.poll();
         complete = until.isPresent();
         lastComplete = until.orElse(lastComplete);
       }
@@ -159,7 +161,7 @@ public final class RuleRunner implements AutoCloseable {
         return insert(queries.get(file), lastComplete, incomplete);
       }
       RuleStatus waiting =
-          new RuleStatus(queries.get(file).rule().name(), "waiting", "for " + lag.waitsFor());
+          new RuleStatus(queries.get(file).rule().name(), "waiting", "for " + lag.waitingFor());
       return lastComplete.plus(USUAL_PAUSE).isAfter(Instant.now())
           ? statuses.getOrDefault(file, waiting)
           : waiting;
@@ -190,6 +192,5 @@ public final class RuleRunner implements AutoCloseable {
   @Override
   public void close() {
     lag.close();
-    clickhouse.close();
   }
 }

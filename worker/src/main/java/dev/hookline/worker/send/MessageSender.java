@@ -3,6 +3,7 @@ package dev.hookline.worker.send;
 import dev.hookline.outbox.DestinationQueue;
 import dev.hookline.outbox.LeasedMessage;
 import dev.hookline.outbox.OutboxException;
+import dev.hookline.worker.Task;
 import dev.hookline.worker.send.SendOutcome.Result;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,16 +18,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The thread of one target: lease → send → note the outcome. A slow message holds only its own
- * place.
+ * Sends the messages of one destination: lease, send, record the outcome. A slow message holds only
+ * its own place.
  */
-public final class MessageSender implements AutoCloseable {
+public final class MessageSender implements Task {
   private static final Logger LOG = LoggerFactory.getLogger(MessageSender.class);
   private static final Duration POLL = Duration.ofMillis(250);
-  private static final Duration AFTER_ERROR = Duration.ofSeconds(1);
+
   private static final long MOST_BYTES = 16 << 20;
   private static final SendOutcome ABANDONED =
-      Result.UNKNOWN.because("the dispatcher stopped before it noted an answer");
+      Result.UNKNOWN.because("the worker stopped before it noted an answer");
 
   private final DestinationQueue queue;
   private final DestinationConfig config;
@@ -34,7 +35,6 @@ public final class MessageSender implements AutoCloseable {
   private final BiConsumer<LeasedMessage, SendOutcome> listener;
   private final RetrySchedule schedule;
   private final DestinationCircuit circuit;
-  private final Thread thread;
 
   /** Both hold only what is in flight. */
   private final BlockingQueue<Answered> answers = new LinkedBlockingQueue<>();
@@ -43,12 +43,12 @@ public final class MessageSender implements AutoCloseable {
 
   private int inFlight;
   private long inFlightBytes;
-  private volatile boolean stopping;
+  private boolean stopping;
 
   private record Answered(LeasedMessage message, SendOutcome outcome) {}
 
   /**
-   * Starts the thread.
+   * Creates a sender. It owns the destination.
    *
    * @param listener gets each outcome once it is noted
    */
@@ -63,26 +63,19 @@ public final class MessageSender implements AutoCloseable {
     this.listener = listener;
     schedule = RetrySchedule.of(queue.target(), config);
     circuit = new DestinationCircuit(schedule.probeEvery(), System::nanoTime);
-    thread = new Thread(this::run, "target-" + queue.target());
-    thread.start();
   }
 
-  private void run() {
-    try {
-      while (!stopping || inFlight > 0) {
-        try {
-          noteAnswers();
-          sendDue();
-          Optional.ofNullable(answers.poll(POLL.toMillis(), TimeUnit.MILLISECONDS))
-              .ifPresent(unnoted::add);
-        } catch (OutboxException e) {
-          LOG.warn("target {} waits: {}", queue.target(), e.getMessage());
-          Thread.sleep(AFTER_ERROR.toMillis());
-        }
-      }
-    } catch (InterruptedException e) {
-      LOG.warn("target {} stops with {} unknown outcomes", queue.target(), inFlight);
-    }
+  /** Returns how long {@link #close} may wait for the requests in flight. */
+  public static Duration drainTimeout(DestinationConfig config) {
+    return config.timeout().plusSeconds(2);
+  }
+
+  @Override
+  public void runOnce() throws InterruptedException {
+    noteAnswers();
+    sendDue();
+    Optional.ofNullable(answers.poll(POLL.toMillis(), TimeUnit.MILLISECONDS))
+        .ifPresent(unnoted::add);
   }
 
   private void sendDue() {
@@ -136,21 +129,28 @@ public final class MessageSender implements AutoCloseable {
     unnoted.clear();
   }
 
-  /** Takes no more messages. */
-  public void stop() {
-    stopping = true;
-  }
-
   /** Waits until the outcomes of the in-flight messages are noted, so that none is repeated. */
   @Override
   public void close() {
-    stop();
+    stopping = true;
+    long deadline = System.nanoTime() + drainTimeout(config).toNanos();
     try {
-      thread.join(config.timeout().plusSeconds(2).toMillis());
+      while (inFlight > 0 && System.nanoTime() - deadline < 0) {
+        try {
+          runOnce();
+        } catch (OutboxException e) {
+          LOG.warn(
+              "destination {} cannot record its outcomes yet: {}", queue.target(), e.getMessage());
+          Thread.sleep(POLL.toMillis());
+        }
+      }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
+    } finally {
+      if (inFlight > 0) {
+        LOG.warn("destination {} stops with {} unknown outcomes", queue.target(), inFlight);
+      }
+      target.close();
     }
-    thread.interrupt();
-    target.close();
   }
 }

@@ -133,7 +133,7 @@ class RuleRunnerTest {
                 flink.base().toString(),
                 "rules",
                 folder.toString(),
-                "targets",
+                "destinations",
                 Map.of("team", target, "archive", target))),
         table.outbox);
   }
@@ -268,6 +268,9 @@ class RuleRunnerTest {
     views.run(
         "INSERT INTO missed_deliveries (org, event_id, step, delivered_at) SELECT 'missing', 'review', 'found', now()");
     views.refresh("v_pull_requests");
+    // A user's view that is never due must not hold the rule back.
+    views.run(
+        "CREATE MATERIALIZED VIEW daily REFRESH EVERY 1 YEAR ENGINE = Memory EMPTY AS SELECT 1 AS x");
     reviewed.review(acme.user("bob"), opened.plusSeconds(3600), "approved");
     Files.copy(ROOT.resolve("conf/rules/review-waiting.sql"), folder.resolve("review.sql"));
     Map<String, Object> access = Map.of("bootstrap.servers", STACK.kafka().bootstrapServers());
@@ -321,8 +324,7 @@ class RuleRunnerTest {
   private String detail(RuleRunner runner, int checkpointsPerRun) throws InterruptedException {
     for (int run = 0; run < 3; run++) {
       checkpoint += checkpointsPerRun;
-      flink.answer(
-          "/jobs/j/checkpoints", "{\"latest\":{\"completed\":{\"id\":" + checkpoint + "}}}");
+      flink.answer("/jobs/j/checkpoints", "{\"counts\":{\"completed\":" + checkpoint + "}}");
       runner.runOnce();
     }
     return runner.statuses().get(0).detail();

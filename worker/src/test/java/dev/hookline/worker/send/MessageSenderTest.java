@@ -11,6 +11,7 @@ import dev.hookline.simulator.receiver.Receiver;
 import dev.hookline.simulator.receiver.Receiver.Received;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
+import dev.hookline.worker.TaskRunner;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,7 +29,7 @@ class MessageSenderTest {
   static final ServersExtension STACK = ServersExtension.with(ServerType.POSTGRES);
 
   private final TestOutbox table = new TestOutbox(STACK.postgres());
-  private final List<MessageSender> workers = new ArrayList<>();
+  private final List<TaskRunner> workers = new ArrayList<>();
   private final CountDownLatch release = new CountDownLatch(1);
   private final Receiver receiver = new Receiver();
 
@@ -37,7 +38,7 @@ class MessageSenderTest {
   @AfterEach
   void stop() {
     release.countDown();
-    workers.forEach(MessageSender::close);
+    workers.forEach(TaskRunner::close);
     receiver.close();
     table.close();
   }
@@ -45,11 +46,16 @@ class MessageSenderTest {
   private void start(String target, Map<String, String> settings) {
     DestinationConfig config = HttpDestinationTest.config(receiver.url(), settings);
     workers.add(
-        new MessageSender(
-            new DestinationQueue(table.database, target),
-            config,
-            new HttpDestination(config),
-            (message, outcome) -> {}));
+        new TaskRunner(
+            target,
+            () ->
+                new MessageSender(
+                    new DestinationQueue(table.database, target),
+                    config,
+                    new HttpDestination(config),
+                    (message, outcome) -> {}),
+            Duration.ZERO,
+            MessageSender.drainTimeout(config)));
   }
 
   private int hang() throws InterruptedException {
@@ -66,7 +72,7 @@ class MessageSenderTest {
   }
 
   @Test
-  void threeDispatchersSendEachMessageOnceAndInTheOrderOfItsKey() {
+  void threeWorkersSendEachMessageOnceAndInTheOrderOfItsKey() {
     IntStream.range(0, 3).forEach(i -> start("team", Map.of("concurrency", "2")));
     IntStream.range(100, 160)
         .forEach(i -> table.insert("team", "a" + i, "b" + i, "c" + i, "d" + i));

@@ -5,10 +5,8 @@ import dev.hookline.bench.Benchmark;
 import dev.hookline.bench.rows.Blocks;
 import dev.hookline.bench.sink.BareInserter;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.config.Secret;
 import dev.hookline.console.panel.PanelFilter;
 import dev.hookline.jobs.rows.EventRows;
-import dev.hookline.schema.AnalystClient;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Panel;
 import dev.hookline.schema.Panels;
@@ -19,7 +17,6 @@ import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import java.io.IOException;
 import java.net.URI;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
@@ -155,23 +152,22 @@ public final class AnalyticsBench extends Benchmark {
     PanelFilter filter =
         new PanelFilter(
             GeneratedHistory.ORG, "", 0, "", from, GeneratedHistory.END, "week", ZoneId.of("UTC"));
-    try (AnalystClient analyst =
-        new AnalystClient(
+    ClickHouseClient analyst =
+        new ClickHouseClient(
             URI.create(clickHouse.httpUrl()),
-            WITH_VIEWS,
-            new Secret(clickHouse.analystPassword()),
-            Duration.ofMinutes(5))) {
-      for (Panel panel : Panels.all().values()) {
-        long nanos =
-            median(
-                PANEL_RUNS,
-                () -> {
-                  long start = System.nanoTime();
-                  analyst.query(panel.sql(), filter.parameters());
-                  return System.nanoTime() - start;
-                });
-        report.atMost("panel " + panel.name() + ", median ms", nanos / 1e6, 100);
-      }
+            MigrationSettings.ANALYST,
+            clickHouse.analystPassword(),
+            WITH_VIEWS);
+    for (Panel panel : Panels.all().values()) {
+      long nanos =
+          median(
+              PANEL_RUNS,
+              () -> {
+                long start = System.nanoTime();
+                analyst.query(panel.sql(), filter.parameters());
+                return System.nanoTime() - start;
+              });
+      report.atMost("panel " + panel.name() + ", median ms", nanos / 1e6, 100);
     }
   }
 

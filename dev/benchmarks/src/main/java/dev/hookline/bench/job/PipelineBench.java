@@ -202,6 +202,7 @@ public final class PipelineBench extends Benchmark {
                 "writerPassword",
                 server.writerPassword())),
         Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 

@@ -1,57 +1,81 @@
 package dev.hookline.clients.clickhouse;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.hookline.clients.HooklineException;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.clients.Http;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.net.URLEncoder;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import org.apache.hc.client5.http.classic.methods.HttpPost;
+import org.apache.hc.core5.http.io.entity.StringEntity;
 
 /**
- * Runs one statement over ClickHouse's HTTP interface and hands on the answer as it comes, in
- * whatever format was asked for.
+ * The client of ClickHouse's HTTP interface. Only the sink has another one. Every method throws
+ * {@link ClickHouseException} if it gets no complete result, and none retries. Thread-safe.
  */
 public final class ClickHouseClient {
 
-  private static final Duration ANSWER_LIMIT = Duration.ofMinutes(5);
-  private static final ObjectMapper JSON = new ObjectMapper();
+  /** {@link #query} fails if the result has more rows. */
+  public static final int MAX_ROWS = 10_000;
+
+  private static final int MAX_RESULT_BYTES = 4 << 20;
   private static final int MAX_ERROR_BYTES = 4_000;
+  private static final int MAX_CONCURRENT_QUERIES = 4;
+  private static final Duration DEFAULT_TIMEOUT = Duration.ofMinutes(5);
 
-  /** ClickHouse's codes for an unknown user, a wrong, a missing and either of them. */
-  private static final Pattern NOT_LET_IN = Pattern.compile("Code: (192|193|194|516)\\b");
+  /** Lets the server report its own timeout before the socket times out. */
+  private static final Duration NETWORK_MARGIN = Duration.ofSeconds(2);
 
-  private final URI base;
+  /** UNKNOWN_USER, WRONG_PASSWORD, REQUIRED_PASSWORD and AUTHENTICATION_FAILED. */
+  private static final Pattern AUTHENTICATION_FAILED =
+      Pattern.compile("Code: (192|193|194|516)\\b");
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private final URI url;
   private final String user;
   private final String password;
   private final String database;
-  private final HttpClient http =
-      HttpClient.newBuilder()
-          .version(HttpClient.Version.HTTP_1_1)
-          .connectTimeout(Duration.ofSeconds(3))
-          .build();
+  private final Duration timeout;
+  private final Semaphore querySlots = new Semaphore(MAX_CONCURRENT_QUERIES, true);
+
+  /** Creates a client with a timeout of 5 minutes. */
+  public ClickHouseClient(URI url, String user, String password, String database) {
+    this(url, user, password, database, DEFAULT_TIMEOUT);
+  }
 
   /**
-   * Makes a client. It does not connect yet.
+   * Creates a client. It holds no connection, so it needs no closing.
    *
-   * @param base such as {@code http://127.0.0.1:8123}
-   * @param user the ClickHouse user
-   * @param password its password
-   * @param database where names without a database are looked up
+   * @param url such as {@code http://127.0.0.1:8123}
+   * @param timeout for one statement
    */
-  public ClickHouseClient(URI base, String user, String password, String database) {
-    this.base = base;
+  public ClickHouseClient(
+      URI url, String user, String password, String database, Duration timeout) {
+    this.url = url;
     this.user = user;
     this.password = password;
     this.database = database;
+    this.timeout = timeout;
+  }
+
+  /** Returns the address of the server. */
+  public URI url() {
+    return url;
   }
 
   /** Returns the default database. */
@@ -60,97 +84,140 @@ public final class ClickHouseClient {
   }
 
   /**
-   * Runs a statement.
+   * Runs one statement, and returns its result for the caller to close.
    *
-   * @param sql one statement
-   * @param format the answer's format unless the statement names one
-   * @return the answer, to be closed by the caller
-   * @throws HooklineException exit code 1 with the server's message when it refuses, 2 when it does
-   *     not answer or does not let the user in
+   * @param format applies unless the statement names one
    */
   public InputStream run(String sql, String format) {
-    HttpRequest request =
-        HttpRequest.newBuilder(
-                URI.create(
-                    base
-                        + "/?database="
-                        + encoded(database)
-                        + "&default_format="
-                        + encoded(format)
-                        + "&wait_end_of_query=1"))
-            .timeout(ANSWER_LIMIT)
-            .header("X-ClickHouse-User", user)
-            .header("X-ClickHouse-Key", password)
-            .POST(HttpRequest.BodyPublishers.ofString(sql))
-            .build();
-    try {
-      HttpResponse<InputStream> answer =
-          http.send(request, HttpResponse.BodyHandlers.ofInputStream());
-      if (answer.statusCode() != 200) {
-        try (InputStream body = answer.body()) {
-          String text = new String(body.readNBytes(MAX_ERROR_BYTES), StandardCharsets.UTF_8);
-          throw refused(text.strip());
-        }
-      }
-      return answer.body();
+    return post(sql, format, Map.of());
+  }
+
+  /** Runs one statement whose result fits into memory. */
+  public String text(String sql, String format) {
+    try (InputStream result = run(sql, format)) {
+      return new String(result.readAllBytes(), UTF_8);
     } catch (IOException e) {
-      throw HooklineException.error(
-          "ClickHouse at "
-              + base
-              + " does not answer"
-              + (e.getMessage() == null ? "" : ": " + e.getMessage()),
-          e);
+      throw unreachable(e);
+    }
+  }
+
+  /** Runs a SELECT of any size, and passes each row as a JSON array. */
+  public void rows(String sql, Consumer<JsonNode> reader) {
+    stream(run(sql, "JSONCompactEachRow"), reader);
+  }
+
+  /**
+   * Runs a SELECT for an interactive user. The server enforces the timeout. The result may have
+   * {@link #MAX_ROWS} rows and 4 MiB. Four such queries run at a time, and others wait.
+   *
+   * @param parameters values for placeholders such as <code>{org:String}</code>
+   * @return an object with {@code meta} (the columns) and {@code data} (an object for each row)
+   */
+  public JsonNode query(String sql, Map<String, String> parameters) {
+    Map<String, String> settings = querySettings(parameters);
+    settings.put("max_result_rows", Integer.toString(MAX_ROWS));
+    acquireSlot();
+    try (InputStream result = post(sql, "JSON", settings)) {
+      byte[] json = result.readNBytes(MAX_RESULT_BYTES);
+      if (json.length == MAX_RESULT_BYTES) {
+        throw new ClickHouseException(
+            "The result is over 4 MiB; choose a shorter time range.", false, null);
+      }
+      return JSON.readTree(json);
+    } catch (IOException e) {
+      throw unreachable(e);
+    } finally {
+      querySlots.release();
+    }
+  }
+
+  /** Runs a SELECT of any size with parameters, and passes each row as a JSON object. */
+  public void forEachRow(String sql, Map<String, String> parameters, Consumer<ObjectNode> reader) {
+    Map<String, String> settings = querySettings(parameters);
+    settings.put("output_format_json_validate_utf8", "1");
+    settings.put("date_time_output_format", "iso");
+    stream(post(sql, "JSONEachRow", settings), row -> reader.accept((ObjectNode) row));
+  }
+
+  private Map<String, String> querySettings(Map<String, String> parameters) {
+    Map<String, String> settings = new HashMap<>();
+    settings.put("max_execution_time", Long.toString(timeout.toSeconds()));
+    settings.put("output_format_json_quote_64bit_integers", "0");
+    // ClickHouse parses a parameter as a field of the format TabSeparated.
+    parameters.forEach(
+        (name, value) ->
+            settings.put(
+                "param_" + name,
+                value.replace("\\", "\\\\").replace("\t", "\\t").replace("\n", "\\n")));
+    return settings;
+  }
+
+  private void acquireSlot() {
+    try {
+      if (querySlots.tryAcquire(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
+        return;
+      }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw HooklineException.error("interrupted while waiting for ClickHouse", e);
     }
+    throw new ClickHouseException(
+        "ClickHouse at " + url + " is busy with other queries; try again.", false, null);
   }
 
-  /** Who is not let in learns nothing of the statement: exit code 2. */
-  private HooklineException refused(String text) {
-    return NOT_LET_IN.matcher(text).lookingAt()
-        ? HooklineException.error(
-            "ClickHouse at " + base + " does not let " + user + " in with this password: " + text)
-        : HooklineException.checkFailed("ClickHouse: " + text);
-  }
-
-  /**
-   * Runs a statement whose answer is small.
-   *
-   * @param sql one statement
-   * @param format as {@link #run}
-   * @return the answer as text
-   * @throws HooklineException as {@link #run}
-   */
-  public String text(String sql, String format) {
-    try (InputStream answer = run(sql, format)) {
-      return new String(answer.readAllBytes(), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw HooklineException.error("ClickHouse at " + base + " broke off its answer", e);
-    }
-  }
-
-  /**
-   * Runs a query of any size.
-   *
-   * @param sql one SELECT, without a format
-   * @param each gets each row as a JSON array of its columns
-   * @throws HooklineException as {@link #run}
-   */
-  public void rows(String sql, Consumer<JsonNode> each) {
-    try (InputStream answer = run(sql, "JSONCompactEachRow");
-        JsonParser parser = JSON.createParser(answer)) {
-      // readValues() would take the first row for the list of all rows
+  private void stream(InputStream result, Consumer<JsonNode> reader) {
+    try (result;
+        JsonParser parser = JSON.createParser(result)) {
       while (parser.nextToken() != null) {
         JsonNode row = JSON.readTree(parser);
-        each.accept(row);
+        reader.accept(row);
       }
     } catch (IOException e) {
-      throw HooklineException.error("ClickHouse at " + base + " broke off its answer", e);
+      throw unreachable(e);
     }
   }
 
-  private static String encoded(String text) {
-    return URLEncoder.encode(text, StandardCharsets.UTF_8);
+  private InputStream post(String sql, String format, Map<String, String> settings) {
+    // With wait_end_of_query a failure has an error status, instead of a truncated 200.
+    StringBuilder uri =
+        new StringBuilder(url + "/?wait_end_of_query=1&http_write_exception_in_output_format=0");
+    Map<String, String> arguments = new TreeMap<>(settings);
+    arguments.put("database", database);
+    arguments.put("default_format", format);
+    arguments.forEach(
+        (name, value) ->
+            uri.append('&')
+                .append(URLEncoder.encode(name, UTF_8))
+                .append('=')
+                .append(URLEncoder.encode(value, UTF_8)));
+    HttpPost request = new HttpPost(uri.toString());
+    request.setHeader(
+        "Authorization",
+        "Basic " + Base64.getEncoder().encodeToString((user + ":" + password).getBytes(UTF_8)));
+    request.setEntity(new StringEntity(sql, UTF_8));
+    try {
+      Http.StreamedResponse response = Http.send(request, timeout.plus(NETWORK_MARGIN));
+      if (response.status() == 200) {
+        return response.body();
+      }
+      try (InputStream body = response.body()) {
+        throw rejected(new String(body.readNBytes(MAX_ERROR_BYTES), UTF_8).strip());
+      }
+    } catch (IOException e) {
+      throw unreachable(e);
+    }
+  }
+
+  private ClickHouseException rejected(String error) {
+    return AUTHENTICATION_FAILED.matcher(error).lookingAt()
+        ? new ClickHouseException(
+            "ClickHouse at " + url + ": authentication failed for user " + user + ": " + error,
+            false,
+            null)
+        : new ClickHouseException("ClickHouse rejected the query: " + error, true, null);
+  }
+
+  private ClickHouseException unreachable(IOException cause) {
+    return new ClickHouseException(
+        "ClickHouse at " + url + " does not respond: " + cause.getMessage(), false, cause);
   }
 }

@@ -2,40 +2,42 @@ package dev.hookline.clients.flink;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hookline.clients.Http;
 import dev.hookline.clients.flink.SavepointOutcome.End;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A client of the REST API of a cluster in application mode (Flink 2.2, "REST API"). Every question
  * is about its one job. Every request is bounded. Safe for use by several threads.
  */
 public final class FlinkClient {
-  private static final Duration CONNECT_LIMIT = Duration.ofSeconds(2);
-  private static final Duration REQUEST_LIMIT = Duration.ofSeconds(10);
+
+  private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
   private static final int MOST_SHOWN = 300;
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  private final HttpClient http = HttpClient.newBuilder().connectTimeout(CONNECT_LIMIT).build();
+  private final Duration timeout;
   private final URI base;
 
-  /**
-   * Makes a client; nothing is asked yet.
-   *
-   * @param base such as {@code http://127.0.0.1:8082}
-   */
+  /** Creates a client with a timeout of 10 s for each request. */
   public FlinkClient(URI base) {
+    this(base, DEFAULT_TIMEOUT);
+  }
+
+  /** Creates a client for an address such as {@code http://127.0.0.1:8082}. */
+  public FlinkClient(URI base, Duration timeout) {
     this.base = base;
+    this.timeout = timeout;
   }
 
   /**
@@ -183,6 +185,33 @@ public final class FlinkClient {
         () -> get(jobPath()).findValues("read-records").stream().mapToLong(JsonNode::asLong).sum());
   }
 
+  /** Returns how long the source has been running since its last start. */
+  public Reply<Duration> sourceUptime() {
+    return reply(
+        () -> Duration.ofMillis(Math.max(0, get(jobPath()).at("/vertices/0/duration").asLong())));
+  }
+
+  /**
+   * Returns the source's metric {@code pendingRecords}. It exists once the source has read a
+   * record. Flink fetches metrics after a request, so the value is that of the previous request.
+   */
+  public Reply<Long> pendingRecords() {
+    return reply(
+        () -> {
+          String job = jobPath();
+          String metrics =
+              job + "/vertices/" + get(job).at("/vertices/0/id").asText() + "/subtasks/metrics";
+          for (String name : get(metrics).findValuesAsText("id")) {
+            if (name.endsWith(".pendingRecords")) {
+              JsonNode sums =
+                  get(metrics + "?agg=sum&get=" + URLEncoder.encode(name, StandardCharsets.UTF_8));
+              return found(sums.at("/0/sum"), "lag").asLong();
+            }
+          }
+          throw new IOException("the job has no lag yet");
+        });
+  }
+
   /** The resource id of a TaskManager that runs a task of the job. */
   public Reply<String> workingTaskManager() {
     Reply<List<Task>> tasks = tasks();
@@ -232,13 +261,7 @@ public final class FlinkClient {
    * @param limit for the savepoint
    */
   public SavepointOutcome stopWithSavepoint(Duration limit) {
-    Reply<JsonNode> trigger =
-        reply(
-            () ->
-                send(
-                    HttpRequest.newBuilder(URI.create(base + jobPath() + "/stop"))
-                        .header("Content-Type", "application/json")
-                        .POST(HttpRequest.BodyPublishers.ofString("{\"drain\": false}"))));
+    Reply<JsonNode> trigger = reply(() -> send(jobPath() + "/stop", "{\"drain\": false}"));
     if (trigger.value().isEmpty()) {
       return new SavepointOutcome(End.UNKNOWN, trigger.reason());
     }
@@ -267,26 +290,23 @@ public final class FlinkClient {
   }
 
   private JsonNode get(String path) throws IOException {
-    return send(HttpRequest.newBuilder(URI.create(base + path)));
+    return send(path, null);
   }
 
-  private JsonNode send(HttpRequest.Builder request) throws IOException {
-    HttpResponse<String> answer;
+  private JsonNode send(String path, @Nullable String json) throws IOException {
+    URI uri = URI.create(base + path);
+    Http.Response response;
     try {
-      answer =
-          http.send(request.timeout(REQUEST_LIMIT).build(), HttpResponse.BodyHandlers.ofString());
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new InterruptedIOException("interrupted while asking Flink at " + base);
+      response = json == null ? Http.get(uri, timeout) : Http.postJson(uri, json, timeout);
     } catch (IOException e) {
-      throw new IOException("Flink at " + base + " does not answer: " + e, e);
+      throw new IOException("Flink at " + base + " does not respond: " + e.getMessage(), e);
     }
-    if (answer.statusCode() / 100 != 2) {
+    if (response.status() / 100 != 2) {
       throw new IOException(
-          "Flink answered %d to %s: %s"
-              .formatted(answer.statusCode(), answer.uri(), shortened(answer.body())));
+          "Flink responded with %d to %s: %s"
+              .formatted(response.status(), uri, shortened(response.body())));
     }
-    return JSON.readTree(answer.body());
+    return JSON.readTree(response.body());
   }
 
   private static String shortened(String text) {

@@ -1,32 +1,31 @@
 package dev.hookline.clients.progress;
 
+import dev.hookline.clients.flink.FlinkClient;
+import dev.hookline.clients.kafka.WebhookLog;
 import java.io.IOException;
 import java.util.Map;
 
-/** The job's progress, as reported by Kafka, Flink and ClickHouse. */
+/** How far the job is, according to Kafka and Flink. */
 public interface JobProgress {
 
-  /**
-   * What the job's source has committed for its group.
-   *
-   * @return the offset of the next record to read, by partition; one without a commit is missing
-   * @throws IOException when the server does not answer
-   */
+  /** Returns the offset of the next record to read, for each partition that has a commit. */
   Map<Integer, Long> committedOffsets() throws IOException;
 
-  /**
-   * How many checkpoints the present JobManager has seen completed; a new JobManager counts from 0.
-   *
-   * @return 0 or more
-   * @throws IOException when the server does not answer
-   */
+  /** Returns the number of completed checkpoints. A new JobManager counts from 0. */
   long completedCheckpoints() throws IOException;
 
-  /**
-   * The current row counts inside the cut.
-   *
-   * @return a text that changes when the counts change
-   * @throws IOException when the server does not answer
-   */
-  String counts() throws IOException;
+  /** Reads the progress from the servers. */
+  static JobProgress of(WebhookLog log, FlinkClient flink) {
+    return new JobProgress() {
+      @Override
+      public Map<Integer, Long> committedOffsets() {
+        return log.committed();
+      }
+
+      @Override
+      public long completedCheckpoints() throws IOException {
+        return flink.checkpoints().orElseThrow().completed();
+      }
+    };
+  }
 }

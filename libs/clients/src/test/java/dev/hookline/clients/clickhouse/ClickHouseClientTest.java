@@ -18,11 +18,11 @@ class ClickHouseClientTest {
       delimiter = '|',
       textBlock =
           """
-          403 | Code: 516. DB::Exception: hookline_analyst: Authentication failed | 2 | does not let hookline_analyst in
-          404 | Code: 60. DB::Exception: Unknown table x. (UNKNOWN_TABLE)         | 1 | Unknown table
+          403 | Code: 516. DB::Exception: hookline_analyst: Authentication failed | false | authentication failed for user hookline_analyst
+          404 | Code: 60. DB::Exception: Unknown table x. (UNKNOWN_TABLE)         | true  | Unknown table
           """)
-  void aWrongPasswordDecidesNothingAndARefusedStatementDoes(
-      int status, String body, int exitCode, String said) throws Exception {
+  void aWrongPasswordIsNoRejectedStatement(int status, String body, boolean rejected, String said)
+      throws Exception {
     HttpServer server =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext(
@@ -45,8 +45,8 @@ class ClickHouseClientTest {
           .isInstanceOf(HooklineException.class)
           .hasMessageContaining(said)
           .hasMessageNotContaining("secret-word")
-          .extracting(failure -> ((HooklineException) failure).exitCode())
-          .isEqualTo(exitCode);
+          .extracting(failure -> ((ClickHouseException) failure).isRejected())
+          .isEqualTo(rejected);
     } finally {
       server.stop(0);
     }

@@ -28,7 +28,7 @@ public final class LogsCommand implements Callable<Integer> {
       paramLabel = "PART",
       description =
           "gateway, kafka, redis, clickhouse, flink (the same as flink-jobmanager),"
-              + " flink-tm-1, flink-tm-2, postgres, dispatcher, reconciler; after 'up --detach' also supervisor.")
+              + " flink-tm-1, flink-tm-2, postgres, worker, console; after 'up --detach' also supervisor.")
   private String part;
 
   @Option(

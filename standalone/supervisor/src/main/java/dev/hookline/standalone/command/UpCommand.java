@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Terminal;
-import dev.hookline.cli.installation.HealthChecks.Server;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
@@ -50,7 +49,7 @@ public final class UpCommand implements Callable<Integer> {
       names = "--with",
       split = ",",
       paramLabel = "PART",
-      description = "Also start: outbox (PostgreSQL and the dispatcher of alerts), reconciler.")
+      description = "Also start: outbox (PostgreSQL, for alerts and for outages of Kafka).")
   private List<String> with;
 
   @Option(names = "--json", description = "Print one JSON object: supervisor, endpoints{}.")
@@ -90,13 +89,11 @@ public final class UpCommand implements Callable<Integer> {
   }
 
   private void refuseOtherConfig(StackState running) {
-    for (String part : StackSettings.optionalParts(context)) {
-      String name = part.equals(StackSettings.OUTBOX) ? "dispatcher" : part;
-      if (running.phase() == Phase.READY
-          && running.processes().stream().noneMatch(process -> process.name().equals(name))) {
-        throw HooklineException.error(
-            "a stack is up without the " + part + ": run './hookline down' first");
-      }
+    if (!StackSettings.optionalParts(context).isEmpty()
+        && running.phase() == Phase.READY
+        && running.processes().stream().noneMatch(process -> process.name().equals("postgres"))) {
+      throw HooklineException.error(
+          "a stack is up without the outbox: run './hookline down' first");
     }
     if (config != null
         && !config.toAbsolutePath().normalize().toString().equals(running.gatewayConfig())) {
@@ -122,10 +119,13 @@ public final class UpCommand implements Callable<Integer> {
               endpoints.put("console", page.toString());
               terminal.say("  web page   " + page);
             });
-    for (Server server : Server.values()) {
-      endpoints.put(server.label(), server.address(target));
-      terminal.say("  %-10s %s".formatted(server.label(), server.address(target)));
-    }
+    target
+        .endpoints()
+        .forEach(
+            (component, address) -> {
+              endpoints.put(component.label(), address);
+              terminal.say("  %-10s %s".formatted(component.label(), address));
+            });
     terminal.say("read ClickHouse by ./hookline query 'SHOW TABLES'");
     if (!state.message().isEmpty()) {
       terminal.note(state.message());

@@ -9,7 +9,6 @@ import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.Service;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -19,7 +18,7 @@ import java.util.stream.Stream;
  * stopped in reverse, so no part needs one that was stopped before it.
  *
  * <pre>
- *   kafka, redis, clickhouse ─► migrations ─► flink with the job ─► gateway ─► console
+ *   kafka, redis, clickhouse ─► migrations ─► flink with the job ─► gateway ─► console ─► worker
  * </pre>
  */
 final class LocalStack implements AutoCloseable {
@@ -33,8 +32,7 @@ final class LocalStack implements AutoCloseable {
   private volatile ServerGroup parts;
   private volatile ServerProcess gateway;
   private volatile ServerProcess console;
-  private volatile ServerProcess dispatcher;
-  private volatile ServerProcess reconciler;
+  private volatile ServerProcess worker;
 
   /**
    * Starts nothing yet, so that what {@link #start} has started can be closed at any moment.
@@ -95,35 +93,17 @@ final class LocalStack implements AutoCloseable {
                 settings.console(),
                 settings.console(),
                 new Home(context.home()).logs().resolve("console.log")));
-    startOptionalParts(new Home(context.home()));
-  }
-
-  private void startOptionalParts(Home home) {
-    if (settings.has(StackSettings.OUTBOX)) {
-      step.accept("Starting dispatcher ...");
-      dispatcher =
-          ServerProcess.startDispatcher(
-              new ServerProcess.Launch(
-                  "dispatcher",
-                  settings.lib("worker"),
-                  settings.dispatcherConfig(),
-                  settings.readerEnvironment(),
-                  settings.dispatcher(),
-                  settings.dispatcher(),
-                  home.logs().resolve("dispatcher.log")));
-    }
-    if (settings.has(StackSettings.RECONCILER)) {
-      reconciler =
-          ServerProcess.startReconciler(
-              new ServerProcess.Launch(
-                  "reconciler",
-                  settings.lib("cli"),
-                  settings.apiConfig(),
-                  Map.of("HOOKLINE_INSTALLATION", home.installationFile().toString()),
-                  "",
-                  "",
-                  home.logs().resolve("reconciler.log")));
-    }
+    step.accept("Starting worker ...");
+    worker =
+        ServerProcess.startWorker(
+            new ServerProcess.Launch(
+                "worker",
+                settings.lib("worker"),
+                settings.workerConfig(),
+                settings.readerEnvironment(),
+                settings.worker(),
+                settings.worker(),
+                new Home(context.home()).logs().resolve("worker.log")));
   }
 
   /** ClickHouse, once it was started. */
@@ -152,9 +132,7 @@ final class LocalStack implements AutoCloseable {
         }
       }
     }
-    Stream.of(gateway, console, dispatcher, reconciler)
-        .filter(Objects::nonNull)
-        .forEach(processes::add);
+    Stream.of(gateway, console, worker).filter(Objects::nonNull).forEach(processes::add);
     return processes;
   }
 
@@ -162,9 +140,9 @@ final class LocalStack implements AutoCloseable {
   @Override
   public void close() {
     try {
-      // They have no state.
-      Stream.of(reconciler, console).filter(Objects::nonNull).forEach(ServerProcess::kill);
-      Stream.of(gateway, dispatcher)
+      // It has no state.
+      Stream.of(console).filter(Objects::nonNull).forEach(ServerProcess::kill);
+      Stream.of(gateway, worker)
           .filter(Objects::nonNull)
           .forEach(
               server -> {

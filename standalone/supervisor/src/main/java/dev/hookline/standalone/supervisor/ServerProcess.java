@@ -1,14 +1,10 @@
 package dev.hookline.standalone.supervisor;
 
-import dev.hookline.cli.HooklineMain;
+import dev.hookline.clients.status.Health;
 import dev.hookline.standalone.servers.process.ChildProcess;
 import dev.hookline.standalone.servers.process.Jvm;
 import dev.hookline.standalone.servers.process.ProcessService;
-import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,16 +15,15 @@ import java.util.Map;
 public final class ServerProcess extends ProcessService {
 
   private static final Duration START_LIMIT = Duration.ofSeconds(90);
-  private static final Duration PROBE_LIMIT = Duration.ofSeconds(2);
 
   private final Launch launch;
+  private final String healthPath;
   private final List<String> command;
-  private final HttpClient http = HttpClient.newBuilder().connectTimeout(PROBE_LIMIT).build();
 
-  private ServerProcess(Launch launch, String main, String heap, String... arguments) {
+  private ServerProcess(Launch launch, String main, String heap, String healthPath) {
     super(launch.name());
     this.command = new ArrayList<>(Jvm.command(heap, launch.lib(), main));
-    command.addAll(List.of(arguments));
+    this.healthPath = healthPath;
     command.addAll(List.of("--config", launch.config().toString()));
     this.launch = launch;
   }
@@ -41,7 +36,7 @@ public final class ServerProcess extends ProcessService {
    * @param config its configuration file
    * @param environment the variables that the file refers to
    * @param endpoint where it serves, such as {@code http://127.0.0.1:8080}
-   * @param admin where it answers {@code /readyz}; empty if it serves nothing
+   * @param admin where it answers {@code /readyz}
    * @param log what it prints
    */
   public record Launch(
@@ -68,32 +63,28 @@ public final class ServerProcess extends ProcessService {
    *     come up
    */
   public static ServerProcess startGateway(Launch launch) {
-    ServerProcess gateway = new ServerProcess(launch, "dev.hookline.gateway.GatewayMain", "512m");
+    ServerProcess gateway =
+        new ServerProcess(launch, "dev.hookline.gateway.GatewayMain", "512m", "/readyz");
     gateway.begin();
     return gateway;
   }
 
   /** Starts the console and waits until it answers. */
   static ServerProcess startConsole(Launch launch) {
-    ServerProcess console = new ServerProcess(launch, "dev.hookline.console.ConsoleMain", "96m");
+    ServerProcess console =
+        new ServerProcess(launch, "dev.hookline.console.ConsoleMain", "96m", "/readyz");
     console.begin();
     return console;
   }
 
-  /** Starts the dispatcher and waits until it reaches PostgreSQL. */
-  static ServerProcess startDispatcher(Launch launch) {
-    ServerProcess dispatcher = new ServerProcess(launch, "dev.hookline.worker.WorkerMain", "512m");
-    dispatcher.begin();
-    return dispatcher;
-  }
-
-  /** Starts {@code reconcile github}, to run every ten minutes. */
-  static ServerProcess startReconciler(Launch launch) {
-    ServerProcess reconciler =
-        new ServerProcess(
-            launch, HooklineMain.class.getName(), "1g", "reconcile", "github", "--every=10");
-    reconciler.begin();
-    return reconciler;
+  /**
+   * Starts the worker. A failing task, such as one with an expired token, does not fail the start.
+   */
+  static ServerProcess startWorker(Launch launch) {
+    ServerProcess worker =
+        new ServerProcess(launch, "dev.hookline.worker.WorkerMain", "1g", "/healthz");
+    worker.begin();
+    return worker;
   }
 
   @Override
@@ -107,22 +98,9 @@ public final class ServerProcess extends ProcessService {
   @Override
   protected void awaitReady(ChildProcess started) {
     started.awaitReady(
-        "a 200 of " + launch.admin() + "/readyz",
-        () -> launch.admin().isEmpty() || isReady(),
+        "a 200 of " + launch.admin() + healthPath,
+        () -> Health.ofHttp(URI.create(launch.admin()), healthPath).isUp(),
         START_LIMIT);
-  }
-
-  private boolean isReady() {
-    HttpRequest request =
-        HttpRequest.newBuilder(URI.create(launch.admin() + "/readyz")).timeout(PROBE_LIMIT).build();
-    try {
-      return http.send(request, HttpResponse.BodyHandlers.discarding()).statusCode() == 200;
-    } catch (IOException e) {
-      return false;
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return false;
-    }
   }
 
   @Override

@@ -6,7 +6,6 @@ import dev.hookline.config.SettingException;
 import dev.hookline.config.Settings;
 import dev.hookline.console.ConsoleConfig;
 import dev.hookline.gateway.GatewayConfig;
-import dev.hookline.importer.api.ApiConfig;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.postgres.PostgresServer;
 import dev.hookline.worker.WorkerConfig;
@@ -39,17 +38,15 @@ public final class StackSettings {
           "clickhouse",
           "console",
           "postgres",
-          "dispatcher");
+          "worker");
 
   /** The variable with the optional parts to start, separated by commas. */
   public static final String WITH = "HOOKLINE_WITH";
 
-  /** PostgreSQL and the dispatcher. */
+  /** PostgreSQL, for the outbox and the alerts. */
   public static final String OUTBOX = "outbox";
 
-  static final String RECONCILER = "reconciler";
-
-  private static final List<String> OPTIONAL_PARTS = List.of(OUTBOX, RECONCILER);
+  private static final List<String> OPTIONAL_PARTS = List.of(OUTBOX);
   private static final int MAX_PORT = 65_535;
 
   private final CliContext context;
@@ -79,7 +76,9 @@ public final class StackSettings {
             settings.jobJar(),
             settings.consoleConfig(),
             settings.lib("gateway"),
-            settings.lib("console"))) {
+            settings.lib("console"),
+            settings.workerConfig(),
+            settings.lib("worker"))) {
       if (!Files.exists(file)) {
         throw HooklineException.error(
             file
@@ -89,13 +88,7 @@ public final class StackSettings {
                     : ""));
       }
     }
-    if (settings.has(RECONCILER)) {
-      ApiConfig apis = Settings.load(settings.apiConfig(), ApiConfig.class, context.environment());
-      if (apis.org().isEmpty() || apis.github().token().or(apis.github()::appKey).isEmpty()) {
-        throw HooklineException.error(
-            "the reconciler needs HOOKLINE_ORG, and HOOKLINE_GITHUB_TOKEN or an App; see docs/reconcile.md");
-      }
-    }
+
     return settings;
   }
 
@@ -122,20 +115,16 @@ public final class StackSettings {
         || (optionalPart.equals(OUTBOX) && Files.exists(context.home().resolve("postgres/data")));
   }
 
-  Path dispatcherConfig() {
+  Path workerConfig() {
     return context.root().resolve("conf/worker.yaml");
   }
 
-  String dispatcher() {
-    return "http://" + address("dispatcher");
+  String worker() {
+    return "http://" + address("worker");
   }
 
   private String outbox() {
     return has(OUTBOX) ? PostgresServer.url(port("postgres")) : "";
-  }
-
-  Path apiConfig() {
-    return context.root().resolve("conf/apis.yaml");
   }
 
   /**
@@ -164,9 +153,7 @@ public final class StackSettings {
       admin = url(config.admin());
       console =
           url(Settings.load(consoleConfig(), ConsoleConfig.class, readerEnvironment()).listen());
-      if (has(OUTBOX)) {
-        WorkerConfig.load(dispatcherConfig(), readerEnvironment());
-      }
+      WorkerConfig.load(workerConfig(), readerEnvironment()).loadApis(readerEnvironment());
     } catch (SettingException e) {
       throw HooklineException.error(e.getMessage(), e);
     }
@@ -226,8 +213,8 @@ public final class StackSettings {
     Map<String, String> variables = new HashMap<>(context.environment());
     variables.putAll(environment());
     variables.put(portVariable("console"), Integer.toString(port("console")));
-    variables.put(portVariable("dispatcher"), Integer.toString(port("dispatcher")));
-    variables.put("HOOKLINE_DISPATCHER", has(OUTBOX) ? dispatcher() : "");
+    variables.put(portVariable("worker"), Integer.toString(port("worker")));
+    variables.put("HOOKLINE_WORKER", worker());
     variables.put("HOOKLINE_ADMIN", admin);
     variables.put("HOOKLINE_FLINK", "http://" + address("flink"));
     return variables;
@@ -283,6 +270,7 @@ public final class StackSettings {
           analystPassword: "${HOOKLINE_ANALYST_PASSWORD:-demo-analyst-password}"
           writerPassword: "${HOOKLINE_WRITER_PASSWORD:-demo-writer-password}"
         outbox: {url: "%s"}
+        worker: "%s"
         console: "%s"
         gatewayConfig: "%s"
         """
@@ -293,6 +281,7 @@ public final class StackSettings {
             address("flink"),
             address("clickhouse"),
             outbox(),
+            worker(),
             console,
             gatewayConfig);
   }

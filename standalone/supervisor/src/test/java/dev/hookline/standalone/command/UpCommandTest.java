@@ -49,9 +49,7 @@ class UpCommandTest {
 
   @Test
   void aPartThatIsUnknownOrNotRunningIsRefused() {
-    assertThat(CommandRun.of(home, "up", "--with=reconciler").err())
-        .contains("without the reconciler");
-    assertThat(CommandRun.of(home, "up", "--with=other").err())
-        .contains("--with takes outbox and reconciler");
+    assertThat(CommandRun.of(home, "up", "--with=outbox").err()).contains("without the outbox");
+    assertThat(CommandRun.of(home, "up", "--with=other").err()).contains("--with takes outbox;");
   }
 }

@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 @Command(
     name = "demo",
     description =
-        "Start everything, send four weeks of a simulated company, kill a worker, check the result, and"
+        "Start everything, send four weeks of a simulated company, kill a TaskManager, check the result, and"
             + " print how fast the company delivers.",
     footer = {
       "",
@@ -73,7 +73,7 @@ public final class DemoCommand implements Callable<Integer> {
   @Command(
       name = "alerts",
       description =
-          "Fail a deployment, kill the dispatcher while it reports that, and count the messages.",
+          "Fail a deployment, kill the worker while it reports that, and count the messages.",
       mixinStandardHelpOptions = true)
   int alerts() throws IOException, InterruptedException {
     return AlertsDemo.run(context);

@@ -39,8 +39,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Fails a deployment, and kills the dispatcher at the worst moment: the receiver has the request,
- * and has not answered.
+ * Fails a deployment, and kills the worker at the worst moment: the receiver has the request, and
+ * has not answered.
  */
 public final class AlertsDemo implements AutoCloseable {
   private static final Duration LIMIT = Duration.ofMinutes(5);
@@ -108,21 +108,21 @@ public final class AlertsDemo implements AutoCloseable {
         "the first request",
         LIMIT,
         () -> receiver.requests().stream().anyMatch(AlertsDemo::isOurs));
-    ProcessHandle dispatcher =
+    ProcessHandle worker =
         home.state().orElseThrow().processes().stream()
-            .filter(process -> process.name().equals("dispatcher"))
+            .filter(process -> process.name().equals("worker"))
             .findFirst()
             .flatMap(process -> ProcessHandle.of(process.pid()))
             .orElseThrow();
-    dispatcher.destroyForcibly();
-    BoundedWait.until("the end of the dispatcher", LIMIT, () -> !dispatcher.isAlive());
+    worker.destroyForcibly();
+    BoundedWait.until("the end of the worker", LIMIT, () -> !worker.isAlive());
     killed.countDown();
     terminal.say(
         "2. The receiver has the request. Before it answers: kill -9 "
-            + dispatcher.pid()
-            + ", the dispatcher.");
+            + worker.pid()
+            + ", the worker.");
     terminal.say(
-        "3. A new dispatcher runs the rule again, and takes the message over when its lease ends.");
+        "3. A new worker runs the rule again, and takes the message over when its lease ends.");
     awaitSent(target, terminal);
     List<Receiver.Received> messages =
         receiver.messages().stream().filter(AlertsDemo::isOurs).toList();

@@ -12,7 +12,6 @@ import dev.hookline.console.panel.PanelFilter;
 import dev.hookline.console.panel.PanelReader;
 import dev.hookline.console.panel.People;
 import dev.hookline.console.panel.Table;
-import dev.hookline.schema.AnalystClient;
 import dev.hookline.schema.Panel;
 import dev.hookline.schema.Panels;
 import dev.hookline.schema.RefreshableViews;
@@ -69,12 +68,11 @@ record DeliveryFigures(PanelFilter filter, Table weeks, JsonNode leadTime) {
             .atStartOfDay(UTC)
             .toInstant();
     PanelFilter filter = new PanelFilter(org, "", 0, "", from, now, "week", UTC);
-    try (AnalystClient analyst = target.panelClient()) {
-      return new DeliveryFigures(
-          filter,
-          new PanelReader(analyst, People.HIDDEN).panel(BY_WEEK, filter),
-          analyst.query(LEAD_TIME, filter.parameters()).at("/data/0"));
-    }
+    ClickHouseClient analyst = target.analyst();
+    return new DeliveryFigures(
+        filter,
+        new PanelReader(analyst, People.HIDDEN).panel(BY_WEEK, filter),
+        analyst.query(LEAD_TIME, filter.parameters()).at("/data/0"));
   }
 
   private static void refresh(ClickHouseClient writer, String database) {

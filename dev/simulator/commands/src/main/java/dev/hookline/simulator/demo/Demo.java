@@ -38,7 +38,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 
-/** Sends deliveries, kills a worker in a checkpoint, and checks that each is counted once. */
+/** Sends deliveries, kills a TaskManager in a checkpoint, and checks that each is counted once. */
 public final class Demo {
 
   private static final String ORG = "acme";

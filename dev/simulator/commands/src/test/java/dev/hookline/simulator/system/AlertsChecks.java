@@ -58,7 +58,7 @@ record AlertsChecks(Path home, AlertsDemo demo) {
           id);
     }
     assertThat(run("outbox", "show", id).out()).contains("routing_key").doesNotContain("k3y");
-    assertThat(run("status").err()).contains("1 failed or held messages for removed");
+    assertThat(run("status").out()).contains("1 failed or held messages for removed");
     assertThat(run("outbox", "retry", "--state=failed").out()).isEqualTo("1 retried\n");
     assertThat(run("outbox", "drop", id).out()).isEqualTo("1 dropped\n");
   }

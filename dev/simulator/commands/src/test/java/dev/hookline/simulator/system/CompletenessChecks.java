@@ -94,9 +94,9 @@ abstract class CompletenessChecks {
         .atMost(LIMIT)
         .untilAsserted(
             () ->
-                assertThat(CommandRun.of(home, "status").out())
+                assertThat(CommandRun.of(home, "status", "--all").out())
                     .contains("hook 7 of acme: complete from", " 0 missing, 2 redelivered")
-                    .contains("of acme/github: matched last at"));
+                    .contains("of acme/github: last matched at"));
   }
 
   private static List<Webhook> issues(long id, String repository, Instant at) {

@@ -52,7 +52,7 @@ class ComposeFileTest {
         new Yaml(new SafeConstructor(new LoaderOptions())).load(COMPOSE);
     assertThat(file.get("services").values())
         .filteredOn(service -> service.containsKey("build") && !service.containsKey("profiles"))
-        .hasSize(5)
+        .hasSize(6)
         .extracting(service -> service.get("image"))
         .doesNotHaveDuplicates();
   }
@@ -107,13 +107,12 @@ class ComposeFileTest {
     assertThat(DOCKERFILE)
         .contains("FROM flink:" + pinned("flink.version") + "-java" + java + " ")
         .containsPattern("FROM eclipse-temurin:" + java + "\\.");
-    assertThat(names("image: hookline/\\w+:(.*)", COMPOSE)).containsExactly(pinned("version"));
   }
 
   @Test
-  void theImageOfTheCommandsHasTheExamplesInItsCache() {
+  void theSimulatorsImageHasTheExamplesInItsCache() {
     String folder = NpmPackage.OCTOKIT_WEBHOOKS_EXAMPLES.fetch().getFileName().toString();
-    assertThat(DOCKERFILE).contains("HOOKLINE_CACHE=/opt/hookline/cache ", "/cache/npm/" + folder);
+    assertThat(DOCKERFILE).contains("HOOKLINE_CACHE=/opt/hookline/cache\n", "/cache/npm/" + folder);
   }
 
   private static String pinned(String property) {

@@ -34,7 +34,8 @@ class ComposeIT {
 
   private static Map<String, String> environment() {
     Map<String, String> environment = new HashMap<>();
-    for (String port : List.of("GATEWAY", "ADMIN", "CONSOLE", "FLINK", "KAFKA", "CLICKHOUSE")) {
+    for (String port :
+        List.of("GATEWAY", "ADMIN", "CONSOLE", "WORKER", "FLINK", "KAFKA", "CLICKHOUSE")) {
       environment.put("HOOKLINE_" + port + "_PORT", Integer.toString(LoopbackPort.free()));
     }
     environment.put("COMPOSE_PROJECT_NAME", "hookline-test");
@@ -76,7 +77,8 @@ class ComposeIT {
 
   /** Runs a command in a container; it must succeed. Its last line is JSON. */
   private JsonNode hookline(String... arguments) throws IOException {
-    List<String> command = new ArrayList<>(List.of("run", "--rm", "-T", "hookline"));
+    String service = arguments[0].equals("demo") ? "simulator" : "hookline";
+    List<String> command = new ArrayList<>(List.of("run", "--rm", "-T", service));
     command.addAll(List.of(arguments));
     command.add("--json");
     String last =

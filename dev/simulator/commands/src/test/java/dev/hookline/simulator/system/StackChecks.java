@@ -50,7 +50,7 @@ abstract class StackChecks {
   private static final long MOST_ROWS = 330;
 
   private static final List<String> PARTS =
-      List.of("gateway", "admin", "kafka", "flink", "clickhouse");
+      List.of("gateway", "admin", "kafka", "flink", "clickhouse", "worker");
   private static final String PULL_REQUEST =
       """
       {"action":"opened","number":1,
@@ -131,7 +131,8 @@ abstract class StackChecks {
         .untilAsserted(
             () ->
                 assertThat(run("status").out())
-                    .contains("behind by 0 records", "last delivery of acme: 20"));
+                    .contains("behind by 0 records")
+                    .containsPattern("\nacme +20"));
     ClickHouseClient writer =
         Installation.load(new Home(home).installationFile(), System.getenv())
             .writer()
@@ -264,7 +265,14 @@ abstract class StackChecks {
     assertThat(status.path("parts").findValuesAsText("name")).isEqualTo(PARTS);
     assertThat(status.path("parts").findValuesAsText("state")).containsOnly("up");
     assertThat(status.path("processes").findValuesAsText("name"))
-        .contains("gateway", "console", "redis", "flink-jobmanager", "flink-tm-1", "flink-tm-2");
+        .contains(
+            "gateway",
+            "console",
+            "worker",
+            "redis",
+            "flink-jobmanager",
+            "flink-tm-1",
+            "flink-tm-2");
     assertThat(status.path("processes").findValuesAsText("state")).containsOnly("up");
     assertThat(status.path("job_state").asText()).isEqualTo("RUNNING");
     return status;

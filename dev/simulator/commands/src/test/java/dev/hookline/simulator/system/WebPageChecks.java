@@ -269,7 +269,7 @@ abstract class WebPageChecks {
                         target.flink().toString())))) {
       browser.open("http://127.0.0.1:" + console.start() + "/?page=pipeline");
       proxy.cut();
-      browser.awaitText("[data-part=clickhouse]", "Down");
+      browser.awaitText("[data-component=clickhouse]", "Down");
       browser.click("nav [data-page=delivery]");
       browser.awaitText("#problem", "ClickHouse at " + proxy.httpUrl() + " does not answer");
 

@@ -1,0 +1,80 @@
+package dev.hookline.cli.status;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.status.Component;
+import dev.hookline.clients.status.Status;
+import dev.hookline.importer.reconcile.HookCompleteness;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * What {@code status} shows for each organisation: its last delivery, its hooks and its secrets.
+ */
+public record Organisations(
+    Map<String, String> lastDelivery, List<HookCompleteness> hooks, JsonNode gatewaySettings) {
+
+  /** Reads the organisations. While ClickHouse is down, only their secrets are known. */
+  public static Organisations read(Status status, ClickHouseClient analyst) {
+    Map<String, String> lastDelivery = new TreeMap<>();
+    if (!status.isUp(Component.CLICKHOUSE)) {
+      return new Organisations(lastDelivery, List.of(), status.gatewaySettings());
+    }
+    analyst.rows(
+        "SELECT org, formatDateTime(max(received_at), '%Y-%m-%dT%H:%i:%SZ') FROM v_events GROUP BY org",
+        row -> lastDelivery.put(row.get(0).asText(), row.get(1).asText()));
+    return new Organisations(
+        lastDelivery, HookCompleteness.read(analyst), status.gatewaySettings());
+  }
+
+  /** Returns all names: first those with missed deliveries, then by their last delivery. */
+  List<String> names() {
+    Set<String> names = new TreeSet<>(lastDelivery.keySet());
+    names.addAll(gatewaySettings.path("secrets").findValuesAsText("org"));
+    hooks.forEach(hook -> names.add(hook.org()));
+    Comparator<String> byMissed = Comparator.comparingLong(this::missed);
+    return names.stream()
+        .sorted(
+            byMissed
+                .thenComparing(org -> lastDelivery.getOrDefault(org, ""))
+                .reversed()
+                .thenComparing(org -> org))
+        .toList();
+  }
+
+  /** Returns the deliveries that reconcile found missing, or -1 if it has checked no hook. */
+  long missed(String org) {
+    return hooks.stream()
+        .filter(hook -> hook.org().equals(org))
+        .mapToLong(HookCompleteness::missing)
+        .reduce(Long::sum)
+        .orElse(-1);
+  }
+
+  /** Returns one line for each secret. */
+  List<String> secrets() {
+    List<String> lines = new ArrayList<>();
+    for (JsonNode secret : gatewaySettings.path("secrets")) {
+      String use =
+          secret.hasNonNull("last_match")
+              ? "last matched at " + secret.get("last_match").asText()
+              : "no match since the gateway started at "
+                  + gatewaySettings.path("started_at").asText();
+      String expiry = secret.path("expired").asBoolean() ? ", expired at " : ", expires at ";
+      lines.add(
+          "secret %s of %s/%s: %s%s"
+              .formatted(
+                  secret.path("name").asText(),
+                  secret.path("org").asText(),
+                  secret.path("source").asText(),
+                  use,
+                  secret.hasNonNull("until") ? expiry + secret.get("until").asText() : ""));
+    }
+    return lines;
+  }
+}

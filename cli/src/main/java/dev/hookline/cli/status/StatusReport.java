@@ -1,0 +1,178 @@
+package dev.hookline.cli.status;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.cli.LocalInstallation.LocalProcess;
+import dev.hookline.cli.installation.Installation;
+import dev.hookline.clients.status.Completeness;
+import dev.hookline.clients.status.Component;
+import dev.hookline.clients.status.Status;
+import dev.hookline.importer.reconcile.HookCompleteness;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/**
+ * The output of {@code hookline status}, as text and as JSON.
+ *
+ * @param processes those of {@code hookline up}; empty for any other installation
+ */
+public record StatusReport(
+    Installation installation,
+    Status status,
+    Organisations organisations,
+    List<LocalProcess> processes) {
+
+  /** With more, the text would not fit into a terminal of 24 lines. */
+  private static final int MAX_ORGANISATIONS = 4;
+
+  private static final String COMPONENT_ROW = "%-11s %-10s %-27s %s";
+  private static final String ORGANISATION_ROW = "%-22s %-27s %s";
+
+  /**
+   * Returns the text.
+   *
+   * @param all whether to list every organisation, hook and secret
+   */
+  public List<String> lines(boolean all) {
+    List<String> lines = new ArrayList<>();
+    addComponents(lines);
+    section(lines, "PIPELINE", pipeline());
+    addOrganisations(lines, all);
+    if (all) {
+      section(lines, "HOOKS", organisations.hooks().stream().map(HookCompleteness::text).toList());
+      section(lines, "SECRETS", organisations.secrets());
+    }
+    section(lines, "PROBLEMS", status.problems());
+    return lines.stream().map(String::stripTrailing).toList();
+  }
+
+  private static void section(List<String> lines, String heading, List<String> content) {
+    if (!content.isEmpty()) {
+      lines.add("");
+      lines.add(heading);
+      lines.addAll(content);
+    }
+  }
+
+  /** A component and its local processes share a row. */
+  private void addComponents(List<String> lines) {
+    Map<String, String> states = new LinkedHashMap<>();
+    Map<String, String> addresses = new HashMap<>();
+    Map<String, String> pids = new HashMap<>();
+    status
+        .components()
+        .forEach((component, health) -> states.put(component.label(), health.state().label()));
+    states.remove(Component.JOB.label());
+    installation
+        .endpoints()
+        .forEach((component, address) -> addresses.put(component.label(), address));
+    installation.console().ifPresent(page -> addresses.put("console", page.toString()));
+    for (LocalProcess process : processes) {
+      String name =
+          process.name().replaceFirst("-.*", "").replace("postgres", Component.OUTBOX.label());
+      states.merge(name, process.state(), (known, own) -> own.equals("up") ? known : own);
+      pids.merge(name, Long.toString(process.pid()), (first, next) -> first + " " + next);
+    }
+    addresses.keySet().forEach(name -> states.putIfAbsent(name, "unknown"));
+    lines.add(
+        COMPONENT_ROW.formatted("COMPONENT", "STATE", "ADDRESS", processes.isEmpty() ? "" : "PID"));
+    states.forEach(
+        (name, state) ->
+            lines.add(
+                COMPONENT_ROW.formatted(
+                    name, state, addresses.getOrDefault(name, ""), pids.getOrDefault(name, ""))));
+  }
+
+  private List<String> pipeline() {
+    Map<String, Double> figures = status.figures();
+    String lag =
+        figures.containsKey("lag_seconds")
+            ? "behind by %s records and %s"
+                .formatted(status.text("lag_records"), status.text("lag_seconds"))
+            : "lag unknown";
+    String checkpoint =
+        figures.containsKey("checkpoint_age_seconds")
+            ? "last checkpoint " + status.text("checkpoint_age_seconds") + " ago"
+            : "no checkpoint known";
+    List<String> lines = new ArrayList<>();
+    lines.add("data        " + Completeness.of(status).title());
+    lines.add("job         " + String.join(", ", status.jobState(), lag, checkpoint));
+    Map<String, List<String>> tasksByState = new TreeMap<>();
+    status
+        .workerTasks()
+        .forEach(
+            task ->
+                tasksByState
+                    .computeIfAbsent(task.path("state").asText(), state -> new ArrayList<>())
+                    .add(task.path("name").asText()));
+    if (!tasksByState.isEmpty()) {
+      lines.add(
+          "tasks       "
+              + tasksByState.entrySet().stream()
+                  .map(tasks -> tasks.getKey() + ": " + String.join(", ", tasks.getValue()))
+                  .collect(Collectors.joining("; ")));
+    }
+    return lines;
+  }
+
+  private void addOrganisations(List<String> lines, boolean all) {
+    List<String> names = organisations.names();
+    List<String> rows = new ArrayList<>();
+    String noDelivery = status.isUp(Component.CLICKHOUSE) ? "none" : "unknown";
+    for (String org : all ? names : names.subList(0, Math.min(names.size(), MAX_ORGANISATIONS))) {
+      long missed = organisations.missed(org);
+      rows.add(
+          ORGANISATION_ROW.formatted(
+              org,
+              organisations.lastDelivery().getOrDefault(org, noDelivery),
+              missed < 0 ? "unknown (not reconciled)" : missed));
+    }
+    if (rows.size() < names.size()) {
+      rows.add(
+          "and "
+              + (names.size() - rows.size())
+              + " more: 'hookline status --all' lists them, with hooks and secrets");
+    }
+    section(
+        lines,
+        ORGANISATION_ROW.formatted("ORGANISATION", "LAST DELIVERY", "MISSED DELIVERIES"),
+        rows);
+  }
+
+  /** Returns everything as one object. */
+  public ObjectNode json() {
+    ObjectMapper json = new ObjectMapper();
+    ObjectNode result = json.createObjectNode().put("up", true);
+    ArrayNode parts = result.putArray("parts");
+    installation
+        .endpoints()
+        .forEach(
+            (component, address) ->
+                parts
+                    .addObject()
+                    .put("name", component.label())
+                    .put("state", status.components().get(component).state().label())
+                    .put("endpoint", address));
+    result.set("processes", json.valueToTree(processes));
+    result.set("data", json.valueToTree(Completeness.of(status)));
+    result.set("gateway_settings", status.gatewaySettings());
+    result.set("worker_tasks", status.workerTasks());
+    result.put("job_state", status.jobState());
+    Double lag = status.figures().get("lag_records");
+    result.put("lag_records", lag == null ? null : Long.valueOf(lag.longValue()));
+    result.put("lag_seconds", status.figures().get("lag_seconds"));
+    result.put("last_checkpoint_age_seconds", status.figures().get("checkpoint_age_seconds"));
+    result.set("last_delivery", json.valueToTree(organisations.lastDelivery()));
+    organisations.hooks().stream()
+        .map(HookCompleteness::json)
+        .forEach(result.putArray("completeness")::add);
+    result.set("problems", json.valueToTree(status.problems()));
+    return result;
+  }
+}

@@ -1,0 +1,2 @@
+/** Prints the status. */
+package dev.hookline.cli.status;

@@ -1,0 +1,92 @@
+package dev.hookline.console;
+
+import dev.hookline.clients.progress.ViewRefreshes;
+import dev.hookline.clients.status.Completeness;
+import dev.hookline.clients.status.Status;
+import dev.hookline.clients.status.StatusReader;
+import dev.hookline.clients.status.WorkerProbe;
+import dev.hookline.schema.RefreshableViews;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Serves the status to the page. It reads it at most once a second, and adds rates. Thread-safe.
+ */
+final class StatusApi {
+
+  private static final Duration MAX_AGE = Duration.ofSeconds(1);
+
+  /** A rate is computed from two readings that are at most this far apart. */
+  private static final Duration MAX_RATE_INTERVAL = Duration.ofSeconds(70);
+
+  private final StatusReader reader;
+  private final Optional<WorkerProbe> worker;
+  private @Nullable Status last;
+  private long lastNanos;
+
+  StatusApi(ConsoleConfig config) {
+    // A client of its own, so that slow panels do not make ClickHouse look down.
+    ViewRefreshes views =
+        new ViewRefreshes(config.clickhouse().analyst(), RefreshableViews.names());
+    reader =
+        new StatusReader(
+            Optional.empty(),
+            config.admin(),
+            Optional.empty(),
+            config.flink(),
+            views,
+            config.worker());
+    worker = config.worker().map(WorkerProbe::new);
+  }
+
+  synchronized Status status() {
+    if (last == null || System.nanoTime() - lastNanos > MAX_AGE.toNanos()) {
+      Status status = reader.read();
+      long now = System.nanoTime();
+      if (last != null && now - lastNanos <= MAX_RATE_INTERVAL.toNanos()) {
+        addRate(status, "accepted", (now - lastNanos) / 1e9);
+        addRate(status, "rows", (now - lastNanos) / 1e9);
+      }
+      last = status;
+      lastNanos = now;
+    }
+    return last;
+  }
+
+  private void addRate(Status status, String counter, double seconds) {
+    Double before = last.figures().get(counter);
+    Double after = status.figures().get(counter);
+    if (before != null && after != null && after >= before) {
+      status.figures().put(counter + "_per_second", (after - before) / seconds);
+    }
+  }
+
+  /** Returns the body of {@code /api/pipeline}. It leaves out the gateway's settings. */
+  Map<String, Object> pipeline() {
+    Status status = status();
+    Map<String, String> components = new TreeMap<>();
+    status
+        .components()
+        .forEach((component, health) -> components.put(component.label(), health.state().label()));
+    return Map.of(
+        "completeness", Completeness.of(status),
+        "components", components,
+        "problems", status.outages(),
+        "figures", status.figures(),
+        "texts",
+            status.figures().keySet().stream()
+                .collect(Collectors.toMap(name -> name, status::text)));
+  }
+
+  /** Returns the body of {@code /api/alerts}. */
+  Object alerts() {
+    return worker
+        .<Object>map(WorkerProbe::alerts)
+        .orElse(
+            Map.of("problem", "No worker is configured. Set “worker” in the console's settings."));
+  }
+}

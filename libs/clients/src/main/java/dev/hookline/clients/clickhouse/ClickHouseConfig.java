@@ -1,0 +1,43 @@
+package dev.hookline.clients.clickhouse;
+
+import dev.hookline.config.Secret;
+import dev.hookline.config.Setting;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * How a server process connects to ClickHouse.
+ *
+ * @param url of the HTTP interface
+ * @param database with Hookline's tables
+ * @param writerPassword only for a process that writes
+ * @param queryTimeout for one query of the analyst
+ */
+public record ClickHouseConfig(
+    @Setting(example = "http://127.0.0.1:8123") URI url,
+    @Setting(DEFAULT_DATABASE) String database,
+    Secret analystPassword,
+    Optional<Secret> writerPassword,
+    @Setting(value = "10s", min = "1s", max = "1min") Duration queryTimeout) {
+
+  /** The default database. */
+  public static final String DEFAULT_DATABASE = "hookline";
+
+  /** The user that writes. */
+  public static final String WRITER = "hookline_writer";
+
+  /** The read-only user. */
+  public static final String ANALYST = "hookline_analyst";
+
+  /** Creates a read-only client. */
+  public ClickHouseClient analyst() {
+    return new ClickHouseClient(url, ANALYST, analystPassword.reveal(), database, queryTimeout);
+  }
+
+  /** Creates a client that may write, if its password is set. */
+  public Optional<ClickHouseClient> writer() {
+    return writerPassword.map(
+        password -> new ClickHouseClient(url, WRITER, password.reveal(), database));
+  }
+}

@@ -1,0 +1,74 @@
+package dev.hookline.clients.status;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.clients.clickhouse.ClickHouseException;
+import dev.hookline.clients.progress.ViewRefreshes;
+import java.io.IOException;
+import java.util.Map;
+
+/** Reads the row counts, the age of the views and the latest audit. */
+record ClickHouseProbe(ViewRefreshes views) {
+
+  private static final String STORED =
+      """
+      SELECT count() AS rows, greatest(0, dateDiff('second', max(received_at), now64(3))) AS age,
+        sum(payload.null) AS too_large,
+        (SELECT count() FROM v_rejected_events WHERE state = 'open') AS rejected,
+        (SELECT sum(missing) FROM v_completeness) AS missing
+      FROM normalized_events
+      """;
+
+  /**
+   * An audit that did not settle, or had nothing to compare, is inconclusive. A failed audit counts
+   * until a passed one has covered its records.
+   */
+  private static final String AUDIT =
+      """
+      WITH
+          (SELECT groupArray((audited_at, ifNull(since, toDateTime64(0, 3, 'UTC')))) FROM v_audits WHERE ok) AS good,
+          ifNull(since, toDateTime64(0, 3, 'UTC')) AS start
+      SELECT ok, accepted, unreadable_payloads, dateDiff('second', since, audited_at) AS span,
+          greatest(0, dateDiff('second', audited_at, now64(3))) AS age
+      FROM (
+          (SELECT * FROM v_audits WHERE ok ORDER BY audited_at DESC LIMIT 1)
+          UNION ALL
+          (SELECT * FROM v_audits WHERE NOT ok AND settled AND accepted + rows + invented > 0 ORDER BY audited_at DESC LIMIT 100))
+      WHERE NOT arrayExists(later -> later.1 > audited_at AND later.2 <= start, good)
+      ORDER BY ok, audited_at DESC LIMIT 1
+      """;
+
+  void readInto(Status status) {
+    try {
+      readFigures(status.figures());
+      status.components().put(Component.CLICKHOUSE, Health.UP);
+    } catch (ClickHouseException e) {
+      boolean unreachable = e.getCause() instanceof IOException;
+      status
+          .components()
+          .put(
+              Component.CLICKHOUSE,
+              unreachable ? Health.down(e.getMessage()) : Health.notReady(e.getMessage()));
+    }
+  }
+
+  private void readFigures(Map<String, Double> figures) {
+    JsonNode stored = views.clickHouse().query(STORED, Map.of()).at("/data/0");
+    figures.put("rows", stored.path("rows").asDouble());
+    figures.put("rejected", stored.path("rejected").asDouble());
+    figures.put("missing", stored.path("missing").asDouble());
+    figures.put("too_large", stored.path("too_large").asDouble());
+    figures.put("refresh_age_seconds", (double) views.read().ageSeconds());
+    if (stored.path("rows").asLong() > 0) {
+      figures.put("newest_event_age_seconds", stored.path("age").asDouble());
+    }
+    for (JsonNode audit : views.clickHouse().query(AUDIT, Map.of()).path("data")) {
+      if (audit.hasNonNull("span")) {
+        figures.put("audit_span_seconds", audit.path("span").asDouble());
+      }
+      figures.put("audit_ok", audit.path("ok").asDouble());
+      figures.put("audit_accepted", audit.path("accepted").asDouble());
+      figures.put("audit_unreadable", audit.path("unreadable_payloads").asDouble());
+      figures.put("audit_age_seconds", audit.path("age").asDouble());
+    }
+  }
+}

@@ -1,0 +1,124 @@
+package dev.hookline.clients.status;
+
+import static dev.hookline.clients.status.Component.ADMIN;
+import static dev.hookline.clients.status.Component.CLICKHOUSE;
+import static dev.hookline.clients.status.Component.GATEWAY;
+import static dev.hookline.clients.status.Component.JOB;
+import static dev.hookline.clients.status.Component.KAFKA;
+import static dev.hookline.clients.status.Component.OUTBOX;
+
+import dev.hookline.clients.Numbers;
+import java.util.Optional;
+
+/**
+ * Whether the metrics include every accepted event.
+ *
+ * @param level {@code good}, {@code warning} or {@code bad}
+ * @param title a few words
+ * @param reason sentences, with what to do
+ */
+public record Completeness(String level, String title, String reason) {
+
+  /** Checkpoints are a second apart, and rows are written when one completes. */
+  private static final double MAX_CHECKPOINT_AGE_SECONDS = 60;
+
+  private static final double STARTUP_SECONDS = 30;
+  private static final double MAX_REFRESH_AGE_SECONDS = 180;
+  private static final double MAX_AUDIT_AGE_SECONDS = 2 * 86_400;
+
+  /** The job reads this many in about a second. */
+  private static final double MAX_LAG_RECORDS = 1_000;
+
+  /** Says "complete" only if an audit has shown it, and the pipeline is working now. */
+  public static Completeness of(Status status) {
+    if (!status.isUp(CLICKHOUSE)) {
+      return new Completeness(
+          "bad",
+          "ClickHouse is down",
+          "Accepted events wait in Kafka, and are counted when ClickHouse is back.");
+    }
+    if (status.figures().getOrDefault("audit_ok", 1.0) == 0) {
+      return new Completeness(
+          "bad",
+          "Audit failed",
+          "The last audit found differences. Run 'hookline audit' to see them.");
+    }
+    if (!status.isUp(GATEWAY) || !status.isUp(ADMIN)) {
+      return new Completeness(
+          "bad",
+          "Not receiving",
+          "The gateway accepts no webhooks. GitHub does not retry: redeliver them within 3 days.");
+    }
+    return whyBehind(status)
+        .map(reason -> new Completeness("warning", "Data is behind", reason))
+        .orElseGet(() -> byAudit(status));
+  }
+
+  private static Optional<String> whyBehind(Status status) {
+    boolean hasOutbox = status.components().containsKey(OUTBOX);
+    if (hasOutbox && (!status.isUp(KAFKA) || count(status, "outbox_events") > 0)) {
+      return Optional.of(
+          "Accepted events wait in the outbox, and are counted when Kafka has them.");
+    }
+    if (hasOutbox && !status.figures().containsKey("outbox_events")) {
+      return Optional.of(
+          "The worker does not report the outbox, so accepted events may wait there.");
+    }
+    if (!status.isUp(JOB) || age(status, "checkpoint_age_seconds") >= MAX_CHECKPOINT_AGE_SECONDS) {
+      return Optional.of(
+          "The job is not writing. Accepted events wait in Kafka, and are counted when it is back.");
+    }
+    if (count(status, "lag_records") > MAX_LAG_RECORDS) {
+      return Optional.of(status.text("lag_records") + " accepted events are not counted yet.");
+    }
+    // Flink's lag leaves out records that are fetched and not yet written.
+    if (age(status, "running_seconds")
+        < Math.min(STARTUP_SECONDS, age(status, "audit_age_seconds"))) {
+      return Optional.of("The job has just started, and may still be catching up.");
+    }
+    if (count(status, "missing") > 0) {
+      return Optional.of(
+          status.text("missing")
+              + " deliveries of GitHub have not arrived. 'hookline reconcile github' requests them.");
+    }
+    if (age(status, "refresh_age_seconds") > MAX_REFRESH_AGE_SECONDS) {
+      return Optional.of(
+          "ClickHouse no longer refreshes the metrics. Its table system.view_refreshes shows why.");
+    }
+    return Optional.empty();
+  }
+
+  private static Completeness byAudit(Status status) {
+    if (age(status, "audit_age_seconds") > MAX_AUDIT_AGE_SECONDS) {
+      return new Completeness(
+          "warning",
+          "No recent audit",
+          "The job is up to date. Run 'hookline audit' to check that no event is missing.");
+    }
+    double unreadable =
+        count(status, "rejected") + count(status, "too_large") + count(status, "audit_unreadable");
+    String reason =
+        "The audit %s ago found none of %s accepted events lost or counted twice, and the job is up to date."
+            .formatted(status.text("audit_age_seconds"), status.text("audit_accepted"));
+    if (status.figures().containsKey("audit_span_seconds")) {
+      reason +=
+          " It covered only the events of the " + status.text("audit_span_seconds") + " before it.";
+    }
+    return unreadable == 0
+        ? new Completeness("good", "Data is complete", reason)
+        : new Completeness(
+            "good",
+            "Complete, " + Numbers.count(unreadable) + " unreadable",
+            reason
+                + " Events that are rejected, unreadable or over 1 MiB are missing in the metrics.");
+  }
+
+  private static double count(Status status, String figure) {
+    return status.figures().getOrDefault(figure, 0.0);
+  }
+
+  /** What never happened is infinitely old. */
+  private static double age(Status status, String figure) {
+    return status.figures().getOrDefault(figure, Double.POSITIVE_INFINITY);
+  }
+}

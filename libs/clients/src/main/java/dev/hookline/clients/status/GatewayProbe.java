@@ -1,0 +1,97 @@
+package dev.hookline.clients.status;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.IOException;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Reads the gateway's responses since its start, its settings, and its view of Kafka, Redis and the
+ * outbox.
+ */
+record GatewayProbe(Optional<URI> gateway, URI admin) {
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final Pattern RESPONSES =
+      Pattern.compile(
+          "(?m)^hookline_gateway_responses_seconds_count\\{.*status=\"(\\d+)\".*} (\\S+)$");
+
+  void readInto(Status status) {
+    Health ready = Health.ofHttp(admin, "/readyz");
+    status.components().put(Component.ADMIN, ready);
+    // Any response, such as 404, shows that the port is open.
+    Health port = gateway.map(address -> Health.ofHttp(address, "/")).orElse(ready);
+    status
+        .components()
+        .put(Component.GATEWAY, port.state() == Health.State.DOWN ? port : Health.UP);
+    if (ready.state() == Health.State.DOWN) {
+      return;
+    }
+    try {
+      String metrics = Health.get(admin, "/metrics").body();
+      readResponses(metrics, status);
+      readStores(metrics, ready, status);
+      readSettings(JSON.readTree(Health.get(admin, "/settings").body()), status);
+    } catch (IOException e) {
+      status.warnings.add("cannot read the gateway's metrics and settings: " + e.getMessage());
+    }
+  }
+
+  private static void readResponses(String metrics, Status status) {
+    List.of("accepted", "duplicates", "refused").forEach(name -> status.figures().put(name, 0.0));
+    for (Matcher count = RESPONSES.matcher(metrics); count.find(); ) {
+      String figure =
+          switch (count.group(1)) {
+            case "202" -> "accepted";
+            case "200" -> "duplicates";
+            default -> "refused";
+          };
+      status.figures().merge(figure, Double.valueOf(count.group(2)), Double::sum);
+    }
+  }
+
+  /** A gateway with an outbox is ready without Kafka, and then reports each store. */
+  private static void readStores(String metrics, Health ready, Status status) {
+    status
+        .components()
+        .put(
+            Component.KAFKA,
+            ready.isUp() ? Health.UP : Health.down("the gateway cannot publish to it"));
+    Map.of(
+            Component.KAFKA, "_reachable{store=\"kafka\"} ",
+            Component.OUTBOX, "_reachable{store=\"outbox\"} ",
+            Component.REDIS, "\nhookline_gateway_last_claim_succeeded ")
+        .forEach(
+            (store, gauge) -> {
+              if (metrics.contains(gauge + "1")) {
+                status.components().put(store, Health.UP);
+              } else if (metrics.contains(gauge + "0")) {
+                status
+                    .components()
+                    .put(
+                        store,
+                        Health.down(
+                            store == Component.REDIS
+                                ? "it failed at the last delivery; nothing is lost, because the job drops duplicates"
+                                : "the gateway cannot reach it"));
+              }
+            });
+  }
+
+  private static void readSettings(JsonNode settings, Status status) {
+    status.gatewaySettings = settings;
+    if (settings.hasNonNull("rejected")) {
+      status.warnings.add(
+          "the gateway rejects its new settings and keeps those of %s: %s"
+              .formatted(settings.path("loaded_at").asText(), settings.get("rejected").asText()));
+    }
+    for (JsonNode section : settings.path("needs_restart")) {
+      status.warnings.add("restart the gateway to apply the change of '" + section.asText() + "'");
+    }
+  }
+}

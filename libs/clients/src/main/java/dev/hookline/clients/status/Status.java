@@ -1,0 +1,102 @@
+package dev.hookline.clients.status;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.hookline.clients.Numbers;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** The state of an installation at one moment. {@link StatusReader} fills it. */
+public final class Status {
+
+  private final Map<Component, Health> components = new EnumMap<>(Component.class);
+  private final Map<String, Double> figures = new TreeMap<>();
+  final List<String> warnings = new ArrayList<>();
+  String jobState = "unknown";
+  JsonNode gatewaySettings = MissingNode.getInstance();
+  JsonNode workerTasks = MissingNode.getInstance();
+
+  Status() {}
+
+  /** Returns each component's health. A component is missing if nothing is known about it. */
+  public Map<Component, Health> components() {
+    return components;
+  }
+
+  /**
+   * Returns figures such as {@code lag_records}. One is missing if its component did not report it.
+   */
+  public Map<String, Double> figures() {
+    return figures;
+  }
+
+  /** Returns a figure as people write it. */
+  public String text(String figure) {
+    double value = figures.get(figure);
+    return figure.endsWith("_seconds") ? Numbers.duration(value) : Numbers.count(value);
+  }
+
+  /** Returns Flink's name for the state of the job, or {@code unknown}. */
+  public String jobState() {
+    return jobState;
+  }
+
+  /** Returns the gateway's {@code /settings}, or a missing node. */
+  public JsonNode gatewaySettings() {
+    return gatewaySettings;
+  }
+
+  /**
+   * Returns the worker's tasks with {@code name}, {@code state} and {@code detail}, or a missing
+   * node.
+   */
+  public JsonNode workerTasks() {
+    return workerTasks;
+  }
+
+  /** Returns one line for each component that is not up. */
+  public List<String> outages() {
+    List<String> problems = new ArrayList<>();
+    components.forEach(
+        (component, health) -> {
+          if (!health.isUp()) {
+            problems.add(
+                component.label() + " is " + health.state().label() + ": " + health.problem());
+          }
+        });
+    return problems;
+  }
+
+  /** Returns the outages, and one line for whatever else needs an operator. */
+  public List<String> problems() {
+    return Stream.concat(outages().stream(), warnings.stream()).toList();
+  }
+
+  /** Returns whether every known component is up. Redis only saves work, so it does not count. */
+  public boolean isHealthy() {
+    return components.keySet().stream()
+        .allMatch(component -> component == Component.REDIS || isUp(component));
+  }
+
+  /** Returns whether the component is known to be up. */
+  public boolean isUp(Component component) {
+    return components.containsKey(component) && components.get(component).isUp();
+  }
+
+  /** Returns the components and figures in Prometheus's text format. */
+  public String metrics() {
+    StringBuilder lines = new StringBuilder();
+    components.forEach(
+        (component, health) ->
+            lines.append(
+                "hookline_pipeline_up{component=\"%s\"} %s\n"
+                    .formatted(component.label(), health.isUp() ? 1 : 0)));
+    figures.forEach(
+        (name, value) -> lines.append("hookline_pipeline_%s %s\n".formatted(name, value)));
+    return lines.toString();
+  }
+}

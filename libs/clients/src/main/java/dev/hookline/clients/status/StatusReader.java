@@ -1,0 +1,100 @@
+package dev.hookline.clients.status;
+
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.flink.FlinkClient;
+import dev.hookline.clients.flink.Reply;
+import dev.hookline.clients.kafka.KafkaConfig;
+import dev.hookline.clients.kafka.WebhookLog;
+import dev.hookline.clients.progress.ViewRefreshes;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Reads the status of an installation, for {@code hookline status} and for the web page. A
+ * component that does not respond is reported as down. Thread-safe.
+ *
+ * @param gateway the port for webhooks; if empty, the admin port stands for it
+ * @param admin the gateway's admin port
+ * @param kafka if empty, the gateway reports Kafka's health and Flink reports the lag, so that the
+ *     console needs no credentials for Kafka
+ * @param flink the JobManager's REST API
+ * @param views our refreshable views, with the analyst's client
+ * @param worker empty if none runs
+ */
+public record StatusReader(
+    Optional<URI> gateway,
+    URI admin,
+    Optional<KafkaConfig> kafka,
+    URI flink,
+    ViewRefreshes views,
+    Optional<URI> worker) {
+
+  private static final Duration FLINK_TIMEOUT = Duration.ofSeconds(5);
+
+  /** Queries every component. */
+  public Status read() {
+    Status status = new Status();
+    new ClickHouseProbe(views).readInto(status);
+    new GatewayProbe(gateway, admin).readInto(status);
+    readJob(status);
+    kafka.ifPresent(config -> readKafka(config, status));
+    worker.ifPresent(address -> new WorkerProbe(address).readInto(status));
+    return status;
+  }
+
+  private void readJob(Status status) {
+    Health health = Health.ofHttp(flink, "/overview");
+    status.components().put(Component.FLINK, health);
+    if (!health.isUp()) {
+      status
+          .components()
+          .put(Component.JOB, Health.down("Flink at " + flink + " does not respond"));
+      return;
+    }
+    FlinkClient client = new FlinkClient(flink, FLINK_TIMEOUT);
+    client.job().value().ifPresent(job -> status.jobState = job.state());
+    Reply<FlinkClient.Job> running = client.runningJob();
+    status
+        .components()
+        .put(
+            Component.JOB,
+            running.value().isPresent() ? Health.UP : Health.notReady(running.reason()));
+    Map<String, Double> figures = status.figures();
+    client
+        .latestCheckpoint()
+        .value()
+        .map(checkpoint -> Duration.between(checkpoint.completedAt(), Instant.now()))
+        .ifPresent(age -> figures.put("checkpoint_age_seconds", seconds(age)));
+    client
+        .sourceUptime()
+        .value()
+        .ifPresent(uptime -> figures.put("running_seconds", seconds(uptime)));
+    if (kafka.isEmpty()) {
+      client.pendingRecords().value().ifPresent(lag -> figures.put("lag_records", (double) lag));
+    }
+  }
+
+  private static void readKafka(KafkaConfig config, Status status) {
+    Health health = Health.ofKafka(config);
+    if (!health.isUp()) {
+      status.components().put(Component.KAFKA, health);
+      return;
+    }
+    // If the gateway cannot reach Kafka, that is what counts.
+    status.components().putIfAbsent(Component.KAFKA, health);
+    try (WebhookLog log = new WebhookLog(config)) {
+      WebhookLog.Lag lag = log.lag();
+      status.figures().put("lag_records", (double) lag.records());
+      status.figures().put("lag_seconds", seconds(lag.age()));
+    } catch (HooklineException e) {
+      status.warnings.add("the lag is unknown: " + e.getMessage());
+    }
+  }
+
+  private static double seconds(Duration duration) {
+    return Math.max(0, duration.toMillis()) / 1000.0;
+  }
+}

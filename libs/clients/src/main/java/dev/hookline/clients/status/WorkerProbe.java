@@ -1,0 +1,62 @@
+package dev.hookline.clients.status;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hookline.clients.Http;
+import dev.hookline.contract.Topics;
+import java.io.IOException;
+import java.net.URI;
+
+/** Reads the worker's tasks and the outbox's backlog. So no reader needs access to PostgreSQL. */
+public record WorkerProbe(URI worker) {
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  /** Returns the destinations, rules and latest messages, or an object with a {@code problem}. */
+  public JsonNode alerts() {
+    try {
+      Http.Response response = Health.get(worker, "/alerts");
+      return response.status() == 200 ? JSON.readTree(response.body()) : problem(response.body());
+    } catch (IOException e) {
+      return problem(
+          "The worker at " + worker + " does not respond. Messages wait until it is back.");
+    }
+  }
+
+  private static JsonNode problem(String text) {
+    return JSON.createObjectNode().put("problem", text);
+  }
+
+  void readInto(Status status) {
+    Health health = Health.ofHttp(worker, "/readyz");
+    status.components().put(Component.WORKER, health);
+    if (health.state() == Health.State.DOWN) {
+      return;
+    }
+    try {
+      status.workerTasks = JSON.readTree(Health.get(worker, "/tasks").body());
+      for (JsonNode task : status.workerTasks) {
+        if (task.path("state").asText().equals("running")
+            && !task.path("detail").asText().isEmpty()) {
+          status.warnings.add(task.path("name").asText() + ": " + task.path("detail").asText());
+        }
+      }
+    } catch (IOException e) {
+      status.warnings.add("cannot read the worker's tasks: " + e.getMessage());
+    }
+    for (JsonNode backlog : alerts().path("targets")) {
+      String destination = backlog.path("target").asText();
+      long pending = backlog.path("pending").asLong();
+      long failed = backlog.path("failed").asLong();
+      if (destination.equals(Topics.WEBHOOK_EVENTS)) {
+        status.figures().put("outbox_events", (double) pending);
+        status.components().putIfAbsent(Component.OUTBOX, Health.UP);
+      }
+      if (pending + failed > 0) {
+        status.warnings.add(
+            "the outbox has %d pending and %d failed or held messages for %s; see 'hookline outbox list'"
+                .formatted(pending, failed, destination));
+      }
+    }
+  }
+}

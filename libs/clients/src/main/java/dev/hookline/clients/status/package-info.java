@@ -1,0 +1,2 @@
+/** The status of an installation, for the command and the web page. */
+package dev.hookline.clients.status;

@@ -1,0 +1,83 @@
+package dev.hookline.clients.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class CompletenessTest {
+  private final Status status = new Status();
+
+  @BeforeEach
+  void everythingIsUp() {
+    Stream.of(Component.values())
+        .forEach(component -> status.components().put(component, Health.UP));
+    status
+        .figures()
+        .putAll(
+            Map.of(
+                "refresh_age_seconds",
+                30.0,
+                "audit_ok",
+                1.0,
+                "audit_accepted",
+                2000.0,
+                "audit_age_seconds",
+                90.0,
+                "checkpoint_age_seconds",
+                1.0,
+                "lag_records",
+                0.0,
+                "outbox_events",
+                0.0));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "REDIS, Data is complete",
+    "WORKER, Data is complete",
+    "GATEWAY, Not receiving",
+    "ADMIN, Not receiving",
+    "KAFKA, Data is behind",
+    "JOB, Data is behind",
+    "CLICKHOUSE, ClickHouse is down"
+  })
+  void completeDataNeedsEveryComponentThatAnEventPassesThrough(Component component, String title) {
+    status.components().put(component, Health.down("killed"));
+
+    assertThat(Completeness.of(status).title()).isEqualTo(title);
+    assertThat(status.metrics())
+        .contains("hookline_pipeline_up{component=\"" + component.label() + "\"} 0\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "audit_ok, 0, Audit failed",
+    "audit_age_seconds, , No recent audit",
+    "audit_age_seconds, 200000, No recent audit",
+    "refresh_age_seconds, 181, Data is behind",
+    "running_seconds, 29, Data is behind",
+    "too_large, 2, 'Complete, 2 unreadable'",
+    "outbox_events, 1, Data is behind",
+    "outbox_events, , Data is behind",
+    "missing, 1, Data is behind",
+    "lag_records, 1001, Data is behind",
+    "checkpoint_age_seconds, 60, Data is behind",
+    "checkpoint_age_seconds, , Data is behind"
+  })
+  void completeDataNeedsAGoodAuditAndAJobThatKeepsUp(String figure, Double value, String title) {
+    status.figures().compute(figure, (name, old) -> value);
+
+    assertThat(Completeness.of(status).title()).isEqualTo(title);
+  }
+
+  @Test
+  void withAnOutboxTheGatewayStillReceivesWithoutKafka() {
+    status.components().put(Component.KAFKA, Health.down("killed"));
+    assertThat(Completeness.of(status).reason()).startsWith("Accepted events wait in the outbox");
+  }
+}

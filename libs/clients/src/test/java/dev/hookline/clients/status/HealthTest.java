@@ -1,0 +1,63 @@
+package dev.hookline.clients.status;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hookline.testsupport.junit.CannedServer;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.URI;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+class HealthTest {
+
+  @Test
+  void aServerIsUpNotReadyOrDown() throws Exception {
+    try (CannedServer server = new CannedServer().answer("/ping", "Ok.")) {
+      assertThat(Health.ofHttp(server.base(), "/ping").isUp()).isTrue();
+      assertThat(Health.ofHttp(server.base(), "/readyz"))
+          .isEqualTo(Health.notReady("status 404 {\"errors\":[\"not found\"]}"));
+    }
+    assertThat(Health.ofHttp(URI.create("http://127.0.0.1:1"), "/ping").state())
+        .isEqualTo(Health.State.DOWN);
+  }
+
+  @Test
+  void aServerWithoutTlsIsNamedAsSuch() throws Exception {
+    try (ServerSocket server = respondOnce("HTTP/1.1 400 Bad Request\r\n\r\n")) {
+      assertThat(
+              Health.ofHttp(URI.create("https://127.0.0.1:" + server.getLocalPort()), "/")
+                  .problem())
+          .contains("SSL");
+    }
+  }
+
+  @Test
+  void theTimeoutAlsoCoversTheBody() throws Exception {
+    try (ServerSocket server = respondOnce("HTTP/1.1 200 OK\r\nContent-Length: 9\r\n\r\nhalf")) {
+      assertThat(
+              Health.ofHttp(URI.create("http://127.0.0.1:" + server.getLocalPort()), "/").problem())
+          .contains("timed out");
+    }
+  }
+
+  /** Writes the response, and keeps the connection open until the client closes it. */
+  private static ServerSocket respondOnce(String response) throws IOException {
+    ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+    var unused =
+        CompletableFuture.runAsync(
+            () -> {
+              try (Socket client = server.accept()) {
+                client.getOutputStream().write(response.getBytes(US_ASCII));
+                client.getInputStream().readAllBytes();
+              } catch (IOException e) {
+                throw new UncheckedIOException(e);
+              }
+            });
+    return server;
+  }
+}

@@ -1,0 +1,53 @@
+package dev.hookline.worker;
+
+import dev.hookline.outbox.OutboxAdmin;
+import dev.hookline.outbox.OutboxAdmin.Backlog;
+import dev.hookline.worker.rule.RuleRunner;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/** Reports on the outbox and the rules, for the console and for Prometheus. Thread-safe. */
+final class OutboxReport {
+
+  private static final int MAX_MESSAGES = 50;
+
+  private final OutboxAdmin outbox;
+  private final Set<String> destinations;
+  private final OutboxMetrics metrics = new OutboxMetrics();
+  private volatile Supplier<List<RuleRunner.RuleStatus>> rules = List::of;
+
+  OutboxReport(OutboxAdmin outbox, Set<String> destinations) {
+    this.outbox = outbox;
+    this.destinations = destinations;
+  }
+
+  OutboxMetrics metrics() {
+    return metrics;
+  }
+
+  /** Reports this runner's rules from now on. */
+  RuleRunner watch(RuleRunner runner) {
+    rules = runner::statuses;
+    return runner;
+  }
+
+  Map<String, Object> alerts() {
+    return Map.of(
+        "targets", backlogs(), "rules", rules.get(), "messages", outbox.listOfRules(MAX_MESSAGES));
+  }
+
+  String scrape() {
+    return metrics.scrape(backlogs(), rules.get());
+  }
+
+  /** Includes empty backlogs, and those of destinations that are no longer configured. */
+  private List<Backlog> backlogs() {
+    Map<String, Backlog> all = new TreeMap<>();
+    destinations.forEach(name -> all.put(name, new Backlog(name, 0, 0, 0, false)));
+    outbox.backlogs().forEach(backlog -> all.put(backlog.target(), backlog));
+    return List.copyOf(all.values());
+  }
+}

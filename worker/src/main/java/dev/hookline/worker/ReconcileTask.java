@@ -1,0 +1,64 @@
+package dev.hookline.worker;
+
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.Sleeper;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.contract.EventIdentity;
+import dev.hookline.importer.api.ApiConfig;
+import dev.hookline.importer.api.GitHubApi;
+import dev.hookline.importer.reconcile.Reconciler;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Does what {@code hookline reconcile github} does, for the organisation in the API settings. */
+final class ReconcileTask implements Task {
+
+  private static final Logger LOG = LoggerFactory.getLogger(ReconcileTask.class);
+
+  private final String org;
+  private final GitHubApi api;
+  private final ClickHouseClient writer;
+  private final List<String> repositories;
+  private String warning = "";
+
+  ReconcileTask(WorkerConfig config, ApiConfig apis) {
+    org = apis.org().orElseThrow();
+    if (!EventIdentity.isOrg(org)) {
+      throw HooklineException.error(
+          "HOOKLINE_ORG must be 1 to 64 of a-z, 0-9, _ and -; got '" + org + "'");
+    }
+    api = new GitHubApi(apis.github(), org, Sleeper.SYSTEM, LOG::info);
+    writer =
+        config
+            .clickhouse()
+            .writer()
+            .orElseThrow(() -> HooklineException.error("clickhouse.writerPassword is not set"));
+    repositories = config.reconcile().repositories();
+  }
+
+  /** Returns what is missing in the settings, or empty if the task can run. */
+  static Optional<String> whyOff(ApiConfig apis) {
+    if (apis.github().token().isEmpty() && apis.github().appKey().isEmpty()) {
+      return Optional.of("neither HOOKLINE_GITHUB_TOKEN nor a GitHub App is set");
+    }
+    return apis.org().isEmpty() ? Optional.of("HOOKLINE_ORG is not set") : Optional.empty();
+  }
+
+  @Override
+  public void runOnce() {
+    Reconciler.Result result = new Reconciler(api, org, writer, Sleeper.SYSTEM).run(repositories);
+    LOG.info(
+        "compared {} deliveries, requested {} redeliveries",
+        result.compared(),
+        result.redelivered());
+    result.problems().forEach(LOG::warn);
+    warning = result.problems().stream().findFirst().orElse("");
+  }
+
+  @Override
+  public String warning() {
+    return warning;
+  }
+}

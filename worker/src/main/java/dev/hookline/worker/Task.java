@@ -1,0 +1,19 @@
+package dev.hookline.worker;
+
+/**
+ * Background work that a {@link TaskRunner} repeats on one thread. A task must be idempotent: the
+ * process may be killed at any point, and several workers may run at once.
+ */
+public interface Task extends AutoCloseable {
+
+  /** Does one round of work. */
+  void runOnce() throws InterruptedException;
+
+  /** Returns what an operator should know about the last round, or an empty string. */
+  default String warning() {
+    return "";
+  }
+
+  @Override
+  default void close() {}
+}

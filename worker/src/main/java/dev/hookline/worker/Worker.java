@@ -1,0 +1,103 @@
+package dev.hookline.worker;
+
+import dev.hookline.importer.api.ApiConfig;
+import dev.hookline.outbox.DestinationQueue;
+import dev.hookline.outbox.Outbox;
+import dev.hookline.outbox.OutboxAdmin;
+import dev.hookline.outbox.OutboxDatabase;
+import dev.hookline.worker.rule.RuleRunner;
+import dev.hookline.worker.send.HttpDestination;
+import dev.hookline.worker.send.KafkaDestination;
+import dev.hookline.worker.send.MessageSender;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Runs the background tasks. A task that needs PostgreSQL or a token is off unless that is
+ * configured. The worker itself keeps no state.
+ *
+ * <ul>
+ *   <li>{@code rules} turns query results into messages in the outbox ({@link RuleRunner}).
+ *   <li>{@code send-<destination>} sends them ({@link MessageSender}). One of these destinations is
+ *       Kafka, for events that the gateway accepted during an outage.
+ *   <li>{@code cleanup} deletes old messages.
+ *   <li>{@code reconcile} asks GitHub to redeliver what never arrived ({@link ReconcileTask}).
+ * </ul>
+ */
+public final class Worker implements AutoCloseable {
+
+  private static final Duration CLEANUP_INTERVAL = Duration.ofMinutes(1);
+
+  private final List<TaskRunner> runners = new CopyOnWriteArrayList<>();
+  private final List<TaskStatus> off = new CopyOnWriteArrayList<>();
+  private final Optional<OutboxDatabase> database;
+  private final WorkerServer server;
+
+  /** Starts every configured task, also while the servers that it needs are down. */
+  public Worker(WorkerConfig config, ApiConfig apis) {
+    database = config.outbox().url().map(url -> new OutboxDatabase(config.outbox()));
+    Optional<OutboxReport> report =
+        database.map(
+            outbox ->
+                new OutboxReport(new OutboxAdmin(outbox), config.activeDestinations().keySet()));
+    // First, so that no task is running if the port is taken.
+    server = new WorkerServer(config.listen(), this::tasks, report);
+    if (database.isPresent()) {
+      startOutboxTasks(config, database.get(), report.get());
+    } else {
+      off.add(new TaskStatus("rules", TaskStatus.OFF, "outbox.url is not set"));
+    }
+    ReconcileTask.whyOff(apis)
+        .ifPresentOrElse(
+            reason -> off.add(new TaskStatus("reconcile", TaskStatus.OFF, reason)),
+            () ->
+                start(
+                    "reconcile",
+                    () -> new ReconcileTask(config, apis),
+                    config.reconcile().interval()));
+  }
+
+  private void startOutboxTasks(WorkerConfig config, OutboxDatabase outbox, OutboxReport report) {
+    start(
+        "rules", () -> report.watch(new RuleRunner(config, new Outbox(outbox))), config.interval());
+    start("cleanup", () -> new OutboxAdmin(outbox)::clean, CLEANUP_INTERVAL);
+    config
+        .activeDestinations()
+        .forEach(
+            (name, settings) -> {
+              Supplier<Task> sender =
+                  () ->
+                      new MessageSender(
+                          new DestinationQueue(outbox, name),
+                          settings,
+                          settings.url().isPresent()
+                              ? new HttpDestination(settings)
+                              : new KafkaDestination(settings, config.kafka().access()),
+                          report.metrics().attemptsOf(name));
+              runners.add(
+                  new TaskRunner(
+                      "send-" + name, sender, Duration.ZERO, MessageSender.drainTimeout(settings)));
+            });
+  }
+
+  private void start(String name, Supplier<Task> factory, Duration interval) {
+    runners.add(new TaskRunner(name, factory, interval, Duration.ZERO));
+  }
+
+  private List<TaskStatus> tasks() {
+    return Stream.concat(runners.stream().map(TaskRunner::status), off.stream()).toList();
+  }
+
+  /** Waits for the requests in flight, and records their outcomes. */
+  @Override
+  public void close() {
+    runners.forEach(TaskRunner::stop);
+    runners.forEach(TaskRunner::close);
+    server.close();
+    database.ifPresent(OutboxDatabase::close);
+  }
+}
