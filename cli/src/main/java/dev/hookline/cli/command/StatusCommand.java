@@ -3,6 +3,7 @@ package dev.hookline.cli.command;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.LocalInstallation;
+import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.cli.status.Organisations;
