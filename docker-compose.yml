@@ -5,7 +5,7 @@
 #
 # The web page is at http://127.0.0.1:8083.
 # It listens on loopback, with passwords and secrets that are public. Copy .env.example to .env for your own.
-# docs/containers.md describes the rest.
+# docs/guides/containers.md describes the rest.
 
 x-logging: &logging
   driver: json-file

@@ -1,4 +1,4 @@
-# The settings of the console, which serves the web page. docs/configuration.md has the others with their defaults.
+# The settings of the console, which serves the web page. docs/reference/configuration.md has the others with their defaults.
 listen: "${HOOKLINE_CONSOLE_HOST:-127.0.0.1}:${HOOKLINE_CONSOLE_PORT:-8083}"
 # in a container: the address of the host at which the port is published
 publishedOn: "${HOOKLINE_CONSOLE_PUBLISHED_ON:-}"

@@ -1,4 +1,4 @@
-# The job's settings; docs/configuration.md has the others with their defaults.
+# The job's settings; docs/reference/configuration.md has the others with their defaults.
 kafka:
   bootstrapServers: "${HOOKLINE_KAFKA:-127.0.0.1:9092}"
   # how the brokers let the job in: a file of Kafka's own client properties

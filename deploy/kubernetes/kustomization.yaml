@@ -1,4 +1,4 @@
-# Hookline on Kubernetes: kubectl apply -k deploy/kubernetes. docs/kubernetes.md says what it needs.
+# Hookline on Kubernetes: kubectl apply -k deploy/kubernetes. docs/guides/kubernetes.md says what it needs.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 namespace: hookline

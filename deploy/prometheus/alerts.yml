@@ -43,7 +43,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: The last audit found differences between Kafka and ClickHouse.
-          runbook: Run 'hookline audit' and follow "The audit is red" in docs/operations.md.
+          runbook: Run 'hookline audit' and follow "The audit is red" in docs/guides/operations.md.
 
       - alert: HooklineMessagesStuck
         expr: hookline_outbox_failed > 0 or hookline_outbox_oldest_pending_seconds > 900 or hookline_outbox_rule{state=~"broken|waiting"}

@@ -27,7 +27,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** The {@code hookline chaos} command; see docs/chaos.md. */
+/** The {@code hookline chaos} command; see docs/internals/chaos.md. */
 @Command(
     name = "chaos",
     mixinStandardHelpOptions = true,

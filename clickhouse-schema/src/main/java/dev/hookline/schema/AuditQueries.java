@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 
 /**
  * Builds the audit's queries for one database and one set of offsets. Each is a SELECT that a
- * read-only user may run. The SQL is in the resources under {@code /audit}; docs/audit.md explains
- * the results.
+ * read-only user may run. The SQL is in the resources under {@code /audit}; docs/reference/audit.md
+ * explains the results.
  */
 public final class AuditQueries {
 

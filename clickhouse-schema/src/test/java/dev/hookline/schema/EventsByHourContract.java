@@ -146,7 +146,7 @@ abstract class EventsByHourContract {
     database.run("SYSTEM STOP MERGES DB.normalized_events");
   }
 
-  /** Runs the statements with which docs/materialized-views.md fills the table again. */
+  /** Runs the statements with which docs/guides/materialized-views.md fills the table again. */
   private void refill() {
     Matcher statements =
         Pattern.compile("(?s)```sql\n(.*?)```").matcher(Page.read("materialized-views.md"));

@@ -21,7 +21,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Runs the commands of docs/materialized-views.md and compares their output with the page. */
+/**
+ * Runs the commands of docs/guides/materialized-views.md and compares their output with the page.
+ */
 class MaterializedViewsDocTest {
 
   @RegisterExtension

@@ -10,7 +10,7 @@ import java.net.URI;
 import java.util.Optional;
 
 /**
- * The console's settings; docs/configuration.md describes the file.
+ * The console's settings; docs/reference/configuration.md describes the file.
  *
  * @param listen address of the web page
  * @param publishedOn in a container, the host's address at which the port is published

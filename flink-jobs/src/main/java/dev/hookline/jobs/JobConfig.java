@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 
-/** The job's settings, described in docs/configuration.md. */
+/** The job's settings, described in docs/reference/configuration.md. */
 public record JobConfig(Kafka kafka, ClickHouse clickhouse, Dedup dedup, Windows windows) {
 
   /** An hour must close at least this long before the dedup horizon ends. */

@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The gateway's settings, described in docs/configuration.md.
+ * The gateway's settings, described in docs/reference/configuration.md.
  *
  * @param listen the address for webhooks; port 0 picks a free port
  * @param admin the address for health and metrics

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The worker's settings, described in docs/configuration.md.
+ * The worker's settings, described in docs/reference/configuration.md.
  *
  * @param listen address for health, metrics and the console
  * @param flink the JobManager's REST API

@@ -10,7 +10,10 @@ import java.util.Collections;
 import java.util.Locale;
 import java.util.Set;
 
-/** The kinds of fault. docs/chaos-reference.md describes each one and the proof of its effect. */
+/**
+ * The kinds of fault. docs/reference/chaos-reference.md describes each one and the proof of its
+ * effect.
+ */
 public enum FaultKind {
   KILL_GATEWAY(Requirement.ANY, GATEWAY),
   KILL_KAFKA(Requirement.ONE_BROKER, KAFKA),

@@ -20,7 +20,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The result of a run. Its fields form the JSON report; see docs/chaos-reference.md. */
+/** The result of a run. Its fields form the JSON report; see docs/reference/chaos-reference.md. */
 public final class ChaosReport {
 
   /** Per schedule. The failure dump has all findings. */

@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 
 /**
- * Generates minimal GitHub bodies with the results that docs/hourly-metrics.md prescribes. They
- * keep the pitfalls of real bodies, such as misleading times and merge commits of unmerged pull
- * requests.
+ * Generates minimal GitHub bodies with the results that docs/reference/hourly-metrics.md
+ * prescribes. They keep the pitfalls of real bodies, such as misleading times and merge commits of
+ * unmerged pull requests.
  */
 final class GitHubBodies {
 

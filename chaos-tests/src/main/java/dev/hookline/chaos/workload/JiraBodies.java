@@ -5,7 +5,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 
-/** Generates Jira Cloud bodies with the results that docs/hourly-metrics.md prescribes. */
+/**
+ * Generates Jira Cloud bodies with the results that docs/reference/hourly-metrics.md prescribes.
+ */
 final class JiraBodies {
 
   private static final String JIRA = "jira";

@@ -29,8 +29,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Compares the tables of docs/configuration.md with the records: every setting, default and limit,
- * both ways. It is in this module because no other one uses all of the records.
+ * Compares the tables of docs/reference/configuration.md with the records: every setting, default
+ * and limit, both ways. It is in this module because no other one uses all of the records.
  */
 class ConfigurationPageTest {
 

@@ -23,7 +23,10 @@ import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The workload and the job implement docs/hourly-metrics.md independently, and must agree. */
+/**
+ * The workload and the job implement docs/reference/hourly-metrics.md independently, and must
+ * agree.
+ */
 class ExpectedEventTest {
 
   private static final Instant NOW = Instant.parse("2026-03-02T10:30:00.123Z");

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What an organisation says about itself, as in its file. docs/catalog.md describes it.
+ * What an organisation says about itself, as in its file. docs/guides/catalog.md describes it.
  *
  * @param organisation as in the URL of its webhooks
  * @param deployments what counts as a deployment; GitHub's deployment statuses if there are none

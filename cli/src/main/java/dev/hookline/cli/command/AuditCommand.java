@@ -41,7 +41,7 @@ public final class AuditCommand implements Callable<Integer> {
 
   @Option(
       names = "--json",
-      description = "Print one JSON object; docs/audit.md defines each field.")
+      description = "Print one JSON object; docs/reference/audit.md defines each field.")
   private boolean json;
 
   @Option(

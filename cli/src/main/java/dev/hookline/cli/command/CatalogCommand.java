@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "catalog",
     description = "Say what counts as a deployment or an incident, and who is who.",
-    footer = {"", "conf/catalog.yaml is an example, docs/catalog.md describes it."},
+    footer = {"", "conf/catalog.yaml is an example, docs/guides/catalog.md describes it."},
     mixinStandardHelpOptions = true)
 public final class CatalogCommand {
 

@@ -47,7 +47,7 @@ import picocli.CommandLine.Parameters;
     description = "Read the past from GitHub or Jira, and send the events that are missing.",
     footer = {
       "",
-      "It can be killed and repeated: nothing is counted twice. See docs/import.md.",
+      "It can be killed and repeated: nothing is counted twice. See docs/guides/import.md.",
       "Exit code 1 if a part was skipped."
     },
     mixinStandardHelpOptions = true)

@@ -23,7 +23,10 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "panel",
     description = "Print numbers about delivery, reviews, CI and issues.",
-    footer = {"", "Without a name it lists the panels. docs/metrics.md defines the numbers."},
+    footer = {
+      "",
+      "Without a name it lists the panels. docs/reference/metrics.md defines the numbers."
+    },
     mixinStandardHelpOptions = true)
 public final class PanelCommand implements Callable<Integer> {
 

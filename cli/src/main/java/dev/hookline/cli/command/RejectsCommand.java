@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "rejects",
     description = "List, show, replay or drop the events that the job has rejected.",
-    footer = {"", "docs/rejects.md says what helps for each reason."},
+    footer = {"", "docs/guides/rejects.md says what helps for each reason."},
     mixinStandardHelpOptions = true)
 public final class RejectsCommand {
 

@@ -40,8 +40,8 @@ class DocumentationTest {
   void everyTestThatTheGuaranteesNameExists() throws IOException {
     Map<String, String> tests = testSources();
     String guarantees =
-        Files.readString(ROOT.resolve("docs/guarantees.md"))
-            + Files.readString(ROOT.resolve("docs/sink-guarantees.md"));
+        Files.readString(ROOT.resolve("docs/reference/guarantees.md"))
+            + Files.readString(ROOT.resolve("docs/internals/sink-guarantees.md"));
     Matcher name = TEST_NAME.matcher(guarantees);
     List<String> missing = new ArrayList<>();
     int named = 0;

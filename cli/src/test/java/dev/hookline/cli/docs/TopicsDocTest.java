@@ -8,7 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** The topics that docs/containers.md tells an administrator to create are those of the code. */
+/**
+ * The topics that docs/guides/containers.md tells an administrator to create are those of the code.
+ */
 class TopicsDocTest {
 
   @Test

@@ -12,7 +12,9 @@ import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 
-/** The gateway's file that docs/webhooks.md shows is the demo's but for the organisations. */
+/**
+ * The gateway's file that docs/guides/webhooks.md shows is the demo's but for the organisations.
+ */
 class WebhooksDocTest {
 
   private static final Path ROOT = Path.of(System.getProperty("hookline.root"));
@@ -25,7 +27,7 @@ class WebhooksDocTest {
   void theExampleFindsThePartsAsTheDemosFileDoesAndTakesSecretsFromFiles() throws Exception {
     Matcher block =
         Pattern.compile("(?s)```yaml\n(.*?)```")
-            .matcher(Files.readString(ROOT.resolve("docs/webhooks.md")));
+            .matcher(Files.readString(ROOT.resolve("docs/guides/webhooks.md")));
     assertThat(block.find()).isTrue();
     Map<String, Object> example = yaml(block.group(1));
     Map<String, Object> demo = yaml(Files.readString(ROOT.resolve("conf/demo.yaml")));

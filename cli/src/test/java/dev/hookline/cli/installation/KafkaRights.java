@@ -23,7 +23,7 @@ import org.apache.kafka.common.resource.Resource;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 
-/** The rights on Kafka that docs/containers.md says each part needs. */
+/** The rights on Kafka that docs/guides/containers.md says each part needs. */
 final class KafkaRights {
 
   private static final String HEAD = "| who | operations |\n| --- | --- |\n";

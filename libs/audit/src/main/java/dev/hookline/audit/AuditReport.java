@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the audit found. docs/audit.md defines each number.
+ * What the audit found. docs/reference/audit.md defines each number.
  *
  * @param settled whether the job had finished processing the cut when the rows were read
  * @param since the time from which records were compared; empty for all

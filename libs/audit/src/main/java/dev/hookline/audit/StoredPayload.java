@@ -9,7 +9,8 @@ import dev.hookline.contract.WebhookRecord;
 import java.util.Arrays;
 
 /**
- * What must stand in a row's column {@code payload}, by docs/hourly-metrics.md and the table's DDL.
+ * What must stand in a row's column {@code payload}, by docs/reference/hourly-metrics.md and the
+ * table's DDL.
  */
 final class StoredPayload {
 

@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Finds the entity that an event concerns. docs/event-fields.md lists the same rules. */
+/** Finds the entity that an event concerns. docs/reference/event-fields.md lists the same rules. */
 public final class EntityTable {
 
   private final List<EntityRule> rules;

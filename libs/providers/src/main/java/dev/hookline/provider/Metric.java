@@ -6,7 +6,7 @@ import java.util.Optional;
 /**
  * What is counted per person and hour. The column names are those of {@code
  * employee_metrics_hourly}, and the keys of the column {@code contributions} of {@code
- * normalized_events}; docs/hourly-metrics.md defines each.
+ * normalized_events}; docs/reference/hourly-metrics.md defines each.
  */
 public enum Metric {
   /** Pull requests opened, credited to the author at {@code created_at}. */

@@ -1,6 +1,6 @@
 /**
  * Verifies, identifies and normalizes the webhooks of each provider. The gateway and the job both
- * use this package. Every result depends only on the request. docs/hourly-metrics.md defines the
- * metrics.
+ * use this package. Every result depends only on the request. docs/reference/hourly-metrics.md
+ * defines the metrics.
  */
 package dev.hookline.provider;

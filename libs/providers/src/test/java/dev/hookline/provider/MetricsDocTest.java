@@ -17,7 +17,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Compares the tables of docs/hourly-metrics.md and docs/event-fields.md with the code. */
+/**
+ * Compares the tables of docs/reference/hourly-metrics.md and docs/reference/event-fields.md with
+ * the code.
+ */
 class MetricsDocTest {
 
   private static final Path DOCS = Path.of(System.getProperty("hookline.root", ".."), "docs");

@@ -108,10 +108,11 @@ class ProvidersTest {
   @ParameterizedTest
   @MethodSource("all")
   void hasASectionWithItsUrlInTheDocs(Provider provider) throws IOException {
-    Path page = Path.of(System.getProperty("hookline.root", "..")).resolve("docs/webhooks.md");
+    Path page =
+        Path.of(System.getProperty("hookline.root", "..")).resolve("docs/guides/webhooks.md");
 
     assertThat(List.of(Files.readString(page).split("\n## ")))
-        .as("docs/webhooks.md needs a section that says how to set up %s", provider.name())
+        .as("docs/guides/webhooks.md needs a section that says how to set up %s", provider.name())
         .filteredOn(section -> !section.startsWith("#"))
         .anyMatch(
             section ->

@@ -9,7 +9,7 @@ import org.apache.flink.streaming.api.datastream.SingleOutputStreamOperator;
 import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
 import org.apache.flink.util.OutputTag;
 
-/** The examples of docs/sink.md, which shows the lines between the markers. */
+/** The examples of docs/guides/sink.md, which shows the lines between the markers. */
 final class ClicksJob {
   static final OutputTag<InvalidRow<Click>> INVALID = new OutputTag<>("invalid") {};
 

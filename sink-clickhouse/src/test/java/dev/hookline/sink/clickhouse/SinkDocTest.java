@@ -37,7 +37,7 @@ import org.apache.flink.test.junit5.MiniClusterExtension;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Compares docs/sink.md with the code, and runs its example. */
+/** Compares docs/guides/sink.md with the code, and runs its example. */
 class SinkDocTest {
   @RegisterExtension
   static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
@@ -164,12 +164,12 @@ class SinkDocTest {
   }
 
   private static String section(String name) throws IOException {
-    String page = Files.readString(ROOT.resolve("docs/sink.md"));
+    String page = Files.readString(ROOT.resolve("docs/guides/sink.md"));
     Matcher section =
         Pattern.compile(
                 "<!-- %1$s: [^>]*-->\n(.*?)<!-- end of %1$s -->".formatted(name), Pattern.DOTALL)
             .matcher(page);
-    assertThat(section.find()).as("docs/sink.md has a section '%s'", name).isTrue();
+    assertThat(section.find()).as("docs/guides/sink.md has a section '%s'", name).isTrue();
     return section.group(1);
   }
 

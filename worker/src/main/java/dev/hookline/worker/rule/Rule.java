@@ -14,7 +14,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A rule's file: lines of {@code -- key: value}, then one SELECT. docs/rules.md describes it. */
+/**
+ * A rule's file: lines of {@code -- key: value}, then one SELECT. docs/guides/rules.md describes
+ * it.
+ */
 public final class Rule {
   /** The outbox keeps ids much longer. */
   private static final Duration LONGEST_EXPIRY = Duration.ofDays(7);

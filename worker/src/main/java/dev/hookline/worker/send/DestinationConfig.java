@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A target, as docs/configuration.md describes it. Without a URL and a topic it is off.
+ * A target, as docs/reference/configuration.md describes it. Without a URL and a topic it is off.
  *
  * @param url for POST; may hold <code>{subject}</code>
  * @param topic of Kafka, in place of a URL

@@ -220,7 +220,7 @@ class RuleRunnerTest {
   void theSubscriptionOfTheDocsPostsTwoDeliveriesWithEqualContentTwice() throws Exception {
     Matcher example =
         Pattern.compile("(?s)-- rule: releases.*?(?=```)")
-            .matcher(Files.readString(ROOT.resolve("docs/rules.md")));
+            .matcher(Files.readString(ROOT.resolve("docs/guides/rules.md")));
     assertThat(example.find()).isTrue();
     rule("releases", example.group());
     try (RuleRunner runner = runner("json")) {

@@ -7,7 +7,7 @@ import java.net.URI;
 import java.util.Optional;
 
 /**
- * The access to the providers' APIs, described in docs/configuration.md.
+ * The access to the providers' APIs, described in docs/reference/configuration.md.
  *
  * @param org the organisation in Hookline, unless a command names one
  * @param github for import and reconcile

@@ -10,9 +10,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Computes the metric counts of Jira events, as defined in docs/hourly-metrics.md. Comments are not
- * counted, so it does not matter that Server sends them twice ({@code comment_created} and {@code
- * jira:issue_updated}).
+ * Computes the metric counts of Jira events, as defined in docs/reference/hourly-metrics.md.
+ * Comments are not counted, so it does not matter that Server sends them twice ({@code
+ * comment_created} and {@code jira:issue_updated}).
  */
 final class JiraCredits {
 

@@ -31,7 +31,7 @@ class EnvironmentPageTest {
   @Test
   void everyVariableThatIsReadIsDocumentedAndNoOther() throws IOException {
     Set<String> documented = new TreeSet<>();
-    for (String line : Files.readAllLines(ROOT.resolve("docs/environment.md"))) {
+    for (String line : Files.readAllLines(ROOT.resolve("docs/reference/environment.md"))) {
       if (line.startsWith("| `HOOKLINE_")) {
         Matcher name = VARIABLE.matcher(line.substring(0, line.indexOf(" | ")));
         while (name.find()) {

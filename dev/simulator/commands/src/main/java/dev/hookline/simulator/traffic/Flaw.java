@@ -65,7 +65,7 @@ public enum Flaw {
         .toList();
   }
 
-  /** The HTTP status that the gateway must answer, by docs/webhooks.md. */
+  /** The HTTP status that the gateway must answer, by docs/guides/webhooks.md. */
   public int status() {
     return status;
   }

@@ -18,7 +18,7 @@ import java.util.Map;
  *     does not
  * @param fate the required outcome
  * @param person the person whose hour it counts in; empty for no person
- * @param contributions metric to amount, by docs/hourly-metrics.md; empty for none
+ * @param contributions metric to amount, by docs/reference/hourly-metrics.md; empty for none
  */
 public record Intent(
     String identity,

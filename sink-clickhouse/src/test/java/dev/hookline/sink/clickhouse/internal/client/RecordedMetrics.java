@@ -13,7 +13,7 @@ public final class RecordedMetrics {
     return inserts;
   }
 
-  /** The value of a counter, by its name in docs/sink.md. */
+  /** The value of a counter, by its name in docs/guides/sink.md. */
   public long count(String counter) {
     return ((Counter) group.get(counter)).getCount();
   }
