@@ -31,7 +31,7 @@ public final class ReservedSettings {
           // With its default 1 the values of a dropped column would vanish silently.
           Map.entry("input_format_skip_unknown_fields", "0"));
 
-  /** Not sent, because some supported versions do not know them. */
+  /** Not sent, because a query cannot change them or some supported versions do not know them. */
   private static final Map<String, String> REQUIRED =
       Map.ofEntries(
           Map.entry("materialized_views_ignore_errors", "0"),
@@ -41,6 +41,7 @@ public final class ReservedSettings {
           Map.entry("input_format_with_names_use_header", "1"),
           Map.entry("input_format_with_types_use_header", "1"),
           Map.entry("input_format_binary_decode_types_in_binary_format", "0"),
+          Map.entry("readonly", "0"),
           Map.entry("timeout_overflow_mode", "throw"),
           Map.entry("group_by_overflow_mode", "throw"));
 

@@ -244,8 +244,7 @@ class TargetCheckTest {
 
     assertThatThrownBy(() -> check(SCHEMA, "", analyst))
         .isInstanceOf(TargetValidationException.class)
-        .hasMessageContaining("the user's profile does not let the sink set 'async_insert' to 0")
-        .hasMessageContaining("SETTINGS async_insert WRITABLE");
+        .hasMessageContaining("the user's profile sets 'readonly' to 2, but the sink inserts");
   }
 
   @Test
