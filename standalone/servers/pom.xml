@@ -18,8 +18,6 @@
 
   <dependencies>
     <dependency><groupId>net.java.dev.jna</groupId><artifactId>jna</artifactId></dependency>
-    <dependency><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId></dependency>
-    <dependency><groupId>com.clickhouse</groupId><artifactId>clickhouse-data</artifactId><version>${clickhouse.client.version}</version></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <!-- only for the build order: it fills target/dist/lib/kafka -->
@@ -27,9 +25,19 @@
       <groupId>dev.hookline</groupId><artifactId>kafka-jars</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
-    <dependency><groupId>com.clickhouse</groupId><artifactId>client-v2</artifactId><scope>test</scope></dependency>
-    <dependency><groupId>com.clickhouse</groupId><artifactId>clickhouse-jdbc</artifactId><scope>test</scope></dependency>
     <dependency><groupId>redis.clients</groupId><artifactId>jedis</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-slf4j2-impl</artifactId><scope>test</scope></dependency>
   </dependencies>
+
+  <build>
+    <resources>
+      <resource><directory>src/main/resources</directory></resource>
+      <!-- The definition of ClickHouse's users. clickhouse-schema cannot be a dependency: its tests use this module. -->
+      <resource>
+        <directory>../../clickhouse-schema/src/main/resources/migrations</directory>
+        <includes><include>V002__users.sql</include></includes>
+        <targetPath>dev/hookline/standalone/servers/clickhouse</targetPath>
+      </resource>
+    </resources>
+  </build>
 </project>

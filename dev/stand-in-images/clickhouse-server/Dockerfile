@@ -3,6 +3,6 @@ FROM $BASE
 COPY cli /opt/hookline/lib
 COPY libchdb.so /opt/hookline/
 COPY entrypoint /usr/local/bin/
-ENV CLICKHOUSE_USER=default
+ENV CLICKHOUSE_USER=hookline_admin
 EXPOSE 8123
 ENTRYPOINT ["entrypoint"]

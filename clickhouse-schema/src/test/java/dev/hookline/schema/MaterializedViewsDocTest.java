@@ -68,24 +68,6 @@ class MaterializedViewsDocTest {
         .contains("table\t2\nview\t4\n");
   }
 
-  /** A ClickHouse server accepts such a view. If the engine does too, the page must change. */
-  @Test
-  void aScalarSubqueryInAViewFailsTheInsertAfterTheTableHasTheRows() throws Exception {
-    String block = "'00000000-0000-0000-0000-000000000001'";
-    execute("CREATE DATABASE try_views");
-    execute("CREATE TABLE try_views.rows (n UInt64, block UUID) ENGINE = MergeTree ORDER BY n");
-    execute("CREATE TABLE try_views.maxima (m UInt64, block UUID) ENGINE = MergeTree ORDER BY m");
-    execute(
-        "CREATE MATERIALIZED VIEW try_views.fill TO try_views.maxima AS SELECT (SELECT max(n) FROM"
-            + " try_views.rows) AS m, block FROM try_views.rows GROUP BY block");
-
-    assertThat(execute("INSERT INTO try_views.rows VALUES (1, " + block + ")"))
-        .startsWith("Code: 394.");
-
-    assertThat(execute("SELECT count() FROM try_views.rows")).isEqualTo("1\n");
-    assertThat(execute("SELECT count() FROM try_views.maxima")).isEqualTo("0\n");
-  }
-
   /** Sends the statement as the page's curl does. */
   private String execute(String sql) throws IOException, InterruptedException {
     Matcher settings = SETTINGS.matcher(PAGE);

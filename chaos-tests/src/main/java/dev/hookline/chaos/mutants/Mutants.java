@@ -16,7 +16,8 @@ public final class Mutants {
   public static List<Trial> run(long seed, Path directory, Path dist) throws Exception {
     DataDirectory data = new DataDirectory(directory);
     Random random = new Random(seed);
-    try (EmbeddedClickHouse clickHouse = EmbeddedClickHouse.start(data.data("clickhouse"), 0)) {
+    try (EmbeddedClickHouse clickHouse =
+        EmbeddedClickHouse.startForTests(data.data("clickhouse"))) {
       List<Trial> trials = new ArrayList<>(GatewayTrials.run(clickHouse, data, dist, random));
       trials.addAll(JobTrials.run(clickHouse, random));
       return trials;

@@ -56,7 +56,7 @@ class FullDiskIT {
       System.err.println("Skipped: FullDiskIT: nothing can be mounted here: " + e.getMessage());
       assumeTrue(false, "nothing can be mounted here");
     }
-    server = EmbeddedClickHouse.start(directory, 0);
+    server = EmbeddedClickHouse.startForTests(directory);
     settings =
         MigrationSettings.of(
             URI.create(server.httpUrl()),

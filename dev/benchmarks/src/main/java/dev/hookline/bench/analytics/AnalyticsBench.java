@@ -57,7 +57,8 @@ public final class AnalyticsBench extends Benchmark {
   @Override
   protected void measure(DataDirectory directory) throws IOException, InterruptedException {
     requireAtLeast("--events", events, 1);
-    try (EmbeddedClickHouse clickHouse = EmbeddedClickHouse.start(directory, 0, "")) {
+    try (EmbeddedClickHouse clickHouse =
+        EmbeddedClickHouse.startForTests(directory.data("clickhouse"))) {
       ClickHouseClient server = BenchDatabase.create(clickHouse, WITH_VIEWS);
       ClickHouseClient baseline = BenchDatabase.create(clickHouse, WITHOUT_VIEWS);
       // Both databases keep fill_events_by_hour, which is no object view.

@@ -78,7 +78,8 @@ public final class SinkBench extends Benchmark {
     requireAtLeast("--heap", heap, 64);
     List<Variant> selected = Variant.ofLetters(variants);
     Map<Variant, List<VariantResult>> results = new EnumMap<>(Variant.class);
-    try (EmbeddedClickHouse server = EmbeddedClickHouse.start(directory, 0, "")) {
+    try (EmbeddedClickHouse server =
+        EmbeddedClickHouse.startForTests(directory.data("clickhouse"))) {
       ClickHouseClient sql = BenchDatabase.create(server, VariantTask.DATABASE);
       for (int round = 1; round <= rounds; round++) {
         for (Variant variant : selected) {

@@ -49,7 +49,8 @@ final class SharedServers {
       case KAFKA -> KafkaBroker.builder(dist().resolve("lib").resolve("kafka"), folder).start();
       case REDIS -> RedisServer.start(folder);
       case POSTGRES -> PostgresServer.start(folder, 0, System.err::println);
-      case CLICKHOUSE -> EmbeddedClickHouse.start(folder, 0, part.portSetting());
+      case CLICKHOUSE ->
+          EmbeddedClickHouse.startForTests(folder.data(part.label()), folder.log(part.label()));
       case FLINK ->
           throw new IllegalArgumentException(part + " is not shared between test classes");
     };

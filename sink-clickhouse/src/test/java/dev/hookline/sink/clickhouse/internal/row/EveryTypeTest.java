@@ -11,7 +11,7 @@ class EveryTypeTest extends EveryTypeContract {
   @BeforeContainer
   static void start() {
     Path directory = Path.of("target", "every-type-" + ProcessHandle.current().pid());
-    engine = EmbeddedClickHouse.start(directory, 0);
+    engine = EmbeddedClickHouse.startForTests(directory);
     connect(engine);
   }
 

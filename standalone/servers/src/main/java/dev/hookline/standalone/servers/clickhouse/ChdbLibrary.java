@@ -10,7 +10,7 @@ public final class ChdbLibrary {
   private ChdbLibrary() {}
 
   /**
-   * The library in the cache folder, fetched if it is missing.
+   * Returns the library in the cache directory. Downloads it if it is missing.
    *
    * @throws MissingPrerequisiteException on another platform than Linux on x64
    */

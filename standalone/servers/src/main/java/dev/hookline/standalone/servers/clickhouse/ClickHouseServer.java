@@ -8,7 +8,7 @@ public interface ClickHouseServer extends Server {
   /** The URL of the HTTP interface, such as {@code http://127.0.0.1:8123}. */
   String httpUrl();
 
-  /** A user with all rights. */
+  /** A user who can run the migrations. */
   String user();
 
   /** The user's password. */

@@ -2,14 +2,17 @@ package dev.hookline.standalone.servers.clickhouse;
 
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.LoopbackPort;
-import dev.hookline.standalone.servers.clickhouse.embedded.EmbeddedClickHouseMain;
+import dev.hookline.standalone.servers.launch.Template;
 import dev.hookline.standalone.servers.process.ChildProcess;
 import dev.hookline.standalone.servers.process.Jvm;
 import dev.hookline.standalone.servers.process.ProcessService;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -17,11 +20,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * ClickHouse's engine in a process of its own, on this JVM's class path. It has two users, a writer
- * with all rights and an analyst who only reads, and no database: migrations create that.
+ * Runs ClickHouse's engine in a child process, on this JVM's class path. It has the writer and the
+ * analyst of the users' migration, and no database: the migrations create it.
  */
 public final class EmbeddedClickHouse extends ProcessService implements ClickHouseServer {
-  /** The user with all rights. */
+  /** The user of the job and of the migrations. */
   public static final String WRITER = "hookline_writer";
 
   /** The user who only reads. */
@@ -34,57 +37,63 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
   public static final String DEMO_ANALYST_PASSWORD = "demo-analyst-password";
 
   private static final String NAME = "clickhouse";
+  private static final String DATABASE = "hookline";
   private static final String HOST = "127.0.0.1";
-  private static final Duration READY_LIMIT = Duration.ofMinutes(5);
-  private static final int PING_MILLIS = 2000;
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(5);
+  private static final int PING_TIMEOUT_MILLIS = 2000;
 
-  private final Path folder;
+  private final Path directory;
   private final int port;
   private final Path library;
   private final Path log;
   private final Path pidFile;
+  private final boolean forTests;
 
-  private EmbeddedClickHouse(Path folder, int port, Path log, Path pidFile) {
+  private EmbeddedClickHouse(Path directory, int port, Path log, Path pidFile, boolean forTests) {
     super(NAME);
-    this.folder = folder.toAbsolutePath();
+    this.directory = directory.toAbsolutePath();
     this.port = port;
     this.library = ChdbLibrary.fetch();
     this.log = log.toAbsolutePath();
     this.pidFile = pidFile.toAbsolutePath();
+    this.forTests = forTests;
   }
 
   /**
-   * Starts ClickHouse and waits until it answers. Fetches the engine if it is not in the cache.
+   * Starts ClickHouse as a component of a stack, and waits until it responds. The users' grants
+   * cover the database {@code hookline}. Downloads the engine if it is not in the cache.
    *
-   * @param folder for data and log; created if missing
-   * @param port the port on 127.0.0.1; 0 for a free one
-   * @throws dev.hookline.standalone.servers.StandaloneException if it does not answer within 5
+   * @param port the port on 127.0.0.1; 0 for a free one, the same at every start
+   * @param portSetting the setting that chose the port, for the error if it is in use
+   * @throws dev.hookline.standalone.servers.StandaloneException if it does not respond within 5
    *     minutes
    * @throws dev.hookline.standalone.servers.MissingPrerequisiteException on another platform than
    *     linux-x64, or if npm is needed and missing
    */
-  public static EmbeddedClickHouse start(Path folder, int port) {
+  public static EmbeddedClickHouse start(DataDirectory stack, int port, String portSetting) {
     return started(
         new EmbeddedClickHouse(
-            folder,
-            port == 0 ? LoopbackPort.free() : port,
-            folder.resolve("clickhouse.log"),
-            folder.resolve("clickhouse.pid")));
+            stack.data(NAME),
+            stack.choosePort(NAME, port, portSetting),
+            stack.log(NAME),
+            stack.pidFile(NAME),
+            false));
   }
 
   /**
-   * Starts ClickHouse as a part of a stack.
+   * Starts ClickHouse on a free port for tests and benchmarks, which create databases of their own.
+   * The writer has all privileges, and the analyst reads every database.
    *
-   * @param port the port on 127.0.0.1; 0 for a free one, the same at every start
-   * @param portSetting the setting that chose the port, for the error if it is in use
+   * @param directory for the data and the log; created if missing
    */
-  public static EmbeddedClickHouse start(DataDirectory folder, int port, String portSetting) {
-    return started(
-        new EmbeddedClickHouse(
-            folder.data(NAME),
-            folder.choosePort(NAME, port, portSetting),
-            folder.log(NAME),
-            folder.pidFile(NAME)));
+  public static EmbeddedClickHouse startForTests(Path directory) {
+    return startForTests(directory, directory.resolve("clickhouse.log"));
+  }
+
+  /** Like {@link #startForTests(Path)}, with the log in another place. */
+  public static EmbeddedClickHouse startForTests(Path directory, Path log) {
+    Path pidFile = directory.resolve("clickhouse.pid");
+    return started(new EmbeddedClickHouse(directory, LoopbackPort.free(), log, pidFile, true));
   }
 
   private static EmbeddedClickHouse started(EmbeddedClickHouse clickHouse) {
@@ -134,63 +143,66 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
 
   @Override
   protected ChildProcess launch() {
-    return ChildProcess.builder(NAME, command())
-        .environment(
-            Map.of(
-                "TZ", "UTC",
-                "HOOKLINE_WRITER_PASSWORD", writerPassword(),
-                "HOOKLINE_ANALYST_PASSWORD", analystPassword()))
-        .log(log)
-        .pidFile(pidFile)
-        .start();
+    writeConfiguration();
+    return ChildProcess.builder(NAME, command()).log(log).pidFile(pidFile).start();
   }
 
   @Override
   protected void awaitReady(ChildProcess started) {
-    started.awaitReady(
-        "an answer from " + httpUrl() + "/ping", () -> answersPing(started.pid()), READY_LIMIT);
+    started.awaitReady("a response from " + httpUrl() + "/ping", this::ping, START_TIMEOUT);
+  }
+
+  private void writeConfiguration() {
+    String users =
+        UsersXml.migration(forTests ? "*" : DATABASE, writerPassword(), analystPassword());
+    if (forTests) {
+      users += "GRANT ALL ON *.* TO " + WRITER;
+    }
+    Path conf = directory.resolve("conf");
+    try {
+      Files.createDirectories(conf);
+      Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
+      Files.writeString(conf.resolve("users.xml"), UsersXml.convert(users));
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot write ClickHouse's configuration to " + conf, e);
+    }
+    Template.write("clickhouse/config.xml", Map.of("port", port), conf.resolve("config.xml"));
   }
 
   private List<String> command() {
-    List<String> command = new ArrayList<>(List.of(Jvm.JAVA.toString()));
+    // The engine can read its own environment, so it inherits no variable with a secret.
+    List<String> command =
+        new ArrayList<>(List.of("env", "-i", "TZ=UTC", "LC_ALL=C.UTF-8", Jvm.JAVA.toString()));
     command.addAll(Jvm.options());
     Collections.addAll(
         command,
-        "-Xms32m",
-        "-Xmx256m",
-        "-Xss4m", // the engine's parser is recursive and runs on Java threads
+        "-Xmx32m",
+        "-Xss8m", // the engine parses the tables' definitions on the main thread
         "-XX:-CreateCoredumpOnCrash",
-        "-XX:ErrorFile=" + folder.resolve("crash-%p.log"),
+        "-XX:ErrorFile=" + directory.resolve("crash-%p.log"),
         "-cp",
         System.getProperty("java.class.path"),
         EmbeddedClickHouseMain.class.getName(),
-        "--library",
         library.toString(),
-        "--folder",
-        folder.toString(),
-        "--host",
-        HOST,
-        "--port",
-        Integer.toString(port));
+        directory.toString());
     return command;
   }
 
-  /** The process id tells this process from another server on the same port. */
-  private boolean answersPing(long pid) {
+  private boolean ping() {
     try {
       HttpURLConnection connection =
           (HttpURLConnection) URI.create(httpUrl() + "/ping").toURL().openConnection();
-      connection.setConnectTimeout(PING_MILLIS);
-      connection.setReadTimeout(PING_MILLIS);
-      return connection.getResponseCode() == 200
-          && Long.toString(pid).equals(connection.getHeaderField("X-Process-Id"));
+      connection.setConnectTimeout(PING_TIMEOUT_MILLIS);
+      connection.setReadTimeout(PING_TIMEOUT_MILLIS);
+      connection.setRequestProperty("Connection", "close");
+      return connection.getResponseCode() == 200;
     } catch (IOException e) {
       return false;
     }
   }
 
-  private static String fromEnvironment(String variable, String otherwise) {
+  private static String fromEnvironment(String variable, String fallback) {
     String value = System.getenv(variable);
-    return value == null || value.isEmpty() ? otherwise : value;
+    return value == null || value.isEmpty() ? fallback : value;
   }
 }

@@ -7,9 +7,6 @@ import static org.awaitility.Awaitility.await;
 import dev.hookline.standalone.servers.StandaloneException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.ServerSocket;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Set;
@@ -21,29 +18,31 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
-/** What holds if the process is killed, paused, or started twice. */
+/** What holds if the process or a client dies, or the process is started twice. */
 class CrashTest {
   private static final int ROWS_PER_BLOCK = 500;
   private static final int WRITERS = 3;
-  private static final Duration LIMIT = Duration.ofMinutes(5);
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
-  private RawHttp writer;
+  @TempDir static Path directory;
+  private static EmbeddedClickHouse server;
+  private static RawHttp writer;
 
-  @Test
-  void keepsAcknowledgedBlocksAndDoublesNoneAfterAKill() throws Exception {
-    try (EmbeddedClickHouse server =
-        EmbeddedClickHouse.start(RunningClickHouse.newFolder("crash"), 0)) {
-      RawHttp client =
-          new RawHttp(server.httpUrl(), EmbeddedClickHouse.WRITER, server.writerPassword());
-      client.ok("CREATE DATABASE crash");
-      writer = client.in("crash");
-      writer.ok(
-          "CREATE TABLE blocks (block UInt32, row UInt32) ENGINE = MergeTree ORDER BY (block, row) "
-              + "SETTINGS non_replicated_deduplication_window = 10000");
-      killWhileBlocksAreInserted(server);
-    }
+  @BeforeAll
+  static void start() {
+    server = EmbeddedClickHouse.startForTests(directory);
+    writer = RawHttp.writer(server);
+    writer.ok("CREATE DATABASE crash");
+  }
+
+  @AfterAll
+  static void stop() {
+    server.close();
   }
 
   /**
@@ -52,8 +51,12 @@ class CrashTest {
    * so a kill can leave a token without rows. The retry of such a block is dropped, and needs
    * another token.
    */
-  private void killWhileBlocksAreInserted(EmbeddedClickHouse server) throws Exception {
-    Set<Integer> begun = new ConcurrentSkipListSet<>();
+  @Test
+  void keepsAcknowledgedBlocksAndDuplicatesNoneAfterAKill() throws Exception {
+    writer.ok(
+        "CREATE TABLE crash.blocks (block UInt32, row UInt32) ENGINE = MergeTree ORDER BY (block, row)"
+            + " SETTINGS non_replicated_deduplication_window = 10000");
+    Set<Integer> started = new ConcurrentSkipListSet<>();
     Set<Integer> acknowledged = new ConcurrentSkipListSet<>();
     AtomicBoolean on = new AtomicBoolean(true);
     AtomicInteger next = new AtomicInteger();
@@ -63,7 +66,7 @@ class CrashTest {
           () -> {
             while (on.get()) {
               int block = next.incrementAndGet();
-              begun.add(block);
+              started.add(block);
               if (!insert(block)) {
                 return;
               }
@@ -71,12 +74,14 @@ class CrashTest {
             }
           });
     }
-    await("100 acknowledged blocks").atMost(LIMIT).until(() -> acknowledged.size() >= 100);
+    await("100 acknowledged blocks").atMost(TIMEOUT).until(() -> acknowledged.size() >= 100);
     server.kill();
     on.set(false);
     writers.shutdown();
-    assertThat(writers.awaitTermination(LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
-    assertThat(begun.size()).as("blocks in flight at the kill").isGreaterThan(acknowledged.size());
+    assertThat(writers.awaitTermination(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isTrue();
+    assertThat(started.size())
+        .as("blocks in flight at the kill")
+        .isGreaterThan(acknowledged.size());
 
     long pid = server.pid();
     String endpoint = server.endpoint();
@@ -84,62 +89,56 @@ class CrashTest {
 
     assertThat(server.pid()).isNotEqualTo(pid);
     assertThat(server.endpoint()).isEqualTo(endpoint);
-    assertThat(blocksThere()).containsAll(acknowledged);
-    for (int block : begun) {
+    assertThat(storedBlocks()).containsAll(acknowledged);
+    for (int block : started) {
       assertThat(insert(block)).as("retry of block " + block).isTrue();
     }
-    Set<Integer> missing = new TreeSet<>(begun);
-    missing.removeAll(blocksThere());
+    Set<Integer> missing = new TreeSet<>(started);
+    missing.removeAll(storedBlocks());
     assertThat(missing).as("tokens without rows").doesNotContainAnyElementsOf(acknowledged);
     for (int block : missing) {
       assertThat(insert(block, "again-" + block))
           .as("block " + block + " with another token")
           .isTrue();
     }
-    assertThat(writer.ok("SELECT count(), uniqExact(block, row) FROM blocks"))
-        .isEqualTo(begun.size() * ROWS_PER_BLOCK + "\t" + begun.size() * ROWS_PER_BLOCK);
+    assertThat(writer.ok("SELECT count(), uniqExact(block, row) FROM crash.blocks"))
+        .isEqualTo(started.size() * ROWS_PER_BLOCK + "\t" + started.size() * ROWS_PER_BLOCK);
+  }
+
+  /** A partial block would use up the token, and the retry of the whole block would be dropped. */
+  @Test
+  void storesNothingOfATruncatedBody() throws IOException {
+    writer.ok("CREATE TABLE crash.cut (id UInt32) ENGINE = MergeTree ORDER BY id");
+    String head = "POST /?query=INSERT+INTO+crash.cut+FORMAT+TSV HTTP/1.1\r\nHost: localhost\r\n";
+    String chunked = head + "Transfer-Encoding: chunked";
+    String rows = "1\n".repeat(0x8000);
+
+    writer.exchange(head + "Content-Length: " + (rows.length() + 2), rows);
+    writer.exchange(chunked, "10002\r\n" + rows);
+    writer.exchange(chunked, "10000\r\n" + rows + "\r\n");
+    assertThat(writer.ok("SELECT count() FROM crash.cut")).isEqualTo("0");
+
+    writer.exchange(chunked, "10000\r\n" + rows + "\r\n0\r\n\r\n");
+    assertThat(writer.ok("SELECT count() FROM crash.cut")).isEqualTo("32768");
   }
 
   @Test
-  void answersNothingWhilePausedAndContinuesAfterwards() {
-    EmbeddedClickHouse server = RunningClickHouse.server();
-    writer = RunningClickHouse.writerInNewDatabase();
-    server.pause();
-    assertThat(server.isAlive()).isTrue();
-    assertThatThrownBy(
-            () ->
-                RawHttp.send(
-                    writer
-                        .request()
-                        .timeout(Duration.ofMillis(500))
-                        .POST(BodyPublishers.ofString("SELECT 1"))
-                        .build()))
-        .isInstanceOf(UncheckedIOException.class);
-
-    server.resume();
-
-    assertThat(writer.ok("SELECT 1")).isEqualTo("1");
-  }
-
-  @Test
-  void refusesASecondProcessOnTheSameData() {
-    Path folder = RunningClickHouse.server().log().getParent();
-    assertThatThrownBy(() -> EmbeddedClickHouse.start(folder, 0))
-        .isInstanceOf(StandaloneException.class)
-        .hasMessageContaining("is another process using it?");
-    assertThat(RunningClickHouse.writerInNewDatabase().ok("SELECT 1")).isEqualTo("1");
-  }
-
-  @Test
-  void namesAPortThatIsInUse() throws IOException {
-    try (ServerSocket taken = new ServerSocket(0)) {
-      assertThatThrownBy(
-              () ->
-                  EmbeddedClickHouse.start(
-                      RunningClickHouse.newFolder("taken"), taken.getLocalPort()))
-          .isInstanceOf(StandaloneException.class)
-          .hasMessageContaining("port " + taken.getLocalPort() + " on 127.0.0.1");
+  void shutsDownCleanlyOnSigterm() {
+    server.restart(); // closes idle connections, which would force the exit after 5 s
+    server.close();
+    try {
+      assertThat(directory.resolve("data/status")).as("the engine's lock file").doesNotExist();
+    } finally {
+      server.restart();
     }
+  }
+
+  @Test
+  void rejectsASecondProcessOnTheSameData() {
+    assertThatThrownBy(() -> EmbeddedClickHouse.startForTests(directory))
+        .isInstanceOf(StandaloneException.class)
+        .hasMessageContaining("Another server instance in same directory is already running");
+    assertThat(writer.ok("SELECT 1")).isEqualTo("1");
   }
 
   @Test
@@ -150,9 +149,9 @@ class CrashTest {
         .hasMessageNotContaining("\n");
   }
 
-  private Set<Integer> blocksThere() {
+  private Set<Integer> storedBlocks() {
     return writer
-        .ok("SELECT DISTINCT block FROM blocks")
+        .ok("SELECT DISTINCT block FROM crash.blocks")
         .lines()
         .map(Integer::valueOf)
         .collect(Collectors.toSet());
@@ -169,14 +168,11 @@ class CrashTest {
       rows.append(block).append('\t').append(row).append('\n');
     }
     try {
-      HttpResponse<byte[]> response =
-          writer.post(
-              rows.toString(),
-              "query",
-              "INSERT INTO blocks FORMAT TSV",
-              "insert_deduplication_token",
-              token);
-      return response.statusCode() == 200;
+      String insert = "query=INSERT+INTO+crash.blocks+FORMAT+TSV";
+      return writer
+              .post(rows.toString(), insert, "insert_deduplication_token=" + token)
+              .statusCode()
+          == 200;
     } catch (UncheckedIOException e) {
       return false;
     }

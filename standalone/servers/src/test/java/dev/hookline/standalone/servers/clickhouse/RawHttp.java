@@ -1,87 +1,74 @@
 package dev.hookline.standalone.servers.clickhouse;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.net.URI;
-import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 
-/**
- * Requests as curl would send them.
- *
- * @param database the database of the requests; null for none
- */
-record RawHttp(String url, String user, String password, String database) {
+/** Sends requests as curl would. Parameters are URL-encoded {@code name=value} pairs. */
+record RawHttp(int port, String user, String password) {
   private static final HttpClient CLIENT =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-  private static final Duration LIMIT = Duration.ofMinutes(5);
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
-  RawHttp(String url, String user, String password) {
-    this(url, user, password, null);
+  static RawHttp writer(EmbeddedClickHouse server) {
+    return new RawHttp(server.port(), server.user(), server.password());
   }
 
-  RawHttp in(String otherDatabase) {
-    return new RawHttp(url, user, password, otherDatabase);
-  }
-
-  /** The answer to a statement in the body, which must be good. */
+  /** Runs a statement that must succeed, and returns its result. */
   String ok(String statement, String... parameters) {
-    HttpResponse<byte[]> response = post(statement.getBytes(StandardCharsets.UTF_8), parameters);
-    assertThat(response.statusCode()).as(text(response)).isEqualTo(200);
-    return text(response).stripTrailing();
+    HttpResponse<String> response = post(statement, parameters);
+    assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+    return response.body().stripTrailing();
   }
 
-  HttpResponse<byte[]> post(byte[] body, String... parameters) {
-    return send(request(parameters).POST(BodyPublishers.ofByteArray(body)).build());
+  /** Runs a statement that must fail, and returns the error. */
+  String error(String statement, String... parameters) {
+    HttpResponse<String> response = post(statement, parameters);
+    assertThat(response.statusCode()).as(statement).isGreaterThanOrEqualTo(400);
+    return response.body();
   }
 
-  HttpResponse<byte[]> post(String body, String... parameters) {
-    return post(body.getBytes(StandardCharsets.UTF_8), parameters);
+  HttpResponse<String> post(String body, String... parameters) {
+    return send(request(parameters).POST(BodyPublishers.ofString(body)));
   }
 
-  HttpResponse<byte[]> get(String... parameters) {
-    return send(request(parameters).GET().build());
-  }
-
-  /** A request with credentials; parameters are name, value, name, value. */
   HttpRequest.Builder request(String... parameters) {
-    List<String> pairs = new ArrayList<>();
-    for (int i = 0; i < parameters.length; i += 2) {
-      pairs.add(
-          URLEncoder.encode(parameters[i], StandardCharsets.UTF_8)
-              + "="
-              + URLEncoder.encode(parameters[i + 1], StandardCharsets.UTF_8));
-    }
-    if (database != null) {
-      pairs.add("database=" + database);
-    }
-    return HttpRequest.newBuilder(URI.create(url + "/?" + String.join("&", pairs)))
-        .timeout(LIMIT)
+    return HttpRequest.newBuilder(
+            URI.create("http://127.0.0.1:" + port + "/?" + String.join("&", parameters)))
+        .timeout(TIMEOUT)
         .header("X-ClickHouse-User", user)
         .header("X-ClickHouse-Key", password);
   }
 
-  static HttpResponse<byte[]> send(HttpRequest request) {
+  /** Sends a request as it is, closes the output and returns the whole response. */
+  String exchange(String head, String body) throws IOException {
+    String login = "\r\nX-ClickHouse-User: " + user + "\r\nX-ClickHouse-Key: " + password;
+    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+      socket.setSoTimeout((int) TIMEOUT.toMillis());
+      socket.getOutputStream().write((head + login + "\r\n\r\n" + body).getBytes(UTF_8));
+      socket.shutdownOutput();
+      return new String(socket.getInputStream().readAllBytes(), UTF_8);
+    }
+  }
+
+  static HttpResponse<String> send(HttpRequest.Builder request) {
     try {
-      return CLIENT.send(request, HttpResponse.BodyHandlers.ofByteArray());
+      return CLIENT.send(request.build(), HttpResponse.BodyHandlers.ofString());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException(e);
     }
-  }
-
-  static String text(HttpResponse<byte[]> response) {
-    return new String(response.body(), StandardCharsets.UTF_8);
   }
 }

@@ -1,4 +1,4 @@
-package dev.hookline.standalone.servers.clickhouse.embedded;
+package dev.hookline.standalone.servers.clickhouse;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,7 +23,7 @@ final class RefreshRepair {
 
   private RefreshRepair() {}
 
-  /** Repairs a data folder. Changes only files that are empty. */
+  /** Repairs a data directory. Changes only files that are empty. */
   static void run(Path data) throws IOException {
     Path store = data.resolve("store");
     if (!Files.isDirectory(store)) {
@@ -31,7 +31,7 @@ final class RefreshRepair {
     }
     // store/<prefix>/<database or table>/<file>
     try (Stream<Path> empty =
-        Files.find(store, 3, (file, about) -> about.isRegularFile() && about.size() == 0)) {
+        Files.find(store, 3, (file, stat) -> stat.isRegularFile() && stat.size() == 0)) {
       for (Path file : empty.toList()) {
         String name = file.getFileName().toString();
         if (name.equals("format_version.txt")) {
@@ -53,8 +53,7 @@ final class RefreshRepair {
             && table.endsWith(INNER + view.group(1).replace("-", "%2D") + ".sql")) {
           Files.writeString(
               table, "ATTACH TABLE _ UUID '" + UUID.randomUUID() + "'" + view.group(2) + "\n");
-          EmbeddedClickHouseMain.log(
-              "Recreated the table of the view in " + definition.getFileName());
+          System.err.println("Recreated the table of the view in " + definition.getFileName());
         }
       }
     }

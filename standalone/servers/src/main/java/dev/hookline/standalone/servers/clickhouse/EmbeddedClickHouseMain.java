@@ -1,0 +1,112 @@
+package dev.hookline.standalone.servers.clickhouse;
+
+import com.sun.jna.NativeLibrary;
+import com.sun.jna.Pointer;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/**
+ * Runs {@code libchdb.so} as a server. The arguments are the library and a directory that contains
+ * {@code conf/config.xml}.
+ *
+ * <p>The library runs query files like {@code clickhouse local}, and shuts down after the last. The
+ * first file starts the HTTP listener. The second is a pipe, which stays open until SIGTERM.
+ */
+public final class EmbeddedClickHouseMain {
+  private static final long SHUTDOWN_TIMEOUT_SECONDS = 10;
+
+  /** The library lets these functions open any file, whatever the user's grants. */
+  private static final List<String> DISABLED_FUNCTIONS =
+      List.of("file", "formatRow", "formatRowNoNewline");
+
+  /** What the engine reads outside its directory: time zones, and the machine's CPUs and memory. */
+  private static final List<String> SYSTEM_PATHS =
+      List.of(
+          "/etc/localtime",
+          "/etc/hosts",
+          "/usr/share/zoneinfo",
+          "/dev/urandom",
+          "/proc/self",
+          "/proc/cpuinfo",
+          "/proc/meminfo",
+          "/sys/devices/system/cpu",
+          "/sys/fs/cgroup");
+
+  private static volatile boolean stopping;
+
+  private EmbeddedClickHouseMain() {}
+
+  /** Runs until SIGTERM. Exits with 1 if the engine fails. */
+  public static void main(String[] arguments) throws IOException {
+    Path conf = Path.of(arguments[1], "conf");
+    Path data = Path.of(arguments[1], "data");
+    RefreshRepair.run(data);
+    disableFunctions(data);
+    Path start = Files.writeString(conf.resolve("start.sql"), "SYSTEM START LISTEN HTTP");
+    String[] commandLine = {
+      "clickhouse",
+      "--config-file=" + conf.resolve("config.xml"),
+      "--path=" + data,
+      "--logger.console",
+      "--log-level=warning",
+      "--queries-file=" + start,
+      "--queries-file=" + pipeClosedAtShutdown()
+    };
+
+    NativeLibrary chdb = NativeLibrary.getInstance(arguments[0]);
+    // The engine's signal handlers would replace the JVM's.
+    chdb.getFunction("chdb_set_signal_handlers_enabled").invokeVoid(new Object[] {0});
+    List<Path> readable =
+        Stream.concat(Stream.of(conf), SYSTEM_PATHS.stream().map(Path::of)).toList();
+    if (!Landlock.restrict(data, readable)) {
+      System.err.println("This kernel has no Landlock: ClickHouse runs without a sandbox.");
+    }
+    Pointer result =
+        chdb.getFunction("chdb_query_cmdline")
+            .invokePointer(new Object[] {commandLine.length, commandLine});
+    String error = chdb.getFunction("chdb_result_error").invokeString(new Object[] {result}, false);
+    if (error != null) {
+      System.err.println(error);
+    }
+    Runtime.getRuntime().halt(stopping ? 0 : 1);
+  }
+
+  /** A user-defined function that is loaded from disk hides the built-in one of the same name. */
+  private static void disableFunctions(Path data) throws IOException {
+    Path directory = Files.createDirectories(data.resolve("user_defined"));
+    for (String name : DISABLED_FUNCTIONS) {
+      Files.writeString(
+          directory.resolve("function_" + name + ".sql"),
+          "CREATE FUNCTION %1$s AS x -> throwIf(1, '%1$s() is disabled')".formatted(name));
+    }
+  }
+
+  /** Returns the path of the pipe's reading end. */
+  private static String pipeClosedAtShutdown() throws IOException {
+    NativeLibrary libc = NativeLibrary.getInstance("c");
+    int[] ends = new int[2];
+    if (libc.getFunction("pipe").invokeInt(new Object[] {ends}) != 0) {
+      throw new IOException("cannot create a pipe");
+    }
+    Thread engine = Thread.currentThread(); // halts the JVM when the engine has stopped
+    Runnable stop =
+        () -> {
+          stopping = true;
+          libc.getFunction("close").invokeInt(new Object[] {ends[1]});
+          try {
+            TimeUnit.SECONDS.timedJoin(engine, SHUTDOWN_TIMEOUT_SECONDS);
+            System.err.println("ClickHouse did not stop in " + SHUTDOWN_TIMEOUT_SECONDS + " s.");
+          } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+          }
+          // A normal exit would run the library's destructors while its threads are running.
+          Runtime.getRuntime().halt(1);
+        };
+    Runtime.getRuntime().addShutdownHook(new Thread(stop, "stop"));
+    return "/proc/self/fd/" + ends[0];
+  }
+}

@@ -1,0 +1,116 @@
+package dev.hookline.standalone.servers.clickhouse;
+
+import dev.hookline.standalone.servers.launch.Template;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Converts the migration that creates the users to {@code users.xml}, because the embedded engine
+ * cannot run CREATE USER. SQL that it cannot convert is an error, so no restriction gets lost.
+ */
+final class UsersXml {
+  private static final Pattern CREATE_USER =
+      Pattern.compile(
+          "CREATE USER IF NOT EXISTS (\\w+) IDENTIFIED WITH sha256_hash BY (\\w+) SETTINGS (.+)");
+  private static final Pattern GRANT = Pattern.compile("(GRANT [\\w ,.*]+) TO (\\w+)");
+  private static final Pattern SETTING =
+      Pattern.compile("(\\w+) (?:CONST|= (\\d+)(?: MIN (\\d+) MAX (\\d+))?)");
+
+  private record User(String passwordHash, String settings, List<String> grants) {}
+
+  private UsersXml() {}
+
+  /** Returns the migration's statements with their placeholders filled. */
+  static String migration(String database, String writerPassword, String analystPassword) {
+    return Template.read("clickhouse/V002__users.sql")
+        .replace("${database}", database)
+        .replace("${writer_password_sha256}", sha256(writerPassword))
+        .replace("${analyst_password_sha256}", sha256(analystPassword));
+  }
+
+  /**
+   * Converts CREATE USER and GRANT statements. Each user gets a profile of the same name.
+   *
+   * @throws IllegalArgumentException for any other statement or clause
+   */
+  static String convert(String sql) {
+    StringBuilder profiles = new StringBuilder();
+    StringBuilder users = new StringBuilder();
+    parse(sql)
+        .forEach(
+            (name, user) -> {
+              profiles.append(element(name, profile(user.settings())));
+              users.append(
+                  element(
+                      name,
+                      element("password_sha256_hex", user.passwordHash())
+                          + element("profile", name)
+                          + element("grants", String.join("", user.grants()))));
+            });
+    return Template.render("clickhouse/users.xml", Map.of("profiles", profiles, "users", users));
+  }
+
+  private static Map<String, User> parse(String sql) {
+    Map<String, User> users = new LinkedHashMap<>();
+    for (String statement : sql.replaceAll("--.*", "").strip().split("\\s*;\\s*", 0)) {
+      String line = statement.replaceAll("\\s+", " ");
+      Matcher user = CREATE_USER.matcher(line);
+      Matcher grant = GRANT.matcher(line);
+      if (user.matches()) {
+        users.put(user.group(1), new User(user.group(2), user.group(3), new ArrayList<>()));
+      } else if (grant.matches() && users.containsKey(grant.group(2))) {
+        users.get(grant.group(2)).grants().add(element("query", grant.group(1)));
+      } else {
+        throw unsupported(line);
+      }
+    }
+    return users;
+  }
+
+  private static String profile(String settings) {
+    StringBuilder values = new StringBuilder();
+    StringBuilder constraints = new StringBuilder();
+    for (String text : settings.split(", ", -1)) {
+      Matcher setting = SETTING.matcher(text);
+      if (!setting.matches()) {
+        throw unsupported(text);
+      }
+      String name = setting.group(1);
+      if (setting.group(2) == null) {
+        constraints.append(element(name, "<const/>"));
+      } else {
+        values.append(element(name, setting.group(2)));
+      }
+      if (setting.group(3) != null) {
+        constraints.append(
+            element(name, element("min", setting.group(3)) + element("max", setting.group(4))));
+      }
+    }
+    return values + element("constraints", constraints.toString());
+  }
+
+  private static String element(String name, String content) {
+    return "<" + name + ">" + content + "</" + name + ">\n";
+  }
+
+  private static IllegalArgumentException unsupported(String sql) {
+    return new IllegalArgumentException("cannot convert to users.xml: " + sql);
+  }
+
+  private static String sha256(String password) {
+    try {
+      MessageDigest digest = MessageDigest.getInstance("SHA-256");
+      return HexFormat.of().formatHex(digest.digest(password.getBytes(StandardCharsets.UTF_8)));
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+}

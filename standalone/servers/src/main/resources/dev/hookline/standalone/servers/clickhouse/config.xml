@@ -1,0 +1,36 @@
+<!-- The embedded ClickHouse. Written at every start. -->
+<clickhouse>
+  <listen_host>127.0.0.1</listen_host>
+  <http_port>{{port}}</http_port>
+  <users_config>users.xml</users_config>
+  <!-- With its default of two threads, the library logs warnings all the time. -->
+  <background_schedule_pool_size>16</background_schedule_pool_size>
+  <background_streaming_schedule_pool_size>16</background_streaming_schedule_pool_size>
+
+  <!-- As in a server's config.xml. -->
+  <access_control_improvements>
+    <select_from_system_db_requires_grant>true</select_from_system_db_requires_grant>
+    <table_engines_require_grant>false</table_engines_require_grant>
+  </access_control_improvements>
+
+  <!-- The default passwords are public, so no web page may reach the server through a browser.
+       The first matching rule applies. The Host rule prevents DNS rebinding. -->
+  <http_handlers>
+    <rule>
+      <headers><Origin>regex:.+</Origin></headers>
+      <handler><type>static</type><status>403</status><response_content>Requests from web pages are rejected.</response_content></handler>
+    </rule>
+    <rule>
+      <headers><Sec-Fetch-Site>regex:(cross|same)-site</Sec-Fetch-Site></headers>
+      <handler><type>static</type><status>403</status><response_content>Requests from web pages are rejected.</response_content></handler>
+    </rule>
+    <rule>
+      <url>/ping</url>
+      <handler><type>ping</type></handler>
+    </rule>
+    <rule>
+      <headers><Host>regex:(127\.0\.0\.1|localhost)(:\d+)?</Host></headers>
+      <handler><type>dynamic_query_handler</type></handler>
+    </rule>
+  </http_handlers>
+</clickhouse>
