@@ -64,7 +64,7 @@
          more than they compute. -->
     <test.forks>2</test.forks>
     <!-- the same for integration tests -->
-    <it.forks>1</it.forks>
+    <it.forks>${test.forks}</it.forks>
 
     <!-- One version that Flink 2.2.1, connector-kafka 5.0.0-2.2 and a 4.4.0 broker were run with together. -->
     <flink.version>2.2.1</flink.version>
@@ -207,6 +207,8 @@
         </configuration>
         <executions><execution><phase>verify</phase><goals><goal>flatten</goal></goals></execution></executions>
       </plugin>
+      <!-- A class named *IT may start servers. A class named *Test may not. -->
+      <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId></plugin>
     </plugins>
     <pluginManagement>
       <plugins>
@@ -291,6 +293,8 @@
             <trimStackTrace>false</trimStackTrace>
             <rerunFailingTestsCount>${test.reruns}</rerunFailingTestsCount>
             <forkCount>${it.forks}</forkCount>
+            <!-- as in unit tests, instead of the module's jar -->
+            <classesDirectory>${project.build.outputDirectory}</classesDirectory>
             <!-- The test of the whole system starts first. The others use the time in which it waits. -->
             <runOrder>alphabetical</runOrder>
             <properties>

@@ -29,7 +29,6 @@
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
         <executions><execution><id>fixtures</id><goals><goal>test-jar</goal></goals></execution></executions>
       </plugin>
-      <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId></plugin>
     </plugins>
   </build>
 </project>

@@ -13,6 +13,7 @@
 
   <properties>
     <test.forks>3</test.forks>
+    <it.forks>1</it.forks>
     <hookline.lib>standalone</hookline.lib>
     <hookline.dev>true</hookline.dev>
     <hookline.standalone>true</hookline.standalone>
@@ -29,7 +30,6 @@
 
   <build>
     <plugins>
-      <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId></plugin>
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId></plugin>
     </plugins>
   </build>

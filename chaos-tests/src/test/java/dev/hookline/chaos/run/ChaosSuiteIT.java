@@ -34,7 +34,7 @@ class ChaosSuiteIT {
   private static final Set<FaultKind> LONG_RUN_ONLY = EnumSet.of(FaultKind.RESCALE);
 
   /**
-   * Faults that would repeat another test. The rolling restart restarts each part. FlinkClusterTest
+   * Faults that would repeat another test. The rolling restart restarts each part. FlinkClusterIT
    * stops all of Flink and continues from a savepoint. DemoIT kills a TaskManager in a checkpoint.
    */
   private static final Set<FaultKind> COVERED =

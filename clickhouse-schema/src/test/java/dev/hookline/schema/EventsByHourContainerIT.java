@@ -1,0 +1,18 @@
+package dev.hookline.schema;
+
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.standalone.servers.clickhouse.ClickHouseServer;
+import dev.hookline.testsupport.container.ContainerExtension;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** The counts by hour on the official image. */
+class EventsByHourContainerIT extends EventsByHourContract {
+
+  @RegisterExtension
+  static final ContainerExtension CLICKHOUSE = ContainerExtension.of(ServerType.CLICKHOUSE);
+
+  @Override
+  protected ClickHouseServer clickHouse() {
+    return CLICKHOUSE.clickHouse();
+  }
+}

@@ -1,0 +1,43 @@
+package dev.hookline.schema;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.standalone.servers.clickhouse.ClickHouseServer;
+import dev.hookline.testsupport.junit.ServersExtension;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+class MigratorIT extends MigratorContract {
+
+  @RegisterExtension
+  static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
+
+  @Override
+  protected ClickHouseServer clickHouse() {
+    return STACK.clickHouse();
+  }
+
+  @Override
+  protected boolean hasUsers() {
+    return false;
+  }
+
+  @Test
+  void theUsersAreSkippedAndNotRecordedOnAServerWithoutUsers() {
+    for (int run = 0; run < 2; run++) {
+      assertThat(Migrator.withoutObjects(database().settings()).migrate().skipped())
+          .containsExactly("V002__users.sql");
+    }
+    assertThat(recorded()).noneMatch(line -> line.contains("users"));
+  }
+
+  @Test
+  void aSkippedMigrationMayBeFollowedByAppliedOnes() {
+    Migration users = Migration.of("V002__u.sql", "-- hookline: needs users\nSELECT 1;");
+    Migration third = Migration.of("V003__a.sql", TABLE.sql());
+    assertThat(database().migrate(List.of(LOG, users, third)).applied()).contains("V003__a.sql");
+    assertThat(database().migrate(List.of(LOG, users, third)).skipped()).hasSize(1);
+  }
+}

@@ -1,0 +1,131 @@
+package dev.hookline.schema.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hookline.schema.ObjectQueries;
+import dev.hookline.schema.ObjectTable;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.testsupport.junit.ServersExtension;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/**
+ * Each history is sent as webhooks, and each metric of it was worked out by hand. Copies of all
+ * histories arrive in another order, late and partly twice.
+ */
+class MetricsOfHistoriesIT {
+
+  @RegisterExtension
+  static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final Map<String, GoldenHistory> HISTORIES = Histories.all();
+
+  /** Each is the seed of its order, and the end of the organisations' names. */
+  private static final List<Integer> COPIES = List.of(1, 2);
+
+  private static final int BLOCKS = 3;
+
+  private static EventDatabase database;
+
+  @BeforeAll
+  static void insertAll() {
+    database = new EventDatabase(STACK.clickHouse(), "histories");
+    List<String> events = new ArrayList<>();
+    List<String> catalogs = new ArrayList<>();
+    for (GoldenHistory history : HISTORIES.values()) {
+      history.events(history.org()).forEach(event -> events.add(EventDatabase.row(event)));
+      catalogs.add(catalog(history, history.org()));
+    }
+    database.insert("normalized_events", events);
+    for (int copy : COPIES) {
+      Random random = new Random(copy);
+      List<String> shuffled = new ArrayList<>();
+      for (GoldenHistory history : HISTORIES.values()) {
+        String org = history.org() + "-" + copy;
+        history.lateEvents(org, random).forEach(event -> shuffled.add(EventDatabase.row(event)));
+        catalogs.add(catalog(history, org));
+      }
+      Collections.shuffle(shuffled, random);
+      int size = shuffled.size() / BLOCKS + 1;
+      for (int from = 0; from < shuffled.size(); from += size) {
+        database.insert(
+            "normalized_events", shuffled.subList(from, Math.min(from + size, shuffled.size())));
+      }
+    }
+    database.insert("catalogs", catalogs);
+    database.refreshFacts();
+  }
+
+  @AfterAll
+  static void drop() {
+    database.drop();
+  }
+
+  @TestFactory
+  Stream<DynamicTest> metrics() {
+    return HISTORIES.entrySet().stream()
+        .map(named -> DynamicTest.dynamicTest(named.getKey(), () -> check(named.getValue())));
+  }
+
+  /** All tables and views with objects and facts. */
+  @TestFactory
+  Stream<DynamicTest> orderDelaysAndRepetitionsChangeNothing() {
+    return database
+        .run(
+            "SELECT name, if(engine = 'ReplacingMergeTree', 'FINAL', '') FROM system.tables"
+                + " WHERE database = currentDatabase() AND name IN"
+                + " (SELECT table FROM system.columns WHERE database = currentDatabase() AND name = 'org')"
+                + " AND NOT match(name, '^fill_|^routed_|^[.]inner|event|employee|hook_checks|missed|completeness')")
+        .stream()
+        .map(table -> DynamicTest.dynamicTest(table, () -> compare(table)));
+  }
+
+  /** The audit bypasses the routes, so this also fails if a route drops an event of a view. */
+  @Test
+  void auditAndRefillCoverEveryTableOfObjects() {
+    ObjectQueries queries = new ObjectQueries("histories");
+    assertThat(database.read(queries.tables() + " FORMAT TSVRaw", Map.of()))
+        .map(row -> new ObjectTable(row.get(0), row.get(1), row.get(2), row.get(3), row.get(4)))
+        .hasSize(14)
+        .allSatisfy(
+            table -> {
+              assertThat(database.run(queries.comparison(table)).get(0)).endsWith(" 0 []");
+              database.run(queries.refill(table, 202603));
+            });
+  }
+
+  private static void check(GoldenHistory history) {
+    Map<String, List<String>> rows = new LinkedHashMap<>();
+    history.expected().keySet().forEach(sql -> rows.put(sql, history.rows(database, sql)));
+    assertThat(rows).isEqualTo(history.expected());
+  }
+
+  private static void compare(String table) {
+    assertThat(
+            database.run(
+                "SELECT groupArray(org), row FROM (SELECT org, tuple(* EXCEPT org) AS row FROM "
+                    + table
+                    + ") GROUP BY splitByChar('-', org)[1], row HAVING count() <> "
+                    + (COPIES.size() + 1)
+                    + " ORDER BY row LIMIT 4"))
+        .isEmpty();
+    assertThat(database.run("SELECT count() > 0 FROM " + table)).containsExactly("1");
+  }
+
+  private static String catalog(GoldenHistory history, String org) {
+    return JSON.createObjectNode().put("org", org).put("document", history.catalog()).toString();
+  }
+}

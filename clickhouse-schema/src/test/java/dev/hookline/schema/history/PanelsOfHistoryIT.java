@@ -1,0 +1,244 @@
+package dev.hookline.schema.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+import dev.hookline.provider.Bodies;
+import dev.hookline.schema.Explanation;
+import dev.hookline.schema.Panel;
+import dev.hookline.schema.Panels;
+import dev.hookline.simulator.organisation.OrganisationHistory;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.testsupport.junit.ServersExtension;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.assertj.core.data.Offset;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Runs all panels and explanations on two months of a company. */
+class PanelsOfHistoryIT {
+
+  @RegisterExtension
+  static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
+
+  private static final Offset<Double> ROUNDING = within(1e-6);
+
+  private static final Map<String, String> ALL =
+      Map.of(
+          "org",
+          "acme",
+          "repo_id",
+          "0",
+          "team",
+          "",
+          "series",
+          "",
+          "from",
+          "2026-01-05 00:00:00",
+          "to",
+          "2026-03-01 00:00:00",
+          "period",
+          "week",
+          "tz",
+          "UTC");
+
+  private static EventDatabase database;
+
+  @BeforeAll
+  static void insertHistory() {
+    database = new EventDatabase(STACK.clickHouse(), "panels");
+    database.insert(
+        "normalized_events",
+        new OrganisationHistory(1, Instant.parse("2026-02-26T12:00:00Z"))
+            .span(Duration.ofDays(60))
+            .events(2_500, 1)
+            .recentShare(0.3)
+            .webhooks()
+            .map(webhook -> GoldenHistory.normalize("acme", webhook, webhook.at()))
+            .map(Bodies::event)
+            .map(EventDatabase::row)
+            .toList());
+    database.refreshFacts();
+  }
+
+  @AfterAll
+  static void drop() {
+    database.drop();
+  }
+
+  @Test
+  void everyPanelHasRows() {
+    for (Panel panel : Panels.all().values()) {
+      // nothing was rejected, audited or reconciled here
+      if (!Set.of("rejected-events", "audits", "completeness").contains(panel.name())) {
+        assertThat(database.read(panel.sql(), ALL)).as(panel.name()).isNotEmpty();
+      }
+    }
+  }
+
+  @Test
+  void everyPanelTakesEveryFilter() {
+    Map<String, String> filter = filtered();
+    Map<String, String> wider = with(with(filter, "repo_id", "0"), "team", "");
+    for (Panel panel : Panels.all().values()) {
+      assertThat(database.read(panel.sql(), filter).size())
+          .as(panel.name())
+          .isLessThanOrEqualTo(database.read(panel.sql(), wider).size());
+    }
+  }
+
+  @Test
+  void anOrganisationWithoutEventsHasNoNumbers() {
+    Map<String, String> nobody = with(ALL, "org", "nobody");
+    for (Panel panel : Panels.all().values()) {
+      List<List<String>> rows = database.read(panel.sql(), nobody);
+      if (panel.chart() == Panel.Chart.TABLE && !panel.parameters().contains("period")) {
+        assertThat(rows).as(panel.name()).isEmpty();
+      } else if (panel.chart() != Panel.Chart.VALUE) {
+        assertThat(rows)
+            .as(panel.name())
+            .allSatisfy(row -> assertThat(row.subList(1, row.size())).isSubsetOf("0", "-"));
+      }
+    }
+    for (Explanation explanation : Panels.explanations().values()) {
+      assertThat(database.read(explanation.totalSql(), nobody))
+          .containsExactly(List.of("-", "-", "-", "0", "{}"));
+    }
+  }
+
+  @Test
+  void theDoraMetricsAreTheTotalsOfTheirExplanations() {
+    for (Map<String, String> filter : List.of(ALL, filtered())) {
+      List<List<String>> metrics = database.read(Panels.all().get("dora").sql(), filter);
+      assertThat(metrics).hasSize(5);
+      metrics.forEach(row -> assertTotal(row.get(0), row.get(2), filter));
+      List<String> dora =
+          database
+              .read(
+                  "SELECT deployments, lead_time_median_seconds, change_failure_rate,"
+                      + " recovery_median_seconds, rework_rate FROM v_dora(org = {org:String},"
+                      + " repo_id = {repo_id:UInt64}, team = {team:String}, period = '',"
+                      + " tz = {tz:String}, `from` = {from:DateTime64(3, 'UTC')},"
+                      + " `to` = {to:DateTime64(3, 'UTC')})",
+                  filter)
+              .get(0);
+      assertThat(metrics.stream().map(row -> row.get(2))).isEqualTo(dora);
+    }
+  }
+
+  @Test
+  void theTimeBeforeTheFirstEventDoesNotLowerTheFrequencyOfDeployments() {
+    String sql = Panels.all().get("dora").sql();
+    List<String> years = database.read(sql, with(ALL, "from", "2022-01-03 00:00:00")).get(0);
+    List<String> weeks = database.read(sql, with(ALL, "from", "2026-02-09 00:00:00")).get(0);
+
+    assertThat(years.subList(3, 5)).as("before, band").containsExactly("-", "high");
+    assertThat(weeks.get(3)).as("before").matches("[1-9]\\d*");
+  }
+
+  /** All of the time is in one year, so the charts have one row. */
+  @Test
+  void theChartsAreTheTotalsOfTheirExplanations() {
+    Map<String, String> year = with(ALL, "period", "year");
+    for (String name :
+        List.of(
+            "lead-time",
+            "time-to-first-review",
+            "time-to-merge",
+            "merged-without-review",
+            "run-time",
+            "queue-time",
+            "events",
+            "issue-lead-time")) {
+      Panel panel = Panels.all().get(name);
+      List<List<String>> rows = database.read(panel.sql(), year);
+      assertThat(rows).as(name).hasSize(1);
+      assertTotal(panel.explains().orElseThrow(), rows.get(0).get(1), year);
+    }
+  }
+
+  @Test
+  void eachSeriesAndBarIsTheTotalOfItsFacts() {
+    Map<String, String> year = with(ALL, "period", "year");
+    Map.of(
+            "lead-time-parts",
+            List.of("coding", "pickup", "review", "deploy"),
+            "pull-requests",
+            List.of("opened", "merged", "closed unmerged"),
+            "deployments",
+            List.of("good", "failed"),
+            "runs",
+            List.of("succeeded", "failed", "others"),
+            "authors",
+            List.of("humans", "agents", "bots"),
+            "issues",
+            List.of("created", "resolved"))
+        .forEach(
+            (name, series) -> {
+              List<String> row = database.read(Panels.all().get(name).sql(), year).get(0);
+              for (int i = 0; i < series.size(); i++) {
+                assertTotal(
+                    Panels.all().get(name).explains().orElseThrow(),
+                    row.get(i + 1),
+                    with(year, "series", series.get(i)));
+              }
+            });
+    for (List<String> bar : database.read(Panels.all().get("time-in-status").sql(), year)) {
+      assertTotal("time-in-status", bar.get(1), with(year, "series", bar.get(0)));
+    }
+  }
+
+  @Test
+  void everyCandidateIsAnObjectOfAnEvent() {
+    for (Explanation explanation : Panels.explanations().values()) {
+      assertThat(
+              database.read(
+                  "SELECT count() > 0, countIf(link <> '' AND entity_id NOT IN (SELECT entity_id FROM v_events)),"
+                      + " countIf(counted = (why_not <> '')) FROM ("
+                      + explanation.candidatesSql(1_000)
+                      + ")",
+                  ALL))
+          .as(explanation.metric())
+          .containsExactly(List.of("1", "0", "0"));
+    }
+  }
+
+  private static void assertTotal(String metric, String value, Map<String, String> filter) {
+    String total =
+        database.read(Panels.explanations().get(metric).totalSql(), filter).get(0).get(0);
+    if (value.equals("-") || total.equals("-")) {
+      assertThat(value).as(metric).isIn("0", total);
+    } else {
+      assertThat(Double.parseDouble(value))
+          .as(metric)
+          .isCloseTo(Double.parseDouble(total), ROUNDING);
+    }
+  }
+
+  /** The repository and the team with the most pull requests, by days of India. */
+  private static Map<String, String> filtered() {
+    List<String> most =
+        database
+            .read(
+                "SELECT toString(repo_id), team FROM v_pull_requests ARRAY JOIN teams AS team"
+                    + " WHERE counted GROUP BY repo_id, team ORDER BY count() DESC LIMIT 1",
+                Map.of())
+            .get(0);
+    Map<String, String> filter = with(ALL, "repo_id", most.get(0));
+    filter.putAll(Map.of("team", most.get(1), "period", "day", "tz", "Asia/Kolkata"));
+    return filter;
+  }
+
+  private static Map<String, String> with(Map<String, String> filter, String name, String value) {
+    Map<String, String> changed = new HashMap<>(filter);
+    changed.put(name, value);
+    return changed;
+  }
+}

@@ -1,0 +1,255 @@
+package dev.hookline.console;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.clickhouse.client.api.Client;
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.config.Settings;
+import dev.hookline.schema.MigrationSettings;
+import dev.hookline.schema.Migrator;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import dev.hookline.testsupport.junit.ServersExtension;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Who may read what, on the real engine. A browser tests the page itself in the module cli. */
+class ConsoleServerIT {
+  @RegisterExtension
+  static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
+
+  private static final String DATABASE = "console";
+  private static final String LOCAL = "Host: localhost:8083";
+  private static final String EVENTS = "/api/events?org=acme&entity=issue:1";
+  private static final String PAYLOAD = "/api/payload?org=acme&source=github&event=e1";
+  private static final String REJECTS = "/api/panel?org=acme&name=rejected-events";
+
+  private ConsoleServer console;
+  private int port;
+
+  @BeforeAll
+  static void insertEvents() {
+    EmbeddedClickHouse server = STACK.clickHouse();
+    new Migrator(
+            MigrationSettings.of(
+                    URI.create(server.httpUrl()),
+                    EmbeddedClickHouse.WRITER,
+                    server.writerPassword(),
+                    server.analystPassword())
+                .withDatabase(DATABASE))
+        .migrate();
+    try (Client writer = writer()) {
+      writer.queryAll(
+          """
+          INSERT INTO normalized_events (org, source, event_type, event_id, entity_id, actor_login, payload)
+          SELECT 'acme', 'github', 'issues', 'e1', 'issue:1', 'octocat', '{"login":"octocat"}'
+          """);
+      writer.queryAll(
+          """
+          INSERT INTO rejected_events (org, reason, detail, received_at)
+          SELECT 'acme', 'malformed_body', 'unknown token octocat', now() - 60
+          """);
+    }
+  }
+
+  @AfterEach
+  void stop() {
+    if (console != null) {
+      console.close();
+    }
+  }
+
+  @Test
+  void loginsAndPayloadsAreHiddenUnlessPeopleAreVisible() throws IOException {
+    start(Map.of());
+    assertThat(get(EVENTS, LOCAL)).contains("e1").doesNotContain("octocat");
+    assertThat(get(REJECTS, LOCAL)).contains("malformed_body").doesNotContain("octocat");
+    assertThat(get(PAYLOAD, LOCAL)).startsWith("403").contains("people: visible");
+    console.close();
+
+    start(Map.of("people", "visible"));
+    for (String path : List.of(EVENTS, REJECTS, PAYLOAD)) {
+      assertThat(get(path, LOCAL))
+          .startsWith("200")
+          .contains("octocat", "application/json", "nosniff");
+    }
+  }
+
+  @Test
+  void otherOriginsAndOtherNamesAreForbiddenButALinkMayBeFollowed() throws IOException {
+    start(Map.of());
+    for (String path : List.of("/", "/app.js", EVENTS)) {
+      assertThat(get(path, LOCAL, "Origin: http://localhost:8083"))
+          .startsWith("200")
+          .contains("Content-Security-Policy: default-src 'self'; style-src");
+      assertThat(get(path, LOCAL, "Origin: http://localhost:9")).startsWith("403");
+      assertThat(get(path, LOCAL, "Sec-Fetch-Site: same-site")).startsWith("403");
+      assertThat(get(path, "Host: 127.0.0.1.example.org")).startsWith("403");
+    }
+    assertThat(get("/", LOCAL, "Sec-Fetch-Site: cross-site", "Sec-Fetch-Dest: document"))
+        .startsWith("200");
+  }
+
+  @Test
+  void aPasswordIsAskedForEverywhere() throws IOException {
+    start(Map.of("password", "a:b"));
+    String host = "Host: numbers.example.org";
+    for (String path : List.of("/", "/metrics", EVENTS)) {
+      assertThat(get(path, host)).startsWith("401").contains("WWW-Authenticate: Basic");
+      assertThat(get(path, host, "Authorization: Bearer a")).startsWith("401");
+      assertThat(get(path, host, "Authorization: Basic !")).startsWith("401");
+      assertThat(get(path, host, "Authorization: Bearer a:b")).startsWith("200");
+      assertThat(get(path, host, "Authorization: Basic bWU6YTpi")).as("me:a:b").startsWith("200");
+    }
+  }
+
+  @Test
+  void beyondLoopbackItDoesNotStartWithoutAPassword() {
+    assertThatThrownBy(() -> config(Map.of("listen", "0.0.0.0:1")))
+        .hasMessageContainingAll("password", "0.0.0.0");
+    assertThatThrownBy(() -> config(Map.of("publishedOn", "0.0.0.0")))
+        .hasMessageContaining("password");
+    assertThatThrownBy(() -> config(Map.of("people", "yes")))
+        .hasMessageContaining("must be hidden or visible");
+    assertThat(config(Map.of("listen", "0.0.0.0:1", "publishedOn", "127.0.0.1")).password())
+        .isEmpty();
+  }
+
+  @Test
+  void onlyKnownPanelsRun() throws IOException {
+    start(Map.of());
+    assertThat(get("/api/panel?org=acme&name=SELECT+1", LOCAL))
+        .startsWith("400")
+        .contains("name 'SELECT 1' is unknown");
+  }
+
+  @Test
+  void partsThatDoNotAnswerAreReportedAsDown() throws IOException {
+    start(Map.of());
+    assertThat(get("/metrics", LOCAL))
+        .contains(
+            "\"gateway\"} 0",
+            "\"job\"} 0",
+            "\"clickhouse\"} 1",
+            "_rejected 1",
+            "_too_large 0",
+            "_refresh_age_seconds ")
+        .doesNotContain("lag");
+  }
+
+  @Test
+  void parametersArriveAsTheyAre() {
+    ClickHouseClient client = client();
+    for (String text :
+        List.of("", "' OR 1 --", "\\N", "a\\", "a\tb\nc\r", "{x:String}&query=1+%20", "é😀\0")) {
+      assertThat(client.query("SELECT {x:String} AS x", Map.of("x", text)).at("/data/0/x").asText())
+          .isEqualTo(text);
+    }
+  }
+
+  @Test
+  void aQueryHasLimitsOfTimeAndSize() {
+    ClickHouseClient client = client();
+    JsonNode row =
+        client
+            .query(
+                "SELECT getSetting('max_execution_time') AS seconds WHERE 1 IN (SELECT number FROM numbers(20000))",
+                Map.of())
+            .at("/data/0");
+    assertThat(row.path("seconds").asInt()).isEqualTo(60);
+    assertThatThrownBy(() -> client.query("SELECT 1 FROM numbers(10001)", Map.of()))
+        .hasMessageContaining("TOO_MANY_ROWS");
+    assertThatThrownBy(() -> client.query("SELECT repeat('x', 1000) FROM numbers(5000)", Map.of()))
+        .hasMessageContaining("over 4 MiB");
+  }
+
+  @Test
+  void aFailedAuditCountsUntilAGoodOneHasCoveredItsRecords() throws IOException {
+    assertThat(metricsAfterAudit("30, NULL, true")).contains("audit_ok 1");
+    assertThat(metricsAfterAudit("40, 20, false")).contains("audit_ok 0");
+    assertThat(metricsAfterAudit("50, 21, true")).contains("audit_ok 0");
+    assertThat(metricsAfterAudit("60, 20, true")).contains("audit_ok 1", "audit_span_seconds 40");
+  }
+
+  private String metricsAfterAudit(String values) throws IOException {
+    try (Client writer = writer()) {
+      writer.queryAll(
+          "INSERT INTO audits (audited_at, since, ok, settled, accepted) SELECT "
+              + values
+              + ", true, 1");
+    }
+    stop(); // for an empty cache
+    start(Map.of());
+    return get("/metrics", LOCAL);
+  }
+
+  private static Client writer() {
+    EmbeddedClickHouse server = STACK.clickHouse();
+    return new Client.Builder()
+        .addEndpoint(server.httpUrl())
+        .setUsername(EmbeddedClickHouse.WRITER)
+        .setPassword(server.writerPassword())
+        .setDefaultDatabase(DATABASE)
+        .build();
+  }
+
+  private static ClickHouseClient client() {
+    return config(Map.of()).clickhouse().analyst();
+  }
+
+  private static ConsoleConfig config(Map<String, String> changes) {
+    Map<String, Object> values =
+        new HashMap<>(
+            Map.of(
+                "listen",
+                "127.0.0.1:0",
+                "admin",
+                "http://127.0.0.1:1",
+                "flink",
+                "http://127.0.0.1:1"));
+    values.put(
+        "clickhouse",
+        Map.of(
+            "url",
+            STACK.clickHouse().httpUrl(),
+            "database",
+            DATABASE,
+            "analystPassword",
+            STACK.clickHouse().analystPassword(),
+            "queryTimeout",
+            "1min"));
+    values.putAll(changes);
+    return Settings.of(ConsoleConfig.class, values);
+  }
+
+  private void start(Map<String, String> changes) {
+    console = new ConsoleServer(config(changes));
+    port = console.start();
+  }
+
+  /** The answer from its status on. Java's HTTP client would refuse to send another Host. */
+  private String get(String path, String... headers) throws IOException {
+    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+      socket.setSoTimeout(120_000);
+      socket
+          .getOutputStream()
+          .write(
+              ("GET " + path + " HTTP/1.0\r\n" + String.join("\r\n", headers) + "\r\n\r\n")
+                  .getBytes(UTF_8));
+      return new String(socket.getInputStream().readAllBytes(), UTF_8)
+          .substring("HTTP/1.1 ".length());
+    }
+  }
+}

@@ -1,0 +1,16 @@
+package dev.hookline.gateway.publish;
+
+import dev.hookline.standalone.servers.Server;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.testsupport.junit.ServersExtension;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+class KafkaEventPublisherIT extends KafkaEventPublisherContract {
+
+  @RegisterExtension static final ServersExtension STACK = ServersExtension.with(ServerType.KAFKA);
+
+  @Override
+  protected Server kafka() {
+    return STACK.kafka();
+  }
+}

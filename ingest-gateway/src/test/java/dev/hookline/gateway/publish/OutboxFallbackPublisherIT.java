@@ -1,0 +1,121 @@
+package dev.hookline.gateway.publish;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.hookline.contract.Topics;
+import dev.hookline.gateway.Gateway;
+import dev.hookline.gateway.GatewayConfig;
+import dev.hookline.gateway.StartException;
+import dev.hookline.gateway.testing.Admin;
+import dev.hookline.gateway.testing.Configs;
+import dev.hookline.gateway.testing.EventsTopic;
+import dev.hookline.gateway.testing.ProviderClient;
+import dev.hookline.outbox.OutboxConfig;
+import dev.hookline.outbox.OutboxDatabase;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.testsupport.junit.ServersExtension;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+class OutboxFallbackPublisherIT {
+  @RegisterExtension
+  static final ServersExtension STACK =
+      ServersExtension.with(ServerType.KAFKA, ServerType.POSTGRES);
+
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
+
+  private final OutboxConfig outbox = OutboxConfig.at(STACK.postgres().endpoint());
+  private Admin admin;
+
+  /** A paused broker is the hard case: nothing fails, and nothing is confirmed. */
+  @Test
+  void eitherStoreIsEnoughForA202() throws Exception {
+    EventsTopic topic = new EventsTopic(STACK.kafka().bootstrapServers()).create();
+    try (Gateway gateway = start(STACK.kafka().bootstrapServers(), Duration.ofSeconds(20))) {
+      ProviderClient sender = new ProviderClient(gateway.port());
+      awaitReachable("outbox", 1);
+      awaitReachable("kafka", 1);
+      STACK.kafka().pause();
+      try {
+        assertThat(stored(accepted(sender, "{\"n\":1}")))
+            .as("before the gateway has noticed")
+            .containsExactly(7);
+        awaitReachable("kafka", 0);
+        assertThat(admin.isReady()).isTrue();
+        try (OutboxDatabase database = new OutboxDatabase(outbox)) {
+          database.ping();
+          accepted(sender, "{}");
+          database.query(
+              "SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE usename = user AND pid <> pg_backend_pid()",
+              row -> true);
+          assertThat(stored(accepted(sender, "{}"))).as("after a broken connection").hasSize(1);
+        }
+        String largest = "{}" + " ".repeat(Topics.MAX_BODY_BYTES - 2);
+        assertThat(stored(accepted(sender, largest))).containsExactly(Topics.MAX_BODY_BYTES);
+      } finally {
+        STACK.kafka().resume();
+      }
+      STACK.postgres().kill();
+      try {
+        awaitReachable("outbox", 0);
+        awaitReachable("kafka", 1);
+        assertThat(topic.records(accepted(sender, "{}"))).hasSize(1);
+      } finally {
+        STACK.postgres().restart();
+      }
+      awaitReachable("outbox", 1);
+    }
+  }
+
+  @Test
+  void anInsertThatIsNotCommittedIsA503() throws Exception {
+    try (Gateway gateway = start("127.0.0.1:1", Duration.ofSeconds(4));
+        OutboxDatabase database = new OutboxDatabase(outbox)) {
+      awaitReachable("outbox", 1);
+      database.update("ALTER TABLE outbox ADD CHECK (text <> 'refused')");
+      assertThat(new ProviderClient(gateway.port()).github("refused", "{}").send().status())
+          .isEqualTo(503);
+    }
+  }
+
+  private Gateway start(String kafka, Duration deadline) throws StartException {
+    GatewayConfig defaults = Configs.inMemory(kafka);
+    Gateway gateway =
+        Gateway.start(
+            new GatewayConfig(
+                defaults.listen(),
+                defaults.admin(),
+                GatewayConfig.Durability.KAFKA_OR_OUTBOX,
+                outbox,
+                defaults.kafka(),
+                defaults.redis(),
+                new GatewayConfig.Limits(defaults.limits().maxInFlightBytes(), 10, deadline),
+                defaults.organisations()),
+            Clock.systemUTC());
+    admin = new Admin(gateway.adminPort());
+    return gateway;
+  }
+
+  private void awaitReachable(String store, int value) {
+    await(store + " reachable = " + value)
+        .atMost(TIMEOUT)
+        .until(() -> admin.metric("hookline_gateway_reachable", store) == value);
+  }
+
+  private static String accepted(ProviderClient sender, String body) {
+    ProviderClient.Response response = sender.github("push", body).send();
+    assertThat(response.status()).as(response.detail()).isEqualTo(202);
+    return response.identity();
+  }
+
+  private List<Integer> stored(String identity) {
+    try (OutboxDatabase database = new OutboxDatabase(outbox)) {
+      return database.query(
+          "SELECT length(body) FROM outbox WHERE subject = ?", row -> row.getInt(1), identity);
+    }
+  }
+}

@@ -1,0 +1,219 @@
+package dev.hookline.clients.kafka;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.hookline.config.KafkaAccess;
+import dev.hookline.contract.Topics;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.testsupport.junit.ServersExtension;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsOptions;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** The topics and the lag on a real broker. One log, which the tests continue in order. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class WebhookLogIT {
+
+  @RegisterExtension static final ServersExtension STACK = ServersExtension.with(ServerType.KAFKA);
+
+  /** Long beside the 10 s that a question may take: a broker that is slow is asked again. */
+  private static final Duration LIMIT = Duration.ofMinutes(3);
+
+  /** Within the retention, else the broker would take the records. */
+  private final Instant longAgo = Instant.now().minusSeconds(600);
+
+  private String kafka;
+  private Admin admin;
+
+  @BeforeEach
+  void open() throws Exception {
+    kafka = STACK.kafka().bootstrapServers();
+    admin = Admin.create(Map.of("bootstrap.servers", kafka));
+    awaitTheTopicOfOffsets();
+  }
+
+  /** A broker makes it when it is first asked for a group's offsets, and answers none before. */
+  private void awaitTheTopicOfOffsets() throws Exception {
+    int limit = (int) LIMIT.toMillis();
+    var unused =
+        admin
+            .listConsumerGroupOffsets(
+                WebhookLog.JOB_GROUP, new ListConsumerGroupOffsetsOptions().timeoutMs(limit))
+            .partitionsToOffsetAndMetadata()
+            .get(limit, TimeUnit.MILLISECONDS);
+  }
+
+  @AfterEach
+  void close() {
+    admin.close();
+  }
+
+  private void commit(long offset) throws Exception {
+    admin
+        .alterConsumerGroupOffsets(
+            WebhookLog.JOB_GROUP,
+            Map.of(new TopicPartition(Topics.WEBHOOK_EVENTS, 0), new OffsetAndMetadata(offset)))
+        .all()
+        .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+  }
+
+  private WebhookLog.Lag read() {
+    try (WebhookLog log = new WebhookLog(new KafkaConfig(kafka, KafkaAccess.NONE))) {
+      return log.lag();
+    }
+  }
+
+  /** A broker knows a topic a moment after it was created. */
+  private Config topic(String name) {
+    ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, name);
+    return await("the settings of " + name)
+        .atMost(LIMIT)
+        .ignoreExceptions()
+        .until(
+            () ->
+                admin
+                    .describeConfigs(Set.of(resource))
+                    .all()
+                    .get(LIMIT.toSeconds(), TimeUnit.SECONDS),
+            found -> found.containsKey(resource))
+        .get(resource);
+  }
+
+  @Test
+  @Order(1)
+  void theTopicsAreMadeAsTheContractSaysAndMadeAgainChangeNothing() throws Exception {
+    assertThat(TopicSetup.apply(kafka)).hasSize(2);
+    assertThat(TopicSetup.apply(kafka)).isEmpty();
+    assertThat(
+            admin
+                .describeTopics(Set.of(Topics.WEBHOOK_EVENTS))
+                .allTopicNames()
+                .get(LIMIT.toSeconds(), TimeUnit.SECONDS)
+                .get(Topics.WEBHOOK_EVENTS)
+                .partitions())
+        .hasSize(Topics.DEFAULT_PARTITIONS);
+    Config events = topic(Topics.WEBHOOK_EVENTS);
+    assertThat(events.get("retention.ms").value()).isEqualTo("" + Topics.RETENTION_MS);
+    assertThat(events.get("segment.ms").value()).isEqualTo("" + Topics.SEGMENT_MS);
+    assertThat(events.get("max.message.bytes").value()).isEqualTo("" + Topics.MAX_RECORD_BYTES);
+    assertThat(topic(Topics.WEBHOOK_EVENTS_DLQ).get("max.message.bytes").value())
+        .isEqualTo("" + Topics.MAX_DLQ_RECORD_BYTES);
+  }
+
+  @Test
+  @Order(2)
+  void aTopicWithOtherSettingsIsCorrected() throws Exception {
+    set("retention.ms", "1000");
+    assertThat(TopicSetup.apply(kafka)).singleElement().asString().contains("retention.ms");
+    awaitSetting("retention.ms", "" + Topics.RETENTION_MS);
+  }
+
+  @Test
+  @Order(3)
+  void whatAnOperatorHasSetMoreStrictlyStays() throws Exception {
+    String longer = "" + 2 * Topics.RETENTION_MS;
+    set("retention.ms", longer);
+    set("segment.ms", "3600000");
+    set("max.message.bytes", "" + (Topics.MAX_RECORD_BYTES + 1));
+    assertThat(TopicSetup.apply(kafka)).isEmpty();
+    Config events = topic(Topics.WEBHOOK_EVENTS);
+    assertThat(events.get("retention.ms").value()).isEqualTo(longer);
+    assertThat(events.get("segment.ms").value()).isEqualTo("3600000");
+    assertThat(events.get("max.message.bytes").value())
+        .isEqualTo("" + (Topics.MAX_RECORD_BYTES + 1));
+  }
+
+  /** A broker answers with its new settings a moment after it has confirmed them. */
+  private void set(String setting, String value) throws Exception {
+    admin
+        .incrementalAlterConfigs(
+            Map.of(
+                new ConfigResource(ConfigResource.Type.TOPIC, Topics.WEBHOOK_EVENTS),
+                List.of(
+                    new AlterConfigOp(new ConfigEntry(setting, value), AlterConfigOp.OpType.SET))))
+        .all()
+        .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+    awaitSetting(setting, value);
+  }
+
+  private void awaitSetting(String setting, String value) {
+    await(setting + " to be " + value)
+        .atMost(LIMIT)
+        .until(() -> topic(Topics.WEBHOOK_EVENTS).get(setting).value(), value::equals);
+  }
+
+  @Test
+  @Order(5)
+  void anEmptyTopicHasNoLag() {
+    assertNoLag();
+  }
+
+  @Test
+  @Order(6)
+  void theLagIsTheAgeOfTheOldestRecordThatNoCheckpointCovers() throws Exception {
+    Properties settings = new Properties();
+    settings.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, kafka);
+    try (KafkaProducer<byte[], byte[]> producer =
+        new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
+      for (int i = 0; i < 3; i++) {
+        long time = longAgo.plusSeconds(100L * i).toEpochMilli();
+        producer
+            .send(new ProducerRecord<>(Topics.WEBHOOK_EVENTS, 0, time, null, new byte[100_000]))
+            .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+      }
+    }
+    assertLag(3, longAgo);
+    commit(1);
+    assertLag(2, longAgo.plusSeconds(100));
+    commit(2);
+    assertLag(1, longAgo.plusSeconds(200));
+    commit(3);
+    assertNoLag();
+  }
+
+  private void assertLag(long records, Instant oldest) {
+    await(records + " records that were not read, the oldest of " + oldest)
+        .atMost(LIMIT)
+        .ignoreExceptions() // of a question without an answer in time
+        .untilAsserted(
+            () -> {
+              WebhookLog.Lag lag = read();
+              assertThat(lag.records()).isEqualTo(records);
+              assertThat(lag.age())
+                  .isCloseTo(Duration.between(oldest, Instant.now()), Duration.ofSeconds(30));
+            });
+  }
+
+  private void assertNoLag() {
+    await("no record that was not read")
+        .atMost(LIMIT)
+        .ignoreExceptions()
+        .untilAsserted(() -> assertThat(read()).isEqualTo(new WebhookLog.Lag(0, Duration.ZERO)));
+  }
+}

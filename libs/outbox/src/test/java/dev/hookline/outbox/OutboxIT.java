@@ -1,0 +1,139 @@
+package dev.hookline.outbox;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hookline.outbox.OutboxAdmin.Selection;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.testsupport.junit.ServersExtension;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+class OutboxIT {
+  @RegisterExtension
+  static final ServersExtension STACK = ServersExtension.with(ServerType.POSTGRES);
+
+  @AutoClose private final TestOutbox table = new TestOutbox(STACK.postgres());
+  private final DestinationQueue queue = new DestinationQueue(table.database, "team");
+
+  private List<LeasedMessage> lease() {
+    return queue.lease(100, 1 << 20, Duration.ofHours(1));
+  }
+
+  private void note(List<LeasedMessage> messages, MessageState state) {
+    queue.note(
+        messages.stream()
+            .map(
+                message ->
+                    new DestinationQueue.Note(message, state, Duration.ofHours(1), "test", ""))
+            .toList());
+  }
+
+  @Test
+  void postgresDoesNotRunAsRoot() throws IOException {
+    assertThat(Files.readString(Path.of("/proc/" + STACK.postgres().pid() + "/status")))
+        .containsPattern("Uid:\\s+[1-9]");
+  }
+
+  /** The value is from {@code printf 1,2:ä,1:b | sha256sum}. */
+  @Test
+  void anIdIsAHashOfItsFieldsWithTheirLengths() {
+    assertThat(MessageIds.of("ä", "b").toString().replace("-", ""))
+        .isEqualTo("0e00182b4a5efa75978117cedf314a9b");
+  }
+
+  @Test
+  void aKnownIdChangesNothingInAnyState() {
+    assertThat(table.insert("team", "a", "a", "b\0")).isEqualTo(2);
+    note(lease().subList(0, 1), MessageState.SENT);
+    assertThat(table.insert("other", "a", "b\0")).isZero();
+    assertThat(table.rows("target, state")).containsExactlyInAnyOrder("team sent", "team sending");
+  }
+
+  @Test
+  void aFailingMessageHoldsOnlyItsKeyAndOnlyUntilItExpires() {
+    table.insert("team", "a1", "a2");
+    note(lease(), MessageState.PENDING);
+    table.insert("team", "b1", "a3");
+    assertThat(lease()).extracting(LeasedMessage::subject).containsExactly("b1");
+    table.database.update("UPDATE outbox SET expires_at = now(), due_at = now() WHERE text = 'a1'");
+    assertThat(lease()).isEmpty();
+    table.admin.clean();
+    assertThat(lease()).extracting(LeasedMessage::subject).containsExactly("a2");
+    assertThat(table.admin.backlogs())
+        .extracting(backlog -> backlog.pending() + "/" + backlog.failed())
+        .containsExactly("3/1");
+  }
+
+  @Test
+  void aRetriedMessageWaitsForTheOneInFlightAndADroppedOneMakesRoom() {
+    table.insert("team", "a1", "a2", "a3");
+    note(lease(), MessageState.FAILED);
+    List<LeasedMessage> second = lease();
+    assertThat(table.admin.retry(new Selection(null, null, "team", MessageState.FAILED))).isOne();
+    assertThat(lease()).isEmpty();
+    note(second, MessageState.HELD);
+    assertThat(lease()).isEmpty();
+    assertThat(table.admin.drop(new Selection(second.get(0).id(), null, null, null))).isOne();
+    assertThat(lease()).extracting(LeasedMessage::subject).containsExactly("a1");
+  }
+
+  @Test
+  void aDispatcherThatHasLostItsLeaseNotesNothingAndOnlyAnAbandonedMessageExpires() {
+    table.insert("team", "a");
+    List<LeasedMessage> old = lease();
+    table.makeDue("sending");
+    List<LeasedMessage> abandoned = lease();
+    assertThat(abandoned).singleElement().matches(LeasedMessage::abandoned);
+    note(abandoned, MessageState.PENDING);
+    table.makeDue("pending");
+    assertThat(lease()).hasSize(1);
+    note(old, MessageState.FAILED);
+    table.database.update("UPDATE outbox SET expires_at = now()");
+    table.admin.clean();
+    table.awaitRows("a sending 1");
+    table.makeDue("sending");
+    table.admin.clean();
+    table.awaitRows("a failed 1");
+  }
+
+  /** A request for leases that has waited in a frozen PostgreSQL runs before the note. */
+  @Test
+  void anAnswerCountsAfterTheEndOfItsLeaseUntilAnotherOutcomeIsNoted() {
+    table.insert("team", "a");
+    List<LeasedMessage> answered = lease();
+    table.makeDue("sending");
+    List<LeasedMessage> abandoned = lease();
+    note(answered, MessageState.SENT);
+    note(abandoned, MessageState.PENDING);
+    assertThat(table.rows("state, attempts")).containsExactly("sent 1");
+  }
+
+  @Test
+  void aLeaseIsLimitedInBytes() {
+    table.insert("team", "aaaa", "bbbb", "cccc");
+    assertThat(queue.lease(100, 5, Duration.ofHours(1))).hasSize(2);
+  }
+
+  @Test
+  void eventsAreNeitherDroppedNorPurgedAndAnotherBodyIsKept() {
+    table.outbox.insert(
+        Stream.of("{}", "{}", "{ }")
+            .map(body -> Message.of(TestOutbox.event("1", body.getBytes(UTF_8))))
+            .toList());
+    table.insert("team", "old", "timeless", "new");
+    assertThat(table.admin.drop(Selection.ALL)).isEqualTo(3);
+    table.database.update(
+        "UPDATE outbox SET created_at = now() - interval '31 days' WHERE text <> 'new'");
+    table.database.update("UPDATE outbox SET caused_at = NULL WHERE text = 'timeless'");
+    table.admin.clean();
+    table.awaitRows("push pending 0", "push pending 0", "timeless dropped 0", "new dropped 0");
+  }
+}

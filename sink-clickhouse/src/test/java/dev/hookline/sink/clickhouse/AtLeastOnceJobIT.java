@@ -1,0 +1,65 @@
+package dev.hookline.sink.clickhouse;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import java.time.Duration;
+import org.apache.flink.api.common.JobStatus;
+import org.junit.jupiter.api.Test;
+
+/** At least once in a job whose server or task fails. */
+class AtLeastOnceJobIT extends SinkJobRun {
+  private static final int ROWS = 5000;
+  private static final Duration NEVER = Duration.ofHours(1);
+
+  @Test
+  void everyRowOnceWhenTheServerIsKilledAndRestarted() throws Exception {
+    start(CHECKPOINT_INTERVAL, 2, ROWS, null, atLeastOnce(), -1);
+    awaitRowsInTable();
+
+    EmbeddedClickHouse engine = SERVER.engine();
+    engine.kill();
+    engine.restart();
+
+    finish();
+    table.assertExact(ROWS);
+  }
+
+  /** Without a checkpoint the restarted job writes all rows again. */
+  @Test
+  void exactUnderFinalAfterARestore() throws Exception {
+    start(NEVER, 2, ROWS, null, atLeastOnce(), ROWS - 100);
+    awaitRowsInTable();
+
+    finish();
+
+    assertThat(failedOnce()).as("the planned failure happened").isTrue();
+    long written = table.rows();
+    assertThat(written).as("rows with duplicates").isGreaterThan(ROWS);
+    table.assertExactWithFinalAndViewCount(ROWS, written);
+  }
+
+  @Test
+  void noLossAfterAnExhaustedRetryBudgetRestartedTheJob() throws Exception {
+    ClickHouseSinkBuilder<Long> shortBudget = atLeastOnce().retryBudget(Duration.ofMillis(300));
+    start(CHECKPOINT_INTERVAL, 2, ROWS, null, shortBudget, -1);
+    awaitRowsInTable();
+
+    proxy.cut();
+    InputRate.release();
+    awaitStatus(JobStatus.RESTARTING);
+    proxy.pass();
+
+    finish();
+    table.assertExactWithFinalAndViewCount(ROWS, table.rows());
+  }
+
+  private ClickHouseSinkBuilder<Long> atLeastOnce() {
+    return sink().deliveryMode(DeliveryMode.AT_LEAST_ONCE).flushInterval(Duration.ofMillis(100));
+  }
+
+  private void awaitRowsInTable() {
+    await("rows in the table").atMost(TIMEOUT).until(() -> table.rows() > 0);
+  }
+}

@@ -1,0 +1,221 @@
+package dev.hookline.sink.clickhouse;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.hookline.sink.clickhouse.SinkHarness.Checkpoint;
+import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import dev.hookline.testsupport.proxy.FaultyProxy;
+import dev.hookline.testsupport.proxy.OneTimeFault;
+import dev.hookline.testsupport.proxy.RequestHold;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/**
+ * Faults of the server, the network and other tasks during a commit. Afterwards table and view hold
+ * each row once, also without FINAL.
+ */
+class ServerFaultsIT {
+  @RegisterExtension static final ServerAndProxy SERVER = new ServerAndProxy();
+
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
+
+  /** Identifies insert requests. */
+  private static final String INSERT = "insert_deduplication_token";
+
+  private final FaultyProxy proxy = SERVER.proxy();
+  private final ExactTable table = SERVER.newTable();
+
+  @Test
+  void noDuplicatesWhenTheResponseIsLost() throws Exception {
+    OneTimeFault fault = proxy.swallowAnswer(INSERT);
+
+    commit(400);
+
+    assertThat(fault.bit()).isTrue();
+    table.assertExact(400);
+  }
+
+  @Test
+  void noPartialBlockWhenTheConnectionBreaksInTheBody() throws Exception {
+    OneTimeFault fault = proxy.cutBodyAfter(INSERT, 5000);
+
+    commit(400);
+
+    assertThat(fault.bit()).isTrue();
+    table.assertExact(400);
+  }
+
+  @Test
+  void noDuplicatesWhenAPausedServerFinishesAnInsertAfterItsTimeout() throws Exception {
+    EmbeddedClickHouse engine = SERVER.engine();
+    try (SinkHarness sink = SinkHarness.start(sink().requestTimeout(Duration.ofSeconds(1)))) {
+      sink.write(0, 400);
+      sink.barrier(1);
+      // Opens the connection and checks the table, so that the pause hits an insert.
+      sink.complete(1);
+      sink.write(400, 800);
+      sink.barrier(2);
+      engine.pause();
+      CompletableFuture<Void> commit;
+      try {
+        long before = proxy.connectionsMade();
+        commit = completing(sink, 2);
+        await("aborted attempts")
+            .atMost(TIMEOUT)
+            .until(() -> proxy.connectionsMade() >= before + 2);
+      } finally {
+        engine.resume();
+      }
+      commit.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+    }
+    table.assertExact(800);
+  }
+
+  @Test
+  void everyBlockOnceWhenTheServerIsKilledDuringACommit() throws Exception {
+    EmbeddedClickHouse engine = SERVER.engine();
+    try (SinkHarness sink = SinkHarness.start(sink())) {
+      sink.write(0, 400);
+      sink.barrier(1);
+      sink.complete(1);
+      sink.write(400, 800);
+      sink.barrier(2);
+      engine.kill();
+      long before = proxy.connectionsMade();
+      CompletableFuture<Void> commit = completing(sink, 2);
+      await("attempts without a server")
+          .atMost(TIMEOUT)
+          .until(() -> proxy.connectionsMade() >= before + 2);
+
+      engine.restart();
+
+      commit.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+    }
+    table.assertExact(800);
+  }
+
+  @Test
+  void everyBlockOnceWhenTheServerIsKilledDuringParallelInserts() throws Exception {
+    EmbeddedClickHouse engine = SERVER.engine();
+    try (SinkHarness sink = SinkHarness.start(sink().parallelInserts(3))) {
+      sink.write(0, 900);
+      sink.barrier(1);
+      CompletableFuture<Void> commit;
+      try (RequestHold inserts = proxy.hold(INSERT)) {
+        commit = completing(sink, 1);
+        await("three inserts at the same time").atMost(TIMEOUT).until(() -> inserts.held() == 3);
+        engine.kill();
+      }
+      engine.restart();
+
+      commit.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+    }
+    table.assertExact(900);
+  }
+
+  /** Simulates a TaskManager that is paused, replaced by another one, and resumed. */
+  @Test
+  void noDuplicatesWhenAPausedTaskContinuesAfterItsSuccessorHasCommitted() throws Exception {
+    try (SinkHarness paused = SinkHarness.start(sink())) {
+      paused.write(0, 400);
+      Checkpoint checkpoint = paused.barrier(1);
+      RequestHold insert = proxy.holdOne(INSERT);
+      CompletableFuture<Void> commit = completing(paused, 1);
+      await("an insert of the paused task").atMost(TIMEOUT).until(() -> insert.held() == 1);
+
+      SinkHarness.restore(sink(), checkpoint).close();
+      table.assertExact(400);
+
+      insert.release();
+      commit.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+    }
+    table.assertExact(400);
+  }
+
+  /**
+   * Simulates a JobManager that is killed between the completion of a checkpoint and its commit.
+   */
+  @Test
+  void noDuplicatesWhenTheTaskCrashesDuringTheCommit() throws Exception {
+    SinkHarness killed = SinkHarness.start(sink().retryBudget(Duration.ZERO));
+    killed.write(0, 400);
+    Checkpoint checkpoint = killed.barrier(1);
+    RequestHold insert = proxy.holdOne(INSERT);
+    CompletableFuture<Void> commit = completing(killed, 1);
+    await("an insert of the killed task").atMost(TIMEOUT).until(() -> insert.held() == 1);
+
+    killed.close();
+    assertThatThrownBy(() -> commit.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).isNotNull();
+    SinkHarness.restore(sink(), checkpoint).close();
+    insert.release();
+
+    table.assertExact(400);
+  }
+
+  @Test
+  void waitsForAServerThatRejectsManyAttempts() throws Exception {
+    try (SinkHarness sink = SinkHarness.start(sink())) {
+      sink.write(0, 400);
+      sink.barrier(1);
+      sink.complete(1);
+      sink.write(400, 800);
+      sink.barrier(2);
+      proxy.cut();
+      long before = proxy.connectionsMade();
+      CompletableFuture<Void> commit = completing(sink, 2);
+      await("attempts up to the maximum backoff")
+          .atMost(TIMEOUT)
+          .until(() -> proxy.connectionsMade() >= before + 7);
+      assertThat(commit).isNotDone();
+      assertThat(table.rows()).isEqualTo(400);
+
+      proxy.pass();
+
+      commit.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+    }
+    table.assertExact(800);
+  }
+
+  @Test
+  void keepsBlocksInTheCheckpointWhenTheRetryBudgetIsExhausted() throws Exception {
+    Checkpoint completed;
+    try (SinkHarness sink = SinkHarness.start(sink().retryBudget(Duration.ofMillis(300)))) {
+      sink.write(0, 200);
+      sink.barrier(1);
+      sink.complete(1);
+      sink.write(200, 400);
+      completed = sink.barrier(2);
+      proxy.cut();
+
+      assertThatThrownBy(() -> sink.complete(2))
+          .isInstanceOf(BlockNotWrittenException.class)
+          .hasMessageContaining("retryBudget is exhausted");
+    }
+
+    proxy.pass();
+    SinkHarness.restore(sink(), completed).close();
+
+    table.assertExact(400);
+  }
+
+  private void commit(long rows) throws Exception {
+    try (SinkHarness sink = SinkHarness.start(sink())) {
+      sink.write(0, rows);
+      sink.barrier(1);
+      sink.complete(1);
+    }
+  }
+
+  private ClickHouseSinkBuilder<Long> sink() {
+    return table.sink(proxy.httpUrl());
+  }
+
+  private static CompletableFuture<Void> completing(SinkHarness sink, long id) {
+    return Background.run(() -> sink.complete(id));
+  }
+}

@@ -1,0 +1,132 @@
+package dev.hookline.sink.clickhouse;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.hookline.sink.clickhouse.SinkHarness.Checkpoint;
+import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Failures and changes of a materialized view. Afterwards table and view have each row once. */
+class ViewFaultsIT {
+  @RegisterExtension static final ServerAndProxy SERVER = new ServerAndProxy();
+
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
+
+  private final ExactTable table = SERVER.newTable();
+
+  @Test
+  void aThrowingViewFailsTheJobAndIsFilledOnceItIsFixed(@TempDir Path rejected) throws Exception {
+    table.breakView();
+    Checkpoint completed;
+    String token;
+    try (SinkHarness sink =
+        SinkHarness.start(sink().rejectedBlocksDirectory(rejected.toString()))) {
+      sink.write(0, 400);
+      completed = sink.barrier(1);
+      token = sink.tokens().get(0);
+      byte[] sealed = sink.emitted().get(0).frame();
+
+      assertThatThrownBy(() -> sink.complete(1))
+          .isInstanceOf(BlockNotWrittenException.class)
+          .hasMessageContaining(token)
+          .hasMessageContaining("the view is broken")
+          .hasMessageContaining(table.name() + "_mv")
+          .hasMessageContaining("the block was saved as");
+      Path kept = rejected.resolve(table.database() + "." + table.name());
+      assertThat(kept.resolve(token + ".rowbinary.lz4")).hasBinaryContent(sealed);
+      assertThat(kept.resolve(token + ".txt")).content().contains("lz4 -dc", "rows: 100");
+      try (Stream<Path> files = Files.list(kept)) {
+        assertThat(files).as("no other block was sent").hasSize(2);
+      }
+    }
+    assertThat(table.rows()).as("the table was written before the view threw").isEqualTo(100);
+
+    table.fixView();
+    SinkHarness.restore(sink(), completed).close();
+
+    table.assertExact(400);
+  }
+
+  @Test
+  void explainsHowToSaveARejectedBlock() throws Exception {
+    table.breakView();
+    try (SinkHarness sink = SinkHarness.start(sink())) {
+      sink.write(0, 1);
+      sink.barrier(1);
+
+      assertThatThrownBy(() -> sink.complete(1))
+          .isInstanceOf(BlockNotWrittenException.class)
+          .hasMessageContaining("rejectedBlocksDirectory()");
+    }
+  }
+
+  /**
+   * The server's deduplication in a view depends on the view's query. So after a change of the
+   * query it writes the block again.
+   */
+  @Test
+  void exactUnderFinalWhenTheViewIsAlteredBetweenTwoAttempts() throws Exception {
+    Checkpoint completed;
+    try (SinkHarness sink = SinkHarness.start(sink())) {
+      sink.write(0, 300);
+      completed = sink.barrier(1);
+      sink.complete(1);
+    }
+    table.run(
+        "ALTER TABLE $t_mv MODIFY QUERY SELECT intDiv(n, 100) AS bucket, count() AS rows, sum(v) +"
+            + " sum(v < 0) AS total, ingest_block FROM $t GROUP BY bucket, ingest_block");
+
+    SinkHarness.restore(sink(), completed).close();
+
+    assertThat(table.rows()).isEqualTo(300);
+    table.assertExactWithFinal(300);
+  }
+
+  @Test
+  void everyBlockOnceWhenTheServerIsKilledWhileItFillsTheViews() throws Exception {
+    EmbeddedClickHouse engine = SERVER.engine();
+    table.prepareSlowViews();
+    Checkpoint completed;
+    try (SinkHarness sink = SinkHarness.start(sink().retryBudget(Duration.ZERO))) {
+      sink.write(0, 300);
+      sink.barrier(1);
+      sink.complete(1);
+      sink.write(300, 600);
+      completed = sink.barrier(2);
+      table.slowDownViews();
+      CompletableFuture<Void> commit = Background.run(() -> sink.complete(2));
+      await("a block that the table has").atMost(TIMEOUT).until(() -> table.rows() > 300);
+      assertThat(commit).as("the commit, whose view is slow").isNotDone();
+      engine.kill();
+      assertThatThrownBy(() -> commit.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS))
+          .hasCauseInstanceOf(BlockNotWrittenException.class);
+    }
+    engine.restart();
+    assertThat(table.rows()).as("one block more").isEqualTo(400);
+    assertThat(table.number("SELECT sum(rows) FROM $t_totals"))
+        .as("not in the view")
+        .isEqualTo(300);
+    assertThat(table.number("SELECT count() FROM $t_objects"))
+        .as("nor in the other")
+        .isEqualTo(300);
+
+    table.fixView();
+    SinkHarness.restore(sink(), completed).close();
+
+    table.assertExact(600);
+  }
+
+  private ClickHouseSinkBuilder<Long> sink() {
+    return table.sink(SERVER.engine().httpUrl());
+  }
+}

@@ -1,0 +1,237 @@
+package dev.hookline.standalone.servers.clickhouse;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+
+import dev.hookline.standalone.servers.DataDirectory;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What the users can and cannot do on the engine, configured as {@code hookline up} does. */
+class AccessIT {
+  private static final String CONSTRAINT_VIOLATION = "(SETTING_CONSTRAINT_VIOLATION)";
+  private static final String ACCESS_DENIED = "(ACCESS_DENIED)";
+
+  @TempDir static Path home;
+  private static EmbeddedClickHouse server;
+  private static RawHttp writer;
+  private static RawHttp analyst;
+
+  @BeforeAll
+  static void start() {
+    server = EmbeddedClickHouse.start(new DataDirectory(home), 0, "");
+    writer = RawHttp.writer(server);
+    analyst = new RawHttp(server.port(), EmbeddedClickHouse.ANALYST, server.analystPassword());
+    writer.ok("CREATE DATABASE hookline");
+    writer.ok("CREATE TABLE hookline.notes (id UInt32) ENGINE = MergeTree ORDER BY id");
+    writer.ok("INSERT INTO hookline.notes VALUES (1)");
+  }
+
+  @AfterAll
+  static void stop() {
+    server.close();
+  }
+
+  @Test
+  void analystReadsItsDatabase() {
+    assertThat(analyst.ok("SELECT id FROM hookline.notes")).isEqualTo("1");
+    assertThat(analyst.ok("SELECT count() FROM system.view_refreshes")).isEqualTo("0");
+    assertThat(analyst.error("SELECT * FROM system.users")).contains(ACCESS_DENIED);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "INSERT INTO hookline.notes VALUES (2)",
+        // ClickHouse 26.7 does not check constraints when a setting is reset.
+        "INSERT INTO hookline.notes SETTINGS readonly = DEFAULT VALUES (2)",
+        "CREATE TABLE hookline.more (id UInt32) ENGINE = Memory",
+        "DROP TABLE hookline.notes",
+        "TRUNCATE TABLE hookline.notes",
+        "ALTER TABLE hookline.notes DELETE WHERE 1",
+        "SYSTEM STOP MERGES hookline.notes",
+        "SYSTEM STOP LISTEN HTTP",
+        "DROP FUNCTION formatRow"
+      })
+  void analystChangesNothing(String statement) {
+    assertThat(analyst.error(statement)).containsAnyOf(ACCESS_DENIED, "(READONLY)");
+    assertThat(writer.ok("SELECT count() FROM hookline.notes")).isEqualTo("1");
+  }
+
+  /** The file is in the data directory, where the sandbox does not protect it. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          SELECT file('%s')                                                  | is disabled
+          SELECT file('%s') SETTINGS enable_analyzer = 0                     | is disabled
+          SELECT arrayMap(file, ['%s'])                                      | is disabled
+          SELECT * FROM file('%s', LineAsString)                             | ACCESS_DENIED
+          DESCRIBE file('%s', CSVWithNames)                                  | ACCESS_DENIED
+          SELECT * FROM `%s`                                                 | ACCESS_DENIED
+          SELECT 1 FORMAT Template SETTINGS format_template_row = '%s'       | CONSTRAINT_VIOLATION
+          SELECT 1 FORMAT Template SETTINGS format_template_resultset = '%s' | CONSTRAINT_VIOLATION
+          SELECT 1 FORMAT Protobuf SETTINGS format_schema = '%s:A'           | CONSTRAINT_VIOLATION
+          SELECT (SELECT formatRow('Template', 1) SETTINGS format_template_row = '%s') | Lambda
+          """)
+  void nobodyReadsFiles(String query, String error) throws IOException {
+    Path file = Files.writeString(home.resolve("clickhouse/data/private.csv"), "top-secret");
+    for (RawHttp user : List.of(analyst, writer)) {
+      assertThat(user.error(query.formatted(file))).contains(error).doesNotContain("top-secret");
+    }
+  }
+
+  @Test
+  void nobodyWritesFiles() {
+    Path file = home.resolve("clickhouse/data/written");
+    for (RawHttp user : List.of(analyst, writer)) {
+      assertThat(user.error("SELECT 1 INTO OUTFILE '" + file + "'")).contains("NOT_ALLOWED");
+      assertThat(user.error("INSERT INTO FUNCTION file('" + file + "', CSV) SELECT 1"))
+          .contains(ACCESS_DENIED);
+      assertThat(user.error("CREATE TABLE hookline.f (a Int8) ENGINE = File(CSV, '" + file + "')"))
+          .contains(ACCESS_DENIED);
+      assertThat(user.error("SELECT 1 AS a FORMAT Protobuf", "output_format_schema=" + file))
+          .contains(CONSTRAINT_VIOLATION);
+      assertThat(user.error("SELECT 1", "input_format_record_errors_file_path=" + file))
+          .contains(CONSTRAINT_VIOLATION);
+    }
+    assertThat(file).doesNotExist();
+  }
+
+  /** The engine creates the SQLite file before it checks the grant. Only the sandbox stops that. */
+  @Test
+  void sandboxProtectsFilesOutsideTheDataDirectory() throws IOException {
+    assumeFalse(Files.readString(server.log()).contains("no Landlock"));
+    Path file = home.resolve("outside.db");
+    analyst.error("DESCRIBE sqlite('" + file + "', 't')");
+    assertThat(file).doesNotExist();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "url('http://%s/ping')",
+        "s3('http://%s/bucket/key')",
+        "remote('%s', system.one)",
+        "mysql('%s', 'd', 't', 'u', 'p')",
+        "postgresql('%s', 'd', 't', 'u', 'p')"
+      })
+  void nobodySendsRequests(String function) {
+    String table = function.formatted("127.0.0.1:" + server.port());
+    for (RawHttp user : List.of(analyst, writer)) {
+      assertThat(user.error("SELECT * FROM " + table)).contains(ACCESS_DENIED);
+      assertThat(user.error("DESCRIBE " + table)).contains(ACCESS_DENIED);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "readonly=0",
+        "max_execution_time=0",
+        "max_execution_time=601",
+        "max_memory_usage=0",
+        "max_memory_usage=4000000001",
+        "max_untracked_memory=4000000001"
+      })
+  void analystCannotRaiseLimits(String setting) {
+    assertThat(
+            List.of(
+                analyst.error("SELECT 1", setting),
+                analyst.error("SELECT 1 SETTINGS " + setting),
+                analyst.error("SET " + setting, "session_id=" + setting.hashCode())))
+        .allSatisfy(error -> assertThat(error).containsAnyOf(CONSTRAINT_VIOLATION, "(READONLY)"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"profile=default", "profile=hookline_writer"})
+  void anotherProfileKeepsTheLimits(String profile) {
+    assertThat(
+            analyst.ok("SELECT getSetting('max_execution_time'), getSetting('readonly')", profile))
+        .isEqualTo("600\t2");
+    assertThat(analyst.error("SELECT 1 SETTINGS max_execution_time = 0", profile))
+        .contains(CONSTRAINT_VIOLATION);
+  }
+
+  @Test
+  void analystLowersLimitsAndASubqueryCannotRaiseThem() {
+    String query =
+        "SELECT (SELECT groupArray(number) FROM numbers(9e6) SETTINGS max_memory_usage = 0)";
+    assertThat(analyst.error(query, "max_memory_usage=20000000")).contains("MEMORY_LIMIT_EXCEEDED");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "hookline_writer, wrong, AUTHENTICATION_FAILED",
+    "hookline_analyst, '', AUTHENTICATION_FAILED",
+    "default, '', USER_SESSION_LIMIT_EXCEEDED"
+  })
+  void rejectsOtherCredentials(String user, String password, String error) {
+    assertThat(new RawHttp(server.port(), user, password).error("SELECT 1")).contains(error);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Origin, https://example.org", "Origin, null", "Sec-Fetch-Site, cross-site"})
+  void rejectsRequestsFromWebPages(String header, String value) {
+    var drop = writer.request().POST(BodyPublishers.ofString("DROP TABLE hookline.notes"));
+    assertThat(RawHttp.send(drop.header(header, value)).statusCode()).isEqualTo(403);
+    assertThat(writer.ok("EXISTS hookline.notes")).isEqualTo("1");
+  }
+
+  @Test
+  void rejectsForeignHostNames() throws IOException {
+    String request = "GET /?query=SELECT+1 HTTP/1.1\r\nHost: ";
+    assertThat(writer.exchange(request + "localhost", "")).startsWith("HTTP/1.1 200");
+    assertThat(writer.exchange(request + "localhost.example.org", "")).startsWith("HTTP/1.1 404");
+  }
+
+  @Test
+  void listensOnOneLoopbackAddress() {
+    assertThatThrownBy(
+            () ->
+                new Socket(InetAddress.getByAddress(new byte[] {127, 0, 0, 2}), server.port())
+                    .close())
+        .isInstanceOf(ConnectException.class);
+  }
+
+  @Test
+  void keepsPasswordsOutOfFilesAndOutOfTheProcess() throws IOException {
+    Path directory = home.resolve("clickhouse");
+    Path process = Path.of("/proc", Long.toString(server.pid()));
+    assertThat(Files.getPosixFilePermissions(directory))
+        .isEqualTo(PosixFilePermissions.fromString("rwx------"));
+    for (Path file : List.of(directory.resolve("conf/users.xml"), process.resolve("cmdline"))) {
+      assertThat(Files.readString(file))
+          .doesNotContain(server.writerPassword(), server.analystPassword());
+    }
+    assertThat(Files.readString(process.resolve("environ"))).isEqualTo("TZ=UTC\0LC_ALL=C.UTF-8\0");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "REVOKE SELECT ON d.t FROM hookline_analyst",
+        "CREATE USER IF NOT EXISTS u IDENTIFIED WITH sha256_hash BY 00 SETTINGS max_threads MAX 2"
+      })
+  void failsOnARestrictionThatItCannotConvert(String statement) {
+    assertThatThrownBy(() -> UsersXml.convert(UsersXml.migration("d", "w", "a") + statement))
+        .hasMessageStartingWith("cannot convert to users.xml");
+  }
+}

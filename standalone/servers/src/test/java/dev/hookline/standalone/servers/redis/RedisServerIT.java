@@ -1,0 +1,102 @@
+package dev.hookline.standalone.servers.redis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.hookline.standalone.servers.CacheDirectory;
+import dev.hookline.standalone.servers.DataDirectory;
+import dev.hookline.standalone.servers.MissingPrerequisiteException;
+import dev.hookline.standalone.servers.StandaloneException;
+import dev.hookline.standalone.servers.process.Executables;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.RedisClient;
+
+class RedisServerIT {
+  @TempDir Path temp;
+
+  @Test
+  void servesAgainOnTheSamePortAndEmptyAfterAKill() {
+    DataDirectory folder = new DataDirectory(temp);
+    try (RedisServer redis = RedisServer.start(folder)) {
+      try (RedisClient client = client(redis)) {
+        assertThat(client.set("claim", "pending")).isEqualTo("OK");
+        assertThat(client.get("claim")).isEqualTo("pending");
+        assertThat(client.configGet("maxmemory-policy")).containsValue("noeviction");
+      }
+      String url = redis.url();
+      long first = redis.pid();
+
+      redis.kill();
+      assertThat(redis.isAlive()).isFalse();
+      redis.restart();
+
+      assertThat(redis.url()).isEqualTo(url);
+      assertThat(redis.pid()).isNotEqualTo(first);
+      assertThat(folder.pidFile("redis")).hasContent(redis.pid() + "\n");
+      try (RedisClient client = client(redis)) {
+        assertThat(client.get("claim")).isNull();
+      }
+    }
+    assertThat(folder.pidFile("redis")).doesNotExist();
+    assertThat(folder.log("redis")).content().contains("Ready to accept connections");
+  }
+
+  @Test
+  void aPortInUseIsNamedTogetherWithItsSetting() throws IOException {
+    try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      int port = taken.getLocalPort();
+      DataDirectory folder = new DataDirectory(temp);
+      assertThatThrownBy(() -> RedisServer.start(folder, port, "HOOKLINE_REDIS_PORT", line -> {}))
+          .isInstanceOf(StandaloneException.class)
+          .hasMessageContaining("127.0.0.1:" + port)
+          .hasMessageContaining("HOOKLINE_REDIS_PORT")
+          .hasMessageNotContaining("\n");
+    }
+  }
+
+  @Test
+  void aFetchedProgramIsKeptAndNotFetchedAgain() {
+    List<String> lines = new ArrayList<>();
+    RedisProgram first =
+        RedisProgram.find(CacheDirectory.path(), lines::add, RedisServerIT::withoutRedis);
+    assertThat(Files.isExecutable(first.executable())).isTrue();
+
+    List<String> later = new ArrayList<>();
+    assertThat(RedisProgram.find(CacheDirectory.path(), later::add, program -> Optional.empty()))
+        .isEqualTo(first);
+    assertThat(later).isEmpty();
+  }
+
+  @Test
+  void withoutRedisAndAptTheMessageIsOneLineWithTheWayOut() {
+    assertThatThrownBy(() -> RedisProgram.find(temp, line -> {}, program -> Optional.empty()))
+        .isInstanceOf(MissingPrerequisiteException.class)
+        .hasMessageContaining("apt-get")
+        .hasMessageContaining("install Redis 7")
+        .hasMessageNotContaining("\n");
+  }
+
+  /** Waits longer for a slow server than by default. */
+  private static RedisClient client(RedisServer redis) {
+    URI url = URI.create(redis.url());
+    return RedisClient.builder()
+        .hostAndPort(url.getHost(), url.getPort())
+        .clientConfig(DefaultJedisClientConfig.builder().timeoutMillis(120_000).build())
+        .build();
+  }
+
+  private static Optional<Path> withoutRedis(String program) {
+    return program.equals("redis-server") ? Optional.empty() : Executables.find(program);
+  }
+}

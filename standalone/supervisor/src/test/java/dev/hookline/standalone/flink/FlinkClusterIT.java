@@ -1,0 +1,164 @@
+package dev.hookline.standalone.flink;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hookline.clients.flink.Reply;
+import dev.hookline.clients.flink.SavepointOutcome;
+import dev.hookline.standalone.servers.DataDirectory;
+import dev.hookline.standalone.servers.Service;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+class FlinkClusterIT {
+  private static final Path LIB = Path.of(System.getProperty("hookline.dist"), "lib", "flink");
+  private static final Duration LIMIT = Duration.ofMinutes(5);
+
+  /**
+   * Nothing is frozen here: a process that is silent for longer than usual is on a busy machine.
+   */
+  private static final Duration PATIENT = Duration.ofMinutes(2);
+
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  Path temp;
+
+  private DataDirectory folder;
+  private Path written;
+  private FlinkJob job;
+
+  @BeforeEach
+  void compileTheJob() throws IOException {
+    folder = new DataDirectory(temp.resolve("data"));
+    written = temp.resolve("written.txt");
+    Path source = Path.of("src/test/resources/jobs/CountingJob.java");
+    job =
+        FlinkJob.of(JobJar.compile(source, LIB, temp.resolve("job")))
+            .withArgs("--config", written.toString())
+            .withEnvironment(Map.of("HOOKLINE_TEST_WORD", "heard"))
+            .withParallelism(1);
+  }
+
+  /**
+   * Set-up: a JobManager, two TaskManagers, a job that counts in keyed state. The jar that the
+   * cluster was given is spoilt, the TaskManager that stands by is killed and comes back, and the
+   * working one is killed: the job goes on at the other. Then the JobManager is killed, everything
+   * is ended and restarted on the same folder with other arguments: the job goes on from its newest
+   * checkpoint, with those. Proves that state and source position survive both, since the count
+   * always equals the number read; and that a process that comes back runs the code that the
+   * cluster was started with, whatever a build has made of the jar meanwhile.
+   */
+  @Test
+  void goesOnFromItsStateAfterATaskManagersDeathAndAfterARestartOfEverything() throws Exception {
+    long atKill;
+    try (FlinkCluster flink = cluster().start()) {
+      awaitCheckpointAfter(flink, 0);
+      String working = reply(() -> workingTaskManager(flink));
+      byte[] jar = spoilTheJarThatWasGiven();
+      restartWhatStandsBy(flink, working);
+
+      long atTaskManagerKill = lastNumber();
+      flink.taskManager(working).kill();
+      reply(() -> workingTaskManager(flink).filter(other -> !other.equals(working)));
+      awaitNumberAbove(atTaskManagerKill);
+
+      awaitCheckpointAfter(flink, reply(flink.rest()::latestCheckpoint).id());
+      Files.write(job.jars().get(0), jar);
+      atKill = lastNumber();
+      flink.jobManager().kill();
+    }
+
+    written = temp.resolve("written-anew.txt");
+    job = job.withArgs("--config", written.toString());
+    try (FlinkCluster flink = cluster().withoutStandby().start()) {
+      Awaitility.await("what the new arguments name")
+          .atMost(LIMIT)
+          .until(() -> Files.exists(written));
+      awaitNumberAbove(atKill);
+      assertThat(reply(flink.rest()::restoredFrom)).contains("/chk-");
+      goesOnFromTheSavepointThatItWasStoppedWith(flink);
+    }
+    assertThat(folder.log("flink-jobmanager")).isNotEmptyFile();
+    assertThat(folder.log("flink-tm-2")).isNotEmptyFile();
+  }
+
+  /** As a build may do while the cluster runs. No job can be loaded from what it leaves. */
+  private byte[] spoilTheJarThatWasGiven() throws IOException {
+    byte[] jar = Files.readAllBytes(job.jars().get(0));
+    Files.writeString(job.jars().get(0), "no jar any more");
+    return jar;
+  }
+
+  /** So that it has loaded nothing of the job yet when it has to take over. */
+  private static void restartWhatStandsBy(FlinkCluster flink, String working) {
+    for (Service one : flink.taskManagers()) {
+      if (!one.name().equals("flink-" + working)) {
+        one.kill();
+        one.restart();
+      }
+    }
+  }
+
+  /**
+   * Also over a kill of the JobManager that began with the savepoint: it must not go back to it.
+   */
+  private void goesOnFromTheSavepointThatItWasStoppedWith(FlinkCluster running) throws Exception {
+    awaitCheckpointAfter(running, 0);
+    SavepointOutcome outcome = running.stopWithSavepoint(LIMIT);
+    assertThat(outcome.end()).as(outcome.text()).isEqualTo(SavepointOutcome.End.STOPPED);
+    assertThat(running.isAlive()).isFalse();
+    long atStop = lastNumber();
+    try (FlinkCluster flink = cluster().withoutStandby().start()) {
+      awaitNumberAbove(atStop);
+      assertThat(reply(flink.rest()::restoredFrom)).contains("/savepoints/000002/savepoint-");
+      awaitCheckpointAfter(flink, 0);
+      long atKill = lastNumber();
+
+      spoilTheJarThatWasGiven(); // its main is the job's, and it has to find it in the copy
+      flink.jobManager().kill();
+      flink.jobManager().restart();
+
+      awaitNumberAbove(atKill);
+      assertThat(reply(flink.rest()::restoredFrom)).as("went back").contains("/chk-");
+    }
+  }
+
+  private FlinkCluster.Builder cluster() {
+    return FlinkCluster.builder(LIB, folder, job).heartbeatTimeout(PATIENT);
+  }
+
+  private long lastNumber() throws IOException {
+    String[] words = Files.readString(written).split(" ", 3);
+    assertThat(Long.parseLong(words[1])).as("count").isEqualTo(Long.parseLong(words[0]) + 1);
+    assertThat(words[2]).as("the environment").isEqualTo("heard");
+    return Long.parseLong(words[0]);
+  }
+
+  private void awaitNumberAbove(long number) {
+    Awaitility.await("a number above " + number).atMost(LIMIT).until(() -> lastNumber() > number);
+  }
+
+  private static void awaitCheckpointAfter(FlinkCluster flink, long number) {
+    reply(() -> flink.rest().latestCheckpoint().filter(latest -> latest.id() > number));
+  }
+
+  /** The one that runs every task. */
+  private static Reply<String> workingTaskManager(FlinkCluster flink) {
+    return flink.rest().runningJob().value().isPresent()
+        ? flink.rest().workingTaskManager()
+        : Reply.none("the job does not run");
+  }
+
+  private static <T> T reply(Supplier<Reply<T>> question) {
+    Reply<T> reply = Reply.await(LIMIT, question);
+    assertThat(reply.value()).as(reply.reason()).isPresent();
+    return reply.value().get();
+  }
+}

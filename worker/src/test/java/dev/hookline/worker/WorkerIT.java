@@ -1,0 +1,94 @@
+package dev.hookline.worker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.hookline.clients.Http;
+import dev.hookline.clients.status.Health;
+import dev.hookline.importer.EventTables;
+import dev.hookline.importer.standin.ApiStandIn;
+import dev.hookline.schema.Migrator;
+import dev.hookline.simulator.organisation.Organisation;
+import dev.hookline.simulator.organisation.Webhook;
+import dev.hookline.standalone.servers.LoopbackPort;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import dev.hookline.testsupport.junit.ServersExtension;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+class WorkerIT {
+
+  @RegisterExtension
+  static final ServersExtension SERVERS = ServersExtension.with(ServerType.CLICKHOUSE);
+
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
+
+  @AutoClose private final ApiStandIn api = new ApiStandIn(Instant.now());
+  private final URI address = URI.create("http://127.0.0.1:" + LoopbackPort.free());
+
+  @Test
+  @SuppressWarnings("try")
+  void reconcileRunsWithoutPostgresAndRecoversFromAFailure(@TempDir Path directory)
+      throws Exception {
+    List<Webhook> webhooks = new ArrayList<>();
+    Organisation acme = new Organisation("acme", 1, webhooks::add);
+    acme.repository("shop").issue(acme.user("ada"), api.now(), "Bug");
+    api.hooks.attempt(webhooks.get(0), 503);
+    api.sleep(Duration.ofMinutes(11));
+
+    try (Worker worker = start(directory)) {
+      await()
+          .atMost(TIMEOUT)
+          .until(() -> readiness().problem().contains("task reconcile is failing"));
+      assertThat(Http.get(address.resolve("/metrics"), TIMEOUT).body())
+          .contains("{task=\"reconcile\",state=\"failing\"} 1", "{task=\"rules\",state=\"off\"} 1");
+
+      try (EventTables tables =
+          new EventTables(SERVERS.clickHouse(), "reconciled", Migrator::withoutObjects)) {
+        await().atMost(TIMEOUT).until(() -> readiness().isUp());
+        assertThat(api.hooks.requested).contains(webhooks.get(0));
+      }
+    }
+  }
+
+  private Health readiness() {
+    return Health.ofHttp(address, "/readyz");
+  }
+
+  /** The database does not exist yet. */
+  private Worker start(Path directory) throws IOException {
+    EmbeddedClickHouse clickHouse = SERVERS.clickHouse();
+    Files.writeString(
+        directory.resolve("apis.yaml"),
+        "{org: acme, github: {url: '%s', token: %s}}".formatted(api.url(), ApiStandIn.TOKEN));
+    Path file =
+        Files.writeString(
+            directory.resolve("worker.yaml"),
+            """
+            listen: %s
+            kafka: {bootstrapServers: "127.0.0.1:1"}
+            flink: http://127.0.0.1:1
+            clickhouse: {url: "%s", database: reconciled, analystPassword: "%s", writerPassword: "%s"}
+            reconcile: {interval: 10s}
+            """
+                .formatted(
+                    address.getAuthority(),
+                    clickHouse.httpUrl(),
+                    clickHouse.analystPassword(),
+                    clickHouse.writerPassword()));
+    WorkerConfig config = WorkerConfig.load(file, Map.of());
+    return new Worker(config, config.loadApis(Map.of()));
+  }
+}

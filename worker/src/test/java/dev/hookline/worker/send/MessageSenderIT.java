@@ -1,0 +1,173 @@
+package dev.hookline.worker.send;
+
+import static dev.hookline.outbox.TestOutbox.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.hookline.outbox.DestinationQueue;
+import dev.hookline.outbox.OutboxAdmin;
+import dev.hookline.outbox.TestOutbox;
+import dev.hookline.simulator.receiver.Receiver;
+import dev.hookline.simulator.receiver.Receiver.Received;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.testsupport.junit.ServersExtension;
+import dev.hookline.worker.TaskRunner;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+class MessageSenderIT {
+  @RegisterExtension
+  static final ServersExtension STACK = ServersExtension.with(ServerType.POSTGRES);
+
+  private final TestOutbox table = new TestOutbox(STACK.postgres());
+  private final List<TaskRunner> workers = new ArrayList<>();
+  private final CountDownLatch release = new CountDownLatch(1);
+  private final Receiver receiver = new Receiver();
+
+  MessageSenderIT() throws IOException {}
+
+  @AfterEach
+  void stop() {
+    release.countDown();
+    workers.forEach(TaskRunner::close);
+    receiver.close();
+    table.close();
+  }
+
+  private void start(String target, Map<String, String> settings) {
+    DestinationConfig config = HttpDestinationTest.config(receiver.url(), settings);
+    workers.add(
+        new TaskRunner(
+            target,
+            () ->
+                new MessageSender(
+                    new DestinationQueue(table.database, target),
+                    config,
+                    new HttpDestination(config),
+                    (message, outcome) -> {}),
+            Duration.ZERO,
+            MessageSender.drainTimeout(config)));
+  }
+
+  private int hang() throws InterruptedException {
+    release.await();
+    return 200;
+  }
+
+  private void cutTheFirstConnection() {
+    receiver.answer(
+        (request, answer) -> {
+          receiver.answer((next, headers) -> 200);
+          throw new IOException("cut");
+        });
+  }
+
+  @Test
+  void threeWorkersSendEachMessageOnceAndInTheOrderOfItsKey() {
+    IntStream.range(0, 3).forEach(i -> start("team", Map.of("concurrency", "2")));
+    IntStream.range(100, 160)
+        .forEach(i -> table.insert("team", "a" + i, "b" + i, "c" + i, "d" + i));
+    eventually(() -> assertThat(table.rows("state")).containsOnly("sent"));
+    assertThat(
+            receiver.requests().stream()
+                .map(Received::body)
+                .collect(Collectors.groupingBy(body -> body.charAt(0))))
+        .hasSize(4)
+        .allSatisfy((key, bodies) -> assertThat(bodies).hasSize(60).isSorted());
+  }
+
+  @Test
+  void afterACutConnectionTheSecondRequestHasTheSameIdAndBody() {
+    cutTheFirstConnection();
+    table.insert("team", "a");
+    start("team", Map.of());
+    eventually(
+        () -> {
+          table.makeDue("pending");
+          assertThat(table.rows("state, history->0->>'result'")).containsExactly("sent unknown");
+        });
+    assertThat(receiver.requests()).extracting(Received::body).containsExactly("a", "a");
+    assertThat(receiver.messages()).hasSize(1);
+  }
+
+  @Test
+  void aTargetMayHoldAnUnknownOutcomeForTheOperator() {
+    cutTheFirstConnection();
+    table.insert("team", "a1", "a2");
+    start("team", Map.of("onUnknown", "hold"));
+    table.awaitRows("a1 held 1", "a2 pending 0");
+    table.admin.retry(OutboxAdmin.Selection.ALL);
+    table.awaitRows("a1 sent 1", "a2 sent 1");
+  }
+
+  @Test
+  void aHangingRequestStopsNeitherOtherKeysNorOtherTargets() {
+    receiver.answer((request, answer) -> request.body().endsWith("hangs") ? hang() : 200);
+    table.insert("team", "a-hangs");
+    table.insert("full", "b-hangs");
+    start("team", Map.of());
+    start("full", Map.of("concurrency", "1"));
+    eventually(() -> assertThat(receiver.requests()).hasSize(2));
+    table.insert("team", "c");
+    table.awaitRows("a-hangs sending 0", "b-hangs sending 0", "c sent 1");
+  }
+
+  @Test
+  void anOpenCircuitUsesUpNoAttempts() {
+    receiver.answer((request, answer) -> 500);
+    table.insert("team", "abcdefghijkl".split(""));
+    start("team", Map.of("concurrency", "1", "attempts", "1"));
+    await()
+        .atMost(Duration.ofMinutes(3))
+        .during(Duration.ofMillis(600))
+        .untilAsserted(
+            () ->
+                assertThat(table.rows("state, attempts"))
+                    .containsOnly("failed 1", "pending 0")
+                    .filteredOn("failed 1"::equals)
+                    .hasSize(7));
+  }
+
+  @Test
+  void a410DisablesTheTargetUntilARetry() {
+    receiver.answer((request, answer) -> 410);
+    table.insert("team", "a1", "a2");
+    start("team", Map.of());
+    table.awaitRows("a1 failed 1", "a2 pending 0");
+    assertThat(new DestinationQueue(table.database, "team").lease(1, 100, Duration.ofHours(1)))
+        .isEmpty();
+    receiver.answer((request, answer) -> 200);
+    table.admin.retry(OutboxAdmin.Selection.ALL);
+    table.awaitRows("a1 sent 1", "a2 sent 1");
+    assertThat(receiver.requests()).extracting(Received::body).containsExactly("a1", "a1", "a2");
+  }
+
+  @Test
+  void pagerDutyGetsOnlyTheResolveIfThatIsAlreadyWaiting() {
+    table.insert("team", "a1", "a2", "a3.", "a4");
+    start("team", Map.of("template", "pagerduty"));
+    table.awaitRows("a1 dropped 0", "a2 dropped 0", "a3. sent 1", "a4 sent 1");
+  }
+
+  @Test
+  void aCrashOfPostgresAloneRepeatsNoRequest() {
+    receiver.answer((request, answer) -> hang());
+    table.insert("team", "a");
+    start("team", Map.of());
+    eventually(() -> assertThat(receiver.requests()).hasSize(1));
+    STACK.postgres().kill();
+    release.countDown();
+    STACK.postgres().restart();
+    table.awaitRows("a sent 1");
+    assertThat(receiver.requests()).hasSize(1);
+  }
+}
