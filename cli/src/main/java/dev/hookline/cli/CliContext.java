@@ -42,7 +42,7 @@ public record CliContext(
    *
    * @return never null
    */
-  public static CliContext ofProcess() {
+  public static CliContext fromSystem() {
     Map<String, String> environment = System.getenv();
     Path root = Path.of(System.getProperty("hookline.root", ""));
     Path dist =

@@ -71,7 +71,7 @@ public final class HooklineMain {
    * @param arguments as given to the script
    */
   public static void main(String[] arguments) {
-    System.exit(run(CliContext.ofProcess(), arguments));
+    System.exit(run(CliContext.fromSystem(), arguments));
   }
 
   /**

@@ -42,7 +42,7 @@ public final class Progress implements AutoCloseable {
    *
    * @param newStep a few words, such as {@code kafka}
    */
-  public void at(String newStep) {
+  public void setStep(String newStep) {
     step = newStep;
   }
 

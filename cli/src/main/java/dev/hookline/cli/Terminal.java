@@ -40,7 +40,7 @@ public final class Terminal {
    *
    * @param line one line or several
    */
-  public void say(String line) {
+  public void print(String line) {
     (json ? err : out).println(line);
   }
 
@@ -49,7 +49,7 @@ public final class Terminal {
    *
    * @param line one line
    */
-  public void note(String line) {
+  public void log(String line) {
     err.println("hookline: " + line);
   }
 
@@ -73,6 +73,6 @@ public final class Terminal {
    * @return to be closed at the work's end
    */
   public Progress progress(String work) {
-    return new Progress(work, this::note);
+    return new Progress(work, this::log);
   }
 }

@@ -1,7 +1,7 @@
 package dev.hookline.chaos.nemesis;
 
 import dev.hookline.chaos.stack.Polling;
-import dev.hookline.clients.flink.Reply;
+import dev.hookline.clients.flink.FlinkResult;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -42,7 +42,7 @@ final class Await {
     }
   }
 
-  static <T> T reply(String what, Supplier<Reply<T>> request)
+  static <T> T reply(String what, Supplier<FlinkResult<T>> request)
       throws FaultHadNoEffectException, InterruptedException {
     return value(what, () -> Optional.of(request.get().orElseThrow()));
   }

@@ -2,7 +2,7 @@ package dev.hookline.chaos.stack;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.flink.FlinkClient;
-import dev.hookline.clients.flink.Reply;
+import dev.hookline.clients.flink.FlinkResult;
 import dev.hookline.clients.kafka.KafkaConfig;
 import dev.hookline.clients.kafka.TopicSetup;
 import dev.hookline.clients.kafka.WebhookLog;
@@ -207,7 +207,7 @@ public final class ChaosStack implements AutoCloseable {
 
   /** Waits until all tasks of the job run. */
   public void awaitJob() {
-    Reply<FlinkClient.Job> running = Reply.await(JOB_TIMEOUT, flink::runningJob);
+    FlinkResult<FlinkClient.Job> running = FlinkResult.await(JOB_TIMEOUT, flink::runningJob);
     if (running.value().isEmpty()) {
       throw new StandaloneException("the job is not running: " + running.reason());
     }

@@ -102,7 +102,7 @@ public final class AlertsCommand {
           "this rule would send at every run: its subject or cause changes; build them without now() and rand()");
     }
 
-    terminal.say(
+    terminal.print(
         "%d %s for %s since %s; nothing was sent"
             .formatted(ids.size(), ids.size() == 1 ? "message" : "messages", rule.target(), from));
   }
@@ -125,9 +125,9 @@ public final class AlertsCommand {
   private static void print(Terminal terminal, Message message, boolean withBody) {
     String at =
         message.causedAt() == null ? "" : message.causedAt().truncatedTo(ChronoUnit.SECONDS) + "  ";
-    terminal.say(RejectsCommand.printable(at + message.org() + "  " + message.text()));
+    terminal.print(RejectsCommand.printable(at + message.org() + "  " + message.text()));
     if (withBody) {
-      terminal.say(
+      terminal.print(
           RejectsCommand.printable("  " + OutboxCommand.masked(new String(message.body(), UTF_8))));
     }
   }

@@ -86,15 +86,15 @@ public final class AuditCommand implements Callable<Integer> {
                   from,
                   Duration.ofSeconds(wait),
                   afterReplay,
-                  progress::at)
+                  progress::setStep)
               .run();
     }
-    AuditLog.add(deployment.writer(), report).ifPresent(terminal::note);
-    AuditText.of(report).forEach(terminal::say);
+    AuditLog.add(deployment.writer(), report).ifPresent(terminal::log);
+    AuditText.of(report).forEach(terminal::print);
     terminal.result(report.toJson());
     return switch (report.verdict()) {
-      case GOOD -> ExitCode.OK;
-      case WRONG -> ExitCode.CHECK_FAILED;
+      case PASSED -> ExitCode.OK;
+      case FAILED -> ExitCode.CHECK_FAILED;
       case NOTHING_COMPARED -> ExitCode.ERROR;
     };
   }

@@ -24,7 +24,7 @@ public final class AuditText {
    */
   public static List<String> of(AuditReport report) {
     List<String> lines = new ArrayList<>();
-    List<String> wrong = report.wrongFields();
+    List<String> wrong = report.failedFields();
     for (Map.Entry<String, JsonNode> field : report.toJson().properties()) {
       if (field.getValue().isNumber() || field.getValue().isBoolean()) {
         lines.add(
@@ -49,14 +49,16 @@ public final class AuditText {
 
   private static String verdict(AuditReport report, List<String> wrong) {
     return switch (report.verdict()) {
-      case GOOD ->
-          "audit: good; every accepted event"
+      case PASSED ->
+          "audit passed: every accepted event"
               + report.since().map(time -> " since " + time).orElse("")
               + " is counted exactly once"
-              + (report.leftByReplay() ? "; what a replay has left behind is shown above" : "");
+              + (report.hasReplayDuplicates()
+                  ? "; what a replay has left behind is shown above"
+                  : "");
       case NOTHING_COMPARED -> "audit: there was nothing to compare, which proves nothing";
-      case WRONG ->
-          "audit: WRONG: "
+      case FAILED ->
+          "audit failed: "
               + (report.settled() ? "" : "not settled")
               + (report.settled() || wrong.isEmpty() ? "" : ", ")
               + String.join(", ", wrong);

@@ -44,21 +44,21 @@ public final class CatalogCommand {
     CatalogTable table = new CatalogTable(deployment);
     ClickHouseClient analyst = deployment.analyst();
     CatalogCheck.warnings(catalog, new KnownNames(analyst))
-        .forEach(warning -> terminal.note("warning: " + warning));
+        .forEach(warning -> terminal.log("warning: " + warning));
 
     CatalogTable.Stored before = table.read(catalog.organisation());
     CatalogDocument document = CatalogDocument.of(catalog);
     List<String> changes = before.document().changesTo(document);
     if (changes.isEmpty()) {
-      terminal.say("nothing to change");
+      terminal.print("nothing to change");
       return;
     }
-    changes.forEach(terminal::say);
+    changes.forEach(terminal::print);
     if (dryRun) {
-      terminal.say("not applied, because of --dry-run");
+      terminal.print("not applied, because of --dry-run");
       return;
     }
     table.replace(catalog.organisation(), before, document);
-    terminal.say("applied; the numbers follow within a minute");
+    terminal.print("applied; the numbers follow within a minute");
   }
 }

@@ -59,7 +59,7 @@ public final class ExplainCommand implements Callable<Integer> {
     if (metric == null) {
       Panels.explanations()
           .values()
-          .forEach(known -> terminal.say("%-24s %s".formatted(known.metric(), known.about())));
+          .forEach(known -> terminal.print("%-24s %s".formatted(known.metric(), known.about())));
       return ExitCode.OK;
     }
     if (limit < 1 || limit > 5000) {
@@ -70,19 +70,19 @@ public final class ExplainCommand implements Callable<Integer> {
             .get(KnownNames.validate("metric", metric, Panels.explanations().keySet()));
     ClickHouseClient analyst = target.load(context).analyst();
     try (Progress progress = terminal.progress("querying")) {
-      progress.at("ClickHouse");
+      progress.setStep("ClickHouse");
       PanelFilter asked = filter.load(analyst, "week", explanation.parameters());
       ExplanationResult result =
           new PanelReader(analyst, People.VISIBLE).explain(explanation, asked, series, limit);
-      terminal.say(result.title() + ": " + result.total());
+      terminal.print(result.title() + ": " + result.total());
       if (!result.notCounted().isEmpty()) {
-        terminal.say("Not counted: " + result.notCounted());
+        terminal.print("Not counted: " + result.notCounted());
       }
-      terminal.say(result.about() + " " + asked);
-      terminal.say("");
-      terminal.say(result.candidates() == 0 ? "nothing to count" : TextTable.of(result.table()));
+      terminal.print(result.about() + " " + asked);
+      terminal.print("");
+      terminal.print(result.candidates() == 0 ? "nothing to count" : TextTable.of(result.table()));
       if (result.table().rows().size() < result.candidates()) {
-        terminal.say(
+        terminal.print(
             "\n%d of %d; --limit lists more"
                 .formatted(result.table().rows().size(), result.candidates()));
       }

@@ -99,20 +99,21 @@ public final class ImportCommand implements Callable<Integer> {
         context.home().resolve("imports").resolve(ContentHash.of(identity.getBytes(UTF_8)));
     GatewaySender gateway =
         new GatewaySender(
-            new WebhookClient(deployment.gateway()), secret, Sleeper.SYSTEM, terminal::note);
+            new WebhookClient(deployment.gateway()), secret, Sleeper.SYSTEM, terminal::log);
     Importer.Result result;
     try (Progress progress = terminal.progress("import")) {
       result =
-          new Importer(org, deployment.analyst(), gateway, journal, terminal::note, progress::at)
+          new Importer(
+                  org, deployment.analyst(), gateway, journal, terminal::log, progress::setStep)
               .run(plan);
     }
-    terminal.say(
+    terminal.print(
         "sent %s events, %s were there already; those since %s are left to webhooks"
             .formatted(result.sent(), result.present(), result.until()));
-    terminal.say(
+    terminal.print(
         "if a hook was missing or off since then, import again after "
             + plan.now().plus(plan.redeliveryWindow()).truncatedTo(ChronoUnit.SECONDS));
-    result.skipped().forEach(step -> terminal.say("skipped " + step));
+    result.skipped().forEach(step -> terminal.print("skipped " + step));
     terminal.result(
         object(
             "sent",
@@ -138,7 +139,7 @@ public final class ImportCommand implements Callable<Integer> {
     }
     try (WebhookLog log = new WebhookLog(installation.kafka());
         Progress progress = terminal.progress("waiting")) {
-      progress.at("for the job to write the accepted events");
+      progress.setStep("for the job to write the accepted events");
       CatchUp catchUp =
           new CatchUp(
               JobProgress.of(log, new FlinkClient(installation.flink())),
@@ -155,11 +156,11 @@ public final class ImportCommand implements Callable<Integer> {
     return switch (source) {
       case "github" ->
           GitHubImport.plan(
-              new GitHubApi(config.github(), org, Sleeper.SYSTEM, terminal::note),
+              new GitHubApi(config.github(), org, Sleeper.SYSTEM, terminal::log),
               names,
               since.atStartOfDay(ZoneOffset.UTC).toInstant());
       case "jira" ->
-          JiraImport.plan(new JiraApi(config.jira(), Sleeper.SYSTEM, terminal::note), names, since);
+          JiraImport.plan(new JiraApi(config.jira(), Sleeper.SYSTEM, terminal::log), names, since);
       default ->
           throw HooklineException.error("SOURCE must be github or jira; got '" + source + "'");
     };

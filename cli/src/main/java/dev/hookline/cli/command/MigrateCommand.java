@@ -62,12 +62,12 @@ public final class MigrateCommand implements Callable<Integer> {
             () -> Health.ofKafka(deployment.kafka()),
             progress);
       }
-      progress.at("ClickHouse and Kafka");
+      progress.setStep("ClickHouse and Kafka");
       done = Migrations.apply(deployment);
     }
-    done.forEach(terminal::say);
+    done.forEach(terminal::print);
     if (done.isEmpty()) {
-      terminal.say("nothing to do: schema and topics are those of this release");
+      terminal.print("nothing to do: schema and topics are those of this release");
     }
     ObjectNode result = JsonNodeFactory.instance.objectNode();
     ArrayNode lines = result.putArray("done");
@@ -78,7 +78,7 @@ public final class MigrateCommand implements Callable<Integer> {
 
   private void await(String server, Supplier<Health> check, Progress progress)
       throws InterruptedException {
-    progress.at("waiting for " + server);
+    progress.setStep("waiting for " + server);
     long deadline = System.nanoTime() + Duration.ofSeconds(wait).toNanos();
     if (!Sleeper.SYSTEM.pollUntil(deadline, Duration.ofSeconds(1), () -> check.get().isUp())) {
       throw HooklineException.error(

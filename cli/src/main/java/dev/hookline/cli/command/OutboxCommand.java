@@ -78,9 +78,9 @@ public final class OutboxCommand {
     List<ObjectNode> messages = ask(options, outbox -> outbox.list(options.selection(), limit));
     List<String> columns = List.of("id", "created_at", "state", "attempts", "target", "text");
     String line = "%-36s  %-20s  %-7s  %8s  %-14s  %s";
-    terminal.say(messages.isEmpty() ? "no messages" : line.formatted(columns.toArray()));
+    terminal.print(messages.isEmpty() ? "no messages" : line.formatted(columns.toArray()));
     for (ObjectNode message : messages) {
-      terminal.say(
+      terminal.print(
           RejectsCommand.printable(
               line.formatted(columns.stream().map(name -> message.path(name).asText()).toArray())));
     }
@@ -112,14 +112,14 @@ public final class OutboxCommand {
     message.forEachEntry(
         (name, value) -> {
           if (value.isValueNode() && !value.isNull()) {
-            terminal.say(RejectsCommand.printable("%-11s %s".formatted(name, value.asText())));
+            terminal.print(RejectsCommand.printable("%-11s %s".formatted(name, value.asText())));
           }
         });
     if (message.path("state").asText().equals("pending") && !message.hasNonNull("due_at")) {
-      terminal.say("It waits behind an earlier message with the same subject and target.");
+      terminal.print("It waits behind an earlier message with the same subject and target.");
     }
     for (JsonNode entry : message.path("history")) {
-      terminal.say(
+      terminal.print(
           RejectsCommand.printable(
               "  %s  %-9s  %s"
                   .formatted(
@@ -157,7 +157,7 @@ public final class OutboxCommand {
           "nothing matches: only failed, held and pending messages can be " + done + exception);
     }
     Terminal terminal = context.terminal(options.json);
-    terminal.say(count + " " + done);
+    terminal.print(count + " " + done);
     terminal.result(JsonNodeFactory.instance.objectNode().put(done, count));
   }
 

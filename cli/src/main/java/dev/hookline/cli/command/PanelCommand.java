@@ -55,17 +55,17 @@ public final class PanelCommand implements Callable<Integer> {
     Panel panel = Panels.all().get(KnownNames.validate("panel", name, Panels.all().keySet()));
     ClickHouseClient analyst = target.load(context).analyst();
     try (Progress progress = terminal.progress("querying")) {
-      progress.at("ClickHouse");
+      progress.setStep("ClickHouse");
       PanelFilter asked = filter.load(analyst, period, panel.parameters());
       Table table = new PanelReader(analyst, People.VISIBLE).panel(panel, asked);
-      terminal.say(panel.title() + " · " + asked);
-      terminal.say(panel.about());
-      terminal.say("");
-      terminal.say(table.rows().isEmpty() ? "no data" : TextTable.of(table));
+      terminal.print(panel.title() + " · " + asked);
+      terminal.print(panel.about());
+      terminal.print("");
+      terminal.print(table.rows().isEmpty() ? "no data" : TextTable.of(table));
     }
     panel
         .explains()
-        .ifPresent(metric -> terminal.say("\nWhat is behind it: hookline explain " + metric));
+        .ifPresent(metric -> terminal.print("\nWhat is behind it: hookline explain " + metric));
     return ExitCode.OK;
   }
 
@@ -74,9 +74,9 @@ public final class PanelCommand implements Callable<Integer> {
     for (Panel panel : Panels.all().values()) {
       if (!panel.page().equals(page)) {
         page = panel.page();
-        terminal.say(page);
+        terminal.print(page);
       }
-      terminal.say("  %-24s %s".formatted(panel.name(), panel.title()));
+      terminal.print("  %-24s %s".formatted(panel.name(), panel.title()));
     }
   }
 }

@@ -51,7 +51,7 @@ public final class QueryCommand implements Callable<Integer> {
 
   private InputStream run(Terminal terminal, Installation deployment) {
     try (Progress progress = terminal.progress("querying")) {
-      progress.at("ClickHouse");
+      progress.setStep("ClickHouse");
       return deployment.analyst().run(sql, format);
     } catch (ClickHouseException e) {
       throw e.isRejected() ? HooklineException.checkFailed(e.getMessage()) : e;

@@ -59,21 +59,21 @@ public final class ReconcileCommand implements Callable<Integer> {
     Terminal terminal = context.terminal(false);
     ApiConfig config = options.load(context);
     String org = options.org(config);
-    GitHubApi api = new GitHubApi(config.github(), org, Sleeper.SYSTEM, terminal::note);
+    GitHubApi api = new GitHubApi(config.github(), org, Sleeper.SYSTEM, terminal::log);
     ClickHouseClient writer = target.load(context).requireWriter();
 
     Reconciler.Result result;
     try (Progress progress = terminal.progress("reconcile")) {
-      progress.at("asking GitHub");
+      progress.setStep("asking GitHub");
       result = new Reconciler(api, org, writer, Sleeper.SYSTEM).run(repositories);
     }
-    terminal.say(
+    terminal.print(
         "compared %s deliveries, asked for %s redeliveries"
             .formatted(result.compared(), result.redelivered()));
     HookCompleteness.read(writer).stream()
         .filter(hook -> hook.org().equals(org))
-        .forEach(hook -> terminal.say(hook.text()));
-    result.problems().forEach(terminal::note);
+        .forEach(hook -> terminal.print(hook.text()));
+    result.problems().forEach(terminal::log);
     return result.problems().isEmpty() ? ExitCode.OK : ExitCode.CHECK_FAILED;
   }
 }

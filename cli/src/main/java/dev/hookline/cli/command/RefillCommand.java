@@ -52,11 +52,11 @@ public final class RefillCommand implements Callable<Integer> {
     List<String> filled;
     try (Progress progress = terminal.progress("filling")) {
       ObjectQueries queries = new ObjectQueries(deployment.clickhouse().database());
-      filled = ObjectTables.refill(writer, queries, tables, progress::at);
+      filled = ObjectTables.refill(writer, queries, tables, progress::setStep);
     }
-    filled.forEach(table -> terminal.say("filled " + table));
+    filled.forEach(table -> terminal.print("filled " + table));
     if (filled.isEmpty()) {
-      terminal.say("nothing to do: there is no table of objects");
+      terminal.print("nothing to do: there is no table of objects");
     }
     ObjectNode result = JsonNodeFactory.instance.objectNode();
     ArrayNode names = result.putArray("filled");

@@ -48,7 +48,7 @@ final class RejectOptions {
   void noteLimit(RejectTable table, Terminal terminal) {
     long count = table.count(filter());
     if (count > limit) {
-      terminal.note(
+      terminal.log(
           "only %d of %d rejects: raise --limit, or narrow by --reason or --org"
               .formatted(limit, count));
     }

@@ -56,14 +56,14 @@ public final class RejectsCommand {
     List<RejectRow> rejects = table.find(filter);
     ObjectNode result = JsonNodeFactory.instance.objectNode();
     ArrayNode list = result.putArray("rejects");
-    terminal.say(
+    terminal.print(
         rejects.isEmpty()
             ? "no open rejects"
             : line("id", "received", "reason", "event type", "identity"));
     for (RejectRow reject : rejects) {
       list.add(reject.toJson());
       Instant received = reject.receivedAt().truncatedTo(ChronoUnit.SECONDS);
-      terminal.say(
+      terminal.print(
           line(reject.id(), received, reject.reason(), reject.eventType(), reject.identity()));
     }
     selection.noteLimit(table, terminal);
@@ -86,18 +86,18 @@ public final class RejectsCommand {
     RejectRow reject = table.find(filter).get(0);
     ObjectNode result = reject.toJson();
     for (var field : result.properties()) {
-      terminal.say("%-13s %s".formatted(field.getKey(), printable(field.getValue().asText())));
+      terminal.print("%-13s %s".formatted(field.getKey(), printable(field.getValue().asText())));
     }
     Optional<String> body = table.payload(reject).or(() -> fromKafka(deployment, reject));
     String text = body.orElse("no body: the table keeps up to 1 MiB, and Kafka does not have it");
     if (!options.json) {
-      terminal.say("");
+      terminal.print("");
       text.substring(0, Math.min(text.length(), MAX_SHOWN))
           .lines()
           .map(RejectsCommand::printable)
-          .forEach(terminal::say);
+          .forEach(terminal::print);
       if (text.length() > MAX_SHOWN) {
-        terminal.note("the body is cut after " + MAX_SHOWN + " characters: --json prints all");
+        terminal.log("the body is cut after " + MAX_SHOWN + " characters: --json prints all");
       }
     }
     terminal.result(result.put("payload", body.orElse(null)));
@@ -126,11 +126,11 @@ public final class RejectsCommand {
       replay.run(
           filter,
           one -> {
-            terminal.say(one.id() + " " + printable(one.text()));
+            terminal.print(one.id() + " " + printable(one.text()));
             (one.replayed() ? replayed : refused).add(one.id());
           });
     }
-    terminal.say(replayed.size() + " replayed, " + refused.size() + " refused");
+    terminal.print(replayed.size() + " replayed, " + refused.size() + " refused");
     terminal.result(result);
     return refused.isEmpty() ? ExitCode.OK : ExitCode.CHECK_FAILED;
   }
@@ -150,9 +150,9 @@ public final class RejectsCommand {
             .toList();
     table.mark(rejects, RejectTable.DROPPED);
     if (rejects.stream().anyMatch(reject -> reject.has(RejectReason.WINDOW_EXPIRED))) {
-      terminal.note("the audit still reports window_expired: those hours lack an event");
+      terminal.log("the audit still reports window_expired: those hours lack an event");
     }
-    terminal.say(rejects.size() + " dropped");
+    terminal.print(rejects.size() + " dropped");
     ObjectNode result = JsonNodeFactory.instance.objectNode();
     rejects.stream().map(RejectRow::id).forEach(result.putArray("dropped")::add);
     terminal.result(result);

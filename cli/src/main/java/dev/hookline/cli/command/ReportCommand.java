@@ -49,7 +49,7 @@ public final class ReportCommand implements Callable<Integer> {
     try {
       PanelFilter asked = filter.load(analyst, period, Set.of("repo_id", "team"));
       Files.writeString(out, HtmlReport.of(new PanelReader(analyst, People.HIDDEN), asked));
-      context.terminal(false).note("wrote " + out + ": " + asked);
+      context.terminal(false).log("wrote " + out + ": " + asked);
       return ExitCode.OK;
     } catch (IOException e) {
       throw HooklineException.error(

@@ -45,18 +45,19 @@ public final class StatusCommand implements Callable<Integer> {
     boolean named = installationOption.given(context).isPresent();
     Optional<LocalInstallation> local = named ? Optional.empty() : LocalInstallation.find(context);
     if (!named && local.isEmpty()) {
-      terminal.say("no stack is up in " + context.home() + ": './hookline up --detach' starts one");
+      terminal.print(
+          "no stack is up in " + context.home() + ": './hookline up --detach' starts one");
       terminal.result(JsonNodeFactory.instance.objectNode().put("up", false));
       return ExitCode.CHECK_FAILED;
     }
     local
         .map(LocalInstallation::phase)
         .filter(phase -> !phase.equals("ready"))
-        .ifPresent(phase -> terminal.note("the stack is " + phase));
+        .ifPresent(phase -> terminal.log("the stack is " + phase));
     Installation installation = installationOption.load(context);
     StatusReport report;
     try (Progress progress = terminal.progress("checking")) {
-      progress.at("all components");
+      progress.setStep("all components");
       Status status = installation.status();
       report =
           new StatusReport(
@@ -65,7 +66,7 @@ public final class StatusCommand implements Callable<Integer> {
               Organisations.read(status, installation.analyst()),
               local.map(LocalInstallation::processes).orElse(List.of()));
     }
-    report.lines(all).forEach(terminal::say);
+    report.lines(all).forEach(terminal::print);
     terminal.result(report.json());
     return report.status().isHealthy() ? ExitCode.OK : ExitCode.CHECK_FAILED;
   }

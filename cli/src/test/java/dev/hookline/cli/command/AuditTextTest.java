@@ -21,7 +21,7 @@ class AuditTextTest {
         .anyMatch(line -> line.matches(" *physical_duplicates +4 +<- must be 0"))
         .anyMatch(line -> line.matches(" *view_difference +2 +<- must be 0"))
         .anyMatch(line -> line.endsWith(HINT));
-    assertThat(last(lines)).isEqualTo("audit: WRONG: physical_duplicates, view_difference");
+    assertThat(last(lines)).isEqualTo("audit failed: physical_duplicates, view_difference");
   }
 
   @Test
@@ -37,7 +37,7 @@ class AuditTextTest {
         .noneMatch(line -> line.contains(HINT));
     assertThat(last(lines))
         .isEqualTo(
-            "audit: good; every accepted event is counted exactly once; what a replay has left"
+            "audit passed: every accepted event is counted exactly once; what a replay has left"
                 + " behind is shown above");
     assertThat(last(AuditText.of(report(0, 0, 0, true)))).endsWith("counted exactly once");
   }

@@ -72,7 +72,7 @@ class RejectsCommandIT extends AuditedLog {
         .containsOnly(copies.get(0).headers());
     var sent = copies.get(1);
     commit(sent.partition() == 0 ? 7 : 5, sent.partition() == 0 ? 2 : 4);
-    assertThat(audit(LIMIT).wrongFields()).containsExactly("lost");
+    assertThat(audit(LIMIT).failedFields()).containsExactly("lost");
     run(
         """
         INSERT INTO normalized_events (org, source, event_type, event_id, content_hash,
@@ -80,7 +80,7 @@ class RejectsCommandIT extends AuditedLog {
         VALUES ('acme', 'github', 'pull_request', 'odd', '%s', %d, %d, '{}', generateUUIDv7())
         """
             .formatted(ContentHash.of(sent.value()), sent.partition(), sent.offset()));
-    assertThat(audit(LIMIT).good()).isTrue();
+    assertThat(audit(LIMIT).passed()).isTrue();
   }
 
   @Test

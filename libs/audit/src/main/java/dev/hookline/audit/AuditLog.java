@@ -30,7 +30,7 @@ public final class AuditLog {
     String whole = row.toString();
     row.remove(NOT_COLUMNS);
     row.put("audited_at", Instant.now().truncatedTo(ChronoUnit.MILLIS).toString());
-    row.put("ok", report.good());
+    row.put("ok", report.passed());
     row.put("report", whole);
     try {
       writer

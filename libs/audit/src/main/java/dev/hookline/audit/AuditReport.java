@@ -13,7 +13,7 @@ import java.util.Optional;
  *
  * @param settled whether the job had finished processing the cut when the rows were read
  * @param since the time from which records were compared; empty for all
- * @param cut the offsets that were compared
+ * @param offsets the offsets that were compared
  * @param findings from the comparison, identity by identity
  * @param aggregates from the recount of people's hours
  * @param views from the recount of what a materialized view counts while rows are inserted
@@ -24,7 +24,7 @@ import java.util.Optional;
 public record AuditReport(
     boolean settled,
     Optional<Instant> since,
-    OffsetRanges cut,
+    OffsetRanges offsets,
     AuditComparison.Findings findings,
     Aggregates aggregates,
     Views views,
@@ -75,9 +75,9 @@ public record AuditReport(
   /** The result of the audit. */
   public enum Verdict {
     /** Settled, and nothing is wrong. */
-    GOOD,
+    PASSED,
     /** Not settled, or something is wrong. */
-    WRONG,
+    FAILED,
     /** There was nothing to compare, so the audit proves nothing. */
     NOTHING_COMPARED
   }
@@ -88,10 +88,10 @@ public record AuditReport(
    * @return never null
    */
   public Verdict verdict() {
-    if (!settled || !wrongFields().isEmpty()) {
-      return Verdict.WRONG;
+    if (!settled || !failedFields().isEmpty()) {
+      return Verdict.FAILED;
     }
-    return findings.accepted() == 0 ? Verdict.NOTHING_COMPARED : Verdict.GOOD;
+    return findings.accepted() == 0 ? Verdict.NOTHING_COMPARED : Verdict.PASSED;
   }
 
   /**
@@ -99,8 +99,8 @@ public record AuditReport(
    *
    * @return true when it is settled, something was compared, and nothing is wrong
    */
-  public boolean good() {
-    return verdict() == Verdict.GOOD;
+  public boolean passed() {
+    return verdict() == Verdict.PASSED;
   }
 
   /**
@@ -109,7 +109,7 @@ public record AuditReport(
    *
    * @return their names as the JSON calls them
    */
-  public List<String> wrongFields() {
+  public List<String> failedFields() {
     List<String> wrong = new ArrayList<>();
     addIf(wrong, "lost", findings.lost());
     addIf(wrong, "invented", findings.invented());
@@ -128,7 +128,7 @@ public record AuditReport(
    *
    * @return true only after a replay
    */
-  public boolean leftByReplay() {
+  public boolean hasReplayDuplicates() {
     return afterReplay && (findings.physicalDuplicates() != 0 || views.differing() != 0);
   }
 
@@ -149,7 +149,8 @@ public record AuditReport(
     since.ifPresent(time -> json.put("since", time.toString()));
     ObjectNode from = json.putObject("from_offsets");
     ObjectNode to = json.putObject("to_offsets");
-    cut.ranges()
+    offsets
+        .ranges()
         .forEach(
             (partition, span) -> {
               from.put(partition.toString(), span.from());

@@ -16,7 +16,7 @@ class AuditIT extends AuditedLog {
   void rightRowsAreGood() throws Exception {
     AuditReport report = audit(Duration.ofSeconds(60));
     assertThat(report.examples()).isEmpty();
-    assertThat(report.good()).isTrue();
+    assertThat(report.passed()).isTrue();
     assertThat(report.toJson().toString().replaceAll("(object_rows.:)\\d+", "$1N"))
         .isEqualTo(
             "{'settled':true,'from_offsets':{'0':0,'1':0},'to_offsets':{'0':5,'1':2},'accepted':6,'rejected':2,'late':1,'rows':4,'lost':0,'invented':0,'duplicates':0,'payload_mismatch':0,'physical_duplicates':0,'expired':0,'aggregate_cells':1,'unverified_cells':0,'aggregate_difference':0,'view_cells':2,'view_difference':0,'object_rows':N,'object_difference':0,'unreadable_payloads':0,'after_replay':false,'examples':[]}"
@@ -28,7 +28,7 @@ class AuditIT extends AuditedLog {
     run("DELETE FROM normalized_events WHERE event_id = 'b'");
     AuditReport report = audit(Duration.ofSeconds(60));
     assertThat(report.settled()).as("a row that is gone is not waited for").isTrue();
-    assertThat(report.wrongFields())
+    assertThat(report.failedFields())
         .containsExactly("lost", "aggregate_difference", "view_difference");
     assertThat(report.examples().get(0).detail()).contains("partition 0, offset 1");
   }
@@ -37,12 +37,12 @@ class AuditIT extends AuditedLog {
   void aDoubleWithAnotherContentIsAMismatchWhicheverOfTheTwoReadersSee() throws Exception {
     writeAgain("'b'", OTHER_CONTENT + ", 0 AS version");
     AuditReport hidden = audit(Duration.ofSeconds(60));
-    assertThat(hidden.wrongFields())
+    assertThat(hidden.failedFields())
         .containsExactly("payload_mismatch", "physical_duplicates", "view_difference");
     assertThat(hidden.findings().physicalDuplicates()).isEqualTo(1);
 
     writeAgain("'c'", OTHER_CONTENT + ", payload_time + 1 AS payload_time");
-    assertThat(audit(Duration.ofSeconds(60)).wrongFields())
+    assertThat(audit(Duration.ofSeconds(60)).failedFields())
         .containsExactly(
             "duplicates",
             "payload_mismatch",
@@ -54,7 +54,7 @@ class AuditIT extends AuditedLog {
   @Test
   void aChangedPayloadIsAMismatchAlsoWhereNothingIsCountedFromIt() throws Exception {
     writeAgain("'b'", "concat(payload, ' ') AS payload, generateUUIDv7() AS ingest_block");
-    assertThat(audit(Duration.ofSeconds(60)).wrongFields())
+    assertThat(audit(Duration.ofSeconds(60)).failedFields())
         .containsExactly("payload_mismatch", "physical_duplicates", "view_difference");
   }
 
@@ -62,7 +62,7 @@ class AuditIT extends AuditedLog {
   void rowsThatWereReadAgainArePhysicalCopiesAndTheViewExceeds() throws Exception {
     writeAgain("'b', 'c'", "toUUID('" + OTHER_BLOCK + "') AS ingest_block");
     AuditReport report = audit(Duration.ofSeconds(60));
-    assertThat(report.wrongFields()).containsExactly("physical_duplicates", "view_difference");
+    assertThat(report.failedFields()).containsExactly("physical_duplicates", "view_difference");
     assertThat(report.findings().physicalDuplicates()).isEqualTo(2);
     assertThat(report.examples())
         .containsExactly(
@@ -87,7 +87,7 @@ class AuditIT extends AuditedLog {
         "INSERT INTO normalized_events SELECT * FROM v_events WHERE ingest_block = '%s' SETTINGS insert_deduplicate = 0"
             .formatted(FIRST_BLOCK));
     AuditReport report = audit(Duration.ofSeconds(60));
-    assertThat(report.wrongFields()).containsExactly("physical_duplicates");
+    assertThat(report.failedFields()).containsExactly("physical_duplicates");
     assertThat(report.findings().physicalDuplicates()).isEqualTo(3);
     assertThat(report.examples().get(0).detail()).contains("in one block: it was accepted again");
   }
@@ -96,7 +96,7 @@ class AuditIT extends AuditedLog {
   void aViewThatMissesABlockIsRedAfterAReplayToo() throws Exception {
     run("TRUNCATE TABLE events_by_hour");
     AuditReport report = audit(Optional.empty(), Duration.ofSeconds(60), true);
-    assertThat(report.wrongFields()).containsExactly("view_difference");
+    assertThat(report.failedFields()).containsExactly("view_difference");
   }
 
   @Test
@@ -107,7 +107,7 @@ class AuditIT extends AuditedLog {
             + " normalized_events");
     try {
       AuditReport report = audit(Duration.ofSeconds(60));
-      assertThat(report.wrongFields()).containsExactly("object_difference");
+      assertThat(report.failedFields()).containsExactly("object_difference");
       assertThat(report.examples().get(0).detail()).contains("4 (run 'hookline refill things')");
       run("INSERT INTO things VALUES ('big', 2), ('older', 1)");
       assertThat(audit(Optional.of(afterB), LIMIT, false).objects().differing())
@@ -125,7 +125,7 @@ class AuditIT extends AuditedLog {
         "INSERT INTO employee_metrics_hourly SELECT * REPLACE (pr_opened + 1 AS pr_opened, version"
             + " + 1 AS version) FROM v_employee_windows");
     AuditReport report = audit(Duration.ofSeconds(60));
-    assertThat(report.wrongFields()).containsExactly("aggregate_difference");
+    assertThat(report.failedFields()).containsExactly("aggregate_difference");
     assertThat(report.examples().get(0).detail())
         .isEqualTo(
             "2024-05-01T10:00Z acme github 7 pr_opened: the payloads say 3, the view says 4");
@@ -139,7 +139,7 @@ class AuditIT extends AuditedLog {
     run(copy.formatted("'x' AS event_id"));
     run(copy.formatted("'y' AS event_id, 4711 AS kafka_offset"));
     AuditReport report = audit(Duration.ofSeconds(60));
-    assertThat(report.wrongFields()).containsExactly("invented");
+    assertThat(report.failedFields()).containsExactly("invented");
     assertThat(report.findings().invented()).isEqualTo(2);
   }
 
@@ -151,18 +151,18 @@ class AuditIT extends AuditedLog {
     assertThat(good.examples())
         .as("the copy of a has an older row; 2020 is not compared")
         .isEmpty();
-    assertThat(good.cut().size()).isEqualTo(5);
+    assertThat(good.offsets().size()).isEqualTo(5);
     assertThat(good.aggregates().cells()).isOne();
 
     writeAgain("'a'", "3 AS kafka_offset, 0 AS version, generateUUIDv7() AS ingest_block");
-    assertThat(audit(Optional.of(afterB), LIMIT, false).wrongFields())
+    assertThat(audit(Optional.of(afterB), LIMIT, false).failedFields())
         .contains("physical_duplicates");
 
     run("DELETE FROM normalized_events WHERE event_id = 'a'");
-    assertThat(audit(Optional.of(afterB), LIMIT, false).wrongFields())
+    assertThat(audit(Optional.of(afterB), LIMIT, false).failedFields())
         .containsExactly("lost", "view_difference");
     run("DELETE FROM normalized_events WHERE event_id = 'b'");
-    assertThat(audit(Optional.of(afterB), LIMIT, false).wrongFields())
+    assertThat(audit(Optional.of(afterB), LIMIT, false).failedFields())
         .contains("aggregate_difference");
   }
 
@@ -171,16 +171,16 @@ class AuditIT extends AuditedLog {
     run(
         "INSERT INTO rejected_events (topic, kafka_partition, kafka_offset, reason, org, source,"
             + " event_id) VALUES ('webhook-events', 0, 2, 'window_expired', 'acme', 'github', 'c')");
-    assertThat(audit(Duration.ofSeconds(60)).wrongFields()).containsExactly("expired");
+    assertThat(audit(Duration.ofSeconds(60)).failedFields()).containsExactly("expired");
   }
 
   @Test
   void aJobThatIsBehindIsNotSettledAndSaysHowFarItIs() throws Exception {
     commit(4, 2);
     AuditReport report = audit(Duration.ofSeconds(2));
-    assertThat(report.good()).isFalse();
+    assertThat(report.passed()).isFalse();
     assertThat(report.settled()).isFalse();
-    assertThat(report.wrongFields()).isEmpty();
+    assertThat(report.failedFields()).isEmpty();
     assertThat(report.examples().get(0))
         .isEqualTo(
             new AuditReport.Example(

@@ -57,17 +57,17 @@ class AuditReportTest {
 
   @Test
   void itIsGoodWhenItIsSettledAndNothingIsWrong() {
-    assertThat(report(true, CLEAN, 0).good()).isTrue();
-    assertThat(report(false, CLEAN, 0).good()).isFalse();
+    assertThat(report(true, CLEAN, 0).passed()).isTrue();
+    assertThat(report(false, CLEAN, 0).passed()).isFalse();
   }
 
   @Test
   void anAuditThatComparedNothingIsNoSuccess() {
     AuditReport empty = report(true, new Findings(0, 0, 0, 0, 0, 0, 0, 0, 0, 0), 0);
     assertThat(empty.verdict()).isEqualTo(AuditReport.Verdict.NOTHING_COMPARED);
-    assertThat(empty.good()).isFalse();
+    assertThat(empty.passed()).isFalse();
     assertThat(report(true, new Findings(0, 0, 0, 1, 0, 1, 0, 0, 0, 0), 0).verdict())
-        .isEqualTo(AuditReport.Verdict.WRONG);
+        .isEqualTo(AuditReport.Verdict.FAILED);
   }
 
   @Test
@@ -80,39 +80,39 @@ class AuditReportTest {
     assertThat(red(COPIES, 0)).containsExactly("physical_duplicates");
     assertThat(red(new Findings(3, 0, 0, 2, 0, 0, 0, 0, 0, 1), 0)).containsExactly("expired");
     assertThat(red(CLEAN, 1)).containsExactly("aggregate_difference");
-    assertThat(report(true, CLEAN, 0, new AuditReport.Views(5, 1, 0), false).wrongFields())
+    assertThat(report(true, CLEAN, 0, new AuditReport.Views(5, 1, 0), false).failedFields())
         .containsExactly("view_difference");
   }
 
   @Test
   void afterAReplayCopiesAndCountsThatExceedAreShownAndNoFault() {
     AuditReport report = report(true, COPIES, 0, new AuditReport.Views(5, 2, 0), true);
-    assertThat(report.good()).isTrue();
-    assertThat(report.leftByReplay()).isTrue();
+    assertThat(report.passed()).isTrue();
+    assertThat(report.hasReplayDuplicates()).isTrue();
     assertThat(report.toJson().toString())
         .contains(
             "\"physical_duplicates\":4,",
             "\"view_cells\":5,\"view_difference\":2,",
             "\"after_replay\":true");
-    assertThat(report(true, CLEAN, 0, NO_VIEW, true).leftByReplay()).isFalse();
+    assertThat(report(true, CLEAN, 0, NO_VIEW, true).hasReplayDuplicates()).isFalse();
   }
 
   @Test
   void aViewWithFewerEventsThanThereAreIsAFaultAfterAReplayToo() {
     AuditReport report = report(true, COPIES, 0, new AuditReport.Views(5, 2, 1), true);
-    assertThat(report.wrongFields()).containsExactly("view_difference");
+    assertThat(report.failedFields()).containsExactly("view_difference");
   }
 
   @Test
   void anObjectThatDiffersIsAFaultAfterAReplayToo() {
-    assertThat(report(true, CLEAN, 0, NO_VIEW, 1, true).wrongFields())
+    assertThat(report(true, CLEAN, 0, NO_VIEW, 1, true).failedFields())
         .containsExactly("object_difference");
   }
 
   private static List<String> red(Findings findings, long differing) {
     AuditReport report = report(true, findings, differing);
-    assertThat(report.good()).isFalse();
-    return report.wrongFields();
+    assertThat(report.passed()).isFalse();
+    return report.failedFields();
   }
 
   private static AuditReport report(boolean settled, Findings findings, long differing) {

@@ -25,7 +25,7 @@ public record GatewaySender(
         return;
       }
       String problem = "the gateway did not accept " + delivery.identity() + ": " + answer.body();
-      if (answer.isRefused() || attempt == MAX_ATTEMPTS) {
+      if (answer.isPermanentFailure() || attempt == MAX_ATTEMPTS) {
         throw HooklineException.error(
             problem + "; fix that, then run the same command to continue");
       }

@@ -27,10 +27,10 @@ final class AuditCost {
                 cost::onStep)
             .run();
     double seconds = (System.nanoTime() - start) / 1e9;
-    if (!audit.good()) {
+    if (!audit.passed()) {
       throw new BenchException("the audit failed: " + audit.toJson());
     }
-    long records = audit.cut().size();
+    long records = audit.offsets().size();
     report.add("audit: exact, records", (double) records);
     report.atLeast("audit, records/s", records / seconds, 12_000);
     report.atMost(

@@ -6,7 +6,7 @@ import dev.hookline.bench.CpuTimes;
 import dev.hookline.bench.Deliveries;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.cli.installation.Migrations;
-import dev.hookline.clients.flink.Reply;
+import dev.hookline.clients.flink.FlinkResult;
 import dev.hookline.clients.kafka.KafkaConfig;
 import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.config.KafkaAccess;
@@ -126,7 +126,7 @@ public final class PipelineBench extends Benchmark {
     progress("(b) after a failover");
     long restarted = System.nanoTime();
     flink.restart();
-    Reply.await(Duration.ofMinutes(3), flink.rest()::runningJob);
+    FlinkResult.await(Duration.ofMinutes(3), flink.rest()::runningJob);
     Progress start = new Progress(events, System.nanoTime());
     report.add("(b) from the restart until the job runs, s", (start.nanos() - restarted) / 1e9);
     Progress later =

@@ -83,16 +83,16 @@ public final class FlinkClient {
   }
 
   /** Here, and only here, a failure becomes a reply. */
-  private static <T> Reply<T> reply(Question<T> question) {
+  private static <T> FlinkResult<T> reply(Question<T> question) {
     try {
-      return Reply.of(question.ask());
+      return FlinkResult.of(question.ask());
     } catch (IOException e) {
-      return Reply.none(e.getMessage());
+      return FlinkResult.none(e.getMessage());
     }
   }
 
   /** The job, in whatever state. */
-  public Reply<Job> job() {
+  public FlinkResult<Job> job() {
     return reply(this::newestJob);
   }
 
@@ -113,18 +113,18 @@ public final class FlinkClient {
   }
 
   /** The job once every task of it runs; until then the reason says what keeps it. */
-  public Reply<Job> runningJob() {
-    Reply<Job> job = job();
+  public FlinkResult<Job> runningJob() {
+    FlinkResult<Job> job = job();
     return job.value().isEmpty() || job.value().get().runs()
         ? job
-        : Reply.none(
+        : FlinkResult.none(
             "the job is "
                 + job.value().get().state()
                 + latestFailure().value().map(text -> ": " + text).orElse(""));
   }
 
   /** The counts and states of the job's checkpoints. */
-  public Reply<Checkpoints> checkpoints() {
+  public FlinkResult<Checkpoints> checkpoints() {
     return reply(
         () -> {
           JsonNode answer = get(jobPath() + "/checkpoints");
@@ -137,7 +137,7 @@ public final class FlinkClient {
   }
 
   /** The newest completed checkpoint. */
-  public Reply<CompletedCheckpoint> latestCheckpoint() {
+  public FlinkResult<CompletedCheckpoint> latestCheckpoint() {
     return reply(
         () -> {
           JsonNode answer = get(jobPath() + "/checkpoints");
@@ -151,7 +151,7 @@ public final class FlinkClient {
   }
 
   /** Where the checkpoint or savepoint is that the present JobManager has restored last. */
-  public Reply<String> restoredFrom() {
+  public FlinkResult<String> restoredFrom() {
     return reply(
         () -> {
           JsonNode answer = get(jobPath() + "/checkpoints");
@@ -160,7 +160,7 @@ public final class FlinkClient {
   }
 
   /** Every task of the job, one for each vertex and subtask. */
-  public Reply<List<Task>> tasks() {
+  public FlinkResult<List<Task>> tasks() {
     return reply(
         () -> {
           List<Task> tasks = new ArrayList<>();
@@ -180,13 +180,13 @@ public final class FlinkClient {
   }
 
   /** How many records all tasks together have received from other tasks. */
-  public Reply<Long> recordsReceived() {
+  public FlinkResult<Long> recordsReceived() {
     return reply(
         () -> get(jobPath()).findValues("read-records").stream().mapToLong(JsonNode::asLong).sum());
   }
 
   /** Returns how long the source has been running since its last start. */
-  public Reply<Duration> sourceUptime() {
+  public FlinkResult<Duration> sourceUptime() {
     return reply(
         () -> Duration.ofMillis(Math.max(0, get(jobPath()).at("/vertices/0/duration").asLong())));
   }
@@ -195,7 +195,7 @@ public final class FlinkClient {
    * Returns the source's metric {@code pendingRecords}. It exists once the source has read a
    * record. Flink fetches metrics after a request, so the value is that of the previous request.
    */
-  public Reply<Long> pendingRecords() {
+  public FlinkResult<Long> pendingRecords() {
     return reply(
         () -> {
           String job = jobPath();
@@ -213,17 +213,17 @@ public final class FlinkClient {
   }
 
   /** The resource id of a TaskManager that runs a task of the job. */
-  public Reply<String> workingTaskManager() {
-    Reply<List<Task>> tasks = tasks();
+  public FlinkResult<String> workingTaskManager() {
+    FlinkResult<List<Task>> tasks = tasks();
     return tasks.value().orElse(List.of()).stream()
         .filter(task -> task.state().equals("RUNNING"))
         .findFirst()
-        .map(task -> Reply.of(task.taskManager()))
-        .orElseGet(() -> Reply.none("no task runs. " + tasks.reason()));
+        .map(task -> FlinkResult.of(task.taskManager()))
+        .orElseGet(() -> FlinkResult.none("no task runs. " + tasks.reason()));
   }
 
   /** The registered TaskManagers: resource id to data port, which differs after a restart. */
-  public Reply<Map<String, Integer>> taskManagers() {
+  public FlinkResult<Map<String, Integer>> taskManagers() {
     return reply(
         () -> {
           Map<String, Integer> dataPorts = new HashMap<>();
@@ -235,7 +235,7 @@ public final class FlinkClient {
   }
 
   /** The innermost cause of the failure that made the job restart last, in one line. */
-  public Reply<String> latestFailure() {
+  public FlinkResult<String> latestFailure() {
     return reply(
         () -> {
           JsonNode trace =
@@ -261,14 +261,14 @@ public final class FlinkClient {
    * @param limit for the savepoint
    */
   public SavepointOutcome stopWithSavepoint(Duration limit) {
-    Reply<JsonNode> trigger = reply(() -> send(jobPath() + "/stop", "{\"drain\": false}"));
+    FlinkResult<JsonNode> trigger = reply(() -> send(jobPath() + "/stop", "{\"drain\": false}"));
     if (trigger.value().isEmpty()) {
       return new SavepointOutcome(End.UNKNOWN, trigger.reason());
     }
     String savepoint = "/savepoints/" + trigger.value().get().path("request-id").asText();
     // A late or refused answer says nothing of the savepoint, which may still be made.
-    Reply<JsonNode> end =
-        Reply.await(
+    FlinkResult<JsonNode> end =
+        FlinkResult.await(
             limit,
             () ->
                 reply(() -> get(jobPath() + savepoint))

@@ -18,7 +18,7 @@ public record SavepointOutcome(End end, String text) {
     /** The savepoint is complete and the job has stopped. */
     STOPPED,
     /** No savepoint was made, and the job goes on. */
-    NOT_MADE,
+    FAILED,
     /** Nothing is known in time: a savepoint may be there, and the job may have stopped. */
     UNKNOWN
   }
@@ -30,6 +30,6 @@ public record SavepointOutcome(End end, String text) {
     }
     String said = operation.toString();
     return new SavepointOutcome(
-        said.contains(MADE_AND_NOT_STOPPED) ? End.UNKNOWN : End.NOT_MADE, said);
+        said.contains(MADE_AND_NOT_STOPPED) ? End.UNKNOWN : End.FAILED, said);
   }
 }

@@ -19,7 +19,7 @@ public record DeliveryResponse(int status, String body) {
   }
 
   /** Whether the same delivery would be refused again: 4xx other than 408 and 429. */
-  public boolean isRefused() {
+  public boolean isPermanentFailure() {
     return Outcome.of(status) == Outcome.FAIL && status != 408 && status != 429;
   }
 }

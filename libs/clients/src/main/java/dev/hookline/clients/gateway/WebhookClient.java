@@ -16,7 +16,7 @@ import java.util.concurrent.TimeoutException;
 /** Sends requests to a gateway and waits as long as GitHub does. Thread-safe. */
 public final class WebhookClient {
 
-  public static final Duration GITHUBS_PATIENCE = Duration.ofSeconds(10);
+  public static final Duration GITHUB_TIMEOUT = Duration.ofSeconds(10);
 
   private static final Duration CONNECT_LIMIT = Duration.ofSeconds(5);
 
@@ -30,7 +30,7 @@ public final class WebhookClient {
    * @param gateway the gateway's base address, such as {@code http://127.0.0.1:8080}
    */
   public WebhookClient(URI gateway) {
-    this(gateway, GITHUBS_PATIENCE);
+    this(gateway, GITHUB_TIMEOUT);
   }
 
   /** Creates a client with a timeout from the start of a request to the end of its response. */

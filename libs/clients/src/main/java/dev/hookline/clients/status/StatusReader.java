@@ -2,7 +2,7 @@ package dev.hookline.clients.status;
 
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.flink.FlinkClient;
-import dev.hookline.clients.flink.Reply;
+import dev.hookline.clients.flink.FlinkResult;
 import dev.hookline.clients.kafka.KafkaConfig;
 import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.clients.progress.ViewRefreshes;
@@ -56,7 +56,7 @@ public record StatusReader(
     }
     FlinkClient client = new FlinkClient(flink, FLINK_TIMEOUT);
     client.job().value().ifPresent(job -> status.jobState = job.state());
-    Reply<FlinkClient.Job> running = client.runningJob();
+    FlinkResult<FlinkClient.Job> running = client.runningJob();
     status
         .components()
         .put(

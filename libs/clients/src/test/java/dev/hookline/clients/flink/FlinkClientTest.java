@@ -60,28 +60,28 @@ class FlinkClientTest {
 
   @Test
   void theJobIsTheOneThatWasStartedLastAndRunsWhenAllItsTasksDo() {
-    assertThat(rest.job()).isEqualTo(Reply.of(new FlinkClient.Job("j1", "RUNNING", true)));
+    assertThat(rest.job()).isEqualTo(FlinkResult.of(new FlinkClient.Job("j1", "RUNNING", true)));
     overview("RUNNING", 2);
-    assertThat(rest.job()).isEqualTo(Reply.of(new FlinkClient.Job("j1", "RUNNING", false)));
+    assertThat(rest.job()).isEqualTo(FlinkResult.of(new FlinkClient.Job("j1", "RUNNING", false)));
   }
 
   @Test
   void aJobThatDoesNotRunIsNoneWithItsStateAndFailure() {
     overview("RESTARTING", 0);
-    assertThat(rest.runningJob()).isEqualTo(Reply.none("the job is RESTARTING"));
+    assertThat(rest.runningJob()).isEqualTo(FlinkResult.none("the job is RESTARTING"));
     server.answer(
         "/jobs/j1/exceptions",
         """
         {"exceptionHistory":{"entries":[{"stacktrace":
         "java.lang.Exception: task failed\\n\\tat a.B\\nCaused by: java.io.IOException: table missing\\n\\t... 3 more"}]}}""");
     assertThat(rest.runningJob())
-        .isEqualTo(Reply.none("the job is RESTARTING: java.io.IOException: table missing"));
+        .isEqualTo(FlinkResult.none("the job is RESTARTING: java.io.IOException: table missing"));
   }
 
   @Test
   void aJobThatHasNotFailedHasNoFailure() {
     server.answer("/jobs/j1/exceptions", "{\"exceptionHistory\":{\"entries\":[]}}");
-    assertThat(rest.latestFailure()).isEqualTo(Reply.none("the job has no failure"));
+    assertThat(rest.latestFailure()).isEqualTo(FlinkResult.none("the job has no failure"));
   }
 
   @Test
@@ -95,13 +95,13 @@ class FlinkClientTest {
                                 "state_size":99},
                    "restored":{"id":3,"external_path":"file:/s/savepoint-1"}}}""");
     assertThat(rest.checkpoints())
-        .isEqualTo(Reply.of(new FlinkClient.Checkpoints(7, Map.of(8L, "IN_PROGRESS"))));
+        .isEqualTo(FlinkResult.of(new FlinkClient.Checkpoints(7, Map.of(8L, "IN_PROGRESS"))));
     assertThat(rest.latestCheckpoint())
         .isEqualTo(
-            Reply.of(
+            FlinkResult.of(
                 new FlinkClient.CompletedCheckpoint(
                     7, Instant.ofEpochMilli(1000), Instant.ofEpochMilli(1500), 99)));
-    assertThat(rest.restoredFrom()).isEqualTo(Reply.of("file:/s/savepoint-1"));
+    assertThat(rest.restoredFrom()).isEqualTo(FlinkResult.of("file:/s/savepoint-1"));
   }
 
   @Test
@@ -113,7 +113,7 @@ class FlinkClientTest {
 
   @Test
   void onlyATaskManagerWithARunningTaskIsWorking() {
-    assertThat(rest.workingTaskManager()).isEqualTo(Reply.of("tm-1"));
+    assertThat(rest.workingTaskManager()).isEqualTo(FlinkResult.of("tm-1"));
     server.answer("/jobs/j1/vertices/v1", "{\"subtasks\":[]}");
     assertThat(rest.workingTaskManager().value()).isEmpty();
   }
@@ -141,7 +141,7 @@ class FlinkClientTest {
   @Test
   void thatNoSavepointWasMadeIsToldApartFromAnUnknownEnd() {
     SavepointOutcome none = stopped(LIMIT, SAVEPOINT_FAILED.formatted("Some tasks do not run"));
-    assertThat(none.end()).isEqualTo(End.NOT_MADE);
+    assertThat(none.end()).isEqualTo(End.FAILED);
     assertThat(none.text()).contains("Some tasks do not run");
     String notStopped = SAVEPOINT_FAILED.formatted("StopWithSavepointStoppingException: created");
     assertThat(stopped(LIMIT, notStopped).end()).isEqualTo(End.UNKNOWN);

@@ -34,9 +34,9 @@ public final class DownCommand implements Callable<Integer> {
     Terminal terminal = context.terminal(json);
     List<String> stopped;
     try (Progress progress = terminal.progress("stopping")) {
-      stopped = StackStop.stop(new Home(context.home()), progress::at);
+      stopped = StackStop.stop(new Home(context.home()), progress::setStep);
     }
-    terminal.say(
+    terminal.print(
         stopped.isEmpty()
             ? "nothing was up in " + context.home()
             : "stopped " + String.join(", ", stopped));

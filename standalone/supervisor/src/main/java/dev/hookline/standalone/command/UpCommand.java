@@ -82,7 +82,7 @@ public final class UpCommand implements Callable<Integer> {
     }
     try (Supervisor supervisor = Supervisor.start(context, gatewayConfig, terminal)) {
       int code = report(terminal, home.state().orElseThrow());
-      terminal.note("Ctrl-C stops everything; the data stays in " + context.home());
+      terminal.log("Ctrl-C stops everything; the data stays in " + context.home());
       supervisor.awaitClosed();
       return code;
     }
@@ -107,7 +107,7 @@ public final class UpCommand implements Callable<Integer> {
   private int report(Terminal terminal, StackState state) {
     Installation target =
         Installation.load(new Home(context.home()).installationFile(), context.environment());
-    terminal.say("up");
+    terminal.print("up");
     ObjectNode result = JsonNodeFactory.instance.objectNode();
     result.put("message", state.message());
     result.put("supervisor", state.supervisor().pid());
@@ -117,18 +117,18 @@ public final class UpCommand implements Callable<Integer> {
         .ifPresent(
             page -> {
               endpoints.put("console", page.toString());
-              terminal.say("  web page   " + page);
+              terminal.print("  web page   " + page);
             });
     target
         .endpoints()
         .forEach(
             (component, address) -> {
               endpoints.put(component.label(), address);
-              terminal.say("  %-10s %s".formatted(component.label(), address));
+              terminal.print("  %-10s %s".formatted(component.label(), address));
             });
-    terminal.say("read ClickHouse by ./hookline query 'SHOW TABLES'");
+    terminal.print("read ClickHouse by ./hookline query 'SHOW TABLES'");
     if (!state.message().isEmpty()) {
-      terminal.note(state.message());
+      terminal.log(state.message());
     }
     terminal.result(result);
     return state.message().isEmpty() ? ExitCode.OK : ExitCode.CHECK_FAILED;

@@ -91,7 +91,7 @@ public final class DetachedSupervisor {
         if (state.isPresent() && state.get().phase() == Phase.READY) {
           return state.get();
         }
-        state.ifPresent(now -> progress.at(now.message()));
+        state.ifPresent(now -> progress.setStep(now.message()));
         LockSupport.parkNanos(POLL.toNanos());
       }
     }

@@ -8,7 +8,7 @@ import dev.hookline.cli.Terminal;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.flink.FlinkClient;
-import dev.hookline.clients.flink.Reply;
+import dev.hookline.clients.flink.FlinkResult;
 import dev.hookline.standalone.flink.FlinkCluster;
 import dev.hookline.standalone.servers.DirectoryLock;
 import dev.hookline.standalone.servers.Service;
@@ -82,9 +82,9 @@ public final class Supervisor implements AutoCloseable {
    */
   public static Supervisor start(CliContext context, Path gatewayConfig, Terminal terminal) {
     try (Progress progress = terminal.progress("starting")) {
-      AtomicReference<Consumer<String>> steps = new AtomicReference<>(progress::at);
+      AtomicReference<Consumer<String>> steps = new AtomicReference<>(progress::setStep);
       Supervisor supervisor = start(context, gatewayConfig, step -> steps.get().accept(step));
-      steps.set(terminal::note);
+      steps.set(terminal::log);
       return supervisor;
     }
   }
@@ -146,7 +146,7 @@ public final class Supervisor implements AutoCloseable {
     }
     processesChanged();
     step("Waiting for the job ...");
-    Reply<FlinkClient.Job> job = Reply.await(JOB_LIMIT, flinkRest::runningJob);
+    FlinkResult<FlinkClient.Job> job = FlinkResult.await(JOB_LIMIT, flinkRest::runningJob);
     jobFailure = job.value().isPresent() ? Optional.empty() : Optional.of(job.reason());
     String message = jobFailure.map(text -> "the job does not run: " + text).orElse("");
     update(now -> now.with(Phase.READY, message));

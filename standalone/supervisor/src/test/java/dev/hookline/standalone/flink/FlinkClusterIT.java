@@ -2,7 +2,7 @@ package dev.hookline.standalone.flink;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.clients.flink.Reply;
+import dev.hookline.clients.flink.FlinkResult;
 import dev.hookline.clients.flink.SavepointOutcome;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.Service;
@@ -150,14 +150,14 @@ class FlinkClusterIT {
   }
 
   /** The one that runs every task. */
-  private static Reply<String> workingTaskManager(FlinkCluster flink) {
+  private static FlinkResult<String> workingTaskManager(FlinkCluster flink) {
     return flink.rest().runningJob().value().isPresent()
         ? flink.rest().workingTaskManager()
-        : Reply.none("the job does not run");
+        : FlinkResult.none("the job does not run");
   }
 
-  private static <T> T reply(Supplier<Reply<T>> question) {
-    Reply<T> reply = Reply.await(LIMIT, question);
+  private static <T> T reply(Supplier<FlinkResult<T>> question) {
+    FlinkResult<T> reply = FlinkResult.await(LIMIT, question);
     assertThat(reply.value()).as(reply.reason()).isPresent();
     return reply.value().get();
   }

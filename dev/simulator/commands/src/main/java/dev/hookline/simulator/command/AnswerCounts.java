@@ -86,7 +86,7 @@ final class AnswerCounts {
     if (answer.isAcknowledged()) {
       return answer.status() == ACCEPTED ? "accepted" : "duplicate";
     }
-    return answer.isRefused() ? "refused" : "unavailable";
+    return answer.isPermanentFailure() ? "refused" : "unavailable";
   }
 
   int sent() {

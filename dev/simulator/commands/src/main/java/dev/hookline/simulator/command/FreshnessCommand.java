@@ -85,9 +85,9 @@ public final class FreshnessCommand implements Callable<Integer> {
   private int measure(Terminal terminal, Installation deployment) throws InterruptedException {
     try (Progress progress = terminal.progress("measuring")) {
       Run run = new Run(deployment);
-      progress.at("the first event, which is not counted");
+      progress.setStep("the first event, which is not counted");
       run.send(1);
-      progress.at(EVENTS + " events");
+      progress.setStep(EVENTS + " events");
       return report(terminal, run.send(EVENTS));
     }
   }
@@ -101,7 +101,7 @@ public final class FreshnessCommand implements Callable<Integer> {
     result.put("median_s", median);
     result.put("p90_s", seconds.get(seconds.size() * 9 / 10));
     result.put("max_s", max);
-    result.properties().forEach(field -> terminal.say(field.getKey() + " " + field.getValue()));
+    result.properties().forEach(field -> terminal.print(field.getKey() + " " + field.getValue()));
     terminal.result(result);
     return median < MEDIAN_GOAL && max < MAX_GOAL ? ExitCode.OK : ExitCode.CHECK_FAILED;
   }

@@ -146,7 +146,7 @@ public final class SendCommand implements Callable<Integer> {
 
   private static void sayMoved(Terminal terminal, DeliverySource made) {
     if (made.hasMovedTimes()) {
-      terminal.note("times moved to now; --keep-times sends the file as it is");
+      terminal.log("times moved to now; --keep-times sends the file as it is");
     }
   }
 
@@ -160,7 +160,7 @@ public final class SendCommand implements Callable<Integer> {
     DeliveryResponse last = null;
     try (Progress progress = terminal.progress("sending")) {
       for (int i = 0; i < repeat && !tally.unansweredFrom(PATIENCE); i++) {
-        progress.at((i + 1) + " of " + repeat);
+        progress.setStep((i + 1) + " of " + repeat);
         last = client.send(one.request(secret)).join();
         first = first == null ? last : first;
         tally.add(one, last);
@@ -176,7 +176,7 @@ public final class SendCommand implements Callable<Integer> {
       tally.into(result);
     }
     // With --repeat, the first answer gives the delivery's outcome.
-    terminal.say(
+    terminal.print(
         AnswerCounts.outcome(first)
             + (first.isMissing() ? "" : " (" + first.status() + ")")
             + " "
@@ -186,7 +186,7 @@ public final class SendCommand implements Callable<Integer> {
                 ? ": " + AnswerCounts.reason(first)
                 : ""));
     if (repeat > 1) {
-      tally.failures().stream().distinct().forEach(terminal::note);
+      tally.failures().stream().distinct().forEach(terminal::log);
       leaveOut(terminal, result, repeat - tally.sent());
     }
     terminal.result(result);
@@ -204,11 +204,11 @@ public final class SendCommand implements Callable<Integer> {
         for (int i = 0; i < repeat && !tally.unansweredFrom(PATIENCE); i++) {
           tally.add(next, client.send(next.request(secret)).join());
         }
-        progress.at(tally.sent() + " of " + (long) all.size() * repeat);
+        progress.setStep(tally.sent() + " of " + (long) all.size() * repeat);
       }
     }
-    terminal.say("sent " + tally.sent() + ", answers " + tally.byStatus());
-    tally.failures().forEach(terminal::note);
+    terminal.print("sent " + tally.sent() + ", answers " + tally.byStatus());
+    tally.failures().forEach(terminal::log);
     ObjectNode result = JsonNodeFactory.instance.objectNode();
     tally.into(result);
     leaveOut(terminal, result, (long) all.size() * repeat - tally.sent());
@@ -219,7 +219,7 @@ public final class SendCommand implements Callable<Integer> {
   private static void leaveOut(Terminal terminal, ObjectNode result, long attempts) {
     result.put("left_out", attempts);
     if (attempts > 0) {
-      terminal.note(
+      terminal.log(
           "none of the first "
               + PATIENCE
               + " had an answer, the other "

@@ -74,7 +74,7 @@ public final class AlertsDemo implements AutoCloseable {
         verdict = demo.play(stack.target(), new Home(home), terminal);
       }
       FileTree.delete(home);
-      terminal.say(verdict);
+      terminal.print(verdict);
       return ExitCode.OK;
     }
   }
@@ -101,7 +101,7 @@ public final class AlertsDemo implements AutoCloseable {
     receiver.answer(
         (request, answer) ->
             !isOurs(request) || killed.await(LIMIT.toSeconds(), TimeUnit.SECONDS) ? 200 : 503);
-    terminal.say(
+    terminal.print(
         "1. GitHub reports a failed production deployment, and delivers each webhook twice.");
     failDeployment(target);
     BoundedWait.until(
@@ -117,17 +117,17 @@ public final class AlertsDemo implements AutoCloseable {
     worker.destroyForcibly();
     BoundedWait.until("the end of the worker", LIMIT, () -> !worker.isAlive());
     killed.countDown();
-    terminal.say(
+    terminal.print(
         "2. The receiver has the request. Before it answers: kill -9 "
             + worker.pid()
             + ", the worker.");
-    terminal.say(
+    terminal.print(
         "3. A new worker runs the rule again, and takes the message over when its lease ends.");
     awaitSent(target, terminal);
     List<Receiver.Received> messages =
         receiver.messages().stream().filter(AlertsDemo::isOurs).toList();
-    terminal.say("4. The receiver drops a webhook-id that it knows. It shows:");
-    messages.forEach(message -> terminal.say("     " + message.body()));
+    terminal.print("4. The receiver drops a webhook-id that it knows. It shows:");
+    messages.forEach(message -> terminal.print("     " + message.body()));
     if (messages.size() != 1) {
       throw HooklineException.checkFailed(
           messages.size() + " messages instead of 1; the logs are in " + home.logs());
@@ -184,7 +184,7 @@ public final class AlertsDemo implements AutoCloseable {
       BoundedWait.until("all messages to be sent", LIMIT, () -> outbox.backlogs().isEmpty());
       for (JsonNode attempt :
           outbox.list(new OutboxAdmin.Selection(id, null, null, null), 1).get(0).path("history")) {
-        terminal.say(
+        terminal.print(
             "     attempt %s: %s"
                 .formatted(attempt.path("result").asText(), attempt.path("detail").asText()));
       }

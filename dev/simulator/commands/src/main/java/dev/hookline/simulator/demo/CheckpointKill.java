@@ -2,7 +2,7 @@ package dev.hookline.simulator.demo;
 
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.flink.FlinkClient;
-import dev.hookline.clients.flink.Reply;
+import dev.hookline.clients.flink.FlinkResult;
 import dev.hookline.standalone.servers.Service;
 import java.time.Duration;
 import java.time.Instant;
@@ -129,19 +129,19 @@ public final class CheckpointKill {
    * Finds a checkpoint that waits for ClickHouse: it is still in progress after 700 ms. A
    * checkpoint that had passed its flush when ClickHouse was paused ends sooner.
    */
-  private Reply<Long> inProgress(long after) {
-    Reply<FlinkClient.Checkpoints> seen = flink.checkpoints();
+  private FlinkResult<Long> inProgress(long after) {
+    FlinkResult<FlinkClient.Checkpoints> seen = flink.checkpoints();
     Map<Long, String> statuses =
         seen.value().map(FlinkClient.Checkpoints::statuses).orElse(Map.of());
     for (Map.Entry<Long, String> first : statuses.entrySet()) {
       if (first.getKey() > after && first.getValue().equals("IN_PROGRESS")) {
         LockSupport.parkNanos(HELD.toNanos());
         return status(flink, first.getKey()).value().filter("IN_PROGRESS"::equals).isPresent()
-            ? Reply.of(first.getKey())
-            : Reply.none("checkpoint " + first.getKey() + " has ended");
+            ? FlinkResult.of(first.getKey())
+            : FlinkResult.none("checkpoint " + first.getKey() + " has ended");
       }
     }
-    return Reply.none("none is in progress. " + seen.reason());
+    return FlinkResult.none("none is in progress. " + seen.reason());
   }
 
   /**
@@ -151,17 +151,18 @@ public final class CheckpointKill {
    * @param checkpoint its number; Flink remembers the last ten
    * @return such as {@code FAILED}
    */
-  public static Reply<String> status(FlinkClient flink, long checkpoint) {
-    Reply<FlinkClient.Checkpoints> known = flink.checkpoints();
+  public static FlinkResult<String> status(FlinkClient flink, long checkpoint) {
+    FlinkResult<FlinkClient.Checkpoints> known = flink.checkpoints();
     return known
         .value()
         .map(all -> all.statuses().get(checkpoint))
-        .map(Reply::of)
-        .orElseGet(() -> Reply.none("checkpoint " + checkpoint + " is unknown. " + known.reason()));
+        .map(FlinkResult::of)
+        .orElseGet(
+            () -> FlinkResult.none("checkpoint " + checkpoint + " is unknown. " + known.reason()));
   }
 
-  private static <T> T await(String what, Supplier<Reply<T>> question) {
-    Reply<T> last = Reply.await(LIMIT, question);
+  private static <T> T await(String what, Supplier<FlinkResult<T>> question) {
+    FlinkResult<T> last = FlinkResult.await(LIMIT, question);
     return last.value()
         .orElseThrow(
             () ->

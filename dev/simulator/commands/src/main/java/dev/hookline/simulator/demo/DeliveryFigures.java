@@ -92,15 +92,15 @@ record DeliveryFigures(PanelFilter filter, Table weeks, JsonNode leadTime) {
 
   /** Prints both for people. */
   void show(Terminal terminal) {
-    terminal.say(BY_WEEK.title() + " · " + filter);
-    terminal.say(TextTable.of(weeks));
+    terminal.print(BY_WEEK.title() + " · " + filter);
+    terminal.print(TextTable.of(weeks));
     if (leadTime.path("total").isNull()) {
       return;
     }
-    terminal.say("");
-    terminal.say("On average a change took " + text("total") + " from its first commit:");
+    terminal.print("");
+    terminal.print("On average a change took " + text("total") + " from its first commit:");
     PARTS.forEach(
-        (part, end) -> terminal.say("  %s  %11s  until %s".formatted(part, text(part), end)));
+        (part, end) -> terminal.print("  %s  %11s  until %s".formatted(part, text(part), end)));
   }
 
   private String text(String part) {

@@ -142,7 +142,7 @@ public final class Demo {
       }
       conclude(report);
       if (!exit) {
-        terminal.note("everything stays up; Ctrl-C stops it, the data stays");
+        terminal.log("everything stays up; Ctrl-C stops it, the data stays");
         stack.awaitClosed();
       }
       return report.exitCode();
@@ -176,7 +176,7 @@ public final class Demo {
   }
 
   private void conclude(DemoReport report) {
-    terminal.say(report.verdict());
+    terminal.print(report.verdict());
     terminal.result(report.json());
   }
 
@@ -188,7 +188,7 @@ public final class Demo {
   private DemoReport sendAndCheck(
       Installation target, StackWatch watch, Consumer<String> auditSteps)
       throws IOException, InterruptedException {
-    terminal.note("seed " + seed);
+    terminal.log("seed " + seed);
     Instant start = Instant.now();
     History history = send(target, watch);
     AuditReport audit =
@@ -207,7 +207,7 @@ public final class Demo {
     }
     json.put("seconds", Math.round((System.nanoTime() - startedNanos) / 1e8) / 10.0);
     json.set("audit", audit.toJson());
-    return new DemoReport(json, check, audit.settled(), audit.good(), watch != null);
+    return new DemoReport(json, check, audit.settled(), audit.passed(), watch != null);
   }
 
   private History send(Installation target, StackWatch watch)
@@ -222,14 +222,14 @@ public final class Demo {
         Traffic traffic = new Traffic(sender, workload, events, rate, AT_ONCE);
         Progress progress = terminal.progress("sending")) {
       FLAWS.forEach(flaw -> sendBad(flaw, workload.bad(flaw), sender, log));
-      progress.at(events + " deliveries; what has no final answer is sent again");
+      progress.setStep(events + " deliveries; what has no final answer is sent again");
       traffic.start();
       if (watch != null) {
         watch.killDuring(traffic, events);
       }
       traffic.awaitAnswered(ANSWER_LIMIT);
       if (watch != null) {
-        progress.at("all answered; the job recovers from the kill");
+        progress.setStep("all answered; the job recovers from the kill");
         watch.awaitRecovery();
       }
       return log.history();
@@ -257,7 +257,7 @@ public final class Demo {
   private AuditReport audit(Installation target, Instant since, Consumer<String> steps)
       throws InterruptedException {
     try (Progress progress = terminal.progress("auditing")) {
-      progress.at("until what was sent is settled, then Kafka against ClickHouse");
+      progress.setStep("until what was sent is settled, then Kafka against ClickHouse");
       AuditReport report =
           new Audit(
                   target.connections(),
@@ -266,7 +266,7 @@ public final class Demo {
                   false,
                   steps)
               .run();
-      AuditLog.add(target.writer(), report).ifPresent(terminal::note);
+      AuditLog.add(target.writer(), report).ifPresent(terminal::log);
       return report;
     }
   }

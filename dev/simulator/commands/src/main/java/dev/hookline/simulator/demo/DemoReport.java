@@ -51,11 +51,11 @@ record DemoReport(
   String verdict() {
     return switch (exitCode()) {
       case ExitCode.OK ->
-          "demo: good; every acknowledged delivery is counted exactly once"
+          "demo passed: every acknowledged delivery is counted exactly once"
               + (withKill ? ", though a worker was killed in a checkpoint" : "");
-      case ExitCode.CHECK_FAILED -> "demo: WRONG: " + String.join(", ", wrong());
+      case ExitCode.CHECK_FAILED -> "demo failed: " + String.join(", ", wrong());
       default ->
-          "demo: could not decide: the audit did not settle; run 'audit' once the job has read"
+          "demo inconclusive: the audit did not settle; run 'audit' once the job has read"
               + " everything";
     };
   }

@@ -14,8 +14,8 @@ final class DemoText {
   /** Prints what was sent and counted; if something is wrong, every number of the report. */
   static void proof(Terminal terminal, DemoReport report) {
     JsonNode json = report.json();
-    terminal.say("");
-    terminal.say(
+    terminal.print("");
+    terminal.print(
         String.format(
             Locale.ROOT,
             "%,d webhooks were acknowledged, and %,d of them were sent again. %,d bad ones were"
@@ -23,50 +23,50 @@ final class DemoText {
             json.path("acknowledged").asLong(),
             json.path("redelivered").asLong(),
             json.path("refused").asLong()));
-    terminal.say(
+    terminal.print(
         String.format(
             Locale.ROOT,
             "In ClickHouse %,d of them are missing, and %,d are there twice.",
             json.path("lost").asLong(),
             json.path("doubled").asLong()));
     if (json.path("checkpoint_in_progress_at_kill").asBoolean()) {
-      terminal.say(
+      terminal.print(
           "A worker was killed in a checkpoint. The job had recovered after "
               + json.path("recovery_seconds").asText()
               + " s.");
     }
     if (report.exitCode() != ExitCode.OK) {
       fields(terminal, "  ", json);
-      terminal.say("  audit");
+      terminal.print("  audit");
       fields(terminal, "    ", json.path("audit"));
     }
-    terminal.say("");
+    terminal.print("");
   }
 
   /** Prints what to try next. */
   static void nextCommands(Terminal terminal, boolean stopped) {
-    terminal.say("");
-    terminal.say(
+    terminal.print("");
+    terminal.print(
         stopped
             ? "./hookline up --detach starts it again and prints the address of the web page. Or ask:"
             : "Ask more:");
-    terminal.say("  ./hookline panel                                   all numbers there are");
-    terminal.say(
+    terminal.print("  ./hookline panel                                   all numbers there are");
+    terminal.print(
         "  ./hookline panel slow-changes --from 7d            what took longest last week");
-    terminal.say(
+    terminal.print(
         "  ./hookline explain lead-time --org acme --from 7d  what is behind the lead time");
-    terminal.say("");
+    terminal.print("");
   }
 
   /** Prints where a stack that stays up is reached. */
   static void addresses(Terminal terminal, Installation target) {
-    target.console().ifPresent(page -> terminal.say("web page    " + page + "   <- open this"));
-    terminal.say("gateway     " + target.gateway());
-    terminal.say("metrics     " + target.admin() + "/metrics");
-    terminal.say("flink       " + target.flink());
-    terminal.say("clickhouse  " + target.clickhouse().url());
-    terminal.say("try         " + Curl.ping(target.gateway().toString()));
-    terminal.say("");
+    target.console().ifPresent(page -> terminal.print("web page    " + page + "   <- open this"));
+    terminal.print("gateway     " + target.gateway());
+    terminal.print("metrics     " + target.admin() + "/metrics");
+    terminal.print("flink       " + target.flink());
+    terminal.print("clickhouse  " + target.clickhouse().url());
+    terminal.print("try         " + Curl.ping(target.gateway().toString()));
+    terminal.print("");
   }
 
   /** Prints an object field by field, but not the objects in it. */
@@ -76,7 +76,8 @@ final class DemoText {
         .forEach(
             field -> {
               if (!field.getValue().isObject()) {
-                terminal.say(indent + String.format("%-32s %s", field.getKey(), field.getValue()));
+                terminal.print(
+                    indent + String.format("%-32s %s", field.getKey(), field.getValue()));
               }
             });
   }

@@ -77,7 +77,7 @@ final class StackWatch implements AutoCloseable {
 
   /** Starts to kill once a share of the deliveries is answered. */
   void killDuring(Traffic traffic, int events) {
-    terminal.note("a TaskManager will be killed on purpose");
+    terminal.log("a TaskManager will be killed on purpose");
     killing =
         CompletableFuture.supplyAsync(
             () -> {
@@ -97,7 +97,7 @@ final class StackWatch implements AutoCloseable {
     try {
       kills = killing.join();
     } catch (CompletionException e) {
-      terminal.note("the kill failed: " + e.getCause().getMessage());
+      terminal.log("the kill failed: " + e.getCause().getMessage());
     }
   }
 

@@ -52,7 +52,7 @@ public final class Sender implements AutoCloseable {
    * @param log records what is done; closed by its owner, after this
    */
   public Sender(List<URI> gateways, HistoryLog log) {
-    this(gateways, log, WebhookClient.GITHUBS_PATIENCE);
+    this(gateways, log, WebhookClient.GITHUB_TIMEOUT);
   }
 
   /**
@@ -102,7 +102,7 @@ public final class Sender implements AutoCloseable {
             })
         .thenCompose(
             answer -> {
-              boolean last = answer.isAcknowledged() || answer.isRefused();
+              boolean last = answer.isAcknowledged() || answer.isPermanentFailure();
               int most = intent.fate() == Fate.REFUSED ? MOST_BAD_ATTEMPTS : MOST_ATTEMPTS;
               return last || made == most
                   ? CompletableFuture.completedFuture(last)

@@ -32,7 +32,7 @@ class DemoReportTest {
     DemoReport good = report(GOOD, true, true, 0);
 
     assertThat(good.exitCode()).isEqualTo(ExitCode.OK);
-    assertThat(good.verdict()).startsWith("demo: good; ");
+    assertThat(good.verdict()).startsWith("demo passed: ");
   }
 
   @Test
@@ -42,14 +42,14 @@ class DemoReportTest {
     assertThat(wrong.exitCode()).isEqualTo(ExitCode.CHECK_FAILED);
     assertThat(wrong.verdict())
         .isEqualTo(
-            "demo: WRONG: lost is 1, checkpoint_in_progress_at_kill is false, audit.lost is 3");
+            "demo failed: lost is 1, checkpoint_in_progress_at_kill is false, audit.lost is 3");
   }
 
   /** A job that was down while the audit waited has lost nothing. */
   @Test
   void beforeTheAuditHasSettledAMissingRowDecidesNothingAndARowTooManyDoes() {
     assertThat(report(LOST, true, false, 1).exitCode()).isEqualTo(ExitCode.ERROR);
-    assertThat(report(LOST, true, false, 1).verdict()).startsWith("demo: could not decide");
+    assertThat(report(LOST, true, false, 1).verdict()).startsWith("demo inconclusive");
     assertThat(report(check(ONE, ONE), true, false, 1).exitCode()).isEqualTo(ExitCode.CHECK_FAILED);
   }
 

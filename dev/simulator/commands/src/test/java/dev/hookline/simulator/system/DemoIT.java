@@ -97,7 +97,7 @@ class DemoIT {
 
   @Test
   void everyAcknowledgedDeliveryIsCountedOnceThoughAWorkerDiesInACheckpoint() throws IOException {
-    assertThat(output()).contains("demo: good;", "web page    http://127.0.0.1:");
+    assertThat(output()).contains("demo passed:", "web page    http://127.0.0.1:");
     JsonNode demo =
         new ObjectMapper()
             .readTree(

@@ -50,9 +50,9 @@ class WebhookClientTest {
 
   @Test
   void only408And429AskForAnotherAttemptAmong4xx() {
-    assertThat(new DeliveryResponse(401, "").isRefused()).isTrue();
-    assertThat(new DeliveryResponse(429, "").isRefused()).isFalse();
-    assertThat(new DeliveryResponse(408, "").isRefused()).isFalse();
-    assertThat(new DeliveryResponse(503, "").isRefused()).isFalse();
+    assertThat(new DeliveryResponse(401, "").isPermanentFailure()).isTrue();
+    assertThat(new DeliveryResponse(429, "").isPermanentFailure()).isFalse();
+    assertThat(new DeliveryResponse(408, "").isPermanentFailure()).isFalse();
+    assertThat(new DeliveryResponse(503, "").isPermanentFailure()).isFalse();
   }
 }

@@ -14,23 +14,23 @@ import java.util.function.Supplier;
  * @param value empty when Flink does not answer, refuses, or does not know it yet
  * @param reason why there is no value; empty when there is one
  */
-public record Reply<T>(Optional<T> value, String reason) {
+public record FlinkResult<T>(Optional<T> value, String reason) {
 
   /** Flink's REST API gives the same answer for as long (web.refresh-interval). */
   private static final Duration STEP = Duration.ofMillis(200);
 
   /** A reply with a value. */
-  public static <T> Reply<T> of(T value) {
-    return new Reply<>(Optional.of(value), "");
+  public static <T> FlinkResult<T> of(T value) {
+    return new FlinkResult<>(Optional.of(value), "");
   }
 
   /** A reply without a value. */
-  public static <T> Reply<T> none(String reason) {
-    return new Reply<>(Optional.empty(), reason);
+  public static <T> FlinkResult<T> none(String reason) {
+    return new FlinkResult<>(Optional.empty(), reason);
   }
 
   /** This reply, without its value where that is not what is waited for. */
-  public Reply<T> filter(Predicate<T> wanted) {
+  public FlinkResult<T> filter(Predicate<T> wanted) {
     return value.isEmpty() || wanted.test(value.get()) ? this : none("so far it is " + value.get());
   }
 
@@ -45,9 +45,9 @@ public record Reply<T>(Optional<T> value, String reason) {
    * @param limit for how long at most; it is asked once at least
    * @return the last reply
    */
-  public static <T> Reply<T> await(Duration limit, Supplier<Reply<T>> question) {
+  public static <T> FlinkResult<T> await(Duration limit, Supplier<FlinkResult<T>> question) {
     long deadline = System.nanoTime() + limit.toNanos();
-    Reply<T> reply = question.get();
+    FlinkResult<T> reply = question.get();
     while (reply.value().isEmpty() && System.nanoTime() - deadline < 0) {
       LockSupport.parkNanos(STEP.toNanos());
       if (Thread.currentThread().isInterrupted()) {
