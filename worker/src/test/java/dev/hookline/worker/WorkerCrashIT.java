@@ -102,7 +102,7 @@ class WorkerCrashIT {
                   "TRUNCATE outbox_disabled_targets; ALTER TABLE outbox DROP CONSTRAINT no_insert, DROP CONSTRAINT no_note"));
     }
     table.makeDue("sending");
-    receiver.answer((request, answer) -> 200);
+    receiver.respondWith((request, answer) -> 200);
     try (ChildProcess second =
         start(
             receiver.url(),
@@ -141,7 +141,7 @@ class WorkerCrashIT {
     CountDownLatch postgresIsDead = new CountDownLatch(1);
     Map<String, CountDownLatch> holds =
         Map.of("/before-answer", new CountDownLatch(1), "/postgres-between", postgresIsDead);
-    receiver.answer(
+    receiver.respondWith(
         (request, answer) -> {
           holds.getOrDefault(request.path(), new CountDownLatch(0)).await();
           return 200;

@@ -2,8 +2,8 @@ package dev.hookline.chaos.checker;
 
 import dev.hookline.chaos.checker.Tables.EventRow;
 import dev.hookline.chaos.checker.Tables.PersonCell;
-import dev.hookline.simulator.traffic.Intent;
-import dev.hookline.simulator.traffic.Intent.Fate;
+import dev.hookline.simulator.traffic.DeliverySpec;
+import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -29,18 +29,18 @@ public final class AggregatesAgree implements Checker {
     List<Violation> violations = new ArrayList<>();
     Set<String> counted = new HashSet<>();
     for (EventRow row : observed.tables().events()) {
-      Intent intent = observed.history().intent(row.identity()).orElse(null);
-      if (intent == null || intent.fate() != Fate.ROW) {
+      DeliverySpec spec = observed.history().spec(row.identity()).orElse(null);
+      if (spec == null || spec.expectation() != Expectation.ROW) {
         continue;
       }
-      RowTimes.errors(intent, observed.history().attempts(row.identity()), row)
+      RowTimes.errors(spec, observed.history().attempts(row.identity()), row)
           .forEach(error -> violations.add(violation(row.identity(), error)));
       if (counted.add(row.identity())
-          && !intent.person().isEmpty()
-          && !intent.contributions().isEmpty()) {
-        add(hours, intent);
-        if (!EventHours.isLate(intent, row.receivedAtMillis())) {
-          add(windows, intent);
+          && !spec.person().isEmpty()
+          && !spec.contributions().isEmpty()) {
+        add(hours, spec);
+        if (!EventHours.isLate(spec, row.receivedAtMillis())) {
+          add(windows, spec);
         }
       }
     }
@@ -50,13 +50,11 @@ public final class AggregatesAgree implements Checker {
     return violations;
   }
 
-  private static void add(Map<PersonCell, Long> cells, Intent intent) {
-    long hour = EventHours.hourOf(intent.payloadTimeMillis());
-    PersonCell events =
-        new PersonCell(intent.org(), intent.source(), intent.person(), hour, "events");
+  private static void add(Map<PersonCell, Long> cells, DeliverySpec spec) {
+    long hour = EventHours.hourOf(spec.payloadTimeMillis());
+    PersonCell events = new PersonCell(spec.org(), spec.source(), spec.person(), hour, "events");
     cells.merge(events, 1L, Long::sum);
-    intent
-        .contributions()
+    spec.contributions()
         .forEach((metric, amount) -> cells.merge(withMetric(events, metric), amount, Long::sum));
   }
 

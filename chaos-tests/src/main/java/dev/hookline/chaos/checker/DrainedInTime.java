@@ -1,9 +1,9 @@
 package dev.hookline.chaos.checker;
 
 import dev.hookline.simulator.traffic.Attempt;
+import dev.hookline.simulator.traffic.DeliverySpec;
+import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
 import dev.hookline.simulator.traffic.History;
-import dev.hookline.simulator.traffic.Intent;
-import dev.hookline.simulator.traffic.Intent.Fate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -28,10 +28,10 @@ public final class DrainedInTime implements Checker {
   public List<Violation> neverAccepted(History history) {
     Set<String> acknowledged = history.acknowledged();
     List<Violation> violations = new ArrayList<>();
-    for (Intent intent : history.intents()) {
-      String identity = intent.identity();
+    for (DeliverySpec spec : history.specs()) {
+      String identity = spec.identity();
       List<Attempt> attempts = history.attempts(identity);
-      if (intent.fate() != Fate.REFUSED
+      if (spec.expectation() != Expectation.REFUSED
           && !acknowledged.contains(identity)
           && !attempts.isEmpty()) {
         Attempt last = attempts.get(attempts.size() - 1);

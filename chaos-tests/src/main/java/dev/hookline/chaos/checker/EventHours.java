@@ -1,6 +1,6 @@
 package dev.hookline.chaos.checker;
 
-import dev.hookline.simulator.traffic.Intent;
+import dev.hookline.simulator.traffic.DeliverySpec;
 
 /** Restates the rules of docs/reference/hourly-metrics.md, independently of the product's code. */
 final class EventHours {
@@ -17,13 +17,13 @@ final class EventHours {
   }
 
   /** Returns the payload's time, or the time of receipt if the payload has none. */
-  static long eventTime(Intent intent, long receivedAtMillis) {
-    return intent.payloadTimeMillis() > 0 ? intent.payloadTimeMillis() : receivedAtMillis;
+  static long eventTime(DeliverySpec spec, long receivedAtMillis) {
+    return spec.payloadTimeMillis() > 0 ? spec.payloadTimeMillis() : receivedAtMillis;
   }
 
   /** Returns whether an event arrived too late for its hour. */
-  static boolean isLate(Intent intent, long receivedAtMillis) {
-    long end = hourOf(eventTime(intent, receivedAtMillis)) + HOUR_MILLIS;
+  static boolean isLate(DeliverySpec spec, long receivedAtMillis) {
+    long end = hourOf(eventTime(spec, receivedAtMillis)) + HOUR_MILLIS;
     return receivedAtMillis >= end + ALLOWED_LATENESS_MILLIS;
   }
 }

@@ -2,9 +2,9 @@ package dev.hookline.chaos.checker;
 
 import dev.hookline.clients.gateway.Outcome;
 import dev.hookline.simulator.traffic.Attempt;
+import dev.hookline.simulator.traffic.DeliverySpec;
+import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
 import dev.hookline.simulator.traffic.History;
-import dev.hookline.simulator.traffic.Intent;
-import dev.hookline.simulator.traffic.Intent.Fate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -23,7 +23,7 @@ public final class NoLoss implements Checker {
     Set<String> readable = Tables.identities(observed.tables().events());
     List<Violation> violations = new ArrayList<>();
     for (String identity : history.acknowledged()) {
-      if (history.intent(identity).orElseThrow().fate() == Fate.ROW
+      if (history.spec(identity).orElseThrow().expectation() == Expectation.ROW
           && !readable.contains(identity)) {
         violations.add(
             violation(identity, "got a 2xx but has no row: " + history.attempts(identity)));
@@ -33,12 +33,12 @@ public final class NoLoss implements Checker {
     hidden.removeAll(readable);
     hidden.removeAll(history.acknowledged());
     hidden.forEach(id -> violations.add(violation(id, "is in the table but not in v_events")));
-    for (Intent intent : history.intents()) {
-      if (intent.fate() != Fate.REFUSED) {
-        history.attempts(intent.identity()).stream()
+    for (DeliverySpec spec : history.specs()) {
+      if (spec.expectation() != Expectation.REFUSED) {
+        history.attempts(spec.identity()).stream()
             .filter(NoLoss::isPermanentFailure)
             .findFirst()
-            .map(attempt -> violation(intent.identity(), "is valid but was rejected: " + attempt))
+            .map(attempt -> violation(spec.identity(), "is valid but was rejected: " + attempt))
             .ifPresent(violations::add);
       }
     }

@@ -1,8 +1,8 @@
 package dev.hookline.chaos.checker;
 
+import dev.hookline.simulator.traffic.DeliverySpec;
+import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
 import dev.hookline.simulator.traffic.History;
-import dev.hookline.simulator.traffic.Intent;
-import dev.hookline.simulator.traffic.Intent.Fate;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -15,9 +15,9 @@ public final class NotVacuous implements Checker {
     List<Violation> violations = new ArrayList<>();
     boolean acknowledged =
         history.acknowledged().stream()
-            .flatMap(identity -> history.intent(identity).stream())
-            .map(Intent::fate)
-            .anyMatch(Fate.ROW::equals);
+            .flatMap(identity -> history.spec(identity).stream())
+            .map(DeliverySpec::expectation)
+            .anyMatch(Expectation.ROW::equals);
     if (!acknowledged) {
       violations.add(violation("history", "no valid delivery was acknowledged"));
     }

@@ -1,7 +1,7 @@
 package dev.hookline.chaos.checker;
 
+import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
 import dev.hookline.simulator.traffic.History;
-import dev.hookline.simulator.traffic.Intent.Fate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -19,7 +19,7 @@ public final class NothingInvented implements Checker {
     Set<String> possible = history.possible();
     List<Violation> violations = new ArrayList<>();
     for (String identity : stored) {
-      if (history.intent(identity).isEmpty()) {
+      if (history.spec(identity).isEmpty()) {
         violations.add(violation(identity, "has a row but was never sent"));
       } else if (isInvalid(history, identity)) {
         violations.add(violation(history, identity, "has a row but is invalid"));
@@ -36,7 +36,7 @@ public final class NothingInvented implements Checker {
   }
 
   private static boolean isInvalid(History history, String identity) {
-    return history.intent(identity).orElseThrow().fate() == Fate.REFUSED;
+    return history.spec(identity).orElseThrow().expectation() == Expectation.REFUSED;
   }
 
   private Violation violation(History history, String identity, String text) {

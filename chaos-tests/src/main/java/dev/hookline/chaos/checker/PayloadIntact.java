@@ -1,7 +1,7 @@
 package dev.hookline.chaos.checker;
 
 import dev.hookline.chaos.checker.Tables.EventRow;
-import dev.hookline.simulator.traffic.Intent;
+import dev.hookline.simulator.traffic.DeliverySpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -20,7 +20,7 @@ public final class PayloadIntact implements Checker {
     for (List<EventRow> rows : List.of(observed.tables().events(), observed.tables().physical())) {
       for (EventRow row : rows) {
         Set<String> texts = differences.computeIfAbsent(row.identity(), id -> new TreeSet<>());
-        observed.history().intent(row.identity()).ifPresent(intent -> compare(intent, row, texts));
+        observed.history().spec(row.identity()).ifPresent(spec -> compare(spec, row, texts));
       }
     }
     return differences.entrySet().stream()
@@ -29,12 +29,12 @@ public final class PayloadIntact implements Checker {
         .toList();
   }
 
-  private static void compare(Intent intent, EventRow row, Set<String> texts) {
-    String payloadHash = intent.payloadBytes() > MAX_STORED_BYTES ? "" : intent.payloadHash();
-    compare("content_hash", intent.bodyHash(), row.contentHash(), texts);
+  private static void compare(DeliverySpec spec, EventRow row, Set<String> texts) {
+    String payloadHash = spec.payloadBytes() > MAX_STORED_BYTES ? "" : spec.payloadHash();
+    compare("content_hash", spec.bodyHash(), row.contentHash(), texts);
     compare("SHA-256 of payload", payloadHash, row.payloadHash(), texts);
-    compare("payload_size", intent.payloadBytes(), row.payloadSize(), texts);
-    compare("event_type", intent.eventType(), row.eventType(), texts);
+    compare("payload_size", spec.payloadBytes(), row.payloadSize(), texts);
+    compare("event_type", spec.eventType(), row.eventType(), texts);
   }
 
   private static void compare(String field, Object sent, Object stored, Set<String> texts) {

@@ -3,9 +3,9 @@ package dev.hookline.chaos.checker;
 import dev.hookline.chaos.checker.Tables.RejectedRow;
 import dev.hookline.clients.gateway.Outcome;
 import dev.hookline.simulator.traffic.Attempt;
+import dev.hookline.simulator.traffic.DeliverySpec;
+import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
 import dev.hookline.simulator.traffic.History;
-import dev.hookline.simulator.traffic.Intent;
-import dev.hookline.simulator.traffic.Intent.Fate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -38,14 +38,14 @@ public final class RejectedComplete implements Checker {
     Set<String> events = Tables.identities(observed.tables().events());
     events.addAll(Tables.identities(observed.tables().physical()));
     List<Violation> violations = new ArrayList<>();
-    for (Intent intent : history.intents()) {
-      if (intent.fate() != Fate.REJECTED) {
+    for (DeliverySpec spec : history.specs()) {
+      if (spec.expectation() != Expectation.REJECTED) {
         continue;
       }
-      String identity = intent.identity();
+      String identity = spec.identity();
       List<RejectedRow> rows = Objects.requireNonNullElse(unmatched.remove(identity), List.of());
       checkCount(identity, history.attempts(identity), rows.size()).ifPresent(violations::add);
-      RejectedRow expected = new RejectedRow(identity, REASON, intent.bodyHash());
+      RejectedRow expected = new RejectedRow(identity, REASON, spec.bodyHash());
       rows.stream()
           .filter(row -> !row.equals(expected))
           .forEach(row -> violations.add(violation(identity, "is " + row + ", not " + expected)));

@@ -3,7 +3,7 @@ package dev.hookline.chaos.checker;
 import dev.hookline.chaos.checker.Tables.EventRow;
 import dev.hookline.clients.gateway.Outcome;
 import dev.hookline.simulator.traffic.Attempt;
-import dev.hookline.simulator.traffic.Intent;
+import dev.hookline.simulator.traffic.DeliverySpec;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,14 +24,14 @@ final class RowTimes {
   private RowTimes() {}
 
   /** Returns a message for each error. {@code attempts} are all those of the row's identity. */
-  static List<String> errors(Intent intent, List<Attempt> attempts, EventRow row) {
+  static List<String> errors(DeliverySpec spec, List<Attempt> attempts, EventRow row) {
     List<String> errors = new ArrayList<>();
     long received = row.receivedAtMillis();
-    long eventTime = EventHours.eventTime(intent, received);
+    long eventTime = EventHours.eventTime(spec, received);
     if (row.eventTimeMillis() != eventTime) {
       errors.add("event_time is " + time(row.eventTimeMillis()) + "; expected " + time(eventTime));
     }
-    if (row.late() != EventHours.isLate(intent, received)) {
+    if (row.late() != EventHours.isLate(spec, received)) {
       errors.add(
           "late is %s, but it happened %s and was received %s"
               .formatted(row.late(), time(eventTime), time(received)));

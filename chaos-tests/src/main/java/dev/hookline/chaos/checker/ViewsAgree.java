@@ -3,8 +3,8 @@ package dev.hookline.chaos.checker;
 import dev.hookline.chaos.checker.Tables.EventRow;
 import dev.hookline.chaos.checker.Tables.TypeCell;
 import dev.hookline.chaos.checker.Tables.TypeCount;
-import dev.hookline.simulator.traffic.Intent;
-import dev.hookline.simulator.traffic.Intent.Fate;
+import dev.hookline.simulator.traffic.DeliverySpec;
+import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -32,10 +32,10 @@ public final class ViewsAgree implements Checker {
         // Other checkers report a row that the history does not expect. Here it counts as it is.
         observed
             .history()
-            .intent(row.identity())
-            .filter(intent -> intent.fate() == Fate.ROW)
+            .spec(row.identity())
+            .filter(spec -> spec.expectation() == Expectation.ROW)
             .ifPresentOrElse(
-                intent -> add(sizesByHistory, intent, row), () -> add(sizesByHistory, row));
+                spec -> add(sizesByHistory, spec, row), () -> add(sizesByHistory, row));
       }
     }
     List<Violation> violations = new ArrayList<>();
@@ -71,10 +71,10 @@ public final class ViewsAgree implements Checker {
     sizes.computeIfAbsent(cell, key -> new ArrayList<>()).add(row.payloadSize());
   }
 
-  private static void add(Map<TypeCell, List<Long>> sizes, Intent intent, EventRow row) {
-    long hour = EventHours.hourOf(EventHours.eventTime(intent, row.receivedAtMillis()));
-    TypeCell cell = new TypeCell(intent.org(), intent.source(), intent.eventType(), hour);
-    sizes.computeIfAbsent(cell, key -> new ArrayList<>()).add(intent.payloadBytes());
+  private static void add(Map<TypeCell, List<Long>> sizes, DeliverySpec spec, EventRow row) {
+    long hour = EventHours.hourOf(EventHours.eventTime(spec, row.receivedAtMillis()));
+    TypeCell cell = new TypeCell(spec.org(), spec.source(), spec.eventType(), hour);
+    sizes.computeIfAbsent(cell, key -> new ArrayList<>()).add(spec.payloadBytes());
   }
 
   /** The average leaves out events without a payload. */

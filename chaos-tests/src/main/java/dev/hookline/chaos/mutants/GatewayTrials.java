@@ -9,10 +9,10 @@ import dev.hookline.config.KafkaAccess;
 import dev.hookline.contract.RecordCodec;
 import dev.hookline.contract.WireRecord;
 import dev.hookline.provider.NormalizedEvent;
+import dev.hookline.simulator.traffic.DeliverySpec;
+import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
 import dev.hookline.simulator.traffic.History;
 import dev.hookline.simulator.traffic.HistoryLog;
-import dev.hookline.simulator.traffic.Intent;
-import dev.hookline.simulator.traffic.Intent.Fate;
 import dev.hookline.simulator.traffic.Sender;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.LoopbackPort;
@@ -123,12 +123,13 @@ final class GatewayTrials {
             ping ->
                 setup
                     .sender()
-                    .deliver(Intent.of(ping, Fate.ROW), ping.request(EmbeddedGateway.SECRET)));
+                    .deliver(
+                        DeliverySpec.of(ping, Expectation.ROW),
+                        ping.request(EmbeddedGateway.SECRET)));
   }
 
   private static boolean isAttempted(History history) {
-    return history.intents().stream()
-        .noneMatch(intent -> history.attempts(intent.identity()).isEmpty());
+    return history.specs().stream().noneMatch(spec -> history.attempts(spec.identity()).isEmpty());
   }
 
   private static void join(List<CompletableFuture<Boolean>> deliveries) {

@@ -5,7 +5,7 @@ import dev.hookline.chaos.mutants.JobTask.Checkpoint;
 import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.sink.clickhouse.DeliveryMode;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
-import dev.hookline.testsupport.proxy.OneTimeFault;
+import dev.hookline.testsupport.proxy.OneShotFault;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -147,9 +147,9 @@ final class JobTrials {
 
   private static void checkpointWithLostResponse(TrialDatabase database, JobTask<?> task, long id)
       throws Exception {
-    OneTimeFault fault = database.dropNextResponse();
+    OneShotFault fault = database.dropNextResponse();
     task.checkpoint(id);
-    if (!fault.bit()) {
+    if (!fault.wasApplied()) {
       throw new IllegalStateException("the fault had no effect: " + fault);
     }
   }

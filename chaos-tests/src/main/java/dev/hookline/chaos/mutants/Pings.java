@@ -12,8 +12,8 @@ import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.provider.WebhookNormalizer;
 import dev.hookline.provider.github.GitHubProvider;
 import dev.hookline.simulator.traffic.Attempt;
+import dev.hookline.simulator.traffic.DeliverySpec;
 import dev.hookline.simulator.traffic.History;
-import dev.hookline.simulator.traffic.Intent;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -31,7 +31,7 @@ final class Pings {
 
   private final Random random;
   private final Instant start = Instant.now().truncatedTo(ChronoUnit.MILLIS);
-  private final List<Intent> intents = new ArrayList<>();
+  private final List<DeliverySpec> specs = new ArrayList<>();
   private final List<Attempt> attempts = new ArrayList<>();
 
   Pings(Random random) {
@@ -67,7 +67,7 @@ final class Pings {
     List<NormalizedEvent> events = new ArrayList<>();
     for (int i = 0; i < count; i++) {
       OutgoingDelivery delivery = next(ORG, random);
-      intents.add(Intent.of(delivery, Intent.Fate.ROW));
+      specs.add(DeliverySpec.of(delivery, DeliverySpec.Expectation.ROW));
       attempts.add(
           new Attempt(
               delivery.identity().toString(),
@@ -94,6 +94,6 @@ final class Pings {
   }
 
   History history() {
-    return History.of(intents, attempts);
+    return History.of(specs, attempts);
   }
 }

@@ -18,7 +18,7 @@ import dev.hookline.sink.clickhouse.ClickHouseSinkBuilder;
 import dev.hookline.sink.clickhouse.DeliveryMode;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.testsupport.proxy.FaultyProxy;
-import dev.hookline.testsupport.proxy.OneTimeFault;
+import dev.hookline.testsupport.proxy.OneShotFault;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -77,8 +77,8 @@ final class TrialDatabase implements AutoCloseable {
   }
 
   /** Drops the response to the next successful insert. */
-  OneTimeFault dropNextResponse() {
-    return proxy.swallowAnswer("INSERT");
+  OneShotFault dropNextResponse() {
+    return proxy.dropResponse("INSERT");
   }
 
   /** Runs the checkers on this database. */

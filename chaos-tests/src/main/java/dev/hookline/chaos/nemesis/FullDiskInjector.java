@@ -3,7 +3,7 @@ package dev.hookline.chaos.nemesis;
 import dev.hookline.chaos.stack.ChaosStack;
 import dev.hookline.chaos.stack.SmallDisk;
 import dev.hookline.clients.HooklineException;
-import dev.hookline.testsupport.proxy.AnswerWatch;
+import dev.hookline.testsupport.proxy.ResponseCounter;
 import java.util.Optional;
 
 /**
@@ -16,7 +16,7 @@ final class FullDiskInjector implements FaultInjector {
 
   private final ChaosStack stack;
   private final SmallDisk disk;
-  private AnswerWatch rejectedInserts;
+  private ResponseCounter rejectedInserts;
 
   FullDiskInjector(ChaosStack stack) {
     this.stack = stack;

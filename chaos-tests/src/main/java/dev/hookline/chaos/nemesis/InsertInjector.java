@@ -4,7 +4,7 @@ import dev.hookline.jobs.rows.EventRows;
 import dev.hookline.jobs.rows.HourRows;
 import dev.hookline.jobs.rows.RejectRows;
 import dev.hookline.testsupport.proxy.FaultyProxy;
-import dev.hookline.testsupport.proxy.OneTimeFault;
+import dev.hookline.testsupport.proxy.OneShotFault;
 import java.util.List;
 
 /** Cuts one insert of the job in the middle of its body, or drops the response to it. */
@@ -18,7 +18,7 @@ final class InsertInjector implements FaultInjector {
 
   private final FaultyProxy proxy;
   private final Fault fault;
-  private OneTimeFault armed;
+  private OneShotFault armed;
 
   InsertInjector(FaultyProxy proxy, Fault fault) {
     this.proxy = proxy;
@@ -31,8 +31,8 @@ final class InsertInjector implements FaultInjector {
     // The cut must lie inside the smallest possible block of the table.
     int bytes = MIN_CUT_BYTES + fault.choose(table.equals(EventRows.TABLE) ? 400 : 100);
     boolean cut = fault.kind() == FaultKind.CUT_INSERT;
-    armed = cut ? proxy.cutBodyAfter(table, bytes) : proxy.swallowAnswer(table);
-    Await.until("an insert into " + table, armed::bit);
+    armed = cut ? proxy.cutBodyAfter(table, bytes) : proxy.dropResponse(table);
+    Await.until("an insert into " + table, armed::wasApplied);
     return cut
         ? "an insert into " + table + " was cut after " + bytes + " bytes of its body"
         : "the 200 response to an insert into " + table + " was dropped";

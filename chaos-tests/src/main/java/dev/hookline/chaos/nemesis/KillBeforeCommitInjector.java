@@ -41,17 +41,17 @@ final class KillBeforeCommitInjector implements FaultInjector {
       checkpoint = Await.value("an insert of a new checkpoint", this::holdInsert);
       // The other TaskManager may have taken over during the wait.
       taskManager = active.select();
-      if (hold.standing(MAX_INSERT_AGE) > 0
+      if (hold.waitingCount(MAX_INSERT_AGE) > 0
           || hold.isReleased()
           || Instant.now().isAfter(deadline)) {
         break;
       }
       hold.release(); // the job has restarted and abandoned the insert
     }
-    long held = hold.standing(MAX_INSERT_AGE);
+    long held = hold.waitingCount(MAX_INSERT_AGE);
     killedAt = Instant.now();
     KillInjector.kill(taskManager);
-    if (held == 0 || hold.isReleased() || hold.standing(Await.TIMEOUT) == 0) {
+    if (held == 0 || hold.isReleased() || hold.waitingCount(Await.TIMEOUT) == 0) {
       throw new FaultHadNoEffectException("the proxy no longer held an insert at the kill");
     }
     return "%s was killed after checkpoint %d had completed, with %d inserts held"
@@ -67,12 +67,12 @@ final class KillBeforeCommitInjector implements FaultInjector {
       checkpointBeforeHold = latestCheckpoint().orElse(-1L);
       hold = stack.proxy("clickhouse").hold(EventRows.TABLE);
     }
-    long held = hold.standing(MAX_INSERT_AGE);
+    long held = hold.waitingCount(MAX_INSERT_AGE);
     if (held == 0) {
       return Optional.empty();
     }
     Optional<Long> checkpoint = latestCheckpoint().filter(id -> id > checkpointBeforeHold);
-    if (checkpoint.isEmpty() && hold.standing(REPORT_TIMEOUT) < held) {
+    if (checkpoint.isEmpty() && hold.waitingCount(REPORT_TIMEOUT) < held) {
       hold.release();
     }
     return checkpoint;

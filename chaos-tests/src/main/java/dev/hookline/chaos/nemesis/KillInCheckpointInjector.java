@@ -28,7 +28,7 @@ final class KillInCheckpointInjector implements FaultInjector {
 
   private final ChaosStack stack;
   private final List<CompletableFuture<Void>> restarts = new ArrayList<>();
-  private CheckpointKill.Strike kill;
+  private CheckpointKill.PendingKill kill;
 
   /** Stored as soon as it is known, because Flink keeps only the last ten checkpoints. */
   private String status;
@@ -42,11 +42,11 @@ final class KillInCheckpointInjector implements FaultInjector {
     Await.reply("the job to run", stack.flink()::runningJob);
     CheckpointKill killer = new CheckpointKill(stack.flink(), stack.clickHouse(), this::kill);
     try {
-      kill = killer.strike();
+      kill = killer.killDuringCheckpoint();
       for (int kills = 1; completedAnyway() && kills < MAX_KILLS; kills++) {
         // Before the recovery Flink may still report the old TaskManager.
         var unused = killer.recovered(kill);
-        kill = killer.strike();
+        kill = killer.killDuringCheckpoint();
       }
     } catch (HooklineException e) {
       throw new FaultHadNoEffectException(e.getMessage());
@@ -83,7 +83,7 @@ final class KillInCheckpointInjector implements FaultInjector {
 
   @Override
   public Optional<Instant> injectedAt() {
-    return Optional.ofNullable(kill).map(CheckpointKill.Strike::at);
+    return Optional.ofNullable(kill).map(CheckpointKill.PendingKill::at);
   }
 
   @Override

@@ -35,7 +35,7 @@ final class NetworkInjector implements FaultInjector {
   }
 
   private long affected() {
-    return delay.isZero() ? proxy.connectionsCut() : proxy.piecesDelayed();
+    return delay.isZero() ? proxy.connectionsCut() : proxy.chunksDelayed();
   }
 
   @Override

@@ -113,7 +113,7 @@ final class ScheduleRun {
       attempt("injecting faults", () -> injectFaults(start));
       sleepUntil(start.plus(MIN_TRAFFIC));
       traffic.stop();
-      int abandoned = traffic.awaitAnswered(RESPONSE_TIMEOUT);
+      int abandoned = traffic.awaitResponses(RESPONSE_TIMEOUT);
       if (abandoned > 0) {
         progress.accept(abandoned + " deliveries got no final response");
       }
@@ -196,7 +196,7 @@ final class ScheduleRun {
     Tables tables = new TablesReader(stack.sql(), TablesReader.MAX_ROWS).read();
     result.newRows = tables.events().size() - rowsBefore;
     Measurements measurements =
-        ResourceUsage.measure(stack, checkpoints, history.intents().size(), drain, DRAIN_TIMEOUT);
+        ResourceUsage.measure(stack, checkpoints, history.specs().size(), drain, DRAIN_TIMEOUT);
     List<Comparison> objects = ObjectsReader.read(stack.sql(), MigrationSettings.DEFAULT_DATABASE);
     long compared = objects.stream().mapToLong(Comparison::objects).sum();
     progress.accept("compared %d objects in %d tables".formatted(compared, objects.size()));

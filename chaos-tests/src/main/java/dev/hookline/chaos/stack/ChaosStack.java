@@ -121,7 +121,7 @@ public final class ChaosStack implements AutoCloseable {
       FaultyProxy proxy = proxy("kafka", proxied);
       builder.broker(broker -> broker.proxied(proxied, proxy.port()));
     }
-    servers = opened(builder.parts(chosen).start());
+    servers = opened(builder.servers(chosen).start());
     if (plan.brokers() > 1) {
       progress.accept("Starting " + plan.brokers() + " brokers ...");
       brokers =

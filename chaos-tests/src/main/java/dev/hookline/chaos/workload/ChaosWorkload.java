@@ -7,12 +7,12 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.clients.gateway.OutgoingDelivery;
 import dev.hookline.clients.gateway.Request;
-import dev.hookline.simulator.traffic.Flaw;
-import dev.hookline.simulator.traffic.Intent;
-import dev.hookline.simulator.traffic.Intent.Fate;
-import dev.hookline.simulator.traffic.Shipment;
-import dev.hookline.simulator.traffic.Shipment.Repeat;
-import dev.hookline.simulator.traffic.Shipment.Start;
+import dev.hookline.simulator.traffic.DeliverySpec;
+import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
+import dev.hookline.simulator.traffic.InvalidRequest;
+import dev.hookline.simulator.traffic.ScheduledDelivery;
+import dev.hookline.simulator.traffic.ScheduledDelivery.Repeat;
+import dev.hookline.simulator.traffic.ScheduledDelivery.Start;
 import java.io.UncheckedIOException;
 import java.net.URLEncoder;
 import java.security.MessageDigest;
@@ -38,7 +38,7 @@ import java.util.random.RandomGeneratorFactory;
  * <p>Some deliveries are also sent to another organisation, with the same id and bytes. Such an id
  * collision is two events.
  */
-public final class ChaosWorkload implements Supplier<Shipment> {
+public final class ChaosWorkload implements Supplier<ScheduledDelivery> {
 
   /** The organisations that receive deliveries. */
   public static final List<String> ORGS = List.of("acme", "globex", "initech");
@@ -83,7 +83,7 @@ public final class ChaosWorkload implements Supplier<Shipment> {
   }
 
   @Override
-  public Shipment get() {
+  public ScheduledDelivery get() {
     int number = count++;
     IdCollision collision = collisions.peek();
     if (collision != null && collision.due <= number && number != TOO_LARGE_NUMBER) {
@@ -133,20 +133,23 @@ public final class ChaosWorkload implements Supplier<Shipment> {
     return ExpectedEvent.row("pagerduty", "incident." + status, body, time);
   }
 
-  private Shipment invalidDelivery(int number, String org, String id) {
+  private ScheduledDelivery invalidDelivery(int number, String org, String id) {
     ExpectedEvent event = random.nextBoolean() ? jira.uncounted(id) : github.ping(id);
-    List<Flaw> flaws = new ArrayList<>(Flaw.of(event.source()));
-    flaws.remove(Flaw.TOO_LARGE);
-    Flaw flaw =
-        number == TOO_LARGE_NUMBER ? Flaw.TOO_LARGE : flaws.get(random.nextInt(flaws.size()));
-    String urlOrg = flaw == Flaw.UNKNOWN_ORGANISATION ? Flaw.NOBODY : org;
+    List<InvalidRequest> invalidRequests = new ArrayList<>(InvalidRequest.of(event.source()));
+    invalidRequests.remove(InvalidRequest.TOO_LARGE);
+    InvalidRequest invalid =
+        number == TOO_LARGE_NUMBER
+            ? InvalidRequest.TOO_LARGE
+            : invalidRequests.get(random.nextInt(invalidRequests.size()));
+    String urlOrg = invalid == InvalidRequest.UNKNOWN_ORGANISATION ? InvalidRequest.NOBODY : org;
     OutgoingDelivery valid = delivery(urlOrg, id, JSON, event, json(event.body()));
     String secret = secrets.apply(org, event.source());
-    Request invalid = flaw.in(valid.request(secret), secret);
-    return Shipment.now(Intent.of(valid, Fate.REFUSED), invalid, Repeat.NEVER);
+    Request request = invalid.in(valid.request(secret), secret);
+    return ScheduledDelivery.now(
+        DeliverySpec.of(valid, Expectation.REFUSED), request, Repeat.NEVER);
   }
 
-  private Shipment ship(String org, String id, boolean form, ExpectedEvent event) {
+  private ScheduledDelivery ship(String org, String id, boolean form, ExpectedEvent event) {
     byte[] json = json(event.body());
     byte[] body =
         form
@@ -158,8 +161,8 @@ public final class ChaosWorkload implements Supplier<Shipment> {
         delivery(org, withoutId ? "" : id, form ? FORM : JSON, event, body)
             .request(secrets.apply(org, event.source()));
     String eventId = withoutId ? sha256((event.eventType() + "\0").getBytes(UTF_8), body) : id;
-    Intent intent =
-        new Intent(
+    DeliverySpec spec =
+        new DeliverySpec(
             org + ":" + event.source() + ":" + eventId,
             org,
             event.source(),
@@ -168,13 +171,13 @@ public final class ChaosWorkload implements Supplier<Shipment> {
             sha256(json),
             body.length,
             event.timeMillis(),
-            event.fate(),
+            event.expectation(),
             event.person(),
             event.contributions());
-    return withTiming(intent, request);
+    return withTiming(spec, request);
   }
 
-  private Shipment withTiming(Intent intent, Request request) {
+  private ScheduledDelivery withTiming(DeliverySpec spec, Request request) {
     int delayDraw = random.nextInt(100);
     Duration delay =
         delayDraw < 75
@@ -185,15 +188,15 @@ public final class ChaosWorkload implements Supplier<Shipment> {
         repeatDraw < 3
             ? Repeat.AT_ONCE
             : repeatDraw < 9
-                ? Repeat.AFTER_THE_ANSWER
-                : repeatDraw < 13 ? Repeat.AT_THE_END : Repeat.NEVER;
+                ? Repeat.AFTER_RESPONSE
+                : repeatDraw < 13 ? Repeat.AT_END : Repeat.NEVER;
     Duration pause =
         repeatDraw < 6 ? Duration.ZERO : times.between(MAX_DELAY.dividedBy(16), MAX_DELAY);
-    boolean otherHook = random.nextInt(3) == 0 && intent.source().equals("github");
-    return new Shipment(
-        intent,
+    boolean otherHook = random.nextInt(3) == 0 && spec.source().equals("github");
+    return new ScheduledDelivery(
+        spec,
         request,
-        delayDraw < DEFERRED_PERCENT ? Start.AT_THE_END : Start.NOW,
+        delayDraw < DEFERRED_PERCENT ? Start.AT_END : Start.NOW,
         delay,
         otherHook ? request.with("X-GitHub-Hook-ID", SECOND_HOOK) : request,
         repeat,

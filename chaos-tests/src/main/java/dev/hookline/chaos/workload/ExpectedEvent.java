@@ -1,7 +1,7 @@
 package dev.hookline.chaos.workload;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.hookline.simulator.traffic.Intent.Fate;
+import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
 import java.util.Map;
 
 /**
@@ -18,17 +18,18 @@ record ExpectedEvent(
     long timeMillis,
     String person,
     Map<String, Long> contributions,
-    Fate fate) {
+    Expectation expectation) {
 
   static ExpectedEvent row(String source, String eventType, ObjectNode body, long timeMillis) {
-    return new ExpectedEvent(source, eventType, body, timeMillis, "", Map.of(), Fate.ROW);
+    return new ExpectedEvent(source, eventType, body, timeMillis, "", Map.of(), Expectation.ROW);
   }
 
   static ExpectedEvent reject(String source, String eventType, ObjectNode body) {
-    return new ExpectedEvent(source, eventType, body, 0, "", Map.of(), Fate.REJECTED);
+    return new ExpectedEvent(source, eventType, body, 0, "", Map.of(), Expectation.REJECTED);
   }
 
   ExpectedEvent creditedTo(String personId, Map<String, Long> amounts) {
-    return new ExpectedEvent(source, eventType, body, timeMillis, personId, amounts, Fate.ROW);
+    return new ExpectedEvent(
+        source, eventType, body, timeMillis, personId, amounts, Expectation.ROW);
   }
 }

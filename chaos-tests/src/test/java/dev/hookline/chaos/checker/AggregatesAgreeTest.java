@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hookline.chaos.checker.Tables.PersonCell;
 import dev.hookline.chaos.checker.Tables.TypeCell;
 import dev.hookline.clients.gateway.Outcome;
-import dev.hookline.simulator.traffic.Intent;
-import dev.hookline.simulator.traffic.Intent.Fate;
+import dev.hookline.simulator.traffic.DeliverySpec;
+import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -56,9 +56,9 @@ class AggregatesAgreeTest extends HandWrittenHistory {
     long hour = Fixture.NOW - 4 * Fixture.DAY - Fixture.HOUR;
     hour -= hour % Fixture.HOUR;
     long edge = hour + Fixture.HOUR + 4 * Fixture.DAY;
-    Intent intent = Fixture.intent("acme:github:edge", Fate.ROW, hour, "", Map.of());
-    assertThat(EventHours.isLate(intent, edge - 1)).isFalse();
-    assertThat(EventHours.isLate(intent, edge)).isTrue();
+    DeliverySpec spec = Fixture.spec("acme:github:edge", Expectation.ROW, hour, "", Map.of());
+    assertThat(EventHours.isLate(spec, edge - 1)).isFalse();
+    assertThat(EventHours.isLate(spec, edge)).isTrue();
   }
 
   @Test
@@ -121,9 +121,9 @@ class AggregatesAgreeTest extends HandWrittenHistory {
     assertViolated("AggregatesAgree");
   }
 
-  private static Intent review(String identity, long hour, long latency) {
+  private static DeliverySpec review(String identity, long hour, long latency) {
     Map<String, Long> amounts =
         Map.of("reviews", 1L, "review_latency_ms", latency, "review_latency_count", 1L);
-    return Fixture.intent(identity, Fate.ROW, hour, "7", amounts);
+    return Fixture.spec(identity, Expectation.ROW, hour, "7", amounts);
   }
 }

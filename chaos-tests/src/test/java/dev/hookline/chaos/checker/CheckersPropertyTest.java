@@ -9,8 +9,8 @@ import dev.hookline.chaos.checker.Tables.RejectedRow;
 import dev.hookline.chaos.checker.Tables.TypeCell;
 import dev.hookline.chaos.checker.Tables.TypeCount;
 import dev.hookline.clients.gateway.Outcome;
-import dev.hookline.simulator.traffic.Intent;
-import dev.hookline.simulator.traffic.Intent.Fate;
+import dev.hookline.simulator.traffic.DeliverySpec;
+import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -69,25 +69,27 @@ class CheckersPropertyTest {
     for (int i = 0; i < size; i++) {
       Outcome outcome = i > 0 && random.nextInt(5) == 0 ? Outcome.UNKNOWN : Outcome.OK;
       boolean late = i > 0 && random.nextInt(4) == 0;
-      Intent intent = intent(random, i, late);
-      fixture.event(intent, late, outcome);
+      DeliverySpec spec = spec(random, i, late);
+      fixture.event(spec, late, outcome);
       if (random.nextInt(10) == 0) {
-        fixture.attempt(intent.identity(), Outcome.OK, 200);
+        fixture.attempt(spec.identity(), Outcome.OK, 200);
       }
     }
     for (int i = 0; i < random.nextInt(4); i++) {
-      Intent refused = Fixture.intent("acme:github:bad" + i, Fate.REFUSED, 0, "", Map.of());
-      fixture.intents.add(refused);
+      DeliverySpec refused =
+          Fixture.spec("acme:github:bad" + i, Expectation.REFUSED, 0, "", Map.of());
+      fixture.specs.add(refused);
       fixture.attempt(refused.identity(), Outcome.FAIL, 401);
-      Intent rejected = Fixture.intent("acme:github:odd" + i, Fate.REJECTED, 0, "", Map.of());
-      fixture.intents.add(rejected);
+      DeliverySpec rejected =
+          Fixture.spec("acme:github:odd" + i, Expectation.REJECTED, 0, "", Map.of());
+      fixture.specs.add(rejected);
       fixture.attempt(rejected.identity(), Outcome.OK, 202);
       fixture.rejected.add(HandWrittenHistory.rejectOf(rejected));
     }
     return fixture;
   }
 
-  private static Intent intent(Random random, int number, boolean late) {
+  private static DeliverySpec spec(Random random, int number, boolean late) {
     String org = List.of("acme", "globex", "initech").get(random.nextInt(3));
     String source = random.nextBoolean() ? "github" : "jira";
     boolean counts = number == 0 || random.nextInt(4) > 0;
@@ -96,9 +98,9 @@ class CheckersPropertyTest {
             ? 5 * Fixture.DAY + random.nextLong(5 * Fixture.DAY)
             : random.nextLong(3 * Fixture.DAY);
     boolean timeless = !counts && !late && random.nextInt(3) == 0;
-    return Fixture.intent(
+    return Fixture.spec(
         org + ":" + source + ":" + number,
-        Fate.ROW,
+        Expectation.ROW,
         timeless ? 0 : Fixture.NOW - age,
         counts ? "p" + random.nextInt(3) : "",
         counts ? Map.of(METRICS.get(random.nextInt(METRICS.size())), 1L) : Map.of());
@@ -117,7 +119,8 @@ class CheckersPropertyTest {
       case DUPLICATE_EVENT_IN_VIEW ->
           fixture.ledger.add(new LedgerRow("another block", row.identity()));
       case INVENT ->
-          fixture.row(Fixture.intent("acme:github:no", Fate.ROW, 1, "", Map.of()), true, "block-1");
+          fixture.row(
+              Fixture.spec("acme:github:no", Expectation.ROW, 1, "", Map.of()), true, "block-1");
       case OTHER_CONTENT -> fixture.events.set(any, with(row, "x", row.payloadHash(), 0, false));
       case OTHER_PAYLOAD -> fixture.physical.set(any, with(row, row.contentHash(), "x", 0, false));
       case OTHER_LATENESS ->

@@ -8,9 +8,9 @@ import dev.hookline.chaos.checker.Tables.TypeCell;
 import dev.hookline.chaos.checker.Tables.TypeCount;
 import dev.hookline.clients.gateway.Outcome;
 import dev.hookline.simulator.traffic.Attempt;
+import dev.hookline.simulator.traffic.DeliverySpec;
+import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
 import dev.hookline.simulator.traffic.History;
-import dev.hookline.simulator.traffic.Intent;
-import dev.hookline.simulator.traffic.Intent.Fate;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -27,7 +27,7 @@ final class Fixture {
   /** 2026-03-02T10:30:00Z. */
   static final long NOW = 1_772_447_400_000L;
 
-  final List<Intent> intents = new ArrayList<>();
+  final List<DeliverySpec> specs = new ArrayList<>();
   final List<Attempt> attempts = new ArrayList<>();
   final List<EventRow> physical = new ArrayList<>();
   final List<EventRow> events = new ArrayList<>();
@@ -43,15 +43,19 @@ final class Fixture {
 
   Observations observations() {
     return new Observations(
-        History.of(intents, attempts),
+        History.of(specs, attempts),
         new Tables(physical, events, ledger, hours, windows, averages, eventsByHour, rejected),
         new Measurements(drainSeconds, 60, sizes, limits));
   }
 
-  static Intent intent(
-      String identity, Fate fate, long happened, String person, Map<String, Long> contributions) {
+  static DeliverySpec spec(
+      String identity,
+      Expectation expectation,
+      long happened,
+      String person,
+      Map<String, Long> contributions) {
     String[] parts = identity.split(":", 3);
-    return new Intent(
+    return new DeliverySpec(
         identity,
         parts[0],
         parts[1],
@@ -60,7 +64,7 @@ final class Fixture {
         "json-of-" + identity,
         1_000 + identity.length(),
         happened,
-        fate,
+        expectation,
         person,
         contributions);
   }
@@ -72,62 +76,62 @@ final class Fixture {
   }
 
   /** Adds a delivery with one attempt and its row. */
-  Fixture event(Intent intent, boolean late, Outcome outcome) {
-    intents.add(intent);
-    attempt(intent.identity(), outcome, outcome == Outcome.OK ? 202 : 0);
-    return row(intent, late, "block-1");
+  Fixture event(DeliverySpec spec, boolean late, Outcome outcome) {
+    specs.add(spec);
+    attempt(spec.identity(), outcome, outcome == Outcome.OK ? 202 : 0);
+    return row(spec, late, "block-1");
   }
 
   /** Adds a row and its aggregates, but no delivery. */
-  Fixture row(Intent intent, boolean late, String block) {
-    EventRow row = rowOf(intent, late, block);
+  Fixture row(DeliverySpec spec, boolean late, String block) {
+    EventRow row = rowOf(spec, late, block);
     physical.add(row);
     events.add(row);
-    ledger.add(new LedgerRow(block, intent.identity()));
-    count(row, intent, late);
+    ledger.add(new LedgerRow(block, spec.identity()));
+    count(row, spec, late);
     return this;
   }
 
-  static EventRow rowOf(Intent intent, boolean late, String block) {
+  static EventRow rowOf(DeliverySpec spec, boolean late, String block) {
     return new EventRow(
-        intent.identity(),
-        intent.eventType(),
-        intent.bodyHash(),
-        intent.payloadHash(),
-        intent.payloadBytes(),
-        intent.payloadTimeMillis() == 0 ? NOW : intent.payloadTimeMillis(),
+        spec.identity(),
+        spec.eventType(),
+        spec.bodyHash(),
+        spec.payloadHash(),
+        spec.payloadBytes(),
+        spec.payloadTimeMillis() == 0 ? NOW : spec.payloadTimeMillis(),
         NOW,
         late,
         block);
   }
 
-  private void count(EventRow row, Intent intent, boolean late) {
+  private void count(EventRow row, DeliverySpec spec, boolean late) {
     long hour = row.eventTimeMillis() / HOUR * HOUR;
-    TypeCell type = new TypeCell(intent.org(), intent.source(), intent.eventType(), hour);
+    TypeCell type = new TypeCell(spec.org(), spec.source(), spec.eventType(), hour);
     TypeCount before = eventsByHour.getOrDefault(type, new TypeCount(0, 0));
     long bytes = Math.round(before.averagePayloadBytes() * before.events()) + row.payloadSize();
     eventsByHour.put(
         type, new TypeCount(before.events() + 1, (double) bytes / (before.events() + 1)));
-    if (intent.person().isEmpty() || intent.contributions().isEmpty()) {
+    if (spec.person().isEmpty() || spec.contributions().isEmpty()) {
       return;
     }
-    Map<String, Long> amounts = new HashMap<>(intent.contributions());
+    Map<String, Long> amounts = new HashMap<>(spec.contributions());
     amounts.put("events", 1L);
     amounts.forEach(
         (metric, amount) -> {
-          PersonCell cell = cell(intent, hour, metric);
+          PersonCell cell = cell(spec, hour, metric);
           hours.merge(cell, amount, Long::sum);
           if (!late) {
             windows.merge(cell, amount, Long::sum);
           }
         });
-    double reviews = hours.getOrDefault(cell(intent, hour, "review_latency_count"), 0L);
-    long latency = hours.getOrDefault(cell(intent, hour, "review_latency_ms"), 0L);
+    double reviews = hours.getOrDefault(cell(spec, hour, "review_latency_count"), 0L);
+    long latency = hours.getOrDefault(cell(spec, hour, "review_latency_ms"), 0L);
     averages.put(
-        cell(intent, hour, "review_latency_avg_ms"), reviews == 0 ? Double.NaN : latency / reviews);
+        cell(spec, hour, "review_latency_avg_ms"), reviews == 0 ? Double.NaN : latency / reviews);
   }
 
-  static PersonCell cell(Intent intent, long hour, String metric) {
-    return new PersonCell(intent.org(), intent.source(), intent.person(), hour, metric);
+  static PersonCell cell(DeliverySpec spec, long hour, String metric) {
+    return new PersonCell(spec.org(), spec.source(), spec.person(), hour, metric);
   }
 }

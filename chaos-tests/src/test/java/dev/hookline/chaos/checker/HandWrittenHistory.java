@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hookline.chaos.checker.Tables.EventRow;
 import dev.hookline.chaos.checker.Tables.RejectedRow;
 import dev.hookline.clients.gateway.Outcome;
-import dev.hookline.simulator.traffic.Intent;
-import dev.hookline.simulator.traffic.Intent.Fate;
+import dev.hookline.simulator.traffic.DeliverySpec;
+import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -26,33 +26,33 @@ abstract class HandWrittenHistory {
   /** An hour that had been over for 4 days and more. */
   static final long OLD_HOUR = HOUR - 6 * Fixture.DAY;
 
-  static final Intent OPENED =
-      Fixture.intent("acme:github:opened", Fate.ROW, HOUR, "7", Map.of("pr_opened", 1L));
-  static final Intent REVIEW =
-      Fixture.intent(
+  static final DeliverySpec OPENED =
+      Fixture.spec("acme:github:opened", Expectation.ROW, HOUR, "7", Map.of("pr_opened", 1L));
+  static final DeliverySpec REVIEW =
+      Fixture.spec(
           "acme:github:review",
-          Fate.ROW,
+          Expectation.ROW,
           HOUR + Fixture.HOUR - 1,
           "7",
           Map.of("reviews", 1L, "review_latency_ms", 5_000L, "review_latency_count", 1L));
-  static final Intent LATE =
-      Fixture.intent("acme:github:late", Fate.ROW, OLD_HOUR, "7", Map.of("pr_merged", 1L));
-  static final Intent OTHER_ORG =
-      Fixture.intent("globex:github:opened", Fate.ROW, HOUR, "7", Map.of("pr_opened", 1L));
-  static final Intent UNKNOWN_STORED =
-      Fixture.intent("acme:jira:maybe", Fate.ROW, HOUR, "j1", Map.of("issues_created", 1L));
-  static final Intent UNKNOWN_NOT_STORED =
-      Fixture.intent("acme:jira:gone", Fate.ROW, HOUR, "j1", Map.of("issues_created", 1L));
-  static final Intent WITHOUT_TIME =
-      Fixture.intent("acme:github:timeless", Fate.ROW, 0, "", Map.of());
-  private static final Intent BOT =
-      Fixture.intent("acme:github:bot", Fate.ROW, HOUR, "", Map.of("pr_opened", 1L));
-  static final Intent UNREADABLE =
-      Fixture.intent("acme:github:unreadable", Fate.REJECTED, HOUR, "", Map.of());
-  static final Intent FORGED =
-      Fixture.intent("acme:github:forged", Fate.REFUSED, HOUR, "", Map.of());
-  static final Intent THROTTLED =
-      Fixture.intent("acme:github:unlucky", Fate.ROW, HOUR, "7", Map.of("pr_opened", 1L));
+  static final DeliverySpec LATE =
+      Fixture.spec("acme:github:late", Expectation.ROW, OLD_HOUR, "7", Map.of("pr_merged", 1L));
+  static final DeliverySpec OTHER_ORG =
+      Fixture.spec("globex:github:opened", Expectation.ROW, HOUR, "7", Map.of("pr_opened", 1L));
+  static final DeliverySpec UNKNOWN_STORED =
+      Fixture.spec("acme:jira:maybe", Expectation.ROW, HOUR, "j1", Map.of("issues_created", 1L));
+  static final DeliverySpec UNKNOWN_NOT_STORED =
+      Fixture.spec("acme:jira:gone", Expectation.ROW, HOUR, "j1", Map.of("issues_created", 1L));
+  static final DeliverySpec WITHOUT_TIME =
+      Fixture.spec("acme:github:timeless", Expectation.ROW, 0, "", Map.of());
+  private static final DeliverySpec BOT =
+      Fixture.spec("acme:github:bot", Expectation.ROW, HOUR, "", Map.of("pr_opened", 1L));
+  static final DeliverySpec UNREADABLE =
+      Fixture.spec("acme:github:unreadable", Expectation.REJECTED, HOUR, "", Map.of());
+  static final DeliverySpec FORGED =
+      Fixture.spec("acme:github:forged", Expectation.REFUSED, HOUR, "", Map.of());
+  static final DeliverySpec THROTTLED =
+      Fixture.spec("acme:github:unlucky", Expectation.ROW, HOUR, "7", Map.of("pr_opened", 1L));
 
   final Fixture fixture = new Fixture();
 
@@ -67,7 +67,7 @@ abstract class HandWrittenHistory {
         .event(UNKNOWN_STORED, false, Outcome.UNKNOWN)
         .event(WITHOUT_TIME, false, Outcome.OK)
         .event(BOT, false, Outcome.OK);
-    fixture.intents.addAll(List.of(UNKNOWN_NOT_STORED, UNREADABLE, FORGED, THROTTLED));
+    fixture.specs.addAll(List.of(UNKNOWN_NOT_STORED, UNREADABLE, FORGED, THROTTLED));
     fixture
         .attempt(UNKNOWN_NOT_STORED.identity(), Outcome.UNKNOWN, 503)
         .attempt(UNREADABLE.identity(), Outcome.UNKNOWN, 0)
@@ -77,8 +77,8 @@ abstract class HandWrittenHistory {
     fixture.rejected.add(rejectOf(UNREADABLE));
   }
 
-  static RejectedRow rejectOf(Intent intent) {
-    return new RejectedRow(intent.identity(), "unreadable_payload", intent.bodyHash());
+  static RejectedRow rejectOf(DeliverySpec spec) {
+    return new RejectedRow(spec.identity(), "unreadable_payload", spec.bodyHash());
   }
 
   List<Violation> violations() {
@@ -91,14 +91,14 @@ abstract class HandWrittenHistory {
     assertThat(violated).as("violations: %s", violations()).containsExactlyInAnyOrder(checkers);
   }
 
-  void change(List<EventRow> rows, Intent intent, UnaryOperator<EventRow> change) {
-    rows.replaceAll(row -> row.identity().equals(intent.identity()) ? change.apply(row) : row);
+  void change(List<EventRow> rows, DeliverySpec spec, UnaryOperator<EventRow> change) {
+    rows.replaceAll(row -> row.identity().equals(spec.identity()) ? change.apply(row) : row);
   }
 
-  void removeRows(Intent intent) {
-    fixture.physical.removeIf(row -> row.identity().equals(intent.identity()));
-    fixture.events.removeIf(row -> row.identity().equals(intent.identity()));
-    fixture.ledger.removeIf(row -> row.identity().equals(intent.identity()));
+  void removeRows(DeliverySpec spec) {
+    fixture.physical.removeIf(row -> row.identity().equals(spec.identity()));
+    fixture.events.removeIf(row -> row.identity().equals(spec.identity()));
+    fixture.ledger.removeIf(row -> row.identity().equals(spec.identity()));
   }
 
   static EventRow with(EventRow row, String contentHash, String payloadHash, boolean late) {

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.clients.gateway.Outcome;
 import dev.hookline.simulator.traffic.Attempt;
+import dev.hookline.simulator.traffic.DeliverySpec;
 import dev.hookline.simulator.traffic.History;
-import dev.hookline.simulator.traffic.Intent;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -40,14 +40,13 @@ class MeasurementsTest extends HandWrittenHistory {
 
   @Test
   void detectsADeliveryThatWasNeverAccepted() {
-    Intent intent = fixture.intents.get(0);
-    Attempt acknowledged = new Attempt(intent.identity(), 1, 1, 1, 2, Outcome.OK, 202, "");
-    Attempt unanswered = new Attempt(intent.identity(), 1, 1, 1, 2, Outcome.UNKNOWN, 503, "");
+    DeliverySpec spec = fixture.specs.get(0);
+    Attempt acknowledged = new Attempt(spec.identity(), 1, 1, 1, 2, Outcome.OK, 202, "");
+    Attempt unanswered = new Attempt(spec.identity(), 1, 1, 1, 2, Outcome.UNKNOWN, 503, "");
 
-    assertThat(
-            new DrainedInTime().neverAccepted(History.of(List.of(intent), List.of(acknowledged))))
+    assertThat(new DrainedInTime().neverAccepted(History.of(List.of(spec), List.of(acknowledged))))
         .isEmpty();
-    assertThat(new DrainedInTime().neverAccepted(History.of(List.of(intent), List.of(unanswered))))
+    assertThat(new DrainedInTime().neverAccepted(History.of(List.of(spec), List.of(unanswered))))
         .extracting(Violation::checker)
         .containsExactly("DrainedInTime");
   }

@@ -1,8 +1,8 @@
 package dev.hookline.chaos.checker;
 
 import dev.hookline.clients.gateway.Outcome;
-import dev.hookline.simulator.traffic.Intent;
-import dev.hookline.simulator.traffic.Intent.Fate;
+import dev.hookline.simulator.traffic.DeliverySpec;
+import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -11,7 +11,7 @@ class NothingInventedTest extends HandWrittenHistory {
   @Test
   void aRowThatNobodySentIsInvented() {
     fixture.row(
-        Fixture.intent("acme:github:ghost", Fate.ROW, HOUR, "", Map.of()), false, "block-1");
+        Fixture.spec("acme:github:ghost", Expectation.ROW, HOUR, "", Map.of()), false, "block-1");
     assertViolated("NothingInvented");
   }
 
@@ -35,8 +35,8 @@ class NothingInventedTest extends HandWrittenHistory {
 
   @Test
   void aRowOfADeliveryThatWasNeverAttemptedIsInvented() {
-    Intent planned = Fixture.intent("acme:github:planned", Fate.ROW, HOUR, "", Map.of());
-    fixture.intents.add(planned);
+    DeliverySpec planned = Fixture.spec("acme:github:planned", Expectation.ROW, HOUR, "", Map.of());
+    fixture.specs.add(planned);
     fixture.row(planned, false, "block-1");
     assertViolated("NothingInvented");
   }

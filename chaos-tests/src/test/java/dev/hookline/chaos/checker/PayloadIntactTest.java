@@ -6,8 +6,8 @@ import dev.hookline.chaos.checker.Tables.EventRow;
 import dev.hookline.chaos.checker.Tables.TypeCell;
 import dev.hookline.chaos.checker.Tables.TypeCount;
 import dev.hookline.clients.gateway.Outcome;
-import dev.hookline.simulator.traffic.Intent;
-import dev.hookline.simulator.traffic.Intent.Fate;
+import dev.hookline.simulator.traffic.DeliverySpec;
+import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
@@ -71,8 +71,8 @@ class PayloadIntactTest extends HandWrittenHistory {
 
   @Test
   void aBodyOverOneMebibyteHasNoPayloadInTheTable() {
-    Intent large =
-        new Intent(
+    DeliverySpec large =
+        new DeliverySpec(
             "acme:github:large",
             "acme",
             "github",
@@ -81,7 +81,7 @@ class PayloadIntactTest extends HandWrittenHistory {
             "json",
             1024 * 1024 + 1,
             HOUR,
-            Fate.ROW,
+            Expectation.ROW,
             "",
             Map.of());
     fixture.event(large, false, Outcome.OK);

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hookline.chaos.checker.Tables.EventRow;
 import dev.hookline.clients.gateway.Outcome;
 import dev.hookline.simulator.traffic.Attempt;
-import dev.hookline.simulator.traffic.Intent;
+import dev.hookline.simulator.traffic.DeliverySpec;
 import org.junit.jupiter.api.Test;
 
 class RowTimesTest extends HandWrittenHistory {
@@ -13,10 +13,10 @@ class RowTimesTest extends HandWrittenHistory {
   private static final long SECOND = 1_000;
 
   /** Moves the receipt only: the hour and the lateness of a delivery that names its time stay. */
-  private void receive(Intent intent, long millis) {
+  private void receive(DeliverySpec spec, long millis) {
     change(
         fixture.events,
-        intent,
+        spec,
         row ->
             new EventRow(
                 row.identity(),
@@ -30,9 +30,9 @@ class RowTimesTest extends HandWrittenHistory {
                 row.ingestBlock()));
   }
 
-  private void attempt(Intent intent, long start, long end, Outcome outcome) {
+  private void attempt(DeliverySpec spec, long start, long end, Outcome outcome) {
     int status = outcome == Outcome.OK ? 202 : outcome == Outcome.FAIL ? 429 : 0;
-    fixture.attempts.add(new Attempt(intent.identity(), 9, 2, start, end, outcome, status, ""));
+    fixture.attempts.add(new Attempt(spec.identity(), 9, 2, start, end, outcome, status, ""));
   }
 
   @Test

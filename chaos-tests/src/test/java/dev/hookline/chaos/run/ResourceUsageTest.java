@@ -20,13 +20,13 @@ class ResourceUsageTest {
   /** The workload's bodies are 1.2 kB on average. */
   private static final long BODY = 1_200;
 
-  private static List<Violation> violations(long intents, long checkpointBytes) {
+  private static List<Violation> violations(long specs, long checkpointBytes) {
     Measurements measurements =
         new Measurements(
             0,
             1,
             Map.of("checkpoint_bytes", checkpointBytes),
-            Map.of("checkpoint_bytes", ResourceUsage.maxCheckpointBytes(intents)));
+            Map.of("checkpoint_bytes", ResourceUsage.maxCheckpointBytes(specs)));
     Tables nothing =
         new Tables(
             List.of(), List.of(), List.of(), Map.of(), Map.of(), Map.of(), Map.of(), List.of());
@@ -44,14 +44,14 @@ class ResourceUsageTest {
     "16927, 3004589",
     "17884, 2566125"
   })
-  void aCheckpointMayBeThreeTimesWhatWasMeasured(long intents, long bytes) {
-    assertThat(violations(intents, 3 * bytes)).isEmpty();
+  void aCheckpointMayBeThreeTimesWhatWasMeasured(long specs, long bytes) {
+    assertThat(violations(specs, 3 * bytes)).isEmpty();
   }
 
   @ParameterizedTest
   @CsvSource({"10000", "20000"})
-  void aStateThatKeepsBodiesExceedsTheLimit(long intents) {
-    assertThat(violations(intents, intents * BODY)).hasSize(1);
+  void aStateThatKeepsBodiesExceedsTheLimit(long specs) {
+    assertThat(violations(specs, specs * BODY)).hasSize(1);
   }
 
   @Test

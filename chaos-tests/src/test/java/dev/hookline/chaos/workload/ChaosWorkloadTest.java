@@ -2,11 +2,11 @@ package dev.hookline.chaos.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.simulator.traffic.Intent;
-import dev.hookline.simulator.traffic.Intent.Fate;
-import dev.hookline.simulator.traffic.Shipment;
-import dev.hookline.simulator.traffic.Shipment.Repeat;
-import dev.hookline.simulator.traffic.Shipment.Start;
+import dev.hookline.simulator.traffic.DeliverySpec;
+import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
+import dev.hookline.simulator.traffic.ScheduledDelivery;
+import dev.hookline.simulator.traffic.ScheduledDelivery.Repeat;
+import dev.hookline.simulator.traffic.ScheduledDelivery.Start;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,13 +33,13 @@ class ChaosWorkloadTest {
   private static final long DAY = 24 * HOUR;
   private static final Clock CLOCK = Clock.fixed(NOW, ZoneOffset.UTC);
 
-  private static List<Shipment> generate(long seed, Clock clock, int number) {
+  private static List<ScheduledDelivery> generate(long seed, Clock clock, int number) {
     ChaosWorkload workload = new ChaosWorkload(seed, clock, (org, source) -> "secret");
     return Stream.generate(workload).limit(number).toList();
   }
 
-  private static List<Intent> intents(int number) {
-    return generate(7, CLOCK, number).stream().map(Shipment::intent).toList();
+  private static List<DeliverySpec> specs(int number) {
+    return generate(7, CLOCK, number).stream().map(ScheduledDelivery::spec).toList();
   }
 
   /** Everything but the bodies, intent times follow the clock. */
@@ -51,7 +51,7 @@ class ChaosWorkloadTest {
 
   @Test
   void theSameSeedMakesTheSameDeliveries() {
-    assertThat(intents(500)).isEqualTo(intents(500));
+    assertThat(specs(500)).isEqualTo(specs(500));
     assertThat(plans(CLOCK)).isEqualTo(plans(CLOCK));
   }
 
@@ -69,31 +69,31 @@ class ChaosWorkloadTest {
   void noTwoDeliveriesOfAnySeedsShareAnIdentity() {
     Set<String> seen = new TreeSet<>();
     for (long seed = -2; seed < 10; seed++) {
-      for (Shipment one : generate(seed, CLOCK, 600)) {
-        assertThat(seen.add(one.intent().identity())).as(one.intent().identity()).isTrue();
+      for (ScheduledDelivery one : generate(seed, CLOCK, 600)) {
+        assertThat(seen.add(one.spec().identity())).as(one.spec().identity()).isTrue();
       }
     }
   }
 
   @Test
   void aMinuteCoversEveryDocumentedMetricAndOutcome() throws IOException {
-    List<Intent> intents = intents(1_200);
+    List<DeliverySpec> specs = specs(1_200);
     Set<String> metrics =
-        intents.stream()
-            .flatMap(intent -> intent.contributions().keySet().stream())
+        specs.stream()
+            .flatMap(spec -> spec.contributions().keySet().stream())
             .collect(Collectors.toCollection(TreeSet::new));
     assertThat(metrics).isEqualTo(documentedMetrics());
-    assertThat(intents).extracting(Intent::fate).contains(Fate.values());
-    assertThat(intents).extracting(Intent::source).contains("github", "jira");
-    assertThat(intents).extracting(Intent::org).contains("acme", "globex", "initech", "nobody");
-    assertThat(intents)
+    assertThat(specs).extracting(DeliverySpec::expectation).contains(Expectation.values());
+    assertThat(specs).extracting(DeliverySpec::source).contains("github", "jira");
+    assertThat(specs).extracting(DeliverySpec::org).contains("acme", "globex", "initech", "nobody");
+    assertThat(specs)
         .as("an event without a person has no contributions")
-        .filteredOn(intent -> intent.person().isEmpty())
-        .allSatisfy(intent -> assertThat(intent.contributions()).isEmpty())
+        .filteredOn(spec -> spec.person().isEmpty())
+        .allSatisfy(spec -> assertThat(spec.contributions()).isEmpty())
         .hasSizeGreaterThan(100);
-    assertThat(intents)
-        .filteredOn(intent -> intent.fate() != Fate.ROW)
-        .allSatisfy(intent -> assertThat(intent.contributions()).isEmpty());
+    assertThat(specs)
+        .filteredOn(spec -> spec.expectation() != Expectation.ROW)
+        .allSatisfy(spec -> assertThat(spec.contributions()).isEmpty());
   }
 
   private static Set<String> documentedMetrics() throws IOException {
@@ -113,8 +113,8 @@ class ChaosWorkloadTest {
   void timesAreRecentAtAnHoursEdgeSomeDaysBackLateAndFromTheFuture() {
     long now = NOW.toEpochMilli();
     List<Long> ages =
-        intents(2_000).stream()
-            .map(Intent::payloadTimeMillis)
+        specs(2_000).stream()
+            .map(DeliverySpec::payloadTimeMillis)
             .filter(time -> time > 0)
             .map(time -> now - time)
             .toList();
@@ -132,18 +132,18 @@ class ChaosWorkloadTest {
 
   @Test
   void eventsFromTheFarFutureCreditNobody() {
-    assertThat(intents(2_000))
-        .filteredOn(intent -> intent.payloadTimeMillis() > NOW.toEpochMilli() + DAY)
+    assertThat(specs(2_000))
+        .filteredOn(spec -> spec.payloadTimeMillis() > NOW.toEpochMilli() + DAY)
         .isNotEmpty()
-        .allSatisfy(intent -> assertThat(intent.contributions()).isEmpty());
+        .allSatisfy(spec -> assertThat(spec.contributions()).isEmpty());
   }
 
   @Test
   void idCollisionsShareIdAndBytesAcrossOrganisations() {
-    Map<String, List<Intent>> byEventId = new HashMap<>();
-    for (Intent intent : intents(600)) {
-      String eventId = intent.identity().split(":", 3)[2];
-      byEventId.computeIfAbsent(eventId, any -> new ArrayList<>()).add(intent);
+    Map<String, List<DeliverySpec>> byEventId = new HashMap<>();
+    for (DeliverySpec spec : specs(600)) {
+      String eventId = spec.identity().split(":", 3)[2];
+      byEventId.computeIfAbsent(eventId, any -> new ArrayList<>()).add(spec);
     }
     assertThat(byEventId.values())
         .filteredOn(same -> same.size() > 1)
@@ -158,46 +158,49 @@ class ChaosWorkloadTest {
 
   @Test
   void coversEveryKindOfDuplicateAndASecondHook() {
-    List<Shipment> shipments = generate(7, CLOCK, 600);
-    assertThat(shipments).extracting(Shipment::repeat).contains(Repeat.values());
-    assertThat(shipments)
+    List<ScheduledDelivery> scheduledDeliveries = generate(7, CLOCK, 600);
+    assertThat(scheduledDeliveries).extracting(ScheduledDelivery::repeat).contains(Repeat.values());
+    assertThat(scheduledDeliveries)
         .filteredOn(one -> one.repeat() != Repeat.NEVER)
         .anySatisfy(
             one ->
                 assertThat(one.repeated().headers().get("X-GitHub-Hook-ID"))
                     .isNotEqualTo(one.request().headers().get("X-GitHub-Hook-ID")));
-    assertThat(shipments).extracting(Shipment::delay).anyMatch(Duration::isZero);
-    assertThat(shipments).extracting(Shipment::delay).anyMatch(delay -> delay.toSeconds() >= 5);
+    assertThat(scheduledDeliveries).extracting(ScheduledDelivery::delay).anyMatch(Duration::isZero);
+    assertThat(scheduledDeliveries)
+        .extracting(ScheduledDelivery::delay)
+        .anyMatch(delay -> delay.toSeconds() >= 5);
   }
 
   @Test
   void eachSeedDefersAFewDeliveriesAndHasOneThatIsTooLarge() {
     for (long seed = 0; seed < 20; seed++) {
-      List<Shipment> shipments = generate(seed, CLOCK, 600);
-      assertThat(shipments)
-          .filteredOn(one -> one.start() == Start.AT_THE_END)
+      List<ScheduledDelivery> scheduledDeliveries = generate(seed, CLOCK, 600);
+      assertThat(scheduledDeliveries)
+          .filteredOn(one -> one.start() == Start.AT_END)
           .hasSizeBetween(3, 30)
-          .allSatisfy(one -> assertThat(one.intent().fate()).isNotEqualTo(Fate.REFUSED));
-      assertThat(shipments)
+          .allSatisfy(
+              one -> assertThat(one.spec().expectation()).isNotEqualTo(Expectation.REFUSED));
+      assertThat(scheduledDeliveries)
           .filteredOn(one -> one.request().times() > 25)
-          .containsExactly(shipments.get(100));
+          .containsExactly(scheduledDeliveries.get(100));
     }
   }
 
   @Test
   void bodiesAreSmallAndSomeAreForms() {
-    List<Shipment> shipments = generate(7, CLOCK, 600);
+    List<ScheduledDelivery> scheduledDeliveries = generate(7, CLOCK, 600);
     assertThat(
-            shipments.stream()
+            scheduledDeliveries.stream()
                 .mapToLong(one -> one.request().body().length)
                 .average()
                 .orElseThrow())
         .isLessThan(4_000);
-    assertThat(shipments)
-        .filteredOn(one -> one.intent().fate() == Fate.ROW)
+    assertThat(scheduledDeliveries)
+        .filteredOn(one -> one.spec().expectation() == Expectation.ROW)
         .filteredOn(one -> one.request().headers().get("Content-Type").contains("form"))
         .hasSizeGreaterThan(10)
         .allSatisfy(
-            one -> assertThat(one.intent().payloadHash()).isNotEqualTo(one.intent().bodyHash()));
+            one -> assertThat(one.spec().payloadHash()).isNotEqualTo(one.spec().bodyHash()));
   }
 }

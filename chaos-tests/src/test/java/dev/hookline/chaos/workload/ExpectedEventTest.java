@@ -12,9 +12,9 @@ import dev.hookline.provider.Lateness;
 import dev.hookline.provider.NormalizeResult;
 import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.provider.WebhookNormalizer;
-import dev.hookline.simulator.traffic.Intent;
-import dev.hookline.simulator.traffic.Intent.Fate;
-import dev.hookline.simulator.traffic.Shipment;
+import dev.hookline.simulator.traffic.DeliverySpec;
+import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
+import dev.hookline.simulator.traffic.ScheduledDelivery;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -39,12 +39,12 @@ class ExpectedEventTest {
         new ChaosWorkload(2026, Clock.fixed(NOW, ZoneOffset.UTC), (org, source) -> "secret");
     int rows = 0;
     for (int i = 0; i < 10_000; i++) {
-      Shipment shipment = workload.get();
-      if (shipment.intent().fate() == Fate.ROW) {
+      ScheduledDelivery scheduled = workload.get();
+      if (scheduled.spec().expectation() == Expectation.ROW) {
         rows++;
-        assertRow(shipment);
-      } else if (shipment.intent().fate() == Fate.REJECTED) {
-        assertThat(read(shipment))
+        assertRow(scheduled);
+      } else if (scheduled.spec().expectation() == Expectation.REJECTED) {
+        assertThat(read(scheduled))
             .isInstanceOfSatisfying(
                 NormalizeResult.Unreadable.class,
                 unreadable ->
@@ -54,14 +54,14 @@ class ExpectedEventTest {
     assertThat(rows).isGreaterThan(9_000);
   }
 
-  private void assertRow(Shipment shipment) {
-    Intent intent = shipment.intent();
+  private void assertRow(ScheduledDelivery scheduled) {
+    DeliverySpec spec = scheduled.spec();
     NormalizedEvent event =
-        read(shipment)
+        read(scheduled)
             .match(
                 NormalizeResult.Normalized::event,
                 unreadable -> {
-                  throw new AssertionError(intent + " is unreadable: " + unreadable.detail());
+                  throw new AssertionError(spec + " is unreadable: " + unreadable.detail());
                 });
     Map<String, Long> contributions = new HashMap<>();
     event
@@ -69,24 +69,24 @@ class ExpectedEventTest {
         .contributions()
         .forEach((metric, count) -> contributions.put(metric.column(), count));
     assertThat(event.time().payloadTime().toEpochMilli())
-        .as("payload_time of %s", intent)
-        .isEqualTo(intent.payloadTimeMillis());
-    assertThat(event.credit().personId()).as("person_id of %s", intent).isEqualTo(intent.person());
-    if (!intent.person().isEmpty()) {
-      assertThat(contributions).as("contributions of %s", intent).isEqualTo(intent.contributions());
+        .as("payload_time of %s", spec)
+        .isEqualTo(spec.payloadTimeMillis());
+    assertThat(event.credit().personId()).as("person_id of %s", spec).isEqualTo(spec.person());
+    if (!spec.person().isEmpty()) {
+      assertThat(contributions).as("contributions of %s", spec).isEqualTo(spec.contributions());
     }
-    assertThat(event.payload().size()).isEqualTo(intent.payloadBytes());
+    assertThat(event.payload().size()).isEqualTo(spec.payloadBytes());
   }
 
-  private NormalizeResult read(Shipment shipment) {
-    Intent intent = shipment.intent();
-    Request request = shipment.request();
+  private NormalizeResult read(ScheduledDelivery scheduled) {
+    DeliverySpec spec = scheduled.spec();
+    Request request = scheduled.request();
     WebhookRecord record =
         new WebhookRecord(
-            EventIdentity.parse(intent.identity()),
+            EventIdentity.parse(spec.identity()),
             "",
             "",
-            intent.eventType(),
+            spec.eventType(),
             ContentType.ofHeader(request.headers().get("Content-Type")).orElseThrow(),
             NOW,
             ContentHash.of(request.body()),

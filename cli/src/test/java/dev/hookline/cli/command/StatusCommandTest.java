@@ -10,7 +10,7 @@ import dev.hookline.config.Settings;
 import dev.hookline.gateway.Gateway;
 import dev.hookline.gateway.GatewayConfig;
 import dev.hookline.standalone.servers.LoopbackPort;
-import dev.hookline.testsupport.junit.CannedServer;
+import dev.hookline.testsupport.junit.StubServer;
 import dev.hookline.worker.Worker;
 import dev.hookline.worker.WorkerConfig;
 import java.io.IOException;
@@ -53,7 +53,7 @@ class StatusCommandTest {
   @TempDir private Path home;
   @AutoClose private Gateway gateway;
   @AutoClose private Worker worker;
-  @AutoClose private CannedServer flink;
+  @AutoClose private StubServer flink;
   private Path gatewayFile;
   private Map<String, String> environment;
 
@@ -63,9 +63,9 @@ class StatusCommandTest {
     Clock clock = Clock.fixed(Instant.parse("2026-03-01T10:00:00Z"), ZoneOffset.UTC);
     gateway = Gateway.start(() -> Settings.load(gatewayFile, GatewayConfig.class, Map.of()), clock);
     flink =
-        new CannedServer()
-            .answer("/overview", "{}")
-            .answer("/jobs/overview", "{\"jobs\":[{\"jid\":\"j\",\"state\":\"INITIALIZING\"}]}");
+        new StubServer()
+            .stub("/overview", "{}")
+            .stub("/jobs/overview", "{\"jobs\":[{\"jid\":\"j\",\"state\":\"INITIALIZING\"}]}");
     int port = LoopbackPort.free();
     environment =
         Map.of(

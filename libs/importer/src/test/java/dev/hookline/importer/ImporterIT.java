@@ -185,7 +185,7 @@ class ImporterIT extends SmallOrganisation {
       GatewaySender sender =
           new GatewaySender(
               new WebhookClient(URI.create(gateway.address())), new Secret("s"), api, note -> {});
-      gateway.answerNext(503, 202, 401);
+      gateway.enqueueStatuses(503, 202, 401);
 
       sender.accept(delivery);
 

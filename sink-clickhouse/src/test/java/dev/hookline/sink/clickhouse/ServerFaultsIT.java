@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.hookline.sink.clickhouse.SinkHarness.Checkpoint;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.testsupport.proxy.FaultyProxy;
-import dev.hookline.testsupport.proxy.OneTimeFault;
+import dev.hookline.testsupport.proxy.OneShotFault;
 import dev.hookline.testsupport.proxy.RequestHold;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -32,21 +32,21 @@ class ServerFaultsIT {
 
   @Test
   void noDuplicatesWhenTheResponseIsLost() throws Exception {
-    OneTimeFault fault = proxy.swallowAnswer(INSERT);
+    OneShotFault fault = proxy.dropResponse(INSERT);
 
     commit(400);
 
-    assertThat(fault.bit()).isTrue();
+    assertThat(fault.wasApplied()).isTrue();
     table.assertExact(400);
   }
 
   @Test
   void noPartialBlockWhenTheConnectionBreaksInTheBody() throws Exception {
-    OneTimeFault fault = proxy.cutBodyAfter(INSERT, 5000);
+    OneShotFault fault = proxy.cutBodyAfter(INSERT, 5000);
 
     commit(400);
 
-    assertThat(fault.bit()).isTrue();
+    assertThat(fault.wasApplied()).isTrue();
     table.assertExact(400);
   }
 

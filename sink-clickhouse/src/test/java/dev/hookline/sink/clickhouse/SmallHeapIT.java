@@ -46,7 +46,7 @@ class SmallHeapIT {
         // The next checkpoint may come before them. Then they wait for the commit as well.
         await("more rows, or a commit that has been stuck for long")
             .atMost(TIMEOUT)
-            .until(() -> accepted(job) >= more || inserts.standing(STUCK) == 0);
+            .until(() -> accepted(job) >= more || inserts.waitingCount(STUCK) == 0);
         assertThat(job.isAlive()).as("%s", job.logTail()).isTrue();
         inserts.release();
         assertThat(job.awaitExit(TIMEOUT)).as("the job ends").isTrue();

@@ -16,8 +16,8 @@ import dev.hookline.simulator.organisation.Repository;
 import dev.hookline.simulator.organisation.User;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.standalone.servers.ServerType;
-import dev.hookline.testsupport.junit.CannedServer;
 import dev.hookline.testsupport.junit.ServersExtension;
+import dev.hookline.testsupport.junit.StubServer;
 import dev.hookline.worker.WorkerConfig;
 import dev.hookline.worker.rule.RuleRunner.RuleStatus;
 import java.io.IOException;
@@ -75,8 +75,8 @@ class RuleRunnerIT {
   @AutoClose private final TestOutbox table = new TestOutbox(STACK.postgres());
 
   @AutoClose
-  private final CannedServer flink =
-      new CannedServer().answer("/jobs/overview", "{\"jobs\":[{\"jid\":\"j\"}]}");
+  private final StubServer flink =
+      new StubServer().stub("/jobs/overview", "{\"jobs\":[{\"jid\":\"j\"}]}");
 
   private final Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
   private final String org = UUID.randomUUID().toString();
@@ -324,7 +324,7 @@ class RuleRunnerIT {
   private String detail(RuleRunner runner, int checkpointsPerRun) throws InterruptedException {
     for (int run = 0; run < 3; run++) {
       checkpoint += checkpointsPerRun;
-      flink.answer("/jobs/j/checkpoints", "{\"counts\":{\"completed\":" + checkpoint + "}}");
+      flink.stub("/jobs/j/checkpoints", "{\"counts\":{\"completed\":" + checkpoint + "}}");
       runner.runOnce();
     }
     return runner.statuses().get(0).detail();

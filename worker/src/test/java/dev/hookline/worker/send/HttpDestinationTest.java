@@ -89,7 +89,7 @@ class HttpDestinationTest {
     "503, FAILED, 90"
   })
   void theStatusDecidesAndNothingIsFollowed(int status, Result result, int seconds) {
-    receiver.answer(
+    receiver.respondWith(
         (request, answer) -> {
           answer.set("Retry-After", "90");
           answer.set("Location", "/elsewhere");
@@ -102,7 +102,7 @@ class HttpDestinationTest {
 
   @Test
   void aSubjectThatIsGoneDoesNotDisableTheTarget() {
-    receiver.answer((request, answer) -> 410);
+    receiver.respondWith((request, answer) -> 410);
     assertThat(send(receiver.url() + "/issue/{subject}", Map.of()).result())
         .isEqualTo(Result.REFUSED);
   }

@@ -64,9 +64,9 @@ class MessageSenderIT {
   }
 
   private void cutTheFirstConnection() {
-    receiver.answer(
+    receiver.respondWith(
         (request, answer) -> {
-          receiver.answer((next, headers) -> 200);
+          receiver.respondWith((next, headers) -> 200);
           throw new IOException("cut");
         });
   }
@@ -111,7 +111,7 @@ class MessageSenderIT {
 
   @Test
   void aHangingRequestStopsNeitherOtherKeysNorOtherTargets() {
-    receiver.answer((request, answer) -> request.body().endsWith("hangs") ? hang() : 200);
+    receiver.respondWith((request, answer) -> request.body().endsWith("hangs") ? hang() : 200);
     table.insert("team", "a-hangs");
     table.insert("full", "b-hangs");
     start("team", Map.of());
@@ -123,7 +123,7 @@ class MessageSenderIT {
 
   @Test
   void anOpenCircuitUsesUpNoAttempts() {
-    receiver.answer((request, answer) -> 500);
+    receiver.respondWith((request, answer) -> 500);
     table.insert("team", "abcdefghijkl".split(""));
     start("team", Map.of("concurrency", "1", "attempts", "1"));
     await()
@@ -139,13 +139,13 @@ class MessageSenderIT {
 
   @Test
   void a410DisablesTheTargetUntilARetry() {
-    receiver.answer((request, answer) -> 410);
+    receiver.respondWith((request, answer) -> 410);
     table.insert("team", "a1", "a2");
     start("team", Map.of());
     table.awaitRows("a1 failed 1", "a2 pending 0");
     assertThat(new DestinationQueue(table.database, "team").lease(1, 100, Duration.ofHours(1)))
         .isEmpty();
-    receiver.answer((request, answer) -> 200);
+    receiver.respondWith((request, answer) -> 200);
     table.admin.retry(OutboxAdmin.Selection.ALL);
     table.awaitRows("a1 sent 1", "a2 sent 1");
     assertThat(receiver.requests()).extracting(Received::body).containsExactly("a1", "a1", "a2");
@@ -160,7 +160,7 @@ class MessageSenderIT {
 
   @Test
   void aCrashOfPostgresAloneRepeatsNoRequest() {
-    receiver.answer((request, answer) -> hang());
+    receiver.respondWith((request, answer) -> hang());
     table.insert("team", "a");
     start("team", Map.of());
     eventually(() -> assertThat(receiver.requests()).hasSize(1));

@@ -59,7 +59,7 @@ public final class GatewayBench extends Benchmark {
     barePort = LoopbackPort.free();
     try (ServerGroup servers =
             ServerGroup.builder(directory.root(), DIST)
-                .parts(List.of(ServerType.KAFKA, ServerType.REDIS))
+                .servers(List.of(ServerType.KAFKA, ServerType.REDIS))
                 .start();
         ChildProcess bare = startBareServer(directory)) {
       stack = servers;

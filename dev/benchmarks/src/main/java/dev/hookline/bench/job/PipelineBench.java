@@ -61,7 +61,7 @@ public final class PipelineBench extends Benchmark {
     report.add("bodies, bytes", deliveries.averageBytes());
     try (ServerGroup servers =
         ServerGroup.builder(directory.root(), DIST)
-            .parts(List.of(ServerType.KAFKA, ServerType.CLICKHOUSE))
+            .servers(List.of(ServerType.KAFKA, ServerType.CLICKHOUSE))
             .start()) {
       stack = servers;
       installation = installation();
@@ -159,14 +159,14 @@ public final class PipelineBench extends Benchmark {
             stack.clickHouse().httpUrl());
     return FlinkCluster.builder(
             DIST.resolve("lib/flink"),
-            stack.folder(),
+            stack.directory(),
             job.withEnvironment(environment).withParallelism(1))
         .start();
   }
 
   /** Removes the state, the offsets and the rows of a job. */
   private void reset() throws IOException {
-    FileTree.delete(stack.folder().data("flink"));
+    FileTree.delete(stack.directory().data("flink"));
     try (Admin admin = Admin.create(installation.kafka().clientSettings())) {
       admin
           .deleteConsumerGroups(List.of(WebhookLog.JOB_GROUP))
@@ -185,7 +185,7 @@ public final class PipelineBench extends Benchmark {
   /** The stack has no gateway, and the audit needs none. */
   private Installation installation() {
     EmbeddedClickHouse server = stack.clickHouse();
-    URI flink = URI.create("http://127.0.0.1:" + stack.folder().choosePort("flink", 0, ""));
+    URI flink = URI.create("http://127.0.0.1:" + stack.directory().choosePort("flink", 0, ""));
     return new Installation(
         flink,
         flink,

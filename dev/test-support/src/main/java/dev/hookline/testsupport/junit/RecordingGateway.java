@@ -47,7 +47,7 @@ public final class RecordingGateway implements AutoCloseable {
     server.start();
   }
 
-  public void answerNext(Integer... next) {
+  public void enqueueStatuses(Integer... next) {
     statuses.addAll(List.of(next));
   }
 

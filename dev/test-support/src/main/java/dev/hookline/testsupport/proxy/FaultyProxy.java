@@ -32,10 +32,10 @@ public final class FaultyProxy implements AutoCloseable {
   private final int target;
   private final int mostConnections;
   private final Set<ProxiedConnection> connections = ConcurrentHashMap.newKeySet();
-  private final Queue<OneTimeFault> faults = new ConcurrentLinkedQueue<>();
+  private final Queue<OneShotFault> faults = new ConcurrentLinkedQueue<>();
   private final CountDownLatch closed = new CountDownLatch(1);
   private final Queue<RequestHold> holds = new ConcurrentLinkedQueue<>();
-  private final Queue<AnswerWatch> watches = new ConcurrentLinkedQueue<>();
+  private final Queue<ResponseCounter> watches = new ConcurrentLinkedQueue<>();
   private final AtomicLong accepted = new AtomicLong();
   private final AtomicLong cut = new AtomicLong();
   private final AtomicLong delayed = new AtomicLong();
@@ -105,7 +105,7 @@ public final class FaultyProxy implements AutoCloseable {
   }
 
   /** The number of pieces of data that {@link #delay(Duration)} has delayed. */
-  public long piecesDelayed() {
+  public long chunksDelayed() {
     return delayed.get();
   }
 
@@ -143,8 +143,8 @@ public final class FaultyProxy implements AutoCloseable {
    * @param marker a text in the request's head, such as {@code POST}
    * @param bytes the position of the cut in the body, including the sizes of chunks
    */
-  public OneTimeFault cutBodyAfter(String marker, long bytes) {
-    return arm(OneTimeFault.cutBody(marker, bytes));
+  public OneShotFault cutBodyAfter(String marker, long bytes) {
+    return arm(OneShotFault.cutBody(marker, bytes));
   }
 
   /**
@@ -152,8 +152,8 @@ public final class FaultyProxy implements AutoCloseable {
    *
    * @param marker a text in the request's head, such as {@code POST}
    */
-  public OneTimeFault swallowAnswer(String marker) {
-    return arm(OneTimeFault.swallow(marker));
+  public OneShotFault dropResponse(String marker) {
+    return arm(OneShotFault.swallow(marker));
   }
 
   /**
@@ -181,8 +181,8 @@ public final class FaultyProxy implements AutoCloseable {
    * @param marker a text in the request's head
    * @param text a text in the answer's head, in upper or lower case, such as {@code "HTTP/1.1 500"}
    */
-  public AnswerWatch watch(String marker, String text) {
-    AnswerWatch watch = new AnswerWatch(marker, text);
+  public ResponseCounter watch(String marker, String text) {
+    ResponseCounter watch = new ResponseCounter(marker, text);
     watches.add(watch);
     return watch;
   }
@@ -192,16 +192,16 @@ public final class FaultyProxy implements AutoCloseable {
     return hold;
   }
 
-  private OneTimeFault arm(OneTimeFault fault) {
+  private OneShotFault arm(OneShotFault fault) {
     faults.add(fault);
     return fault;
   }
 
   /** Finds what applies to a request. */
-  private final class Plans implements RequestWatch.Plans {
+  private final class Plans implements FaultFilter.Plans {
     @Override
-    public OneTimeFault fault(String requestHead) {
-      faults.removeIf(OneTimeFault::isOver);
+    public OneShotFault fault(String requestHead) {
+      faults.removeIf(OneShotFault::isOver);
       return faults.stream().filter(fault -> fault.claim(requestHead)).findFirst().orElse(null);
     }
 
@@ -212,8 +212,8 @@ public final class FaultyProxy implements AutoCloseable {
     }
 
     @Override
-    public List<AnswerWatch> watches(String requestHead) {
-      watches.removeIf(AnswerWatch::isClosed);
+    public List<ResponseCounter> watches(String requestHead) {
+      watches.removeIf(ResponseCounter::isClosed);
       return watches.stream().filter(watch -> watch.concerns(requestHead)).toList();
     }
   }
@@ -252,7 +252,7 @@ public final class FaultyProxy implements AutoCloseable {
         new ProxiedConnection(
             client,
             server,
-            new RequestWatch(new Plans()),
+            new FaultFilter(new Plans()),
             this::awaitDelay,
             () -> connections.remove(self[0]));
     self[0] = connection;

@@ -17,11 +17,11 @@ final class ProxiedConnection {
 
   private final Socket client;
   private final Socket server;
-  private final RequestWatch watch;
+  private final FaultFilter watch;
   private final Delay delay;
   private final Runnable ended;
 
-  ProxiedConnection(Socket client, Socket server, RequestWatch watch, Delay delay, Runnable ended) {
+  ProxiedConnection(Socket client, Socket server, FaultFilter watch, Delay delay, Runnable ended) {
     this.client = client;
     this.server = server;
     this.watch = watch;

@@ -45,7 +45,7 @@ public final class RequestHold implements AutoCloseable {
    * @param most ignores requests that wait longer: their client may be gone, which the proxy does
    *     not notice while it holds them
    */
-  public long standing(Duration most) {
+  public long waitingCount(Duration most) {
     long now = System.nanoTime();
     return standing.values().stream().filter(since -> now - since <= most.toNanos()).count();
   }

@@ -3,7 +3,7 @@ package dev.hookline.clients.flink;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.clients.flink.SavepointOutcome.End;
-import dev.hookline.testsupport.junit.CannedServer;
+import dev.hookline.testsupport.junit.StubServer;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
@@ -22,30 +22,30 @@ class FlinkClientTest {
       "{\"status\":{\"id\":\"COMPLETED\"},\"operation\":{\"failure-cause\":\"%s\"}}";
   private static final Duration LIMIT = Duration.ofMinutes(1);
 
-  private CannedServer server;
+  private StubServer server;
   private FlinkClient rest;
 
   @BeforeEach
   void start() throws IOException {
-    server = new CannedServer();
+    server = new StubServer();
     rest = new FlinkClient(server.base());
     overview("RUNNING", 3);
-    server.answer(
+    server.stub(
         "/jobs/j1",
         """
         {"state":"RUNNING","vertices":[
           {"id":"v1","name":"Source: webhook-events -> decode"},
           {"id":"v2","name":"dedup"}]}""");
-    server.answer(
+    server.stub(
         "/jobs/j1/vertices/v1",
         """
         {"subtasks":[{"subtask":0,"status":"SCHEDULED","taskmanager-id":"(unassigned)"},
                      {"subtask":1,"status":"RUNNING","taskmanager-id":"tm-1"}]}""");
-    server.answer("/jobs/j1/vertices/v2", "{\"subtasks\":[]}");
+    server.stub("/jobs/j1/vertices/v2", "{\"subtasks\":[]}");
   }
 
   private void overview(String state, int running) {
-    server.answer(
+    server.stub(
         OVERVIEW,
         """
         {"jobs":[{"jid":"old","state":"FAILED","start-time":1,"tasks":{"total":3,"running":0}},
@@ -69,7 +69,7 @@ class FlinkClientTest {
   void aJobThatDoesNotRunIsNoneWithItsStateAndFailure() {
     overview("RESTARTING", 0);
     assertThat(rest.runningJob()).isEqualTo(FlinkResult.none("the job is RESTARTING"));
-    server.answer(
+    server.stub(
         "/jobs/j1/exceptions",
         """
         {"exceptionHistory":{"entries":[{"stacktrace":
@@ -80,13 +80,13 @@ class FlinkClientTest {
 
   @Test
   void aJobThatHasNotFailedHasNoFailure() {
-    server.answer("/jobs/j1/exceptions", "{\"exceptionHistory\":{\"entries\":[]}}");
+    server.stub("/jobs/j1/exceptions", "{\"exceptionHistory\":{\"entries\":[]}}");
     assertThat(rest.latestFailure()).isEqualTo(FlinkResult.none("the job has no failure"));
   }
 
   @Test
   void checkpointsAreCountedAndTheLatestCompletedOneIsDated() {
-    server.answer(
+    server.stub(
         CHECKPOINTS,
         """
         {"counts":{"restored":1,"total":9,"in_progress":1,"completed":7,"failed":1},
@@ -106,7 +106,7 @@ class FlinkClientTest {
 
   @Test
   void aJobWithoutACheckpointHasNone() {
-    server.answer(CHECKPOINTS, "{\"latest\":{\"completed\":null,\"restored\":null}}");
+    server.stub(CHECKPOINTS, "{\"latest\":{\"completed\":null,\"restored\":null}}");
     assertThat(rest.latestCheckpoint().reason()).isEqualTo("the job has no completed checkpoint");
     assertThat(rest.restoredFrom().value()).isEmpty();
   }
@@ -114,7 +114,7 @@ class FlinkClientTest {
   @Test
   void onlyATaskManagerWithARunningTaskIsWorking() {
     assertThat(rest.workingTaskManager()).isEqualTo(FlinkResult.of("tm-1"));
-    server.answer("/jobs/j1/vertices/v1", "{\"subtasks\":[]}");
+    server.stub("/jobs/j1/vertices/v1", "{\"subtasks\":[]}");
     assertThat(rest.workingTaskManager().value()).isEmpty();
   }
 
@@ -126,14 +126,14 @@ class FlinkClientTest {
   }
 
   private SavepointOutcome stopped(Duration limit, String end) {
-    server.answer("/jobs/j1/stop", "{\"request-id\":\"t\"}");
-    server.answer(SAVEPOINT, end);
+    server.stub("/jobs/j1/stop", "{\"request-id\":\"t\"}");
+    server.stub(SAVEPOINT, end);
     return rest.stopWithSavepoint(limit);
   }
 
   @Test
   void aStopIsFollowedUntilTheSavepointIsComplete() {
-    server.refuse(SAVEPOINT, 2);
+    server.failNext(SAVEPOINT, 2);
     String end = "{\"status\":{\"id\":\"COMPLETED\"},\"operation\":{\"location\":\"file:/s\"}}";
     assertThat(stopped(LIMIT, end)).isEqualTo(new SavepointOutcome(End.STOPPED, "file:/s"));
   }
@@ -149,7 +149,7 @@ class FlinkClientTest {
 
   @Test
   void aSavepointThatIsNotCompleteInTimeHasAnUnknownEnd() {
-    server.refuse(SAVEPOINT, Integer.MAX_VALUE);
+    server.failNext(SAVEPOINT, Integer.MAX_VALUE);
     SavepointOutcome unknown = stopped(Duration.ofMillis(200), "{}");
     assertThat(unknown.end()).isEqualTo(End.UNKNOWN);
     assertThat(unknown.text()).contains("Flink answered 503");

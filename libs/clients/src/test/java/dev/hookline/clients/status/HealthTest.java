@@ -3,7 +3,7 @@ package dev.hookline.clients.status;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.testsupport.junit.CannedServer;
+import dev.hookline.testsupport.junit.StubServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -17,7 +17,7 @@ class HealthTest {
 
   @Test
   void aServerIsUpNotReadyOrDown() throws Exception {
-    try (CannedServer server = new CannedServer().answer("/ping", "Ok.")) {
+    try (StubServer server = new StubServer().stub("/ping", "Ok.")) {
       assertThat(Health.ofHttp(server.base(), "/ping").isUp()).isTrue();
       assertThat(Health.ofHttp(server.base(), "/readyz"))
           .isEqualTo(Health.notReady("status 404 {\"errors\":[\"not found\"]}"));

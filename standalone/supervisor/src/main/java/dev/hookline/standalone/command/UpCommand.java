@@ -89,7 +89,7 @@ public final class UpCommand implements Callable<Integer> {
   }
 
   private void refuseOtherConfig(StackState running) {
-    if (!StackSettings.optionalParts(context).isEmpty()
+    if (!StackSettings.optionalComponents(context).isEmpty()
         && running.phase() == Phase.READY
         && running.processes().stream().noneMatch(process -> process.name().equals("postgres"))) {
       throw HooklineException.error(

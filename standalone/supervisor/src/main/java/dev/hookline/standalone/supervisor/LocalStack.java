@@ -60,7 +60,7 @@ final class LocalStack implements AutoCloseable {
       servers.add(ServerType.POSTGRES);
     }
     ServerGroup.Builder builder =
-        ServerGroup.builder(context.home(), context.dist()).parts(servers).progress(step);
+        ServerGroup.builder(context.home(), context.dist()).servers(servers).progress(step);
     for (ServerType part : ServerType.values()) {
       builder.port(part, settings.port(part.label()));
     }

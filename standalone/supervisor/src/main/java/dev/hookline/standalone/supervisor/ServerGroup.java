@@ -64,7 +64,7 @@ public final class ServerGroup implements AutoCloseable {
   }
 
   /** Where everything is kept. */
-  public DataDirectory folder() {
+  public DataDirectory directory() {
     return options.folder;
   }
 
@@ -232,7 +232,7 @@ public final class ServerGroup implements AutoCloseable {
     }
 
     /** The parts to start, Flink excepted. */
-    public Builder parts(Collection<ServerType> chosen) {
+    public Builder servers(Collection<ServerType> chosen) {
       EnumSet<ServerType> copy = EnumSet.copyOf(chosen);
       if (copy.contains(ServerType.FLINK)) {
         throw new IllegalArgumentException("parts: Flink is started with its job, by startFlink");

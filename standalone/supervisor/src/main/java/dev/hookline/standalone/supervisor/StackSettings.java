@@ -97,7 +97,7 @@ public final class StackSettings {
    *
    * @throws HooklineException if one is unknown
    */
-  public static List<String> optionalParts(CliContext context) {
+  public static List<String> optionalComponents(CliContext context) {
     List<String> parts =
         Stream.of(context.environment().getOrDefault(WITH, "").split(","))
             .filter(part -> !part.isEmpty())
@@ -111,7 +111,7 @@ public final class StackSettings {
 
   /** An outbox that exists is always started: it may hold accepted events. */
   boolean has(String optionalPart) {
-    return optionalParts(context).contains(optionalPart)
+    return optionalComponents(context).contains(optionalPart)
         || (optionalPart.equals(OUTBOX) && Files.exists(context.home().resolve("postgres/data")));
   }
 

@@ -54,7 +54,7 @@ public final class Supervisor implements AutoCloseable {
   private final CountDownLatch closed = new CountDownLatch(1);
   private final AtomicBoolean closing = new AtomicBoolean();
   private StackState state;
-  private Watch watch;
+  private Watchdog watch;
   private volatile Optional<String> jobFailure = Optional.empty();
 
   private Supervisor(
@@ -142,7 +142,7 @@ public final class Supervisor implements AutoCloseable {
       if (closing.get()) {
         throw HooklineException.error("stopped while starting");
       }
-      watch = new Watch(stack.processes(), this::processesChanged);
+      watch = new Watchdog(stack.processes(), this::processesChanged);
     }
     processesChanged();
     step("Waiting for the job ...");
@@ -153,7 +153,7 @@ public final class Supervisor implements AutoCloseable {
   }
 
   /** The stack as the commands see it. */
-  public Installation target() {
+  public Installation installation() {
     return target;
   }
 
@@ -212,7 +212,7 @@ public final class Supervisor implements AutoCloseable {
     }
     try {
       update(now -> now.with(Phase.STOPPING, message));
-      Watch watching;
+      Watchdog watching;
       synchronized (this) {
         watching = watch;
       }

@@ -60,7 +60,7 @@ class HomeTest {
     Home home = new Home(folder);
     ProcessRef self = ProcessRef.self();
     home.write(state(new ProcessRef(self.pid(), self.startTicks() - 1)));
-    assertThat(StackStop.stop(home, step -> {})).isEmpty();
+    assertThat(StackStopper.stop(home, step -> {})).isEmpty();
     assertThat(self.isAlive()).isTrue();
   }
 

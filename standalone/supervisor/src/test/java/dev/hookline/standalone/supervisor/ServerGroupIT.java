@@ -104,14 +104,14 @@ class ServerGroupIT {
     ServerGroup.Builder builder =
         ServerGroup.builder(data, data.resolve("nothing"))
             .progress(lines::add)
-            .parts(List.of(ServerType.KAFKA));
+            .servers(List.of(ServerType.KAFKA));
     assertThatThrownBy(builder::start)
         .isInstanceOf(StandaloneException.class)
         .hasMessageContaining("kafka has no jars in " + data.resolve("nothing"));
   }
 
   private ServerGroup.Builder stack(List<ServerType> parts) {
-    return ServerGroup.builder(data, DIST).progress(lines::add).parts(parts);
+    return ServerGroup.builder(data, DIST).progress(lines::add).servers(parts);
   }
 
   private static long pid(DataDirectory folder, String part) throws IOException {

@@ -11,7 +11,7 @@ final class StackStarter {
 
   public static void main(String[] args) throws InterruptedException {
     ServerGroup.builder(Path.of(args[0]), Path.of(args[1]))
-        .parts(List.of(ServerType.KAFKA, ServerType.REDIS))
+        .servers(List.of(ServerType.KAFKA, ServerType.REDIS))
         .start();
     System.out.println("started");
     new CountDownLatch(1).await();

@@ -10,7 +10,7 @@ import dev.hookline.contract.EventIdentity;
 import dev.hookline.provider.Provider;
 import dev.hookline.provider.github.GitHubProvider;
 import dev.hookline.simulator.examples.GitHubExamples;
-import dev.hookline.simulator.traffic.EventMoment;
+import dev.hookline.simulator.traffic.PayloadEventTime;
 import dev.hookline.simulator.traffic.PayloadTimes;
 import dev.hookline.standalone.servers.npm.NpmPackage;
 import java.io.IOException;
@@ -37,10 +37,11 @@ final class DeliverySource {
   private final String org;
   private final boolean keepTimes;
   private final Clock clock;
-  private final SentMoments sent;
+  private final SentTimestamps sent;
   private boolean moved;
 
-  DeliverySource(Provider provider, String org, boolean keepTimes, Clock clock, SentMoments sent) {
+  DeliverySource(
+      Provider provider, String org, boolean keepTimes, Clock clock, SentTimestamps sent) {
     this.provider = provider;
     this.org = org;
     this.keepTimes = keepTimes;
@@ -161,7 +162,7 @@ final class DeliverySource {
 
   private static byte[] moved(byte[] body, String type, JsonNode payload, Instant target)
       throws IOException {
-    Instant moment = EventMoment.of(type, payload).orElse(null);
+    Instant moment = PayloadEventTime.of(type, payload).orElse(null);
     if (moment == null) {
       return body;
     }

@@ -74,7 +74,7 @@ public final class FreshnessCommand implements Callable<Integer> {
       return measure(terminal, target.load(context));
     }
     try (Supervisor stack = start(terminal)) {
-      return measure(terminal, stack.target());
+      return measure(terminal, stack.installation());
     }
   }
 
@@ -149,7 +149,7 @@ public final class FreshnessCommand implements Callable<Integer> {
           new OutgoingDelivery(
               GitHubProvider.NAME, ORG, EVENT_TYPE, id, "1", "application/json", BODY);
       DeliveryResponse answer = gateway.send(delivery.request(secret)).join();
-      if (!AnswerCounts.outcome(answer).equals("accepted")) {
+      if (!ResponseCounts.outcome(answer).equals("accepted")) {
         throw HooklineException.error("the gateway did not accept an event: " + answer);
       }
       waiting.put(id, System.nanoTime());

@@ -130,9 +130,9 @@ public final class SendCommand implements Callable<Integer> {
             org,
             keepTimes,
             clock,
-            new SentMoments(context.home().resolve("sent"), clock));
+            new SentTimestamps(context.home().resolve("sent"), clock));
     WebhookClient client = new WebhookClient(deployment.gateway());
-    AnswerCounts tally = new AnswerCounts();
+    ResponseCounts tally = new ResponseCounts();
     if (bodies.file != null) {
       OutgoingDelivery one = made.file(bodies.file, event, delivery);
       sayMoved(terminal, made);
@@ -155,7 +155,7 @@ public final class SendCommand implements Callable<Integer> {
       WebhookClient client,
       String secret,
       OutgoingDelivery one,
-      AnswerCounts tally) {
+      ResponseCounts tally) {
     DeliveryResponse first = null;
     DeliveryResponse last = null;
     try (Progress progress = terminal.progress("sending")) {
@@ -168,7 +168,7 @@ public final class SendCommand implements Callable<Integer> {
     }
     ObjectNode result = JsonNodeFactory.instance.objectNode();
     result.put("status", last.status());
-    result.put("outcome", AnswerCounts.outcome(last));
+    result.put("outcome", ResponseCounts.outcome(last));
     result.put("delivery_id", one.deliveryId());
     result.put("identity", one.identity().toString());
     result.set("body", body(last));
@@ -177,13 +177,13 @@ public final class SendCommand implements Callable<Integer> {
     }
     // With --repeat, the first answer gives the delivery's outcome.
     terminal.print(
-        AnswerCounts.outcome(first)
+        ResponseCounts.outcome(first)
             + (first.isMissing() ? "" : " (" + first.status() + ")")
             + " "
             + one.identity()
             + (repeat > 1 ? ", answers " + tally.byStatus() : "")
             + (repeat == 1 && tally.exitCode() != ExitCode.OK
-                ? ": " + AnswerCounts.reason(first)
+                ? ": " + ResponseCounts.reason(first)
                 : ""));
     if (repeat > 1) {
       tally.failures().stream().distinct().forEach(terminal::log);
@@ -198,7 +198,7 @@ public final class SendCommand implements Callable<Integer> {
       WebhookClient client,
       String secret,
       List<OutgoingDelivery> all,
-      AnswerCounts tally) {
+      ResponseCounts tally) {
     try (Progress progress = terminal.progress("sending")) {
       for (OutgoingDelivery next : all) {
         for (int i = 0; i < repeat && !tally.unansweredFrom(PATIENCE); i++) {

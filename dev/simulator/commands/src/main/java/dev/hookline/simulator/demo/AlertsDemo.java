@@ -71,7 +71,7 @@ public final class AlertsDemo implements AutoCloseable {
       String verdict;
       try (Supervisor stack =
           Supervisor.start(context, context.root().resolve("conf/demo.yaml"), terminal)) {
-        verdict = demo.play(stack.target(), new Home(home), terminal);
+        verdict = demo.play(stack.installation(), new Home(home), terminal);
       }
       FileTree.delete(home);
       terminal.print(verdict);
@@ -98,7 +98,7 @@ public final class AlertsDemo implements AutoCloseable {
    */
   public String play(Installation target, Home home, Terminal terminal) {
     CountDownLatch killed = new CountDownLatch(1);
-    receiver.answer(
+    receiver.respondWith(
         (request, answer) ->
             !isOurs(request) || killed.await(LIMIT.toSeconds(), TimeUnit.SECONDS) ? 200 : 503);
     terminal.print(

@@ -49,7 +49,7 @@ public final class CheckpointKill {
    * @param checkpoint the checkpoint that was in progress
    * @param at just before
    */
-  public record Strike(String taskManager, long checkpoint, Instant at) {}
+  public record PendingKill(String taskManager, long checkpoint, Instant at) {}
 
   /**
    * What happened.
@@ -78,7 +78,7 @@ public final class CheckpointKill {
   }
 
   private Kill once() {
-    Strike strike = strike();
+    PendingKill strike = killDuringCheckpoint();
     Instant recovered = recovered(strike);
     return new Kill(
         strike.taskManager(),
@@ -94,7 +94,7 @@ public final class CheckpointKill {
    * @return the kill
    * @throws HooklineException if a wait times out; then nothing was killed
    */
-  public Strike strike() {
+  public PendingKill killDuringCheckpoint() {
     await("the job to run", flink::runningJob);
     long before = await("a completed checkpoint", flink::latestCheckpoint).id();
     // Found before ClickHouse is paused, so that nothing delays the kill once a checkpoint is in
@@ -105,7 +105,7 @@ public final class CheckpointKill {
       long checkpoint = await("a checkpoint in progress", () -> inProgress(before));
       Instant killed = Instant.now();
       killTaskManager.accept(victim);
-      return new Strike(victim, checkpoint, killed);
+      return new PendingKill(victim, checkpoint, killed);
     } finally {
       clickHouse.resume();
     }
@@ -118,7 +118,7 @@ public final class CheckpointKill {
    * @return when it was completed
    * @throws HooklineException when there is none within the limit
    */
-  public Instant recovered(Strike strike) {
+  public Instant recovered(PendingKill strike) {
     return await(
             "the next completed checkpoint",
             () -> flink.latestCheckpoint().filter(done -> done.triggeredAt().isAfter(strike.at())))

@@ -17,11 +17,11 @@ import dev.hookline.config.Settings;
 import dev.hookline.provider.github.GitHubProvider;
 import dev.hookline.provider.jira.JiraProvider;
 import dev.hookline.simulator.traffic.Attempt;
-import dev.hookline.simulator.traffic.Flaw;
 import dev.hookline.simulator.traffic.History;
 import dev.hookline.simulator.traffic.HistoryLog;
+import dev.hookline.simulator.traffic.InvalidRequest;
+import dev.hookline.simulator.traffic.ScheduledDelivery;
 import dev.hookline.simulator.traffic.Sender;
-import dev.hookline.simulator.traffic.Shipment;
 import dev.hookline.simulator.traffic.Traffic;
 import dev.hookline.standalone.supervisor.Supervisor;
 import java.io.IOException;
@@ -50,15 +50,15 @@ public final class Demo {
   private static final Duration CLOCK_DIFFERENCE = Duration.ofMinutes(5);
 
   /** What the gateway must refuse. */
-  private static final List<Flaw> FLAWS =
+  private static final List<InvalidRequest> INVALID_REQUESTS =
       List.of(
-          Flaw.WRONG_SIGNATURE,
-          Flaw.NO_SIGNATURE,
-          Flaw.NO_EVENT_TYPE,
-          Flaw.NO_ID,
-          Flaw.BROKEN_JSON,
-          Flaw.NO_BODY,
-          Flaw.UNKNOWN_ORGANISATION);
+          InvalidRequest.WRONG_SIGNATURE,
+          InvalidRequest.NO_SIGNATURE,
+          InvalidRequest.NO_EVENT_TYPE,
+          InvalidRequest.NO_ID,
+          InvalidRequest.BROKEN_JSON,
+          InvalidRequest.NO_BODY,
+          InvalidRequest.UNKNOWN_ORGANISATION);
 
   private final long startedNanos = System.nanoTime();
   private final CliContext context;
@@ -116,7 +116,7 @@ public final class Demo {
               failure -> {
                 throw HooklineException.error("the job does not run: " + failure);
               });
-      Installation target = stack.target();
+      Installation target = stack.installation();
       // The audit first waits and then uses one core, so the figures are prepared beside it.
       CompletableFuture<Void> auditing = new CompletableFuture<>();
       CompletableFuture<Void> settled = new CompletableFuture<>();
@@ -125,7 +125,7 @@ public final class Demo {
               .thenRunAsync(() -> applyCatalog(target))
               .thenCombineAsync(settled, (a, b) -> DeliveryFigures.read(target, ORG));
       DemoReport report;
-      try (StackWatch watch = new StackWatch(stack, terminal)) {
+      try (StackMonitor watch = new StackMonitor(stack, terminal)) {
         report =
             sendAndCheck(
                 target,
@@ -186,7 +186,7 @@ public final class Demo {
    * @param watch kills and measures the local stack; null on a target
    */
   private DemoReport sendAndCheck(
-      Installation target, StackWatch watch, Consumer<String> auditSteps)
+      Installation target, StackMonitor watch, Consumer<String> auditSteps)
       throws IOException, InterruptedException {
     terminal.log("seed " + seed);
     Instant start = Instant.now();
@@ -210,7 +210,7 @@ public final class Demo {
     return new DemoReport(json, check, audit.settled(), audit.passed(), watch != null);
   }
 
-  private History send(Installation target, StackWatch watch)
+  private History send(Installation target, StackMonitor watch)
       throws IOException, InterruptedException {
     Map<String, String> secrets = new HashMap<>();
     for (String source : List.of(GitHubProvider.NAME, JiraProvider.NAME)) {
@@ -221,13 +221,13 @@ public final class Demo {
         Sender sender = new Sender(List.of(target.gateway()), log);
         Traffic traffic = new Traffic(sender, workload, events, rate, AT_ONCE);
         Progress progress = terminal.progress("sending")) {
-      FLAWS.forEach(flaw -> sendBad(flaw, workload.bad(flaw), sender, log));
+      INVALID_REQUESTS.forEach(invalid -> sendBad(invalid, workload.bad(invalid), sender, log));
       progress.setStep(events + " deliveries; what has no final answer is sent again");
       traffic.start();
       if (watch != null) {
         watch.killDuring(traffic, events);
       }
-      traffic.awaitAnswered(ANSWER_LIMIT);
+      traffic.awaitResponses(ANSWER_LIMIT);
       if (watch != null) {
         progress.setStep("all answered; the job recovers from the kill");
         watch.awaitRecovery();
@@ -236,20 +236,22 @@ public final class Demo {
     }
   }
 
-  private static void sendBad(Flaw flaw, Shipment bad, Sender sender, HistoryLog log) {
-    sender.deliver(bad.intent(), bad.request()).join();
-    List<Attempt> attempts = log.history().attempts(bad.intent().identity());
+  private static void sendBad(
+      InvalidRequest invalid, ScheduledDelivery bad, Sender sender, HistoryLog log) {
+    sender.deliver(bad.spec(), bad.request()).join();
+    List<Attempt> attempts = log.history().attempts(bad.spec().identity());
     Attempt last = attempts.get(attempts.size() - 1);
-    if (flaw == Flaw.WRONG_SIGNATURE && last.status() == Flaw.UNKNOWN_ORGANISATION.status()) {
+    if (invalid == InvalidRequest.WRONG_SIGNATURE
+        && last.status() == InvalidRequest.UNKNOWN_ORGANISATION.status()) {
       throw HooklineException.error(
           "the demo sends to the organisation "
               + ORG
               + ", which the gateway does not have for github: keep it in the gateway's file");
     }
-    if (last.status() != flaw.status()) {
+    if (last.status() != invalid.status()) {
       throw HooklineException.checkFailed(
           "a delivery with %s must get %d; got %d %s"
-              .formatted(flaw, flaw.status(), last.status(), last.detail()));
+              .formatted(invalid, invalid.status(), last.status(), last.detail()));
     }
   }
 

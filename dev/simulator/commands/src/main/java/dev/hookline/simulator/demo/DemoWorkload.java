@@ -6,11 +6,11 @@ import dev.hookline.clients.gateway.OutgoingDelivery;
 import dev.hookline.provider.github.GitHubProvider;
 import dev.hookline.simulator.organisation.OrganisationHistory;
 import dev.hookline.simulator.organisation.Webhook;
-import dev.hookline.simulator.traffic.Flaw;
-import dev.hookline.simulator.traffic.Intent;
-import dev.hookline.simulator.traffic.Intent.Fate;
-import dev.hookline.simulator.traffic.Shipment;
-import dev.hookline.simulator.traffic.Shipment.Repeat;
+import dev.hookline.simulator.traffic.DeliverySpec;
+import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
+import dev.hookline.simulator.traffic.InvalidRequest;
+import dev.hookline.simulator.traffic.ScheduledDelivery;
+import dev.hookline.simulator.traffic.ScheduledDelivery.Repeat;
 import java.net.URLEncoder;
 import java.time.Duration;
 import java.time.Instant;
@@ -23,7 +23,7 @@ import java.util.function.Supplier;
  * The last weeks of a simulated organisation as deliveries, in order of time. Half of them are from
  * the last three days. Its size follows from the number of deliveries.
  */
-final class DemoWorkload implements Supplier<Shipment> {
+final class DemoWorkload implements Supplier<ScheduledDelivery> {
 
   /** Of each 1,000 deliveries, one team with one repository. */
   private static final int DELIVERIES_OF_A_TEAM = 1000;
@@ -74,32 +74,36 @@ final class DemoWorkload implements Supplier<Shipment> {
 
   /** The next delivery. Every twentieth is sent twice. Not thread-safe. */
   @Override
-  public Shipment get() {
+  public ScheduledDelivery get() {
     OutgoingDelivery delivery = next();
     Repeat repeat =
         switch (made % (2 * REPEAT_EVERY)) {
           case 0 -> Repeat.AT_ONCE;
-          case REPEAT_EVERY -> Repeat.AFTER_THE_ANSWER;
+          case REPEAT_EVERY -> Repeat.AFTER_RESPONSE;
           default -> Repeat.NEVER;
         };
-    return Shipment.now(
-        Intent.of(delivery, Fate.ROW), delivery.request(secrets.get(delivery.source())), repeat);
+    return ScheduledDelivery.now(
+        DeliverySpec.of(delivery, Expectation.ROW),
+        delivery.request(secrets.get(delivery.source())),
+        repeat);
   }
 
   /** A ping that the gateway must refuse. */
-  Shipment bad(Flaw flaw) {
+  ScheduledDelivery bad(InvalidRequest invalid) {
     OutgoingDelivery ping =
         new OutgoingDelivery(
             GitHubProvider.NAME,
-            flaw == Flaw.UNKNOWN_ORGANISATION ? Flaw.NOBODY : org,
+            invalid == InvalidRequest.UNKNOWN_ORGANISATION ? InvalidRequest.NOBODY : org,
             "ping",
             UUID.randomUUID().toString(),
             HOOK,
             JSON,
             "{\"zen\": \"Keep it logically awesome.\"}".getBytes(UTF_8));
     String secret = secrets.get(GitHubProvider.NAME);
-    return Shipment.now(
-        Intent.of(ping, Fate.REFUSED), flaw.in(ping.request(secret), secret), Repeat.NEVER);
+    return ScheduledDelivery.now(
+        DeliverySpec.of(ping, Expectation.REFUSED),
+        invalid.in(ping.request(secret), secret),
+        Repeat.NEVER);
   }
 
   /** As GitHub does it for some hooks, some bodies are sent as a form. */

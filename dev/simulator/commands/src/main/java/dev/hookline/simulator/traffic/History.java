@@ -12,26 +12,26 @@ import java.util.TreeSet;
 /** Everything that a sender did and saw. Immutable. */
 public final class History {
 
-  private final Map<String, Intent> intents;
+  private final Map<String, DeliverySpec> specs;
   private final Map<String, List<Attempt>> attempts;
 
-  private History(Map<String, Intent> intents, Map<String, List<Attempt>> attempts) {
-    this.intents = intents;
+  private History(Map<String, DeliverySpec> specs, Map<String, List<Attempt>> attempts) {
+    this.specs = specs;
     this.attempts = attempts;
   }
 
   /**
    * A history.
    *
-   * @param intents one for each identity
+   * @param specs one for each identity
    * @param attempts in any order
    * @throws IllegalArgumentException for two intents of one identity, or an attempt without one
    */
-  public static History of(List<Intent> intents, List<Attempt> attempts) {
-    Map<String, Intent> byIdentity = new LinkedHashMap<>();
-    for (Intent intent : intents) {
-      if (byIdentity.put(intent.identity(), intent) != null) {
-        throw new IllegalArgumentException("two intents of " + intent.identity());
+  public static History of(List<DeliverySpec> specs, List<Attempt> attempts) {
+    Map<String, DeliverySpec> byIdentity = new LinkedHashMap<>();
+    for (DeliverySpec spec : specs) {
+      if (byIdentity.put(spec.identity(), spec) != null) {
+        throw new IllegalArgumentException("two intents of " + spec.identity());
       }
     }
     Map<String, List<Attempt>> attemptsOf = new LinkedHashMap<>();
@@ -45,13 +45,13 @@ public final class History {
   }
 
   /** The intent of an identity; empty when it was never sent. */
-  public Optional<Intent> intent(String identity) {
-    return Optional.ofNullable(intents.get(identity));
+  public Optional<DeliverySpec> spec(String identity) {
+    return Optional.ofNullable(specs.get(identity));
   }
 
   /** All intents, also those without an attempt. */
-  public List<Intent> intents() {
-    return List.copyOf(intents.values());
+  public List<DeliverySpec> specs() {
+    return List.copyOf(specs.values());
   }
 
   /** The attempts of an identity, in their order; may be empty. */

@@ -27,7 +27,7 @@ public final class HistoryLog implements AutoCloseable {
   private final ObjectMapper mapper = new ObjectMapper();
   private final Path file;
   private final Writer lines;
-  private final Map<String, Intent> intents = new LinkedHashMap<>();
+  private final Map<String, DeliverySpec> specs = new LinkedHashMap<>();
   private final List<Attempt> attempts = new ArrayList<>();
 
   /** Attempts in flight: their start, ms since 1970, to their number. */
@@ -55,9 +55,9 @@ public final class HistoryLog implements AutoCloseable {
   }
 
   /** Records what a delivery means, before its first attempt. A second call changes nothing. */
-  public synchronized void intent(Intent intent) {
-    if (intents.putIfAbsent(intent.identity(), intent) == null) {
-      write("intent", mapper.valueToTree(intent));
+  public synchronized void spec(DeliverySpec spec) {
+    if (specs.putIfAbsent(spec.identity(), spec) == null) {
+      write("intent", mapper.valueToTree(spec));
     }
   }
 
@@ -99,7 +99,7 @@ public final class HistoryLog implements AutoCloseable {
 
   /** Everything so far. */
   public synchronized History history() {
-    return History.of(List.copyOf(intents.values()), attempts);
+    return History.of(List.copyOf(specs.values()), attempts);
   }
 
   private void write(String kind, ObjectNode fields) {

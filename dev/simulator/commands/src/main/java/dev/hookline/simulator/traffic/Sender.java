@@ -4,7 +4,7 @@ import dev.hookline.clients.gateway.DeliveryResponse;
 import dev.hookline.clients.gateway.Outcome;
 import dev.hookline.clients.gateway.Request;
 import dev.hookline.clients.gateway.WebhookClient;
-import dev.hookline.simulator.traffic.Intent.Fate;
+import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
 import dev.hookline.standalone.servers.process.BoundedWait;
 import java.net.URI;
 import java.time.Duration;
@@ -73,26 +73,26 @@ public final class Sender implements AutoCloseable {
    * @return whether it has one; false when it was given up after many attempts, or by {@link
    *     #close}. Fails only when the sender itself has failed
    */
-  public CompletableFuture<Boolean> deliver(Intent intent, Request request) {
-    log.intent(intent);
-    return attempt(intent, request, 1);
+  public CompletableFuture<Boolean> deliver(DeliverySpec spec, Request request) {
+    log.spec(spec);
+    return attempt(spec, request, 1);
   }
 
-  private CompletableFuture<Boolean> attempt(Intent intent, Request request, int made) {
+  private CompletableFuture<Boolean> attempt(DeliverySpec spec, Request request, int made) {
     if (closed) {
       return CompletableFuture.completedFuture(false);
     }
     open.incrementAndGet();
     int number =
-        numbers.computeIfAbsent(intent.identity(), any -> new AtomicInteger()).incrementAndGet();
-    int gateway = Math.floorMod(intent.identity().hashCode() + number, gateways.size());
+        numbers.computeIfAbsent(spec.identity(), any -> new AtomicInteger()).incrementAndGet();
+    int gateway = Math.floorMod(spec.identity().hashCode() + number, gateways.size());
     long start = log.attemptStarts();
     return gateways
         .get(gateway)
         .send(request)
         .thenApply(
             answer -> {
-              log.attempt(attempt(intent, number, gateway, start, answer));
+              log.attempt(attempt(spec, number, gateway, start, answer));
               return answer;
             })
         .whenComplete(
@@ -103,19 +103,20 @@ public final class Sender implements AutoCloseable {
         .thenCompose(
             answer -> {
               boolean last = answer.isAcknowledged() || answer.isPermanentFailure();
-              int most = intent.fate() == Fate.REFUSED ? MOST_BAD_ATTEMPTS : MOST_ATTEMPTS;
+              int most =
+                  spec.expectation() == Expectation.REFUSED ? MOST_BAD_ATTEMPTS : MOST_ATTEMPTS;
               return last || made == most
                   ? CompletableFuture.completedFuture(last)
-                  : after(pause(made)).thenCompose(any -> attempt(intent, request, made + 1));
+                  : after(pause(made)).thenCompose(any -> attempt(spec, request, made + 1));
             });
   }
 
   private static Attempt attempt(
-      Intent intent, int number, int gateway, long start, DeliveryResponse answer) {
+      DeliverySpec spec, int number, int gateway, long start, DeliveryResponse answer) {
     Outcome outcome = Outcome.of(answer.status());
     String body = outcome == Outcome.OK ? "" : answer.body();
     return new Attempt(
-        intent.identity(),
+        spec.identity(),
         number,
         gateway + 1,
         start,

@@ -1,8 +1,8 @@
 package dev.hookline.simulator.traffic;
 
 import dev.hookline.clients.gateway.Request;
-import dev.hookline.simulator.traffic.Shipment.Repeat;
-import dev.hookline.simulator.traffic.Shipment.Start;
+import dev.hookline.simulator.traffic.ScheduledDelivery.Repeat;
+import dev.hookline.simulator.traffic.ScheduledDelivery.Start;
 import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -17,14 +17,14 @@ import java.util.function.Supplier;
 
 /**
  * A stream of deliveries, at a rate or as fast as they are answered. The order of use is {@link
- * #start}, {@link #stop} to end it early, {@link #awaitAnswered}, {@link #close}.
+ * #start}, {@link #stop} to end it early, {@link #awaitResponses}, {@link #close}.
  */
 public final class Traffic implements AutoCloseable {
 
   private static final Duration LAST_ATTEMPTS = Duration.ofMinutes(1);
 
   private final Sender sender;
-  private final Supplier<Shipment> workload;
+  private final Supplier<ScheduledDelivery> workload;
   private final int deliveries;
   private final double perSecond;
   private final Semaphore places;
@@ -45,7 +45,11 @@ public final class Traffic implements AutoCloseable {
    * @param atOnce how many may be without a final answer before the next one waits
    */
   public Traffic(
-      Sender sender, Supplier<Shipment> workload, int deliveries, double perSecond, int atOnce) {
+      Sender sender,
+      Supplier<ScheduledDelivery> workload,
+      int deliveries,
+      double perSecond,
+      int atOnce) {
     this.sender = sender;
     this.workload = workload;
     this.deliveries = deliveries;
@@ -78,7 +82,7 @@ public final class Traffic implements AutoCloseable {
    * @return how many were given up
    * @throws IllegalStateException when the sender itself has failed
    */
-  public int awaitAnswered(Duration limit) throws InterruptedException {
+  public int awaitResponses(Duration limit) throws InterruptedException {
     long end = System.nanoTime() + limit.toNanos();
     if (!isDone(made, end)) {
       stop();
@@ -131,15 +135,15 @@ public final class Traffic implements AutoCloseable {
     return true;
   }
 
-  private void begin(Shipment one) {
-    if (one.start() == Start.AT_THE_END) {
+  private void begin(ScheduledDelivery one) {
+    if (one.start() == Start.AT_END) {
       places.release();
       forTheEnd.add(() -> add(send(one)));
     } else {
       add(send(one).whenComplete((any, error) -> places.release()));
     }
-    if (one.repeat() == Repeat.AT_THE_END) {
-      forTheEnd.add(() -> sent.add(sender.deliver(one.intent(), one.repeated())));
+    if (one.repeat() == Repeat.AT_END) {
+      forTheEnd.add(() -> sent.add(sender.deliver(one.spec(), one.repeated())));
     }
   }
 
@@ -148,22 +152,22 @@ public final class Traffic implements AutoCloseable {
   }
 
   /** Whether the delivery, and its repeat unless that is for the end, had a final answer. */
-  private CompletableFuture<Boolean> send(Shipment one) {
-    CompletableFuture<Boolean> first = send(one.delay(), one.intent(), one.request());
+  private CompletableFuture<Boolean> send(ScheduledDelivery one) {
+    CompletableFuture<Boolean> first = send(one.delay(), one.spec(), one.request());
     return switch (one.repeat()) {
       case AT_ONCE ->
-          first.thenCombine(send(one.delay(), one.intent(), one.repeated()), Boolean::logicalAnd);
-      case AFTER_THE_ANSWER ->
+          first.thenCombine(send(one.delay(), one.spec(), one.repeated()), Boolean::logicalAnd);
+      case AFTER_RESPONSE ->
           first.thenCompose(
               answered ->
-                  send(one.pause(), one.intent(), one.repeated())
+                  send(one.pause(), one.spec(), one.repeated())
                       .thenApply(again -> answered && again));
-      case NEVER, AT_THE_END -> first;
+      case NEVER, AT_END -> first;
     };
   }
 
-  private CompletableFuture<Boolean> send(Duration delay, Intent intent, Request request) {
-    return Sender.after(delay).thenCompose(any -> sender.deliver(intent, request));
+  private CompletableFuture<Boolean> send(Duration delay, DeliverySpec spec, Request request) {
+    return Sender.after(delay).thenCompose(any -> sender.deliver(spec, request));
   }
 
   /** Starts nothing more, and returns when every outcome is in the history. */

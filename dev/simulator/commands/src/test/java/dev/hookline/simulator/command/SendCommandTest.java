@@ -109,7 +109,7 @@ class SendCommandTest {
     Clock clock = Clock.systemUTC();
     DeliverySource source =
         new DeliverySource(
-            new PagerDutyProvider(), "acme", false, clock, new SentMoments(folder, clock));
+            new PagerDutyProvider(), "acme", false, clock, new SentTimestamps(folder, clock));
     assertThat(source.file(body, null, null).eventType()).isEqualTo("incident.triggered");
   }
 
@@ -148,7 +148,7 @@ class SendCommandTest {
 
   @Test
   void aRepeatedDeliveryIsCountedByStatusAndEndsWithTheLastAnswer() throws Exception {
-    gateway.answerNext(202, 200, 200);
+    gateway.enqueueStatuses(202, 200, 200);
     CommandRun run =
         send(
             "--source",
@@ -168,7 +168,7 @@ class SendCommandTest {
 
   @Test
   void theFirstWordOfARepeatedDeliveryIsItsFirstAnswer() {
-    gateway.answerNext(202, 200);
+    gateway.enqueueStatuses(202, 200);
     CommandRun run =
         send("--source", "github", "--event", "x", "--body", body.toString(), "--repeat", "2");
     assertThat(run.out()).startsWith("accepted (202) ").contains("{200=1, 202=1}");
@@ -176,11 +176,11 @@ class SendCommandTest {
 
   @Test
   void aRefusalIsSaidOnceHoweverOftenItIsRepeated() {
-    gateway.answerNext(401, 401);
+    gateway.enqueueStatuses(401, 401);
     CommandRun run =
         send("--source", "github", "--event", "x", "--body", body.toString(), "--repeat", "2");
     assertThat((run.out() + run.err()).split("401 ", -1)).hasSize(2);
-    gateway.answerNext(401);
+    gateway.enqueueStatuses(401);
     CommandRun once = send("--source", "github", "--event", "x", "--body", body.toString());
     assertThat(once.out()).startsWith("refused (401) acme:github:").contains("{\"outcome\"");
     assertThat(once.err()).doesNotContain("acme:github:");
@@ -188,7 +188,7 @@ class SendCommandTest {
 
   @Test
   void aRefusalIsExitCodeOne() throws Exception {
-    gateway.answerNext(401);
+    gateway.enqueueStatuses(401);
     CommandRun run =
         send("--source", "github", "--event", "x", "--body", body.toString(), "--json");
     assertThat(run.exitCode()).isEqualTo(1);
@@ -243,7 +243,7 @@ class SendCommandTest {
   void failuresBeyondTheTwentiethAreCounted() throws Exception {
     Integer[] answers = new Integer[25];
     Arrays.fill(answers, 503);
-    gateway.answerNext(answers);
+    gateway.enqueueStatuses(answers);
     Path jira = Files.createDirectories(folder.resolve("jira"));
     for (int i = 0; i < 26; i++) {
       Files.writeString(jira.resolve(i + ".json"), "{\"webhookEvent\":\"comment_created\"}");
@@ -264,7 +264,7 @@ class SendCommandTest {
         "{\"webhookEvent\":\"jira:issue_created\",\"timestamp\":1500000000000}");
     Files.writeString(jira.resolve("b.json"), "{\"webhookEvent\":\"comment_created\"}");
     Files.writeString(jira.resolve("LICENSE.txt"), "not a body");
-    gateway.answerNext(202, 503);
+    gateway.enqueueStatuses(202, 503);
     CommandRun run = send("--source", "jira", "--dir", jira.toString(), "--json");
     assertThat(run.exitCode()).isEqualTo(1);
     assertThat(run.json().path("sent").asInt()).isEqualTo(2);

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.clients.gateway.OutgoingDelivery;
 import dev.hookline.contract.ContentType;
 import dev.hookline.contract.JsonBody;
-import dev.hookline.simulator.traffic.EventMoment;
+import dev.hookline.simulator.traffic.PayloadEventTime;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -62,7 +62,7 @@ class DemoWorkloadTest {
     int late = 0;
     for (OutgoingDelivery delivery : deliveries(events, seed, end)) {
       Instant at =
-          EventMoment.of(delivery.eventType(), JSON.readTree(json(delivery)))
+          PayloadEventTime.of(delivery.eventType(), JSON.readTree(json(delivery)))
               .orElse(end.minus(Duration.ofDays(28)));
       Duration age = Duration.between(at, end);
       assertThat(age).isBetween(Duration.ZERO, Duration.ofDays(28));

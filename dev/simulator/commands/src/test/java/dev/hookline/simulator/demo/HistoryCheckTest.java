@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hookline.clients.gateway.Outcome;
 import dev.hookline.clients.gateway.OutgoingDelivery;
 import dev.hookline.simulator.traffic.Attempt;
+import dev.hookline.simulator.traffic.DeliverySpec;
+import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
 import dev.hookline.simulator.traffic.History;
-import dev.hookline.simulator.traffic.Intent;
-import dev.hookline.simulator.traffic.Intent.Fate;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -19,16 +19,16 @@ class HistoryCheckTest {
   private static final String UNKNOWN = "acme:github:unknown";
   private static final History HISTORY =
       History.of(
-          List.of(intent("row"), intent("refused"), intent("unknown")),
+          List.of(spec("row"), spec("refused"), spec("unknown")),
           List.of(
               new Attempt(ROW, 1, 1, 1, 2, Outcome.OK, 202, ""),
               new Attempt(REFUSED, 1, 1, 1, 2, Outcome.FAIL, 401, ""),
               new Attempt(UNKNOWN, 1, 1, 1, 2, Outcome.UNKNOWN, 0, "timeout")));
 
-  private static Intent intent(String id) {
-    return Intent.of(
+  private static DeliverySpec spec(String id) {
+    return DeliverySpec.of(
         new OutgoingDelivery("github", "acme", "ping", id, "1", "application/json", new byte[] {1}),
-        Fate.ROW);
+        Expectation.ROW);
   }
 
   private static HistoryCheck check(Map<String, Long> rows) {

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.clients.gateway.Outcome;
 import dev.hookline.clients.gateway.OutgoingDelivery;
-import dev.hookline.simulator.traffic.Intent.Fate;
+import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,10 +35,10 @@ class HistoryLogTest {
     file = folder.resolve("deep/history.jsonl");
   }
 
-  private static Intent intent(String id) {
-    return Intent.of(
+  private static DeliverySpec spec(String id) {
+    return DeliverySpec.of(
         new OutgoingDelivery("github", "acme", "ping", id, "1", "application/json", new byte[] {1}),
-        Fate.ROW);
+        Expectation.ROW);
   }
 
   private List<JsonNode> lines() throws IOException {
@@ -52,8 +52,8 @@ class HistoryLogTest {
   @Test
   void theFileHasEverythingInItsOrderBeforeTheLogIsClosed() throws IOException {
     try (HistoryLog log = new HistoryLog(file)) {
-      log.intent(intent("a"));
-      log.intent(intent("a"));
+      log.spec(spec("a"));
+      log.spec(spec("a"));
       log.attempt(FIRST);
       log.fault(Map.of("fault", "kill-kafka"));
       log.attempt(SECOND);
@@ -68,14 +68,14 @@ class HistoryLogTest {
   @Test
   void theHistoryTellsWhatWasSentAcknowledgedAndPossible() {
     try (HistoryLog log = new HistoryLog(file)) {
-      List.of("a", "unknown", "refused", "unsent").forEach(id -> log.intent(intent(id)));
+      List.of("a", "unknown", "refused", "unsent").forEach(id -> log.spec(spec(id)));
       log.attempt(FIRST);
       log.attempt(SECOND);
       log.attempt(new Attempt("acme:github:unknown", 1, 1, 1, 2, Outcome.UNKNOWN, 503, ""));
       log.attempt(new Attempt("acme:github:refused", 1, 1, 1, 2, Outcome.FAIL, 401, ""));
       History history = log.history();
 
-      assertThat(history.intents()).hasSize(4);
+      assertThat(history.specs()).hasSize(4);
       assertThat(history.sent()).hasSize(3);
       assertThat(history.acknowledged()).containsExactly("acme:github:a");
       assertThat(history.possible()).containsExactly("acme:github:a", "acme:github:unknown");
@@ -103,7 +103,7 @@ class HistoryLogTest {
   @Test
   void linesOfManyThreadsDoNotRunIntoEachOther() throws IOException {
     try (HistoryLog log = new HistoryLog(file)) {
-      IntStream.range(0, 1_000).parallel().forEach(i -> log.intent(intent("" + i)));
+      IntStream.range(0, 1_000).parallel().forEach(i -> log.spec(spec("" + i)));
     }
     assertThat(lines()).hasSize(1_000);
   }

@@ -43,7 +43,7 @@ class PayloadTimesTest {
   @Test
   void theMomentOfAnEventIsWhereItsKindHasIt() throws Exception {
     assertThat(
-            EventMoment.of(
+            PayloadEventTime.of(
                 "pull_request_review",
                 MAPPER.readTree(
                     """
@@ -52,14 +52,15 @@ class PayloadTimesTest {
                     """)))
         .contains(Instant.parse("2019-05-15T15:20:38Z"));
     assertThat(
-            EventMoment.of("jira:issue_updated", MAPPER.readTree("{\"timestamp\": 1550286940507}")))
+            PayloadEventTime.of(
+                "jira:issue_updated", MAPPER.readTree("{\"timestamp\": 1550286940507}")))
         .contains(Instant.ofEpochMilli(1_550_286_940_507L));
   }
 
   @Test
   void withoutAPlaceOfItsOwnTheLatestTimeIsTakenButNoPlan() throws Exception {
     assertThat(
-            EventMoment.of(
+            PayloadEventTime.of(
                 "milestone",
                 MAPPER.readTree(
                     """
@@ -67,6 +68,6 @@ class PayloadTimesTest {
                      "due_on": "2030-01-01T00:00:00Z"}, "x": ["2019-05-15T15:20:18Z"]}
                     """)))
         .contains(Instant.parse("2019-05-15T15:20:18Z"));
-    assertThat(EventMoment.of("x", MAPPER.readTree("{\"a\": 1}"))).isEmpty();
+    assertThat(PayloadEventTime.of("x", MAPPER.readTree("{\"a\": 1}"))).isEmpty();
   }
 }

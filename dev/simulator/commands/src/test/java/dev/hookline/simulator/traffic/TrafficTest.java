@@ -7,10 +7,10 @@ import static org.awaitility.Awaitility.await;
 import dev.hookline.clients.gateway.Outcome;
 import dev.hookline.clients.gateway.OutgoingDelivery;
 import dev.hookline.clients.gateway.Request;
+import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
 import dev.hookline.simulator.traffic.FakeGateway.Answers;
-import dev.hookline.simulator.traffic.Intent.Fate;
-import dev.hookline.simulator.traffic.Shipment.Repeat;
-import dev.hookline.simulator.traffic.Shipment.Start;
+import dev.hookline.simulator.traffic.ScheduledDelivery.Repeat;
+import dev.hookline.simulator.traffic.ScheduledDelivery.Start;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -48,7 +48,7 @@ class TrafficTest {
     log.close();
   }
 
-  private Shipment next(Start start, Repeat repeat) {
+  private ScheduledDelivery next(Start start, Repeat repeat) {
     OutgoingDelivery delivery =
         new OutgoingDelivery(
             "github",
@@ -59,8 +59,8 @@ class TrafficTest {
             "application/json",
             new byte[] {1});
     Request request = delivery.request("secret");
-    return new Shipment(
-        Intent.of(delivery, Fate.ROW),
+    return new ScheduledDelivery(
+        DeliverySpec.of(delivery, Expectation.ROW),
         request,
         start,
         Duration.ZERO,
@@ -85,7 +85,7 @@ class TrafficTest {
       for (Repeat repeat : Repeat.values()) {
         try (Traffic traffic = traffic(50, 0, repeat, one.uri(), two.uri())) {
           traffic.start();
-          assertThat(traffic.awaitAnswered(LIMIT)).isZero();
+          assertThat(traffic.awaitResponses(LIMIT)).isZero();
           assertThat(traffic.finished()).isEqualTo(50);
         }
       }
@@ -116,7 +116,7 @@ class TrafficTest {
     try (FakeGateway gateway = new FakeGateway(faulty);
         Traffic traffic = traffic(50, 0, Repeat.NEVER, gateway.uri())) {
       traffic.start();
-      assertThat(traffic.awaitAnswered(LIMIT)).isZero();
+      assertThat(traffic.awaitResponses(LIMIT)).isZero();
     }
     History history = log.history();
     assertThat(history.acknowledged()).hasSize(40);
@@ -134,14 +134,14 @@ class TrafficTest {
         Traffic traffic =
             new Traffic(
                 new Sender(List.of(gateway.uri()), log, PATIENCE),
-                () -> next(made.get() % 2 == 0 ? Start.AT_THE_END : Start.NOW, Repeat.AT_THE_END),
+                () -> next(made.get() % 2 == 0 ? Start.AT_END : Start.NOW, Repeat.AT_END),
                 60,
                 0,
                 AT_ONCE)) {
       traffic.start();
       await("the others").atMost(LIMIT).until(() -> traffic.finished() == 30);
       assertThat(gateway.requests()).isEqualTo(30);
-      assertThat(traffic.awaitAnswered(LIMIT)).isZero();
+      assertThat(traffic.awaitResponses(LIMIT)).isZero();
       assertThat(gateway.requests()).isEqualTo(120);
     }
   }
@@ -153,7 +153,7 @@ class TrafficTest {
       traffic.start();
       await("some requests").atMost(LIMIT).until(() -> gateway.requests() > 5);
       traffic.stop();
-      assertThat(traffic.awaitAnswered(LIMIT)).isZero();
+      assertThat(traffic.awaitResponses(LIMIT)).isZero();
       assertThat(gateway.requests()).isEqualTo(made.get()).isLessThan(10_000);
     }
   }
@@ -164,7 +164,7 @@ class TrafficTest {
         Traffic traffic = traffic(AT_ONCE, 0, Repeat.NEVER, gateway.uri())) {
       traffic.start();
       await("second attempts").atMost(LIMIT).until(() -> gateway.requests() > AT_ONCE);
-      assertThat(traffic.awaitAnswered(Duration.ofMillis(1))).isEqualTo(AT_ONCE);
+      assertThat(traffic.awaitResponses(Duration.ofMillis(1))).isEqualTo(AT_ONCE);
       assertThat(log.history().attempts()).hasSize(gateway.requests());
     }
     assertThat(log.history().acknowledged()).isEmpty();
@@ -172,7 +172,7 @@ class TrafficTest {
 
   @Test
   void aGatewayThatAnswersNothingDoesNotHoldUpTheOther() {
-    try (MuteServer mute = new MuteServer("");
+    try (SilentServer mute = new SilentServer("");
         FakeGateway good = new FakeGateway(request -> 202);
         Traffic traffic =
             new Traffic(
@@ -194,7 +194,7 @@ class TrafficTest {
         Traffic traffic = traffic(5, 0, Repeat.NEVER, gateway.uri())) {
       log.close();
       traffic.start();
-      assertThatThrownBy(() -> traffic.awaitAnswered(LIMIT))
+      assertThatThrownBy(() -> traffic.awaitResponses(LIMIT))
           .isInstanceOf(IllegalStateException.class)
           .hasMessageContaining("the sender failed")
           .hasRootCauseInstanceOf(IOException.class);

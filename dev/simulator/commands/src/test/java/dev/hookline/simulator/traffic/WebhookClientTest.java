@@ -29,7 +29,7 @@ class WebhookClientTest {
   @Test
   void anAnswerThatStartsAndDoesNotEndIsNoneAndTheConnectionIsClosed() throws Exception {
     String head = "HTTP/1.1 202 Accepted\r\nContent-Length: 2\r\n\r\n{";
-    try (MuteServer mute = new MuteServer(head)) {
+    try (SilentServer mute = new SilentServer(head)) {
       DeliveryResponse answer =
           new WebhookClient(mute.uri(), Duration.ofSeconds(2)).send(REQUEST).join();
 

@@ -32,7 +32,7 @@ public final class Receiver implements AutoCloseable {
   /** Decides the answer, and may take its time. */
   public interface Behaviour {
     /** Returns the status. An exception cuts the connection. */
-    int answer(Received request, Headers answer) throws IOException, InterruptedException;
+    int respond(Received request, Headers responseHeaders) throws IOException, InterruptedException;
   }
 
   /** Listens on a free port, and answers 200. */
@@ -53,14 +53,14 @@ public final class Receiver implements AutoCloseable {
               new String(exchange.getRequestBody().readNBytes(4 << 20), UTF_8));
       Behaviour now = behaviour;
       requests.add(request);
-      exchange.sendResponseHeaders(now.answer(request, exchange.getResponseHeaders()), -1);
+      exchange.sendResponseHeaders(now.respond(request, exchange.getResponseHeaders()), -1);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
   /** Changes the answer to later requests. */
-  public void answer(Behaviour next) {
+  public void respondWith(Behaviour next) {
     behaviour = next;
   }
 

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The product's gateway refuses every flaw with its status. */
-class FlawTest {
+class InvalidRequestTest {
 
   private static final Secret SECRET = new Secret("some secret");
 
@@ -102,19 +102,21 @@ class FlawTest {
         .request(SECRET.reveal());
   }
 
-  static Stream<Arguments> flaws() {
+  static Stream<Arguments> invalidRequests() {
     return Stream.of("github", "jira")
-        .flatMap(source -> Flaw.of(source).stream().map(flaw -> Arguments.of(source, flaw)));
+        .flatMap(
+            source ->
+                InvalidRequest.of(source).stream().map(invalid -> Arguments.of(source, invalid)));
   }
 
   @ParameterizedTest
-  @MethodSource("flaws")
-  void theGatewayRefusesEachFlawOfEachSourceAsDocumented(String source, Flaw flaw) {
-    Request bad = flaw.in(good(source), SECRET.reveal());
+  @MethodSource("invalidRequests")
+  void theGatewayRefusesEachFlawOfEachSourceAsDocumented(String source, InvalidRequest invalid) {
+    Request bad = invalid.in(good(source), SECRET.reveal());
     // The gateway reads the rest of a large body for 2 s only. A slower sender sees no answer.
-    await(flaw + " of " + source)
+    await(invalid + " of " + source)
         .atMost(Duration.ofSeconds(60))
-        .until(() -> status(bad), status -> status != 0 && status == flaw.status());
+        .until(() -> status(bad), status -> status != 0 && status == invalid.status());
     assertThat(published).isEmpty();
   }
 
@@ -128,7 +130,10 @@ class FlawTest {
   @Test
   void anEventOfJiraWithoutAnIdIsTaken() {
     assertThat(status(good("jira").without("X-Atlassian-Webhook-Identifier"))).isEqualTo(202);
-    assertThat(Flaw.of("jira")).doesNotContain(Flaw.NO_ID, Flaw.BLANK_IN_HOOK_ID);
-    assertThat(Flaw.of("github")).doesNotContain(Flaw.EVENT_TYPE_IS_NO_TEXT).contains(Flaw.NO_ID);
+    assertThat(InvalidRequest.of("jira"))
+        .doesNotContain(InvalidRequest.NO_ID, InvalidRequest.BLANK_IN_HOOK_ID);
+    assertThat(InvalidRequest.of("github"))
+        .doesNotContain(InvalidRequest.EVENT_TYPE_IS_NO_TEXT)
+        .contains(InvalidRequest.NO_ID);
   }
 }

@@ -17,14 +17,14 @@ import java.util.stream.Stream;
  * Remembers to which moment the body of a chosen delivery id was moved, so that sending it again
  * sends the same bytes, as a provider's redelivery does; another moment would make it a conflict.
  */
-final class SentMoments {
+final class SentTimestamps {
 
   private static final Duration KEPT = Duration.ofDays(7);
 
   private final Path folder;
   private final Clock clock;
 
-  SentMoments(Path folder, Clock clock) {
+  SentTimestamps(Path folder, Clock clock) {
     this.folder = folder;
     this.clock = clock;
   }

@@ -9,19 +9,19 @@ import java.util.Optional;
  * first byte after an answer. Pipelining and "100 Continue" are not supported. The threads of both
  * directions share it.
  */
-final class RequestWatch {
+final class FaultFilter {
   private static final String DONE = "HTTP/1.1 200";
 
   /** What to do with a request, by its head. */
   interface Plans {
     /** Reserves a fault; null if there is none. */
-    OneTimeFault fault(String requestHead);
+    OneShotFault fault(String requestHead);
 
     /** The hold that applies; null if there is none. */
     RequestHold hold(String requestHead);
 
     /** The watches for its answer. */
-    List<AnswerWatch> watches(String requestHead);
+    List<ResponseCounter> watches(String requestHead);
   }
 
   private final Plans plans;
@@ -33,12 +33,12 @@ final class RequestWatch {
 
   private boolean answered;
   private long bodyBytes;
-  private OneTimeFault fault;
+  private OneShotFault fault;
   private RequestHold hold;
-  private List<AnswerWatch> watches = List.of();
+  private List<ResponseCounter> watches = List.of();
   private boolean waited;
 
-  RequestWatch(Plans plans) {
+  FaultFilter(Plans plans) {
     this.plans = plans;
   }
 

@@ -16,9 +16,9 @@ import org.slf4j.LoggerFactory;
  * retried after 1, 2, 4 … 30 seconds, for as long as the stack is up. There is one thread per
  * process: a start waits until the process answers, which may need another process that died too.
  */
-final class Watch implements AutoCloseable {
+final class Watchdog implements AutoCloseable {
 
-  private static final Logger LOG = LoggerFactory.getLogger(Watch.class);
+  private static final Logger LOG = LoggerFactory.getLogger(Watchdog.class);
   private static final Duration LOOK_EVERY = Duration.ofMillis(250);
   private static final Duration FIRST_BACK_OFF = Duration.ofSeconds(1);
   private static final Duration LONGEST_BACK_OFF = Duration.ofSeconds(30);
@@ -36,7 +36,7 @@ final class Watch implements AutoCloseable {
    * @param services the processes
    * @param changed called when a process has died or is up again
    */
-  Watch(List<Service> services, Runnable changed) {
+  Watchdog(List<Service> services, Runnable changed) {
     this.changed = changed;
     this.threads =
         Executors.newScheduledThreadPool(
@@ -47,7 +47,7 @@ final class Watch implements AutoCloseable {
               return thread;
             });
     for (Service service : services) {
-      Revival revival = new Revival(service);
+      Restarter revival = new Restarter(service);
       var unused =
           threads.scheduleWithFixedDelay(
               revival::look, 0, LOOK_EVERY.toMillis(), TimeUnit.MILLISECONDS);
@@ -82,12 +82,12 @@ final class Watch implements AutoCloseable {
   }
 
   /** Restarts one process. Used by one thread at a time. */
-  private final class Revival {
+  private final class Restarter {
     private final Service service;
     private Duration backOff = Duration.ZERO;
     private long notBeforeNanos;
 
-    Revival(Service service) {
+    Restarter(Service service) {
       this.service = service;
     }
 

@@ -10,13 +10,13 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** An HTTP server with ready answers: path and query to body; anything else is a 404. */
-public final class CannedServer implements AutoCloseable {
+public final class StubServer implements AutoCloseable {
 
   private final Map<String, String> answers = new ConcurrentHashMap<>();
   private final Map<String, Integer> refusals = new ConcurrentHashMap<>();
   private final HttpServer server;
 
-  public CannedServer() throws IOException {
+  public StubServer() throws IOException {
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext(
         "/",
@@ -34,13 +34,13 @@ public final class CannedServer implements AutoCloseable {
     server.start();
   }
 
-  public CannedServer answer(String pathAndQuery, String body) {
+  public StubServer stub(String pathAndQuery, String body) {
     answers.put(pathAndQuery, body);
     return this;
   }
 
   /** The next requests for this are answered 503. */
-  public CannedServer refuse(String pathAndQuery, int times) {
+  public StubServer failNext(String pathAndQuery, int times) {
     refusals.put(pathAndQuery, times);
     return this;
   }

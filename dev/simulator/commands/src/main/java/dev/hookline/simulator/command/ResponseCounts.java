@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** Counts the answers to what was sent. */
-final class AnswerCounts {
+final class ResponseCounts {
 
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final int MAX_FAILURES = 20;

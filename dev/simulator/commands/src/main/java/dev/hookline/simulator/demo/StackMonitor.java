@@ -23,7 +23,7 @@ import java.util.concurrent.locks.LockSupport;
  * Kills the working TaskManager of a local stack in a checkpoint, and measures memory and lag every
  * three seconds.
  */
-final class StackWatch implements AutoCloseable {
+final class StackMonitor implements AutoCloseable {
 
   private static final double KILL_AFTER_SHARE = 0.3;
 
@@ -37,10 +37,10 @@ final class StackWatch implements AutoCloseable {
   private volatile long peakPssKib;
   private volatile double maxLagSeconds;
 
-  StackWatch(Supervisor stack, Terminal terminal) {
+  StackMonitor(Supervisor stack, Terminal terminal) {
     this.stack = stack;
     this.terminal = terminal;
-    this.log = new WebhookLog(stack.target().kafka());
+    this.log = new WebhookLog(stack.installation().kafka());
     var unused = ticker.scheduleWithFixedDelay(this::sample, 0, 3, TimeUnit.SECONDS);
   }
 

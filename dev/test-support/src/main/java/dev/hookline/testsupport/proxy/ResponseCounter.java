@@ -7,13 +7,13 @@ import java.util.concurrent.atomic.AtomicLong;
  * Counts the answers in a {@link FaultyProxy} whose head contains a text, such as a status or an
  * error code. Thread-safe.
  */
-public final class AnswerWatch implements AutoCloseable {
+public final class ResponseCounter implements AutoCloseable {
   private final String marker;
   private final String text;
   private final AtomicLong seen = new AtomicLong();
   private volatile boolean closed;
 
-  AnswerWatch(String marker, String text) {
+  ResponseCounter(String marker, String text) {
     this.marker = marker;
     this.text = text.toLowerCase(Locale.ROOT);
   }

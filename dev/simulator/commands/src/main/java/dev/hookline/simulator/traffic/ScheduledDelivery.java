@@ -6,16 +6,16 @@ import java.time.Duration;
 /**
  * A delivery and when its provider sends it.
  *
- * @param intent what it means
+ * @param spec what it means
  * @param request what is sent
  * @param start when the first attempt is made
  * @param delay before the first attempt, so that deliveries overtake each other
  * @param repeated what is sent the second time: the same event, perhaps from another hook
  * @param repeat when it is sent the second time
- * @param pause between the first answer and a repeat {@link Repeat#AFTER_THE_ANSWER}
+ * @param pause between the first answer and a repeat {@link Repeat#AFTER_RESPONSE}
  */
-public record Shipment(
-    Intent intent,
+public record ScheduledDelivery(
+    DeliverySpec spec,
     Request request,
     Start start,
     Duration delay,
@@ -27,7 +27,7 @@ public record Shipment(
   public enum Start {
     NOW,
     /** When {@link Traffic} ends, after all other deliveries. */
-    AT_THE_END
+    AT_END
   }
 
   /** When a delivery is sent a second time, whatever its first answer was. */
@@ -35,13 +35,14 @@ public record Shipment(
     NEVER,
     /** Together with the first. */
     AT_ONCE,
-    AFTER_THE_ANSWER,
+    AFTER_RESPONSE,
     /** When {@link Traffic} ends. */
-    AT_THE_END
+    AT_END
   }
 
   /** A delivery that is sent now, and perhaps a second time. */
-  public static Shipment now(Intent intent, Request request, Repeat repeat) {
-    return new Shipment(intent, request, Start.NOW, Duration.ZERO, request, repeat, Duration.ZERO);
+  public static ScheduledDelivery now(DeliverySpec spec, Request request, Repeat repeat) {
+    return new ScheduledDelivery(
+        spec, request, Start.NOW, Duration.ZERO, request, repeat, Duration.ZERO);
   }
 }

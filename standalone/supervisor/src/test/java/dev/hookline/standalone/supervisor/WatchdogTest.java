@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
-class WatchTest {
+class WatchdogTest {
 
   private static final Duration LIMIT = Duration.ofMinutes(2);
 
@@ -83,7 +83,7 @@ class WatchTest {
     FakeService one = new FakeService("one", 0);
     FakeService two = new FakeService("two", 0);
     AtomicInteger changes = new AtomicInteger();
-    try (Watch watch = new Watch(List.of(one, two), changes::incrementAndGet)) {
+    try (Watchdog watch = new Watchdog(List.of(one, two), changes::incrementAndGet)) {
       one.kill();
       await("one to be alive again").atMost(LIMIT).until(one::isAlive);
       await("both changes to be told").atMost(LIMIT).until(() -> changes.get() == 2);
@@ -95,7 +95,7 @@ class WatchTest {
   @Test
   void aStartThatFailsIsTriedAgainAfterAPauseAndShownAsRestarting() {
     FakeService service = new FakeService("one", Integer.MAX_VALUE);
-    try (Watch watch = new Watch(List.of(service), () -> {})) {
+    try (Watchdog watch = new Watchdog(List.of(service), () -> {})) {
       service.kill();
       await("the death to be shown")
           .atMost(LIMIT)
@@ -111,7 +111,7 @@ class WatchTest {
   @Test
   void nothingIsStartedAgainOnceTheWatchIsClosed() {
     FakeService service = new FakeService("one", 0);
-    Watch watch = new Watch(List.of(service), () -> {});
+    Watchdog watch = new Watchdog(List.of(service), () -> {});
     watch.close();
     service.kill();
     await()

@@ -5,22 +5,22 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hookline.clients.gateway.DeliveryResponse;
 import org.junit.jupiter.api.Test;
 
-class AnswerCountsTest {
+class ResponseCountsTest {
 
   @Test
   void theReasonOfAProblemIsItsDetailAndOfAnythingElseWhatWasSaid() {
     assertThat(
-            AnswerCounts.reason(
+            ResponseCounts.reason(
                 new DeliveryResponse(
                     401,
                     "{\"type\":\"urn:hookline:problem:signature\",\"status\":401,\"detail\":\"it is another's\"}")))
         .isEqualTo("it is another's");
-    assertThat(AnswerCounts.reason(new DeliveryResponse(502, " Bad gateway\n")))
+    assertThat(ResponseCounts.reason(new DeliveryResponse(502, " Bad gateway\n")))
         .isEqualTo("Bad gateway");
-    assertThat(AnswerCounts.reason(new DeliveryResponse(500, ""))).isEmpty();
-    assertThat(AnswerCounts.reason(new DeliveryResponse(500, "{\"error\":1}")))
+    assertThat(ResponseCounts.reason(new DeliveryResponse(500, ""))).isEmpty();
+    assertThat(ResponseCounts.reason(new DeliveryResponse(500, "{\"error\":1}")))
         .isEqualTo("{\"error\":1}");
-    assertThat(AnswerCounts.reason(new DeliveryResponse(0, "http://g: no connection")))
+    assertThat(ResponseCounts.reason(new DeliveryResponse(0, "http://g: no connection")))
         .isEqualTo("no answer of http://g: no connection");
   }
 }

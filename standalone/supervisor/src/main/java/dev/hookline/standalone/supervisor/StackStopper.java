@@ -12,12 +12,12 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /** Stops a stack from outside, by ending its supervisor. */
-public final class StackStop {
+public final class StackStopper {
 
   private static final Duration ORDERLY = Duration.ofMinutes(3);
   private static final Duration FORCED = Duration.ofSeconds(20);
 
-  private StackStop() {}
+  private StackStopper() {}
 
   /**
    * Stops the stack of a home; does nothing when none is up.

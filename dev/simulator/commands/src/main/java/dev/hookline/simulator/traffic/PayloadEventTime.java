@@ -13,7 +13,7 @@ import java.util.Set;
  * times of a body are moved; it is on purpose not the job's table, which the audit and the demo
  * check.
  */
-public final class EventMoment {
+public final class PayloadEventTime {
 
   /** Times of plans, not of events. */
   private static final Set<String> PLANS = Set.of("due_on", "effective_date", "next_billing_date");
@@ -37,7 +37,7 @@ public final class EventMoment {
           Map.entry("jira:issue_created", List.of("/issue/fields/created", "/timestamp")),
           Map.entry("jira:issue_updated", List.of("/issue/fields/resolutiondate", "/timestamp")));
 
-  private EventMoment() {}
+  private PayloadEventTime() {}
 
   /**
    * Finds the moment.

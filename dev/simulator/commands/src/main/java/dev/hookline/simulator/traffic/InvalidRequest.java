@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /** A reason for which a gateway must refuse a request, whatever the state of Kafka and Redis. */
-public enum Flaw {
+public enum InvalidRequest {
   WRONG_SIGNATURE(401),
   NO_SIGNATURE(401),
   SHORT_SIGNATURE(401),
@@ -49,19 +49,19 @@ public enum Flaw {
   private final int status;
   private final String only;
 
-  Flaw(int status) {
+  InvalidRequest(int status) {
     this(status, "");
   }
 
-  Flaw(int status, String only) {
+  InvalidRequest(int status, String only) {
     this.status = status;
     this.only = only;
   }
 
   /** All flaws that a provider's deliveries can have. */
-  public static List<Flaw> of(String source) {
+  public static List<InvalidRequest> of(String source) {
     return Arrays.stream(values())
-        .filter(flaw -> flaw.only.isEmpty() || flaw.only.equals(source))
+        .filter(invalid -> invalid.only.isEmpty() || invalid.only.equals(source))
         .toList();
   }
 

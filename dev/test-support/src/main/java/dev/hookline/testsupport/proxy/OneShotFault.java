@@ -4,7 +4,7 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** A fault that a {@link FaultyProxy} applies to the first matching request. Thread-safe. */
-public final class OneTimeFault {
+public final class OneShotFault {
 
   private enum State {
     ARMED,
@@ -17,24 +17,24 @@ public final class OneTimeFault {
   private final long bodyBytes;
   private final AtomicReference<State> state = new AtomicReference<>(State.ARMED);
 
-  private OneTimeFault(String marker, long bodyBytes) {
+  private OneShotFault(String marker, long bodyBytes) {
     this.marker = Objects.requireNonNull(marker, "marker");
     this.bodyBytes = bodyBytes;
   }
 
-  static OneTimeFault cutBody(String marker, long bodyBytes) {
+  static OneShotFault cutBody(String marker, long bodyBytes) {
     if (bodyBytes < 0) {
       throw new IllegalArgumentException("bodyBytes: at least 0, got " + bodyBytes);
     }
-    return new OneTimeFault(marker, bodyBytes);
+    return new OneShotFault(marker, bodyBytes);
   }
 
-  static OneTimeFault swallow(String marker) {
-    return new OneTimeFault(marker, Long.MAX_VALUE);
+  static OneShotFault swallow(String marker) {
+    return new OneShotFault(marker, Long.MAX_VALUE);
   }
 
   /** Whether the fault was applied. A test must check this, or it may have tested nothing. */
-  public boolean bit() {
+  public boolean wasApplied() {
     return state.get() == State.BIT;
   }
 

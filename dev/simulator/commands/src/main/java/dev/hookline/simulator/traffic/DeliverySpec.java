@@ -16,11 +16,11 @@ import java.util.Map;
  * @param payloadBytes size of the body as sent, in bytes
  * @param payloadTimeMillis when the payload says that the event happened, ms since 1970; 0 when it
  *     does not
- * @param fate the required outcome
+ * @param expectation the required outcome
  * @param person the person whose hour it counts in; empty for no person
  * @param contributions metric to amount, by docs/reference/hourly-metrics.md; empty for none
  */
-public record Intent(
+public record DeliverySpec(
     String identity,
     String org,
     String source,
@@ -29,12 +29,12 @@ public record Intent(
     String payloadHash,
     long payloadBytes,
     long payloadTimeMillis,
-    Fate fate,
+    Expectation expectation,
     String person,
     Map<String, Long> contributions) {
 
   /** The required outcome of a delivery. */
-  public enum Fate {
+  public enum Expectation {
     /** One row of {@code v_events}. */
     ROW,
     /** Accepted by the gateway, then one row of {@code v_rejected_events}. */
@@ -44,18 +44,18 @@ public record Intent(
   }
 
   /** Copies the map. */
-  public Intent {
+  public DeliverySpec {
     contributions = Map.copyOf(contributions);
   }
 
   /**
    * The intent of a JSON delivery of which nothing else is known: no time and no person.
    *
-   * @param fate the required outcome
+   * @param expectation the required outcome
    */
-  public static Intent of(OutgoingDelivery delivery, Fate fate) {
+  public static DeliverySpec of(OutgoingDelivery delivery, Expectation expectation) {
     String hash = ContentHash.of(delivery.body());
-    return new Intent(
+    return new DeliverySpec(
         delivery.identity().toString(),
         delivery.org(),
         delivery.source(),
@@ -64,7 +64,7 @@ public record Intent(
         hash,
         delivery.body().length,
         0,
-        fate,
+        expectation,
         "",
         Map.of());
   }

@@ -12,7 +12,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /** Takes connections and answers nothing, or begins an answer and never ends it. */
-final class MuteServer implements AutoCloseable {
+final class SilentServer implements AutoCloseable {
 
   private final ServerSocket server;
   private final Queue<Socket> taken = new ConcurrentLinkedQueue<>();
@@ -23,7 +23,7 @@ final class MuteServer implements AutoCloseable {
    *
    * @param beginning of the answer to whatever comes; empty for none
    */
-  MuteServer(String beginning) {
+  SilentServer(String beginning) {
     this.beginning = beginning;
     try {
       server = new ServerSocket(0, 500, InetAddress.getLoopbackAddress());
