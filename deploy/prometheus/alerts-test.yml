@@ -14,8 +14,8 @@ tests:
       - {series: hookline_pipeline_lag_records, values: 0x15 20000x25}
       - {series: 'hookline_pipeline_refresh_age_seconds{instance="b"}', values: 30x15 60+60x25}
       - {series: hookline_pipeline_audit_ok, values: 1x20 0x20}
-      - {series: 'hookline_outbox_failed{target="team"}', values: 0x20 1x20}
-      - {series: 'hookline_outbox_oldest_pending_seconds{target="webhook-events"}', values: 0+40x40}
+      - {series: 'hookline_outbox_failed{destination="team"}', values: 0x20 1x20}
+      - {series: 'hookline_outbox_oldest_pending_seconds{destination="webhook-events"}', values: 0+40x40}
       - {series: 'hookline_outbox_rule{rule="mine",state="waiting"}', values: _x25 1x15}
     promql_expr_test:
       - expr: ALERTS{alertstate="firing"}

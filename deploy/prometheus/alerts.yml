@@ -50,5 +50,5 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "Messages of {{ or $labels.target $labels.rule }} are not sent."
-          runbook: The page Alerts shows why. Fix the target or the rule, then run 'hookline outbox retry'.
+          summary: "Messages of {{ or $labels.destination $labels.rule }} are not sent."
+          runbook: The page Alerts shows why. Fix the destination or the rule, then run 'hookline outbox retry'.

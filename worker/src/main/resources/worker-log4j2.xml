@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- Log4j's shutdown hook is disabled, because the dispatcher logs until it has stopped. -->
+<!-- Log4j's shutdown hook is disabled, because the worker logs until it has stopped. -->
 <Configuration status="WARN" shutdownHook="disable">
   <Appenders>
     <Console name="stdout" target="SYSTEM_OUT">

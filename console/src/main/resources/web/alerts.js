@@ -24,28 +24,28 @@ function card(kind, title, about, labels, rows) {
 function messageRow(message) {
   return [
     long(message.text, element("p", {}, `${message.org} · ${message.rule} · ${message.id}`)),
-    cell(state(message.state)), cell(message.target), cell(time(message.created_at)),
+    cell(state(message.state)), cell(message.destination), cell(time(message.created_at)),
     long(message.history.map(({ at, result, detail }) => element("div", {}, `${time(at)} ${result}${detail && `: ${detail}`}`)),
       message.state === "pending"
         && element("p", {}, message.due_at ? `due at ${time(message.due_at)}` : "behind an earlier message of its subject")),
   ];
 }
 
-function destinationRow({ target, disabled, pending, failed, oldestPendingSeconds }) {
+function destinationRow({ destination, disabled, pending, failed, oldestPendingSeconds }) {
   return [
-    cell(target, " ", disabled && state("disabled")), cell(pending.toLocaleString("en")),
+    cell(destination, " ", disabled && state("disabled")), cell(pending.toLocaleString("en")),
     cell(pending ? age(oldestPendingSeconds) : "–"),
     cell(element("span", { "data-level": failed > 0 && "bad" }, failed.toLocaleString("en"))),
   ];
 }
 
 /** Replaces only the cards that have changed. */
-export function showAlerts(content, { problem, messages, targets, rules }) {
+export function showAlerts(content, { problem, messages, destinations, rules }) {
   const cards = problem ? [element("p", { class: "card wide empty" }, problem)] : [
     card("wide", "Last messages", "The newest 50. “hookline outbox retry ID” sends a failed one again.",
       ["Message", "State", "Destination", "Created", "Attempts"], messages.map(messageRow)),
     card("table", "Destinations", "Events that the gateway accepted while Kafka was down wait under webhook-events.",
-      ["Destination", "Pending", "Oldest pending", "Failed or held"], targets.map(destinationRow)),
+      ["Destination", "Pending", "Oldest pending", "Failed or held"], destinations.map(destinationRow)),
     card("table", "Rules", "One SQL file each. “hookline alerts test RULE” shows what a rule would send.",
       ["Rule", "State", "Detail"], rules.map((rule) => [cell(rule.rule), cell(state(rule.state)), long(rule.detail)])),
   ];

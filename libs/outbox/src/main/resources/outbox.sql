@@ -12,47 +12,55 @@ SET jit = off;
 
 DO $create$ BEGIN
 PERFORM pg_advisory_xact_lock(hashtext('hookline outbox'));
+IF EXISTS (SELECT FROM pg_tables WHERE schemaname = current_schema() AND tablename = 'outbox_disabled_targets') THEN
+    -- An earlier version created the tables. They may hold accepted events, so rename in place, in one transaction.
+    ALTER TABLE outbox RENAME COLUMN target TO destination;
+    ALTER TABLE outbox_disabled_targets RENAME COLUMN target TO destination;
+    ALTER TABLE outbox_disabled_targets RENAME TO outbox_disabled_destinations;
+    ALTER INDEX outbox_disabled_targets_pkey RENAME TO outbox_disabled_destinations_pkey;
+    ALTER FUNCTION outbox_noted RENAME TO outbox_add_history;
+END IF;
 IF EXISTS (SELECT FROM pg_tables WHERE schemaname = current_schema() AND tablename = 'outbox') THEN
     RETURN;
 END IF;
 
 CREATE TABLE outbox
 (
-    id         uuid PRIMARY KEY,            -- a hash of the cause, so a repeated insert changes nothing
-    seq        bigint GENERATED ALWAYS AS IDENTITY,
-    org        text NOT NULL,
-    rule       text NOT NULL,               -- empty for an event of the gateway
-    target     text NOT NULL,
-    subject    text NOT NULL,
-    order_key  uuid,                        -- one message of a key is in flight; NULL: any order
-    resolves   boolean NOT NULL,
-    text       text NOT NULL,
-    headers    text NOT NULL,               -- a JSON object
-    body       bytea NOT NULL,
-    caused_at  timestamptz,                 -- NULL if the rule does not say; the row is then kept for ever
-    created_at timestamptz NOT NULL DEFAULT now(),
-    expires_at timestamptz,                 -- NULL: never
-    state      text NOT NULL DEFAULT 'pending'
+    id          uuid PRIMARY KEY,            -- a hash of the cause, so a repeated insert changes nothing
+    seq         bigint GENERATED ALWAYS AS IDENTITY,
+    org         text NOT NULL,
+    rule        text NOT NULL,               -- empty for an event of the gateway
+    destination text NOT NULL,
+    subject     text NOT NULL,
+    order_key   uuid,                        -- one message of a key is in flight; NULL: any order
+    resolves    boolean NOT NULL,
+    text        text NOT NULL,
+    headers     text NOT NULL,               -- a JSON object
+    body        bytea NOT NULL,
+    caused_at   timestamptz,                 -- NULL if the rule does not say; the row is then kept for ever
+    created_at  timestamptz NOT NULL DEFAULT now(),
+    expires_at  timestamptz,                 -- NULL: never
+    state       text NOT NULL DEFAULT 'pending'
                CHECK (state IN ('pending', 'sending', 'held', 'sent', 'failed', 'dropped')),
-    due_at     timestamptz                  -- next attempt, or end of the lease; NULL behind another one of its key
+    due_at      timestamptz                  -- next attempt, or end of the lease; NULL behind another one of its key
                CHECK (due_at IS NULL OR state IN ('pending', 'sending', 'held')),
-    lease      uuid,                        -- only its holder may note an outcome
-    attempts   integer NOT NULL DEFAULT 0,
-    history    jsonb NOT NULL DEFAULT '[]'
+    lease       uuid,                        -- only its holder may note an outcome
+    attempts    integer NOT NULL DEFAULT 0,
+    history     jsonb NOT NULL DEFAULT '[]'
 ) WITH (autovacuum_vacuum_scale_factor = 0, autovacuum_vacuum_threshold = 100000);
 
-CREATE INDEX outbox_due ON outbox (target, due_at) WHERE due_at IS NOT NULL;
+CREATE INDEX outbox_due ON outbox (destination, due_at) WHERE due_at IS NOT NULL;
 CREATE INDEX outbox_order ON outbox (order_key, due_at, seq)
     WHERE order_key IS NOT NULL AND state IN ('pending', 'sending', 'held');
 CREATE INDEX outbox_open ON outbox (state, expires_at) WHERE state NOT IN ('sent', 'dropped');
 CREATE INDEX outbox_resolves ON outbox (order_key, seq) WHERE resolves;
 CREATE INDEX outbox_of_rules ON outbox (seq) WHERE rule <> '';
 
--- Targets that have answered 410.
-CREATE TABLE outbox_disabled_targets (target text PRIMARY KEY);
+-- Destinations that have answered 410.
+CREATE TABLE outbox_disabled_destinations (destination text PRIMARY KEY);
 
 -- Adds an entry to a history, and keeps the last 20.
-CREATE FUNCTION outbox_noted(history jsonb, result text, detail text) RETURNS jsonb LANGUAGE sql STABLE AS $$
+CREATE FUNCTION outbox_add_history(history jsonb, result text, detail text) RETURNS jsonb LANGUAGE sql STABLE AS $$
     SELECT CASE WHEN jsonb_array_length(history) < 20 THEN history ELSE history - 0 END || jsonb_build_object(
         'at', to_char(now() AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS"Z"'), 'result', result, 'detail', detail)
 $$;

@@ -35,17 +35,18 @@ final class OutboxMetrics {
     return MultiGauge.builder(PREFIX + name).description(description).register(registry);
   }
 
-  BiConsumer<LeasedMessage, SendOutcome> attemptsOf(String target) {
+  BiConsumer<LeasedMessage, SendOutcome> attemptsOf(String destination) {
     Map<SendOutcome.Result, Counter> attempts = new EnumMap<>(SendOutcome.Result.class);
     for (SendOutcome.Result result : SendOutcome.Result.values()) {
       attempts.put(
           result,
-          registry.counter(PREFIX + "attempts", "target", target, "result", result.toString()));
+          registry.counter(
+              PREFIX + "attempts", "destination", destination, "result", result.toString()));
     }
     Timer delay =
         Timer.builder(PREFIX + "delay")
             .description("from the cause of a message to its confirmation")
-            .tag("target", target)
+            .tag("destination", destination)
             .serviceLevelObjectives(
                 Stream.of(10, 60, 300, 3600).map(Duration::ofSeconds).toArray(Duration[]::new))
             .register(registry);
@@ -77,7 +78,8 @@ final class OutboxMetrics {
         backlogs.stream()
             .map(
                 backlog ->
-                    MultiGauge.Row.of(Tags.of("target", backlog.target()), value.apply(backlog)))
+                    MultiGauge.Row.of(
+                        Tags.of("destination", backlog.destination()), value.apply(backlog)))
             .toList(),
         true);
   }

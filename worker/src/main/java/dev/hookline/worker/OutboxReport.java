@@ -36,7 +36,12 @@ final class OutboxReport {
 
   Map<String, Object> alerts() {
     return Map.of(
-        "targets", backlogs(), "rules", rules.get(), "messages", outbox.listOfRules(MAX_MESSAGES));
+        "destinations",
+        backlogs(),
+        "rules",
+        rules.get(),
+        "messages",
+        outbox.listOfRules(MAX_MESSAGES));
   }
 
   String scrape() {
@@ -47,7 +52,7 @@ final class OutboxReport {
   private List<Backlog> backlogs() {
     Map<String, Backlog> all = new TreeMap<>();
     destinations.forEach(name -> all.put(name, new Backlog(name, 0, 0, 0, false)));
-    outbox.backlogs().forEach(backlog -> all.put(backlog.target(), backlog));
+    outbox.backlogs().forEach(backlog -> all.put(backlog.destination(), backlog));
     return List.copyOf(all.values());
   }
 }

@@ -43,13 +43,16 @@ public record WorkerConfig(
   /** Checks the destinations' names and topics. */
   public WorkerConfig {
     destinations.forEach(
-        (name, target) -> {
+        (name, destination) -> {
           if (!name.matches("[a-z0-9-]{1,64}") || name.equals(Message.EVENTS)) {
             throw new SettingException(
                 "destinations." + name,
                 "must be renamed: 1 to 64 of a-z, 0-9 and -, and not " + Message.EVENTS);
           }
-          if (target.topic().filter(topic -> topic.startsWith(Topics.WEBHOOK_EVENTS)).isPresent()) {
+          if (destination
+              .topic()
+              .filter(topic -> topic.startsWith(Topics.WEBHOOK_EVENTS))
+              .isPresent()) {
             throw new SettingException(
                 "destinations." + name + ".topic", "is a topic of the job; choose another one");
           }
@@ -111,11 +114,11 @@ public record WorkerConfig(
     return config;
   }
 
-  /** Reads the template of a target. */
-  public BodyTemplate template(String target) {
+  /** Reads the template of a destination. */
+  public BodyTemplate template(String destination) {
     return BodyTemplate.load(
-        "destinations." + target + ".template",
-        destinations.get(target).template(),
+        "destinations." + destination + ".template",
+        destinations.get(destination).template(),
         Path.of(rules));
   }
 }

@@ -42,9 +42,9 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The crash table of docs/guides/outbox.md. One worker has a rule and a target for each row, and
- * each is stopped at its point. Then the worker, PostgreSQL and Kafka get SIGKILL. The next worker
- * has another locale and time zone.
+ * The crash table of docs/guides/outbox.md. One worker has a rule and a destination for each row,
+ * and each is stopped at its point. Then the worker, PostgreSQL and Kafka get SIGKILL. The next
+ * worker has another locale and time zone.
  */
 class WorkerCrashIT {
   @RegisterExtension
@@ -85,9 +85,9 @@ class WorkerCrashIT {
     }
     table.database.update(
         """
-        INSERT INTO outbox_disabled_targets VALUES ('after-insert');
-        ALTER TABLE outbox ADD CONSTRAINT no_insert CHECK (target <> 'before-insert'),
-            ADD CONSTRAINT no_note CHECK (target <> 'before-note' OR state <> 'sent')
+        INSERT INTO outbox_disabled_destinations VALUES ('after-insert');
+        ALTER TABLE outbox ADD CONSTRAINT no_insert CHECK (destination <> 'before-insert'),
+            ADD CONSTRAINT no_note CHECK (destination <> 'before-note' OR state <> 'sent')
         """);
     table.outbox.insert(List.of(Message.of(event)));
     try {
@@ -99,7 +99,7 @@ class WorkerCrashIT {
       eventually(
           () ->
               table.database.update(
-                  "TRUNCATE outbox_disabled_targets; ALTER TABLE outbox DROP CONSTRAINT no_insert, DROP CONSTRAINT no_note"));
+                  "TRUNCATE outbox_disabled_destinations; ALTER TABLE outbox DROP CONSTRAINT no_insert, DROP CONSTRAINT no_note"));
     }
     table.makeDue("sending");
     receiver.respondWith((request, answer) -> 200);
@@ -120,9 +120,9 @@ class WorkerCrashIT {
               assertThat(get("/metrics"))
                   .contains(
                       "hookline_outbox_rule{rule=\"postgres-between\",state=\"running\"} 1",
-                      "hookline_outbox_attempts_total{result=\"unknown\",target=\"before-answer\"} 1",
-                      "hookline_outbox_delay_seconds_count{target=\"before-answer\"} 1",
-                      "hookline_outbox_pending{target=\"webhook-events\"} 0",
+                      "hookline_outbox_attempts_total{destination=\"before-answer\",result=\"unknown\"} 1",
+                      "hookline_outbox_delay_seconds_count{destination=\"before-answer\"} 1",
+                      "hookline_outbox_pending{destination=\"webhook-events\"} 0",
                       "hookline_outbox_failed{",
                       "hookline_outbox_oldest_pending_seconds{"));
     }
@@ -153,7 +153,7 @@ class WorkerCrashIT {
           () -> {
             assertThat(Files.readString(first.log())).contains("no_insert", "no_note");
             assertThat(receiver.requests()).hasSize(4);
-            assertThat(table.rows("target, state"))
+            assertThat(table.rows("destination, state"))
                 .contains(
                     "after-insert pending",
                     "before-request sending",

@@ -59,7 +59,7 @@ public final class AlertsCommand {
       @Option(
               names = "--config",
               paramLabel = "FILE",
-              description = "The dispatcher's settings; conf/worker.yaml unless given.")
+              description = "The worker's settings; conf/worker.yaml unless given.")
           Path settings,
       @Mixin InstallationOption target)
       throws IOException, InterruptedException {
@@ -104,7 +104,8 @@ public final class AlertsCommand {
 
     terminal.print(
         "%d %s for %s since %s; nothing was sent"
-            .formatted(ids.size(), ids.size() == 1 ? "message" : "messages", rule.target(), from));
+            .formatted(
+                ids.size(), ids.size() == 1 ? "message" : "messages", rule.destination(), from));
   }
 
   private static Path find(String name, Path folder) throws IOException {

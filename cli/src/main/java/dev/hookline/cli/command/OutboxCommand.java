@@ -35,7 +35,7 @@ public final class OutboxCommand {
     @Parameters(arity = "0..1", paramLabel = "ID", description = "One message.")
     private String id;
 
-    @Option(names = "--to", paramLabel = "NAME", description = "The messages of this target.")
+    @Option(names = "--to", paramLabel = "NAME", description = "The messages of this destination.")
     private String to;
 
     @Option(
@@ -76,7 +76,7 @@ public final class OutboxCommand {
     }
     Terminal terminal = context.terminal(options.json);
     List<ObjectNode> messages = ask(options, outbox -> outbox.list(options.selection(), limit));
-    List<String> columns = List.of("id", "created_at", "state", "attempts", "target", "text");
+    List<String> columns = List.of("id", "created_at", "state", "attempts", "destination", "text");
     String line = "%-36s  %-20s  %-7s  %8s  %-14s  %s";
     terminal.print(messages.isEmpty() ? "no messages" : line.formatted(columns.toArray()));
     for (ObjectNode message : messages) {
@@ -116,7 +116,7 @@ public final class OutboxCommand {
           }
         });
     if (message.path("state").asText().equals("pending") && !message.hasNonNull("due_at")) {
-      terminal.print("It waits behind an earlier message with the same subject and target.");
+      terminal.print("It waits behind an earlier message with the same subject and destination.");
     }
     for (JsonNode entry : message.path("history")) {
       terminal.print(
@@ -131,7 +131,8 @@ public final class OutboxCommand {
   }
 
   @Command(
-      description = "Give failed, held or pending messages new attempts, and enable their target.",
+      description =
+          "Give failed, held or pending messages new attempts, and enable their destination.",
       mixinStandardHelpOptions = true)
   void retry(@Mixin Options options) {
     change(options, "retried", "", outbox -> outbox.retry(options.selection()));

@@ -173,8 +173,8 @@ class ImportedNumbersIT {
 
   @Test
   void requestsAndAnswersFitGitHubsDescriptions() throws IOException {
-    assertThat(ApiDescriptions.restFaults(api.exchanges)).isEmpty();
-    assertThat(ApiDescriptions.graphQlFaults(api.exchanges)).isEmpty();
+    assertThat(ApiDescriptions.restViolations(api.exchanges)).isEmpty();
+    assertThat(ApiDescriptions.graphQlViolations(api.exchanges)).isEmpty();
     var wrong =
         new ApiStandIn.Exchange(
             "GET /orgs/{org}",
@@ -182,6 +182,6 @@ class ImportedNumbersIT {
             "",
             200,
             Payloads.object("id", "1", "colour", 1, "login", null));
-    assertThat(ApiDescriptions.restFaults(List.of(wrong))).hasSize(4);
+    assertThat(ApiDescriptions.restViolations(List.of(wrong))).hasSize(4);
   }
 }

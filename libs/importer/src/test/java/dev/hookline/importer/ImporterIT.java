@@ -53,7 +53,7 @@ class ImporterIT extends SmallOrganisation {
     assertThat(run(plan()).sent()).isZero();
     assertThat(sent).doesNotHaveDuplicates();
     assertThat(api.exchanges).noneMatch(exchange -> exchange.route().endsWith("graphql"));
-    assertThat(ApiDescriptions.restFaults(api.exchanges)).isEmpty();
+    assertThat(ApiDescriptions.restViolations(api.exchanges)).isEmpty();
     assertThat(run(plan()).present()).as("the next import reads everything").isEqualTo(5);
   }
 

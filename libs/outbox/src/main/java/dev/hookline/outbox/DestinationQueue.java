@@ -11,18 +11,18 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
- * The messages of one target. Any number of dispatchers may use it at once; only PostgreSQL's clock
- * counts.
+ * The messages of one destination. Any number of workers may use it at once; only PostgreSQL's
+ * clock counts.
  */
-public record DestinationQueue(OutboxDatabase database, String target) {
+public record DestinationQueue(OutboxDatabase database, String destination) {
   private static final ObjectReader HEADERS = new ObjectMapper().readerForMapOf(String.class);
 
   private static final String LEASE =
       """
       WITH due AS MATERIALIZED (
           SELECT id, state, octet_length(body) AS size FROM outbox
-          WHERE target = ? AND due_at <= now() AND (state = 'sending' OR coalesce(expires_at > now(), true))
-              AND NOT EXISTS (SELECT FROM outbox_disabled_targets WHERE target = ?)
+          WHERE destination = ? AND due_at <= now() AND (state = 'sending' OR coalesce(expires_at > now(), true))
+              AND NOT EXISTS (SELECT FROM outbox_disabled_destinations WHERE destination = ?)
           ORDER BY due_at LIMIT ? FOR UPDATE SKIP LOCKED)
       UPDATE outbox SET state = 'sending', lease = coalesce(lease, ?), due_at = now() + ?::interval
       FROM (SELECT *, sum(size) OVER (ROWS UNBOUNDED PRECEDING) - size AS bytes_before FROM due) AS taken
@@ -35,7 +35,7 @@ public record DestinationQueue(OutboxDatabase database, String target) {
       """
       UPDATE outbox SET state = note.state, lease = NULL, attempts = attempts + 1,
           due_at = CASE note.state WHEN 'pending' THEN now() + delay WHEN 'held' THEN 'infinity' END,
-          history = outbox_noted(history, result, detail)
+          history = outbox_add_history(history, result, detail)
       FROM unnest(?::uuid[], ?::uuid[], ?::text[], ?::interval[], ?::text[], ?::text[])
           AS note (id, lease, state, delay, result, detail)
       WHERE outbox.id = note.id AND outbox.lease = note.lease
@@ -43,8 +43,8 @@ public record DestinationQueue(OutboxDatabase database, String target) {
 
   private static final String DROP_RESOLVED =
       """
-      UPDATE outbox SET state = 'dropped', due_at = NULL, history = outbox_noted(history, 'dropped', 'already resolved')
-      WHERE target = ? AND due_at IS NOT NULL AND state IN ('pending', 'held') AND NOT resolves AND EXISTS (
+      UPDATE outbox SET state = 'dropped', due_at = NULL, history = outbox_add_history(history, 'dropped', 'already resolved')
+      WHERE destination = ? AND due_at IS NOT NULL AND state IN ('pending', 'held') AND NOT resolves AND EXISTS (
           SELECT FROM outbox AS later WHERE later.resolves AND later.order_key = outbox.order_key AND later.seq > outbox.seq)
       """;
 
@@ -62,7 +62,7 @@ public record DestinationQueue(OutboxDatabase database, String target) {
    * its lease, so that a late answer still counts.
    *
    * @param bytes of all bodies; the last one may exceed it
-   * @param time after it, another dispatcher may take them
+   * @param time after it, another worker may take them
    */
   public List<LeasedMessage> lease(int count, long bytes, Duration time) {
     return database.query(
@@ -77,8 +77,8 @@ public record DestinationQueue(OutboxDatabase database, String target) {
                 row.getTimestamp("since").toInstant(),
                 row.getInt("attempts"),
                 row.getBoolean("abandoned")),
-        target,
-        target,
+        destination,
+        destination,
         count,
         UUID.randomUUID(),
         time.toString(),
@@ -92,7 +92,8 @@ public record DestinationQueue(OutboxDatabase database, String target) {
         notes.stream()
             .collect(
                 Collectors.partitioningBy(
-                    note -> target.equals(Message.EVENTS) && note.state() == MessageState.SENT));
+                    note ->
+                        destination.equals(Message.EVENTS) && note.state() == MessageState.SENT));
     if (!byDeletion.get(true).isEmpty()) {
       Object ids = column(byDeletion.get(true), note -> note.message().id());
       database.update("DELETE FROM outbox WHERE id = ANY (?::uuid[])", ids);
@@ -114,12 +115,12 @@ public record DestinationQueue(OutboxDatabase database, String target) {
    * Drops the next message of each key if a later one resolves it. Returns whether there was one.
    */
   public boolean dropResolved() {
-    return database.update(DROP_RESOLVED, target) > 0;
+    return database.update(DROP_RESOLVED, destination) > 0;
   }
 
-  /** Stops all leases until an operator retries a message of this target. */
+  /** Stops all leases until an operator retries a message of this destination. */
   public void disable() {
     database.update(
-        "INSERT INTO outbox_disabled_targets VALUES (?) ON CONFLICT DO NOTHING", target);
+        "INSERT INTO outbox_disabled_destinations VALUES (?) ON CONFLICT DO NOTHING", destination);
   }
 }

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * A message that one dispatcher may send now.
+ * A message that one worker may send now.
  *
  * @param lease proves that, when the outcome is noted
  * @param since the time of its cause, or else of its insert

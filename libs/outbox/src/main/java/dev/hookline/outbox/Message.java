@@ -28,7 +28,7 @@ public record Message(
     UUID id,
     String org,
     String rule,
-    String target,
+    String destination,
     String subject,
     UUID orderKey,
     boolean resolves,
@@ -38,7 +38,7 @@ public record Message(
     Instant causedAt,
     Duration expire) {
 
-  /** The target of the gateway's events. */
+  /** The destination of the gateway's events. */
   public static final String EVENTS = Topics.WEBHOOK_EVENTS;
 
   /**

@@ -6,14 +6,14 @@ import java.util.Locale;
 public enum MessageState {
   /** It waits for its turn or its next attempt. */
   PENDING,
-  /** A dispatcher has a lease on it. */
+  /** A worker has a lease on it. */
   SENDING,
   /**
-   * It may have arrived, and its target wants no repeat. It blocks its key until an operator
+   * It may have arrived, and its destination wants no repeat. It blocks its key until an operator
    * decides.
    */
   HELD,
-  /** The target has confirmed it. */
+  /** The destination has confirmed it. */
   SENT,
   /** Its attempts or its time are used up. */
   FAILED,

@@ -14,12 +14,12 @@ public record Outbox(OutboxDatabase database) {
   private static final String INSERT =
       """
       INSERT INTO outbox (
-          id, org, rule, target, subject, order_key, resolves, text, headers, body, caused_at, expires_at, due_at)
-      SELECT id, org, rule, target, subject, order_key, resolves, text, headers, body, caused_at, now() + expire,
+          id, org, rule, destination, subject, order_key, resolves, text, headers, body, caused_at, expires_at, due_at)
+      SELECT id, org, rule, destination, subject, order_key, resolves, text, headers, body, caused_at, now() + expire,
           CASE WHEN order_key IS NULL THEN now() END
       FROM unnest(?::uuid[], ?::text[], ?::text[], ?::text[], ?::text[], ?::uuid[], ?::boolean[], ?::text[],
           ?::text[], ?::bytea[], ?::timestamptz[], ?::interval[])
-          AS given (id, org, rule, target, subject, order_key, resolves, text, headers, body, caused_at, expire)
+          AS given (id, org, rule, destination, subject, order_key, resolves, text, headers, body, caused_at, expire)
       ON CONFLICT (id) DO NOTHING
       """;
 
@@ -34,7 +34,7 @@ public record Outbox(OutboxDatabase database) {
         column(messages, Message::id),
         column(messages, Message::org),
         column(messages, Message::rule),
-        column(messages, Message::target),
+        column(messages, Message::destination),
         column(messages, message -> storable(message.subject())),
         column(messages, Message::orderKey),
         column(messages, Message::resolves),
@@ -49,7 +49,7 @@ public record Outbox(OutboxDatabase database) {
   public boolean hasEvents() {
     return !database
         .query(
-            "SELECT FROM outbox WHERE target = ? AND due_at IS NOT NULL LIMIT 1",
+            "SELECT FROM outbox WHERE destination = ? AND due_at IS NOT NULL LIMIT 1",
             row -> true,
             Message.EVENTS)
         .isEmpty();

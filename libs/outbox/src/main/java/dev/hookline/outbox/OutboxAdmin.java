@@ -16,7 +16,7 @@ public record OutboxAdmin(OutboxDatabase database) {
   private static final String LIST =
       """
       SELECT to_json(message) FROM (
-          SELECT id, org, rule, target, subject, text, state, attempts, history,
+          SELECT id, org, rule, destination, subject, text, state, attempts, history,
               to_char(created_at AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS"Z"') AS created_at,
               CASE state WHEN 'pending' THEN to_char(due_at AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS"Z"') END AS due_at
           FROM outbox WHERE %s ORDER BY seq DESC LIMIT %s) AS message
@@ -25,23 +25,23 @@ public record OutboxAdmin(OutboxDatabase database) {
   private static final String RETRY =
       """
       WITH retried AS (
-          UPDATE outbox SET state = 'pending', attempts = 0, history = outbox_noted(history, 'retried', 'by an operator'),
+          UPDATE outbox SET state = 'pending', attempts = 0, history = outbox_add_history(history, 'retried', 'by an operator'),
               due_at = CASE WHEN order_key IS NULL THEN now() END,
               expires_at = CASE WHEN expires_at IS NOT NULL THEN greatest(expires_at, now() + interval '6 hours') END
-          WHERE state IN ('pending', 'held', 'failed') AND %s RETURNING target),
-      enabled AS (DELETE FROM outbox_disabled_targets WHERE target IN (SELECT target FROM retried))
+          WHERE state IN ('pending', 'held', 'failed') AND %s RETURNING destination),
+      enabled AS (DELETE FROM outbox_disabled_destinations WHERE destination IN (SELECT destination FROM retried))
       SELECT count(*) FROM retried
       """;
 
   private static final String DROP =
       """
-      UPDATE outbox SET state = 'dropped', due_at = NULL, history = outbox_noted(history, 'dropped', 'by an operator')
+      UPDATE outbox SET state = 'dropped', due_at = NULL, history = outbox_add_history(history, 'dropped', 'by an operator')
       WHERE state IN ('pending', 'held', 'failed') AND rule <> '' AND
       """;
 
   private static final String EXPIRE =
       """
-      UPDATE outbox SET state = 'failed', due_at = NULL, lease = NULL, history = outbox_noted(history, 'expired', '')
+      UPDATE outbox SET state = 'failed', due_at = NULL, lease = NULL, history = outbox_add_history(history, 'expired', '')
       WHERE id = ANY (ARRAY(
           SELECT id FROM outbox WHERE state IN ('pending', 'sending') AND expires_at <= now()
               AND (state = 'pending' OR due_at < now()) LIMIT 10000 FOR UPDATE SKIP LOCKED))
@@ -59,15 +59,15 @@ public record OutboxAdmin(OutboxDatabase database) {
 
   private static final String BACKLOG =
       """
-      SELECT target, count(*) FILTER (WHERE waits), count(*) FILTER (WHERE NOT waits),
+      SELECT destination, count(*) FILTER (WHERE waits), count(*) FILTER (WHERE NOT waits),
           extract(epoch FROM now() - min(created_at) FILTER (WHERE waits))::bigint,
-          target IN (SELECT target FROM outbox_disabled_targets)
+          destination IN (SELECT destination FROM outbox_disabled_destinations)
       FROM (SELECT *, state IN ('pending', 'sending') AS waits FROM outbox WHERE state NOT IN ('sent', 'dropped')) AS open
-      GROUP BY target ORDER BY target
+      GROUP BY destination ORDER BY destination
       """;
 
   /** Selects the messages that have all the values that are not null. */
-  public record Selection(UUID id, String org, String target, MessageState state) {
+  public record Selection(UUID id, String org, String destination, MessageState state) {
     /** Every message. */
     public static final Selection ALL = new Selection(null, null, null, null);
 
@@ -75,12 +75,12 @@ public record OutboxAdmin(OutboxDatabase database) {
       return "true"
           + (id == null ? "" : " AND id = ?::uuid")
           + (org == null ? "" : " AND org = ?")
-          + (target == null ? "" : " AND target = ?")
+          + (destination == null ? "" : " AND destination = ?")
           + (state == null ? "" : " AND state = ?");
     }
 
     private Object[] values() {
-      return Stream.of(id, org, target, state)
+      return Stream.of(id, org, destination, state)
           .filter(Objects::nonNull)
           .map(Object::toString)
           .toArray();
@@ -88,13 +88,13 @@ public record OutboxAdmin(OutboxDatabase database) {
   }
 
   /**
-   * The open messages of a target.
+   * The open messages of a destination.
    *
    * @param pending with those that are being sent
    * @param failed with those that are held: both need an operator
    */
   public record Backlog(
-      String target, long pending, long failed, long oldestPendingSeconds, boolean disabled) {}
+      String destination, long pending, long failed, long oldestPendingSeconds, boolean disabled) {}
 
   /** The newest messages, with their history and without their bodies. */
   public List<ObjectNode> list(Selection selection, int limit) {
@@ -124,8 +124,8 @@ public record OutboxAdmin(OutboxDatabase database) {
   }
 
   /**
-   * Gives pending, held and failed messages new attempts, and enables their targets. Returns their
-   * number.
+   * Gives pending, held and failed messages new attempts, and enables their destinations. Returns
+   * their number.
    */
   public int retry(Selection selection) {
     return database
@@ -144,7 +144,7 @@ public record OutboxAdmin(OutboxDatabase database) {
     database.update(PURGE);
   }
 
-  /** The targets that have open messages. */
+  /** The destinations that have open messages. */
   public List<Backlog> backlogs() {
     return database.query(
         BACKLOG,

@@ -29,7 +29,7 @@ public final class TestOutbox implements AutoCloseable {
     database = new OutboxDatabase(OutboxConfig.at(server.endpoint()));
     outbox = new Outbox(database);
     admin = new OutboxAdmin(database);
-    eventually(() -> database.update("TRUNCATE outbox, outbox_disabled_targets"));
+    eventually(() -> database.update("TRUNCATE outbox, outbox_disabled_destinations"));
   }
 
   public static void eventually(ThrowingRunnable assertion) {
@@ -41,12 +41,12 @@ public final class TestOutbox implements AutoCloseable {
   }
 
   /** The name is its text and body. The first letter is its key, and a name with a dot resolves. */
-  public static Message message(String target, String name) {
+  public static Message message(String destination, String name) {
     return new Message(
         MessageIds.of(name),
         "acme",
         "test",
-        target,
+        destination,
         name,
         MessageIds.of(name.substring(0, 1)),
         name.contains("."),
@@ -69,8 +69,8 @@ public final class TestOutbox implements AutoCloseable {
         body);
   }
 
-  public int insert(String target, String... names) {
-    return outbox.insert(Stream.of(names).map(name -> message(target, name)).toList());
+  public int insert(String destination, String... names) {
+    return outbox.insert(Stream.of(names).map(name -> message(destination, name)).toList());
   }
 
   /** Columns of each row, separated by blanks, in the order of insertion. */

@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.UUID;
 
 /** Turns a row of a rule into its message. */
-record MessageFactory(Rule rule, DestinationConfig target, BodyTemplate template) {
-  /** What a template may use beside the columns and the target's fields. */
+record MessageFactory(Rule rule, DestinationConfig destination, BodyTemplate template) {
+  /** What a template may use beside the columns and the destination's fields. */
   private static final List<String> PROVIDED =
       List.of("id", "org", "rule", "text", "slack_text", "order_key", "event_action", "row");
 
@@ -32,11 +32,13 @@ record MessageFactory(Rule rule, DestinationConfig target, BodyTemplate template
     for (String name : template.names()) {
       rule.check(
           "to",
-          columns.contains(name) || PROVIDED.contains(name) || target.fields().containsKey(name),
+          columns.contains(name)
+              || PROVIDED.contains(name)
+              || destination.fields().containsKey(name),
           "has a template that uses {"
               + name
-              + "}; add it to the SELECT, or set targets."
-              + rule.target()
+              + "}; add it to the SELECT, or set destinations."
+              + rule.destination()
               + ".fields."
               + name);
     }
@@ -55,14 +57,14 @@ record MessageFactory(Rule rule, DestinationConfig target, BodyTemplate template
             rule.name(),
             subject,
             row.path("cause").asText(),
-            rule.target(),
+            rule.destination(),
             row.path("ordinal").asText("0"));
-    UUID orderKey = MessageIds.of(org, rule.target(), subject);
+    UUID orderKey = MessageIds.of(org, rule.destination(), subject);
     boolean resolves = row.path("resolves").asBoolean();
     String text =
         cut(BodyTemplate.fill(rule.text(), row, value -> cut(value, LONGEST_VALUE)), LONGEST_TEXT);
     ObjectNode values = row.deepCopy();
-    target.fields().forEach((name, value) -> values.put(name, value.reveal()));
+    destination.fields().forEach((name, value) -> values.put(name, value.reveal()));
     values
         .put("id", id.toString())
         .put("org", org)
@@ -76,7 +78,7 @@ record MessageFactory(Rule rule, DestinationConfig target, BodyTemplate template
         id,
         org,
         rule.name(),
-        rule.target(),
+        rule.destination(),
         cut(subject, LONGEST_TEXT),
         orderKey,
         resolves,

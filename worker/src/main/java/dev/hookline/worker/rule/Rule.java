@@ -105,8 +105,8 @@ public final class Rule {
     return header.get("rule");
   }
 
-  /** The name of the target. */
-  public String target() {
+  /** The name of the destination. */
+  public String destination() {
     return header.get("to");
   }
 

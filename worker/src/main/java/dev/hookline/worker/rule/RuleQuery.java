@@ -56,12 +56,14 @@ public final class RuleQuery {
     this.clickhouse = clickhouse;
     rule.check(
         "to",
-        config.destinations().containsKey(rule.target()),
-        "must be one of the targets in the dispatcher's settings: "
+        config.destinations().containsKey(rule.destination()),
+        "must be one of the destinations in the worker's settings: "
             + new TreeSet<>(config.destinations().keySet()));
     factory =
         new MessageFactory(
-            rule, config.destinations().get(rule.target()), config.template(rule.target()));
+            rule,
+            config.destinations().get(rule.destination()),
+            config.template(rule.destination()));
     run(
         "DESCRIBE (" + rule.sql() + "\n)",
         "",

@@ -128,8 +128,8 @@ public final class RuleRunner implements Task {
         if (!queries.containsKey(file) || !queries.get(file).rule().sql().equals(rule.sql())) {
           queries.put(file, new RuleQuery(rule, config, clickhouse));
         }
-        if (!config.destinations().get(rule.target()).isOn()) {
-          return new RuleStatus(name, "off", "target " + rule.target() + " has no URL");
+        if (!config.destinations().get(rule.destination()).isOn()) {
+          return new RuleStatus(name, "off", "destination " + rule.destination() + " has no URL");
         }
         return rule.needsCompleteData()
             ? runIfComplete(file)
@@ -172,7 +172,7 @@ public final class RuleRunner implements Task {
         organisations = organisations(clickhouse);
       }
       Rule rule = query.rule();
-      RuleStatus status = new RuleStatus(rule.name(), "running", "sends to " + rule.target());
+      RuleStatus status = new RuleStatus(rule.name(), "running", "sends to " + rule.destination());
       for (String org : rule.org().map(List::of).orElse(organisations)) {
         try {
           if (incomplete.containsKey(org)) {

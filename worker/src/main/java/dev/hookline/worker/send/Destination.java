@@ -9,7 +9,7 @@ public interface Destination extends AutoCloseable {
   int capacity();
 
   /**
-   * Starts one attempt without blocking. The future completes normally, within the target's
+   * Starts one attempt without blocking. The future completes normally, within the destination's
    * timeout.
    */
   CompletableFuture<SendOutcome> send(LeasedMessage message);

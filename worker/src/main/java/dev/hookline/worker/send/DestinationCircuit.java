@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * Stops the requests to a target after 7 failures among the last 10, and during a Retry-After. Not
- * thread-safe.
+ * Stops the requests to a destination after 7 failures among the last 10, and during a Retry-After.
+ * Not thread-safe.
  */
 final class DestinationCircuit {
   private static final int WINDOW = 10;

@@ -11,7 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A target, as docs/reference/configuration.md describes it. Without a URL and a topic it is off.
+ * A destination, as docs/reference/configuration.md describes it. Without a URL and a topic it is
+ * off.
  *
  * @param url for POST; may hold <code>{subject}</code>
  * @param topic of Kafka, in place of a URL
@@ -20,7 +21,7 @@ import java.util.Optional;
  * @param headers of each request
  * @param secrets each signs the request; an empty entry is skipped
  * @param timeout of one attempt; a lease lasts twice as long
- * @param concurrency requests at once, of each dispatcher
+ * @param concurrency requests at once, of each worker
  */
 public record DestinationConfig(
     Optional<Secret> url,

@@ -51,7 +51,7 @@ public final class HttpDestination implements Destination {
   private final CloseableHttpClient client;
   private final ExecutorService threads;
 
-  /** Creates a target that connects with its first message. */
+  /** Creates a destination that connects with its first message. */
   public HttpDestination(DestinationConfig config) {
     this(config, SystemDefaultDnsResolver.INSTANCE);
   }

@@ -34,7 +34,7 @@ public final class KafkaDestination implements Destination {
   private volatile KafkaProducer<byte[], byte[]> producer;
 
   /**
-   * Creates a target that connects with its first message.
+   * Creates a destination that connects with its first message.
    *
    * @param access the brokers, and how they let clients in
    */

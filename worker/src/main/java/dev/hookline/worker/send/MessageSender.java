@@ -31,7 +31,7 @@ public final class MessageSender implements Task {
 
   private final DestinationQueue queue;
   private final DestinationConfig config;
-  private final Destination target;
+  private final Destination destination;
   private final BiConsumer<LeasedMessage, SendOutcome> listener;
   private final RetrySchedule schedule;
   private final DestinationCircuit circuit;
@@ -55,13 +55,13 @@ public final class MessageSender implements Task {
   public MessageSender(
       DestinationQueue queue,
       DestinationConfig config,
-      Destination target,
+      Destination destination,
       BiConsumer<LeasedMessage, SendOutcome> listener) {
     this.queue = queue;
     this.config = config;
-    this.target = target;
+    this.destination = destination;
     this.listener = listener;
-    schedule = RetrySchedule.of(queue.target(), config);
+    schedule = RetrySchedule.of(queue.destination(), config);
     circuit = new DestinationCircuit(schedule.probeEvery(), System::nanoTime);
   }
 
@@ -79,7 +79,7 @@ public final class MessageSender implements Task {
   }
 
   private void sendDue() {
-    int free = circuit.permits(target.capacity()) - inFlight;
+    int free = circuit.permits(destination.capacity()) - inFlight;
     if (stopping
         || free <= 0
         || inFlightBytes >= MOST_BYTES
@@ -91,7 +91,9 @@ public final class MessageSender implements Task {
       inFlight++;
       inFlightBytes += message.body().length;
       CompletableFuture<SendOutcome> attempt =
-          message.abandoned() ? CompletableFuture.completedFuture(ABANDONED) : target.send(message);
+          message.abandoned()
+              ? CompletableFuture.completedFuture(ABANDONED)
+              : destination.send(message);
       var unused = attempt.thenAccept(outcome -> answers.add(new Answered(message, outcome)));
     }
   }
@@ -122,8 +124,8 @@ public final class MessageSender implements Task {
         .ifPresent(
             first ->
                 LOG.warn(
-                    "target {} has not confirmed {}: {}",
-                    queue.target(),
+                    "destination {} has not confirmed {}: {}",
+                    queue.destination(),
                     first.message().id(),
                     first.outcome().detail()));
     unnoted.clear();
@@ -140,7 +142,9 @@ public final class MessageSender implements Task {
           runOnce();
         } catch (OutboxException e) {
           LOG.warn(
-              "destination {} cannot record its outcomes yet: {}", queue.target(), e.getMessage());
+              "destination {} cannot record its outcomes yet: {}",
+              queue.destination(),
+              e.getMessage());
           Thread.sleep(POLL.toMillis());
         }
       }
@@ -148,9 +152,9 @@ public final class MessageSender implements Task {
       Thread.currentThread().interrupt();
     } finally {
       if (inFlight > 0) {
-        LOG.warn("destination {} stops with {} unknown outcomes", queue.target(), inFlight);
+        LOG.warn("destination {} stops with {} unknown outcomes", queue.destination(), inFlight);
       }
-      target.close();
+      destination.close();
     }
   }
 }

@@ -21,8 +21,8 @@ record RetrySchedule(
   private static final double MOST_JITTER = 1.25;
 
   /** Events of the gateway never fail, and should be rows soon after Kafka is back. */
-  static RetrySchedule of(String target, DestinationConfig config) {
-    return target.equals(Message.EVENTS)
+  static RetrySchedule of(String destination, DestinationConfig config) {
+    return destination.equals(Message.EVENTS)
         ? new RetrySchedule(
             Long.MAX_VALUE,
             Duration.ofSeconds(10),

@@ -113,7 +113,7 @@ class RuleRunnerIT {
   }
 
   private RuleRunner runner(String template) {
-    Map<String, ?> target =
+    Map<String, ?> destination =
         Map.of("topic", "alerts", "template", template, "fields", Map.of("routing_key", "k"));
     return new RuleRunner(
         Settings.of(
@@ -134,11 +134,11 @@ class RuleRunnerIT {
                 "rules",
                 folder.toString(),
                 "destinations",
-                Map.of("team", target, "archive", target))),
+                Map.of("team", destination, "archive", destination))),
         table.outbox);
   }
 
-  /** Runs the rules as a new dispatcher does. */
+  /** Runs the rules as a new worker does. */
   private List<String> run(String template) throws InterruptedException {
     try (RuleRunner runner = runner(template)) {
       runner.runOnce();
@@ -231,7 +231,7 @@ class RuleRunnerIT {
         runner.runOnce();
       }
     }
-    assertThat(table.rows("target")).containsExactly("archive", "archive");
+    assertThat(table.rows("destination")).containsExactly("archive", "archive");
   }
 
   @Test
@@ -359,7 +359,7 @@ class RuleRunnerIT {
       textBlock =
           """
       rule: mine   | rule: good    | 2: 'rule' is also the name
-      to: team     | to: teem      | 3: 'to' must be one of the targets
+      to: team     | to: teem      | 3: 'to' must be one of the destinations
       expire: 6h   | expires: 6h   | 4: 'expires' is unknown
       expire: 6h   | expire: 8d    | 4: 'expire' must be a duration from 1min to 7d
       {title}      | {titel}       | 5: 'text' uses {titel}

@@ -47,8 +47,8 @@ class HttpDestinationTest {
   }
 
   private static SendOutcome send(String url, Map<String, ?> settings) {
-    try (HttpDestination target = new HttpDestination(config(url, settings))) {
-      return target.send(MESSAGE).join();
+    try (HttpDestination destination = new HttpDestination(config(url, settings))) {
+      return destination.send(MESSAGE).join();
     }
   }
 
@@ -101,7 +101,7 @@ class HttpDestinationTest {
   }
 
   @Test
-  void aSubjectThatIsGoneDoesNotDisableTheTarget() {
+  void aSubjectThatIsGoneDoesNotDisableTheDestination() {
     receiver.respondWith((request, answer) -> 410);
     assertThat(send(receiver.url() + "/issue/{subject}", Map.of()).result())
         .isEqualTo(Result.REFUSED);
@@ -169,16 +169,18 @@ class HttpDestinationTest {
           }
         };
     try (ServerSocket inside = new ServerSocket(0);
-        HttpDestination target =
+        HttpDestination destination =
             new HttpDestination(
                 config(
                     "https://localhost:" + inside.getLocalPort(),
                     Map.of("network", "public", "timeout", "1s")),
                 rebinding)) {
-      assertThat(target.send(MESSAGE).join().detail()).doesNotContain("public");
+      assertThat(destination.send(MESSAGE).join().detail()).doesNotContain("public");
       await()
           .atMost(Duration.ofMinutes(3))
-          .until(() -> target.send(MESSAGE).join().detail().contains("127.0.0.1 is not a public"));
+          .until(
+              () ->
+                  destination.send(MESSAGE).join().detail().contains("127.0.0.1 is not a public"));
       inside.setSoTimeout(1);
       assertThatThrownBy(inside::accept).isInstanceOf(SocketTimeoutException.class);
     }

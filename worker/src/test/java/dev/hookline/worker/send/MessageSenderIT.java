@@ -43,14 +43,14 @@ class MessageSenderIT {
     table.close();
   }
 
-  private void start(String target, Map<String, String> settings) {
+  private void start(String destination, Map<String, String> settings) {
     DestinationConfig config = HttpDestinationTest.config(receiver.url(), settings);
     workers.add(
         new TaskRunner(
-            target,
+            destination,
             () ->
                 new MessageSender(
-                    new DestinationQueue(table.database, target),
+                    new DestinationQueue(table.database, destination),
                     config,
                     new HttpDestination(config),
                     (message, outcome) -> {}),
@@ -100,7 +100,7 @@ class MessageSenderIT {
   }
 
   @Test
-  void aTargetMayHoldAnUnknownOutcomeForTheOperator() {
+  void aDestinationMayHoldAnUnknownOutcomeForTheOperator() {
     cutTheFirstConnection();
     table.insert("team", "a1", "a2");
     start("team", Map.of("onUnknown", "hold"));
@@ -110,7 +110,7 @@ class MessageSenderIT {
   }
 
   @Test
-  void aHangingRequestStopsNeitherOtherKeysNorOtherTargets() {
+  void aHangingRequestStopsNeitherOtherKeysNorOtherDestinations() {
     receiver.respondWith((request, answer) -> request.body().endsWith("hangs") ? hang() : 200);
     table.insert("team", "a-hangs");
     table.insert("full", "b-hangs");
@@ -138,7 +138,7 @@ class MessageSenderIT {
   }
 
   @Test
-  void a410DisablesTheTargetUntilARetry() {
+  void a410DisablesTheDestinationUntilARetry() {
     receiver.respondWith((request, answer) -> 410);
     table.insert("team", "a1", "a2");
     start("team", Map.of());

@@ -67,7 +67,7 @@ class RetryScheduleTest {
   }
 
   @Test
-  void retryAfterDelaysTheMessageAndPausesTheTarget() {
+  void retryAfterDelaysTheMessageAndPausesTheDestination() {
     SendOutcome busy = new SendOutcome(Result.FAILED, "", Duration.ofSeconds(90));
     assertThat(schedule.after(message(0), busy).delay()).hasSeconds(90);
     circuit.record(busy);

@@ -44,8 +44,8 @@ public record WorkerProbe(URI worker) {
     } catch (IOException e) {
       status.warnings.add("cannot read the worker's tasks: " + e.getMessage());
     }
-    for (JsonNode backlog : alerts().path("targets")) {
-      String destination = backlog.path("target").asText();
+    for (JsonNode backlog : alerts().path("destinations")) {
+      String destination = backlog.path("destination").asText();
       long pending = backlog.path("pending").asLong();
       long failed = backlog.path("failed").asLong();
       if (destination.equals(Topics.WEBHOOK_EVENTS)) {

@@ -86,7 +86,7 @@ class ReconcilerIT extends SmallOrganisation {
         .extracting("until", "missing", "redelivered")
         .containsExactly(refused.at().plusSeconds(60), 0L, 2L);
     assertThat(reconcileAfter(90).redelivered()).isZero();
-    assertThat(ApiDescriptions.restFaults(api.exchanges)).isEmpty();
+    assertThat(ApiDescriptions.restViolations(api.exchanges)).isEmpty();
   }
 
   @Test

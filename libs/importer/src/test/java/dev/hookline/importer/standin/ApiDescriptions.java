@@ -66,7 +66,7 @@ public final class ApiDescriptions {
   }
 
   /** What the schema objects to; empty if nothing. */
-  public static String graphQlFaults(List<ApiStandIn.Exchange> exchanges) throws IOException {
+  public static String graphQlViolations(List<ApiStandIn.Exchange> exchanges) throws IOException {
     var queries =
         exchanges.stream().filter(exchange -> exchange.route().endsWith("/graphql")).toList();
     assertThat(queries).isNotEmpty();
@@ -87,7 +87,7 @@ public final class ApiDescriptions {
   }
 
   /** What the OpenAPI description objects to. */
-  public static List<String> restFaults(List<ApiStandIn.Exchange> exchanges) {
+  public static List<String> restViolations(List<ApiStandIn.Exchange> exchanges) {
     return exchanges.stream()
         .filter(exchange -> !exchange.route().matches("\\w+ /(graphql|rest/.*)"))
         .flatMap(ApiDescriptions::faults)

@@ -54,7 +54,7 @@ record AlertsChecks(Path home, AlertsDemo demo) {
     assertThat(run("outbox", "drop").err()).contains("name the messages");
     try (OutboxDatabase database = new OutboxDatabase(target().outbox())) {
       database.update(
-          "UPDATE outbox SET state = 'failed', target = 'removed', body = '{\"routing_key\":\"k3y\"}' WHERE id = ?::uuid",
+          "UPDATE outbox SET state = 'failed', destination = 'removed', body = '{\"routing_key\":\"k3y\"}' WHERE id = ?::uuid",
           id);
     }
     assertThat(run("outbox", "show", id).out()).contains("routing_key").doesNotContain("k3y");
