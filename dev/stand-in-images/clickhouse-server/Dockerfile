@@ -1,6 +1,6 @@
 ARG BASE
 FROM $BASE
-COPY cli /opt/hookline/lib
+COPY standalone /opt/hookline/lib
 COPY libchdb.so /opt/hookline/
 COPY entrypoint /usr/local/bin/
 ENV CLICKHOUSE_USER=hookline_admin
