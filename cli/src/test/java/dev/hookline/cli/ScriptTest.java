@@ -258,6 +258,17 @@ class ScriptTest {
   }
 
   @Test
+  void theUnitTestsStopBeforeFailsafeAndNeedNeitherLinuxNorABrowser() throws Exception {
+    Files.delete(bin.resolve("uname"));
+    ProcessBuilder builder = script("test", "--unit", "-pl", "cli");
+    builder.environment().put("FAKE_EXIT", "3");
+    Run run = run(builder);
+    assertThat(run.exitCode()).isEqualTo(3);
+    assertThat(run.err()).doesNotContain("chromium");
+    assertThat(Files.readString(calls)).isEqualTo("mvn -B -T 2 -Dfast test -pl cli\n");
+  }
+
+  @Test
   void theTestsOnContainersRunWhenAskedFor() throws Exception {
     run(script("test", "--containers", "-pl", "a b"));
     assertThat(Files.readString(calls))

@@ -37,6 +37,7 @@ public final class ServersExtension implements BeforeAllCallback {
 
   @Override
   public void beforeAll(ExtensionContext context) {
+    requireIntegrationTest(context.getRequiredTestClass());
     shared = SharedServers.ofThisJvm();
     parts.forEach(shared::get);
   }
@@ -59,6 +60,15 @@ public final class ServersExtension implements BeforeAllCallback {
   /** The ClickHouse engine. */
   public EmbeddedClickHouse clickHouse() {
     return get(ServerType.CLICKHOUSE, EmbeddedClickHouse.class);
+  }
+
+  /** Rejects the classes that Surefire selects by their names: unit tests start no server. */
+  static void requireIntegrationTest(Class<?> testClass) {
+    String name = testClass.getNestHost().getSimpleName();
+    if (name.matches("Test.*|.*Test(s|Case)?")) {
+      throw new IllegalStateException(
+          name + " starts a server, but Surefire runs it as a unit test; rename it to end in IT");
+    }
   }
 
   private <T> T get(ServerType part, Class<T> type) {

@@ -21,7 +21,7 @@ import net.jqwik.api.Provide;
 /**
  * Compares the store with a model of the claim's states, for random attempts, outcomes and delays.
  */
-class ClaimTransitionsProperties {
+class ClaimTransitionsPropertyTest {
 
   private static final Duration PENDING = Duration.ofSeconds(30);
   private static final Duration DONE = Duration.ofDays(7);

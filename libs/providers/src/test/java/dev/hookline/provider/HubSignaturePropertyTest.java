@@ -14,7 +14,7 @@ import net.jqwik.api.Provide;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 
-class HubSignatureProperties {
+class HubSignaturePropertyTest {
 
   /**
    * Generates valid secrets. {@code NotBlank} is not enough, because it knows only ASCII
