@@ -14,6 +14,7 @@
   <properties>
     <test.forks>3</test.forks>
     <it.forks>1</it.forks>
+    <test.reruns>0</test.reruns>
     <hookline.lib>standalone</hookline.lib>
     <hookline.dev>true</hookline.dev>
     <hookline.standalone>true</hookline.standalone>

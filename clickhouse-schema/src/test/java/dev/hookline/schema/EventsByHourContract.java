@@ -149,7 +149,7 @@ abstract class EventsByHourContract {
   /** Runs the statements with which docs/guides/materialized-views.md fills the table again. */
   private void refill() {
     Matcher statements =
-        Pattern.compile("(?s)```sql\n(.*?)```").matcher(Page.read("materialized-views.md"));
+        Pattern.compile("(?s)```sql\n(.*?)```").matcher(Page.read("guides/materialized-views.md"));
     assertThat(statements.find()).isTrue();
     for (String statement : statements.group(1).split(";\n", 2)) {
       database.run(statement.replace("hookline.", "DB."));

@@ -29,7 +29,7 @@ class MaterializedViewsDocIT {
   @RegisterExtension
   static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
-  private static final String PAGE = Page.read("materialized-views.md");
+  private static final String PAGE = Page.read("guides/materialized-views.md");
 
   /** A block of commands, and the block of output after it where there is one. */
   private static final Pattern STEP =

@@ -24,7 +24,7 @@ class AlertRulesTest {
   void promtoolSucceeds(String command, String subject, String file) {
     try (ChildProcess promtool =
         ChildProcess.builder("promtool", List.of(promtool().toString(), command, subject, file))
-            .workingDirectory(Path.of(System.getProperty("hookline.root"), "ops", "prometheus"))
+            .workingDirectory(Path.of(System.getProperty("hookline.root"), "deploy/prometheus"))
             .log(folder.resolve("promtool.log"))
             .start()) {
       assertThat(promtool.awaitExit(Duration.ofMinutes(2))).as("promtool exits").isTrue();

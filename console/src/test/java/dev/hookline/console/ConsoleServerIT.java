@@ -25,7 +25,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Who may read what, on the real engine. A browser tests the page itself in the module cli. */
+/** Who may read what, on the real engine. */
 class ConsoleServerIT {
   @RegisterExtension
   static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);

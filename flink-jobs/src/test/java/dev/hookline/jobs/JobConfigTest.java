@@ -8,6 +8,8 @@ import dev.hookline.config.Secret;
 import dev.hookline.config.SettingException;
 import dev.hookline.config.Settings;
 import dev.hookline.config.Size;
+import dev.hookline.testsupport.docs.ConfigurationPage;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -89,5 +91,10 @@ class JobConfigTest {
   void rejectsAClickHouseUrlThatIsNotHttp() {
     assertThatThrownBy(() -> Settings.of(JobConfig.ClickHouse.class, Map.of("url", "tcp://c:9000")))
         .hasMessage("url: must be http://host:port or https://host:port");
+  }
+
+  @Test
+  void theReferenceListsEverySetting() throws IOException {
+    ConfigurationPage.assertDocuments("Job", JobConfig.class);
   }
 }

@@ -9,6 +9,7 @@ import dev.hookline.config.SettingException;
 import dev.hookline.config.Settings;
 import dev.hookline.config.Size;
 import dev.hookline.outbox.OutboxConfig;
+import dev.hookline.testsupport.docs.ConfigurationPage;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -132,5 +133,10 @@ class GatewayConfigTest {
     assertThat(acme.secrets("github", Instant.EPOCH))
         .containsExactly(new Secret("demo-github-secret"));
     assertThat(acme.secrets("jira", Instant.EPOCH)).containsExactly(new Secret("demo-jira-secret"));
+  }
+
+  @Test
+  void theReferenceListsEverySetting() throws IOException {
+    ConfigurationPage.assertDocuments("Gateway", GatewayConfig.class);
   }
 }

@@ -48,7 +48,7 @@ class MutantsIT {
   @Test
   void theDocsListExactlyTheseMutants() throws IOException {
     String document =
-        Files.readString(Path.of(System.getProperty("hookline.root"), "docs", "chaos.md"));
+        Files.readString(Path.of(System.getProperty("hookline.root"), "docs/internals/chaos.md"));
     List<String> listed =
         Pattern.compile(
                 "^\\| `([a-z0-9-]+)` \\|.*\\| ([A-Za-z]+(?:, [A-Za-z]+)*) \\|$", Pattern.MULTILINE)

@@ -1,5 +1,6 @@
 package dev.hookline.cli.command;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.cli.CommandRun;
@@ -86,6 +87,14 @@ class NumbersCommandsIT {
     assertThat(run.out())
         .startsWith("Event types · acme, ")
         .containsPattern("source +event type +events +newest hour\ngithub +push +3 +20");
+  }
+
+  @Test
+  void aReportIsOneHtmlFile() {
+    Path file = home.resolve("report.html");
+    CommandRun run = run("report", "--org=acme", "--out=" + file);
+    assertThat(run.exitCode()).as(run.err()).isZero();
+    assertThat(file).content(UTF_8).contains("acme, ", "DORA metrics").doesNotContain("{{data}}");
   }
 
   @Test

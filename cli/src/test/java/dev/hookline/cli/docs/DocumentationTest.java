@@ -2,6 +2,7 @@ package dev.hookline.cli.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hookline.testsupport.docs.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -77,19 +78,9 @@ class DocumentationTest {
 
   private static Map<String, String> testSources() throws IOException {
     Map<String, String> sources = new TreeMap<>();
-    try (Stream<Path> modules = Files.list(ROOT)) {
-      for (Path module : modules.toList()) {
-        Path tests = module.resolve("src/test/java");
-        if (!Files.isDirectory(tests)) {
-          continue;
-        }
-        try (Stream<Path> files = Files.walk(tests)) {
-          for (Path file : files.filter(path -> path.toString().endsWith(".java")).toList()) {
-            String name = file.getFileName().toString().replace(".java", "");
-            sources.merge(name, Files.readString(file), String::concat);
-          }
-        }
-      }
+    for (Path file : Checkout.filesOfAllModules("src/test/java")) {
+      String name = file.getFileName().toString().replace(".java", "");
+      sources.merge(name, Files.readString(file), String::concat);
     }
     return sources;
   }

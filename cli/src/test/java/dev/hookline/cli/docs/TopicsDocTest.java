@@ -16,7 +16,8 @@ class TopicsDocTest {
   @Test
   void thePageHasTheTopicsOfTheContract() throws IOException {
     assertThat(
-            Files.readString(Path.of(System.getProperty("hookline.root"), "docs", "containers.md")))
+            Files.readString(
+                Path.of(System.getProperty("hookline.root"), "docs/guides/containers.md")))
         .contains(
             "| | `" + Topics.WEBHOOK_EVENTS + "` | `" + Topics.WEBHOOK_EVENTS_DLQ + "` |\n",
             "| partitions | %1$d | %1$d |\n".formatted(Topics.DEFAULT_PARTITIONS),

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hookline.clients.HooklineException;
+import dev.hookline.testsupport.docs.ConfigurationPage;
+import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -83,5 +85,10 @@ class InstallationTest {
     assertThat(load(", writerPassword: w, migrationUser: m, migrationPassword: p", "").migration())
         .extracting("user", "password")
         .containsExactly("m", "p");
+  }
+
+  @Test
+  void theReferenceListsEverySetting() throws IOException {
+    ConfigurationPage.assertDocuments("Commands", Installation.class);
   }
 }

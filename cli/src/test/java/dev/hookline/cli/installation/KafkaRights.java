@@ -42,7 +42,7 @@ final class KafkaRights {
    */
   static Map<String, List<AclBinding>> ofThePage() throws IOException {
     String page =
-        Files.readString(Path.of(System.getProperty("hookline.root"), "docs", "containers.md"));
+        Files.readString(Path.of(System.getProperty("hookline.root"), "docs/guides/containers.md"));
     assertThat(page).contains(HEAD);
     Map<String, List<AclBinding>> rights = new TreeMap<>();
     page.substring(page.indexOf(HEAD) + HEAD.length())

@@ -86,7 +86,7 @@ class MetricsDocTest {
 
   /** The cells of the first table below a heading, without its two header lines. */
   private static Stream<List<String>> rows(String heading) throws IOException {
-    return Stream.of("hourly-metrics.md", "event-fields.md")
+    return Stream.of("reference/hourly-metrics.md", "reference/event-fields.md")
         .flatMap(page -> lines(DOCS.resolve(page)))
         .dropWhile(line -> !line.equals(heading))
         .dropWhile(line -> !line.startsWith("|"))

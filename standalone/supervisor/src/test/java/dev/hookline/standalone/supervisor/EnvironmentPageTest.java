@@ -2,9 +2,11 @@ package dev.hookline.standalone.supervisor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hookline.testsupport.docs.Checkout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -19,14 +21,7 @@ class EnvironmentPageTest {
   private static final Path ROOT = Path.of(System.getProperty("hookline.root"));
   private static final Pattern VARIABLE = Pattern.compile("HOOKLINE_[A-Z]+(?:_[A-Z]+)*");
   private static final List<String> SOURCES =
-      List.of(
-          "cli/src/main",
-          "dev-stack/src/main",
-          "conf",
-          "hookline",
-          "docker-compose.yml",
-          "deploy/docker",
-          "deploy/kubernetes");
+      List.of("conf", "hookline", "docker-compose.yml", "deploy");
 
   @Test
   void everyVariableThatIsReadIsDocumentedAndNoOther() throws IOException {
@@ -44,15 +39,17 @@ class EnvironmentPageTest {
 
   private static Set<String> read() throws IOException {
     Set<String> variables = new TreeSet<>();
+    List<Path> files = new ArrayList<>(Checkout.filesOfAllModules("src/main"));
     for (String source : SOURCES) {
-      try (Stream<Path> files = Files.walk(ROOT.resolve(source))) {
-        for (Path file : files.filter(Files::isRegularFile).toList()) {
-          Matcher name = VARIABLE.matcher(Files.readString(file));
-          while (name.find()) {
-            // each variable may come as a file, which the page says once
-            variables.add(name.group().replaceAll("_FILE$", ""));
-          }
-        }
+      try (Stream<Path> tree = Files.walk(ROOT.resolve(source))) {
+        tree.filter(Files::isRegularFile).forEach(files::add);
+      }
+    }
+    for (Path file : files) {
+      Matcher name = VARIABLE.matcher(Files.readString(file));
+      while (name.find()) {
+        // The page says once that each variable has a _FILE variant.
+        variables.add(name.group().replaceAll("_FILE$", ""));
       }
     }
     for (String part : StackSettings.PORTS) {

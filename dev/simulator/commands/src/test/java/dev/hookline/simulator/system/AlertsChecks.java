@@ -12,6 +12,7 @@ import dev.hookline.outbox.OutboxDatabase;
 import dev.hookline.simulator.demo.AlertsDemo;
 import dev.hookline.standalone.servers.process.Executables;
 import dev.hookline.standalone.supervisor.Home;
+import dev.hookline.testsupport.browser.Browser;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

@@ -73,8 +73,8 @@ class DemoIT {
 
   @Nested
   @Order(1)
-  class WebPage extends WebPageChecks {
-    WebPage() {
+  class PipelinePage extends PipelinePageChecks {
+    PipelinePage() {
       super(HOME);
     }
   }

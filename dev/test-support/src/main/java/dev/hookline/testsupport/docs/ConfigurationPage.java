@@ -1,16 +1,10 @@
-package dev.hookline.chaos.docs;
+package dev.hookline.testsupport.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.cli.installation.Installation;
 import dev.hookline.config.KafkaAccess;
 import dev.hookline.config.Setting;
 import dev.hookline.config.Size;
-import dev.hookline.console.ConsoleConfig;
-import dev.hookline.gateway.GatewayConfig;
-import dev.hookline.importer.api.ApiConfig;
-import dev.hookline.jobs.JobConfig;
-import dev.hookline.worker.WorkerConfig;
 import java.io.IOException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -24,36 +18,24 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Compares the tables of docs/reference/configuration.md with the records: every setting, default
- * and limit, both ways. It is in this module because no other one uses all of the records.
- */
-class ConfigurationPageTest {
+/** Compares a table of docs/reference/configuration.md with a settings record. */
+public final class ConfigurationPage {
 
   private static final Pattern ROW =
       Pattern.compile("(?m)^\\| `([\\w.]+)` \\| ([^|]+) \\| ([^|]*?) ?\\|.*\\|$");
 
-  static List<Arguments> tables() {
-    return List.of(
-        Arguments.of("Gateway", GatewayConfig.class),
-        Arguments.of("Job", JobConfig.class),
-        Arguments.of("Dispatcher", WorkerConfig.class),
-        Arguments.of("Console", ConsoleConfig.class),
-        Arguments.of("Providers' APIs", ApiConfig.class),
-        Arguments.of("Commands", Installation.class));
-  }
+  private ConfigurationPage() {}
 
-  @ParameterizedTest
-  @MethodSource("tables")
-  void theTableHasEverySettingWithItsDefaultAndLimitsAndNoOther(String heading, Class<?> type)
+  /**
+   * Asserts that the section lists exactly the record's settings, with their defaults and limits.
+   */
+  public static void assertDocuments(String heading, Class<? extends Record> type)
       throws IOException {
-    Path page = Path.of(System.getProperty("hookline.root"), "docs", "configuration.md");
+    Path page = Path.of(System.getProperty("hookline.root"), "docs/reference/configuration.md");
     String text = Files.readString(page);
     int start = text.indexOf("\n## " + heading + "\n");
+    assertThat(start).as("section %s in %s", heading, page).isNotNegative();
     String section = text.substring(start, text.indexOf("\n## ", start + 1));
     List<String> documented = new ArrayList<>();
     Matcher row = ROW.matcher(section);
@@ -107,8 +89,8 @@ class ConfigurationPageTest {
     if (setting == null) {
       return "";
     }
-    String most = setting.max().isEmpty() ? "" : "to " + setting.max();
-    String least = setting.min();
-    return (most.isEmpty() && !least.isEmpty() ? "from " + least : least + " " + most).strip();
+    String max = setting.max().isEmpty() ? "" : "to " + setting.max();
+    String min = setting.min();
+    return (max.isEmpty() && !min.isEmpty() ? "from " + min : min + " " + max).strip();
   }
 }

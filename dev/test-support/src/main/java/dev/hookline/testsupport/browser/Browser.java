@@ -1,4 +1,4 @@
-package dev.hookline.simulator.system;
+package dev.hookline.testsupport.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -24,8 +24,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
 /** A headless Chromium with one tab, controlled through its DevTools protocol. */
-final class Browser implements AutoCloseable, WebSocket.Listener {
-  private static final Duration LIMIT = Duration.ofMinutes(3);
+public final class Browser implements AutoCloseable, WebSocket.Listener {
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final Map<Integer, CompletableFuture<JsonNode>> calls = new ConcurrentHashMap<>();
@@ -35,8 +35,8 @@ final class Browser implements AutoCloseable, WebSocket.Listener {
   private final WebSocket socket;
   private String tab;
 
-  /** Starts the program with its profile in a new folder. */
-  Browser(Path program, Path folder) throws IOException {
+  /** Starts the program with its profile in a new directory. */
+  public Browser(Path program, Path directory) throws IOException {
     List<String> command =
         new ArrayList<>(
             List.of(
@@ -51,17 +51,18 @@ final class Browser implements AutoCloseable, WebSocket.Listener {
                 "--disable-dev-shm-usage",
                 "--remote-debugging-port=0",
                 "--no-startup-window",
-                "--user-data-dir=" + folder));
+                "--user-data-dir=" + directory));
     if (System.getProperty("user.name").equals("root")) {
       command.add("--no-sandbox");
     }
-    process = ChildProcess.builder("chromium", command).log(folder.resolve("chromium.log")).start();
-    Path address = folder.resolve("DevToolsActivePort");
-    process.awaitReady("its port", () -> address.toFile().length() > 0, LIMIT);
+    process =
+        ChildProcess.builder("chromium", command).log(directory.resolve("chromium.log")).start();
+    Path address = directory.resolve("DevToolsActivePort");
+    process.awaitReady("its port", () -> address.toFile().length() > 0, TIMEOUT);
     socket =
         HttpClient.newHttpClient()
             .newWebSocketBuilder()
-            .connectTimeout(LIMIT)
+            .connectTimeout(TIMEOUT)
             .buildAsync(
                 URI.create("ws://127.0.0.1:" + String.join("", Files.readAllLines(address))), this)
             .join();
@@ -75,7 +76,7 @@ final class Browser implements AutoCloseable, WebSocket.Listener {
   }
 
   /** Sets the width in pixels, and the theme: light or dark. */
-  void emulate(int width, String theme) {
+  public void emulate(int width, String theme) {
     call(
         "Emulation.setDeviceMetricsOverride",
         Map.of("width", width, "height", 900, "deviceScaleFactor", 1, "mobile", false));
@@ -85,7 +86,7 @@ final class Browser implements AutoCloseable, WebSocket.Listener {
   }
 
   /** Opens an address and waits until the page is drawn. */
-  void open(String address) {
+  public void open(String address) {
     evaluate("window.isOld = true");
     call("Page.navigate", Map.of("url", address));
     awaitTrue(
@@ -94,9 +95,9 @@ final class Browser implements AutoCloseable, WebSocket.Listener {
   }
 
   /** Waits until an expression is true. */
-  void awaitTrue(String expression) {
+  public void awaitTrue(String expression) {
     await()
-        .atMost(LIMIT)
+        .atMost(TIMEOUT)
         .ignoreExceptions()
         .untilAsserted(
             () ->
@@ -106,25 +107,25 @@ final class Browser implements AutoCloseable, WebSocket.Listener {
   }
 
   /** Waits until an element contains a text. */
-  void awaitText(String selector, String text) {
+  public void awaitText(String selector, String text) {
     awaitTrue(
         "document.querySelector(%s)?.textContent.includes(%s)"
             .formatted(literal(selector), literal(text)));
   }
 
   /** The text of each element that a selector finds. */
-  List<String> texts(String selector) {
+  public List<String> texts(String selector) {
     return strings(
         "[...document.querySelectorAll(%s)].map(e => e.textContent)".formatted(literal(selector)));
   }
 
   /** The value of an expression that gives an array. */
-  List<String> strings(String expression) {
+  public List<String> strings(String expression) {
     return evaluate(expression).valueStream().map(JsonNode::asText).toList();
   }
 
   /** Clicks with the mouse at the [x, y] that an expression gives. */
-  void clickAt(String expression) {
+  public void clickAt(String expression) {
     JsonNode point = evaluate(expression);
     for (String type : List.of("mouseMoved", "mousePressed", "mouseReleased")) {
       call(
@@ -143,11 +144,11 @@ final class Browser implements AutoCloseable, WebSocket.Listener {
     }
   }
 
-  void click(String selector) {
+  public void click(String selector) {
     evaluate("document.querySelector(%s).click()".formatted(literal(selector)));
   }
 
-  JsonNode evaluate(String expression) {
+  public JsonNode evaluate(String expression) {
     JsonNode result =
         call(
             "Runtime.evaluate",
@@ -157,7 +158,7 @@ final class Browser implements AutoCloseable, WebSocket.Listener {
   }
 
   /** Uncaught exceptions and violations of the Content-Security-Policy since the last call. */
-  List<String> takeErrors() {
+  public List<String> takeErrors() {
     List<String> taken = List.copyOf(errors);
     errors.removeAll(taken);
     return taken;
@@ -169,14 +170,15 @@ final class Browser implements AutoCloseable, WebSocket.Listener {
 
   private synchronized JsonNode call(String method, Map<String, ?> parameters) {
     int id = calls.size() + 1;
-    calls.put(id, new CompletableFuture<JsonNode>().orTimeout(LIMIT.toSeconds(), TimeUnit.SECONDS));
+    calls.put(
+        id, new CompletableFuture<JsonNode>().orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS));
     ObjectNode message = JSON.valueToTree(Map.of("id", id, "method", method, "params", parameters));
     socket
         .sendText((tab == null ? message : message.put("sessionId", tab)).toString(), true)
         .join();
-    JsonNode answer = calls.get(id).join();
-    assertThat(answer.has("error")).as(answer::toString).isFalse();
-    return answer.get("result");
+    JsonNode response = calls.get(id).join();
+    assertThat(response.has("error")).as(response::toString).isFalse();
+    return response.get("result");
   }
 
   @Override

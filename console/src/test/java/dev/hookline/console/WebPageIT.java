@@ -1,47 +1,53 @@
-package dev.hookline.simulator.system;
+package dev.hookline.console;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.hookline.cli.CommandRun;
-import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.config.Settings;
-import dev.hookline.console.ConsoleConfig;
-import dev.hookline.console.ConsoleServer;
+import dev.hookline.console.panel.Cell;
+import dev.hookline.console.panel.KnownNames;
+import dev.hookline.console.panel.PanelFilter;
+import dev.hookline.console.panel.PanelReader;
+import dev.hookline.console.panel.People;
 import dev.hookline.schema.Panel;
 import dev.hookline.schema.Panels;
+import dev.hookline.simulator.organisation.OrganisationHistory;
+import dev.hookline.simulator.organisation.Webhook;
+import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.npm.NpmPackage;
 import dev.hookline.standalone.servers.process.Executables;
-import dev.hookline.standalone.supervisor.Home;
+import dev.hookline.testsupport.browser.Browser;
+import dev.hookline.testsupport.junit.ServersExtension;
 import dev.hookline.testsupport.proxy.FaultyProxy;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The web page of a running demo, in a real Chromium. {@link DemoIT} runs these tests. */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-abstract class WebPageChecks {
-  private static final Duration LIMIT = Duration.ofMinutes(3);
+/** The web page in a real Chromium, on four weeks of a simulated organisation. */
+class WebPageIT {
+  @RegisterExtension
+  static final ServersExtension SERVERS = ServersExtension.with(ServerType.CLICKHOUSE);
+
+  private static final String DATABASE = "web_page";
   private static final NpmPackage AXE =
       new NpmPackage(
           "axe-core",
@@ -58,46 +64,32 @@ abstract class WebPageChecks {
       """
           .replace("HTML", HTML);
 
-  /** A fixed end, so that the page and the command mean the same time. */
-  private final String to = LocalDate.now(ZoneOffset.UTC).plusDays(2).toString();
+  /** A fixed end, so that the page and the test query the same range. */
+  private static final String TO = LocalDate.now(ZoneOffset.UTC).plusDays(2).toString();
 
-  private final Path home;
-  private Installation target;
-  private Browser browser;
-
-  WebPageChecks(Path home) {
-    this.home = home;
-  }
+  @TempDir private static Path directory;
+  private static ClickHouseClient analyst;
+  private static ConsoleServer console;
+  private static int port;
+  private static Browser browser;
 
   @BeforeAll
-  void start() throws IOException {
+  static void start() throws IOException {
     Optional<Path> chromium = Executables.find("chromium");
     assumeTrue(chromium.isPresent(), "chromium is not on the PATH; install Debian's package");
-    target = Installation.load(new Home(home).installationFile(), System.getenv());
-    browser = new Browser(chromium.get(), Files.createTempDirectory(home, "chromium"));
+    Instant now = Instant.now();
+    OrganisationHistory history =
+        new OrganisationHistory(1, now).span(Duration.ofDays(28)).size(4, 1).recentShare(0.46);
+    Webhook hostile =
+        new Webhook("github", "pull_request", "hostile", now, HOSTILE_PULL_REQUEST.getBytes(UTF_8));
+    SimulatedDatabase.create(
+        SERVERS.clickHouse(), DATABASE, Stream.concat(history.webhooks(), Stream.of(hostile)));
+    ConsoleConfig config = config(SERVERS.clickHouse().httpUrl());
+    analyst = config.clickhouse().analyst();
+    console = new ConsoleServer(config);
+    port = console.start();
+    browser = new Browser(chromium.get(), Files.createDirectory(directory.resolve("chromium")));
     browser.emulate(1360, "light");
-    Path body = Files.writeString(home.resolve("hostile.json"), HOSTILE_PULL_REQUEST);
-    await("the delivery")
-        .atMost(LIMIT)
-        .untilAsserted(
-            () ->
-                run(
-                    "send",
-                    "--source=github",
-                    "--event=pull_request",
-                    "--delivery=hostile",
-                    "--body=" + body));
-    ClickHouseClient writer = target.writer().orElseThrow();
-    await("the pull request")
-        .atMost(LIMIT)
-        .until(
-            () -> {
-              writer.text("SYSTEM REFRESH VIEW v_pull_requests", "TSV");
-              writer.text("SYSTEM WAIT VIEW v_pull_requests", "TSV");
-              return !writer
-                  .text("SELECT 1 FROM v_pull_requests WHERE repo_name = 'acme/hostile'", "TSV")
-                  .isEmpty();
-            });
   }
 
   @AfterEach
@@ -106,7 +98,10 @@ abstract class WebPageChecks {
   }
 
   @AfterAll
-  void stop() {
+  static void stop() {
+    if (console != null) {
+      console.close();
+    }
     if (browser != null) {
       browser.close();
     }
@@ -114,12 +109,12 @@ abstract class WebPageChecks {
 
   @ParameterizedTest
   @ValueSource(strings = {"delivery", "pull-requests", "people-and-agents", "ci", "issues", "data"})
-  void everyPanelShowsWhatTheCommandPrints(String page) {
+  void everyPanelShowsTheResultOfItsQuery(String page) {
     open("page=" + page);
 
     Panels.all().values().stream()
         .filter(panel -> panel.page().equals(page))
-        .forEach(this::assertAsPrinted);
+        .forEach(this::assertShown);
     assertThat(
             browser.strings(
                 """
@@ -197,14 +192,14 @@ abstract class WebPageChecks {
   }
 
   @Test
-  void theReportShowsTheSameNumbersWithoutAServer() {
-    Path file = home.resolve("report.html");
-    run("report", "--org=acme", "--to=" + to, "--out=" + file);
+  void theReportShowsTheSameNumbersWithoutAServer() throws IOException {
+    String html = HtmlReport.of(new PanelReader(analyst, People.HIDDEN), filter());
+    Path file = Files.writeString(directory.resolve("report.html"), html);
     browser.open(file.toUri().toString());
 
     assertThat(browser.texts("h1")).containsExactly("Delivery", "Pull requests");
     assertThat(browser.texts("hookline-chart svg")).isNotEmpty();
-    assertAsPrinted(Panels.all().get("dora"));
+    assertShown(Panels.all().get("dora"));
     assertTitleIsText();
   }
 
@@ -225,53 +220,16 @@ abstract class WebPageChecks {
     }
   }
 
-  @Test
-  void thePipelineHasAllItsFiguresAndThoseOfTheAlertRules() throws IOException {
-    open("page=pipeline");
-
-    browser.awaitText("#completeness", "Data is complete");
-    browser.awaitText("[data-figure=rows]", Integer.toString(DemoIT.EVENTS + 1));
-    browser.awaitTrue("!/–|Unknown/.test(document.querySelector('.drawing').textContent)");
-    String rules =
-        Files.readString(
-            Path.of(System.getProperty("hookline.root"), "deploy/prometheus/alerts.yml"));
-    List<String> names =
-        Pattern.compile("hookline_(gateway|pipeline)\\w+")
-            .matcher(rules)
-            .results()
-            .map(name -> name.group())
-            .toList();
-    await()
-        .atMost(LIMIT)
-        .untilAsserted(
-            () ->
-                assertThat(metrics(target.admin()) + metrics(target.console().orElseThrow()))
-                    .contains(names));
-  }
-
   /** A second console reads through a proxy, so that the test decides when ClickHouse is back. */
   @Test
-  void withoutClickHouseThePageSaysSoAndRecovers() throws IOException {
-    try (FaultyProxy proxy = FaultyProxy.to(target.clickhouse().url().getPort());
-        ConsoleServer console =
-            new ConsoleServer(
-                Settings.load(
-                    Path.of(System.getProperty("hookline.root"), "conf/console.yaml"),
-                    ConsoleConfig.class,
-                    Map.of(
-                        "HOOKLINE_CONSOLE_PORT",
-                        "0",
-                        "HOOKLINE_CLICKHOUSE",
-                        proxy.httpUrl(),
-                        "HOOKLINE_ADMIN",
-                        target.admin().toString(),
-                        "HOOKLINE_FLINK",
-                        target.flink().toString())))) {
-      browser.open("http://127.0.0.1:" + console.start() + "/?page=pipeline");
+  void withoutClickHouseThePageSaysSoAndRecovers() {
+    try (FaultyProxy proxy = FaultyProxy.to(URI.create(SERVERS.clickHouse().httpUrl()).getPort());
+        ConsoleServer second = new ConsoleServer(config(proxy.httpUrl()))) {
+      browser.open("http://127.0.0.1:" + second.start() + "/?page=pipeline");
       proxy.cut();
       browser.awaitText("[data-component=clickhouse]", "Down");
       browser.click("nav [data-page=delivery]");
-      browser.awaitText("#problem", "ClickHouse at " + proxy.httpUrl() + " does not answer");
+      browser.awaitText("#problem", "ClickHouse at " + proxy.httpUrl() + " does not respond");
 
       proxy.pass();
       browser.awaitText("#panel-dora", "Lead time");
@@ -284,49 +242,65 @@ abstract class WebPageChecks {
     assertThat(browser.texts("img[src=x], a[href^=javascript]")).isEmpty();
   }
 
-  private void assertAsPrinted(Panel panel) {
+  /** Compares a panel's card with the table that {@code hookline panel} prints. */
+  private void assertShown(Panel panel) {
     String card = "#panel-" + panel.name();
-    String table = run("panel", panel.name(), "--to=" + to).split("\n\n", -1)[1];
     // The page leaves out the periods before the first data.
-    List<List<String>> printed =
-        table
-            .lines()
-            .skip(1)
-            .dropWhile(line -> line.matches("[\\d-]{10}( +[0–])+"))
-            .map(line -> List.of(line.strip().split(" {2,}")))
-            .toList();
+    List<List<String>> rows =
+        new PanelReader(analyst, People.VISIBLE)
+            .panel(panel, filter()).rows().stream()
+                .map(row -> row.stream().map(Cell::text).toList())
+                .dropWhile(row -> String.join(" ", row).matches("[\\d-]{10}( [0–])+"))
+                .toList();
     if (panel.chart() == Panel.Chart.VALUE) {
       assertThat(browser.texts(card + " strong"))
-          .isEqualTo(printed.stream().map(row -> row.get(1).replace("–", "No data")).toList());
+          .isEqualTo(rows.stream().map(row -> row.get(1).replace("–", "No data")).toList());
       return;
     }
     List<String> shown = browser.texts(card + " td");
     int columns = browser.texts(card + " th").size();
-    assertThat(browser.texts(card + " tbody tr")).as(card).hasSameSizeAs(printed);
+    assertThat(browser.texts(card + " tbody tr")).as(card).hasSameSizeAs(rows);
     for (int i = 0; i < shown.size(); i++) {
-      String cell = printed.get(i / columns).get(i % columns);
+      String cell = rows.get(i / columns).get(i % columns);
       boolean isAge = panel.sql().contains("now64") && cell.matches(".*\\d (s|min|h|d)");
-      if (!isAge && !cell.endsWith("…")) {
-        assertThat(shown.get(i)).as("%s in%n%s", card, table).isEqualTo(cell);
+      if (!isAge) {
+        assertThat(shown.get(i)).as("%s in%n%s", card, rows).isEqualTo(cell);
       }
     }
   }
 
-  private static String metrics(URI server) throws IOException, InterruptedException {
-    return HttpClient.newHttpClient()
-        .send(
-            HttpRequest.newBuilder(server.resolve("/metrics")).timeout(LIMIT).build(),
-            HttpResponse.BodyHandlers.ofString())
-        .body();
+  private static PanelFilter filter() {
+    return PanelFilter.parse(
+        Map.of("org", "acme", "to", TO), new KnownNames(analyst), Instant.now());
   }
 
-  private void open(String query) {
-    browser.open(target.console().orElseThrow() + "/?to=" + to + "&" + query);
+  /** No gateway and no job listen, so the page Pipeline shows them as down. */
+  private static ConsoleConfig config(String clickHouseUrl) {
+    String password = SERVERS.clickHouse().analystPassword();
+    return Settings.of(
+        ConsoleConfig.class,
+        Map.of(
+            "listen",
+            "127.0.0.1:0",
+            "people",
+            "visible",
+            "admin",
+            "http://127.0.0.1:1",
+            "flink",
+            "http://127.0.0.1:1",
+            "clickhouse",
+            Map.of(
+                "url",
+                clickHouseUrl,
+                "database",
+                DATABASE,
+                "analystPassword",
+                password,
+                "queryTimeout",
+                "1min")));
   }
 
-  private String run(String... arguments) {
-    CommandRun run = CommandRun.ofDistribution(home, arguments);
-    assertThat(run.exitCode()).as(run.err()).isZero();
-    return run.out();
+  private static void open(String query) {
+    browser.open("http://127.0.0.1:" + port + "/?to=" + TO + "&" + query);
   }
 }

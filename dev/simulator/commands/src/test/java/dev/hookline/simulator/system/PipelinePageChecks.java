@@ -1,0 +1,79 @@
+package dev.hookline.simulator.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.hookline.cli.installation.Installation;
+import dev.hookline.standalone.servers.process.Executables;
+import dev.hookline.standalone.supervisor.Home;
+import dev.hookline.testsupport.browser.Browser;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+
+/** What the console reads from a running gateway and job. {@link DemoIT} runs these tests. */
+abstract class PipelinePageChecks {
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
+
+  private final Path home;
+  private final Installation installation;
+
+  PipelinePageChecks(Path home) {
+    this.home = home;
+    installation = Installation.load(new Home(home).installationFile(), System.getenv());
+  }
+
+  @Test
+  void thePageShowsAllFigures() throws IOException {
+    Optional<Path> chromium = Executables.find("chromium");
+    assumeTrue(chromium.isPresent(), "chromium is not on the PATH; install Debian's package");
+    try (Browser browser =
+        new Browser(chromium.get(), Files.createTempDirectory(home, "chromium"))) {
+      browser.open(installation.console().orElseThrow() + "/?page=pipeline");
+
+      browser.awaitText("#completeness", "Data is complete");
+      browser.awaitText("[data-figure=rows]", Integer.toString(DemoIT.EVENTS));
+      browser.awaitTrue("!/–|Unknown/.test(document.querySelector('.drawing').textContent)");
+      assertThat(browser.takeErrors()).isEmpty();
+    }
+  }
+
+  @Test
+  void everyMetricThatAnAlertRuleNamesIsExported() throws IOException {
+    String rules =
+        Files.readString(
+            Path.of(System.getProperty("hookline.root"), "deploy/prometheus/alerts.yml"));
+    List<String> names =
+        Pattern.compile("hookline_(gateway|pipeline)\\w+")
+            .matcher(rules)
+            .results()
+            .map(name -> name.group())
+            .toList();
+    await()
+        .atMost(TIMEOUT)
+        .untilAsserted(
+            () ->
+                assertThat(
+                        metrics(installation.admin())
+                            + metrics(installation.console().orElseThrow()))
+                    .contains(names));
+  }
+
+  private static String metrics(URI server) throws IOException, InterruptedException {
+    return HttpClient.newHttpClient()
+        .send(
+            HttpRequest.newBuilder(server.resolve("/metrics")).timeout(TIMEOUT).build(),
+            HttpResponse.BodyHandlers.ofString())
+        .body();
+  }
+}

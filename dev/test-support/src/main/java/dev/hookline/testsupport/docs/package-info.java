@@ -1,0 +1,2 @@
+/** Checks of the documentation against the code. */
+package dev.hookline.testsupport.docs;
