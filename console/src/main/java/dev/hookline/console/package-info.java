@@ -1,2 +1,5 @@
 /** The web page and its read-only API. The page itself is in resources/web. */
+@NullMarked
 package dev.hookline.console;
+
+import org.jspecify.annotations.NullMarked;

@@ -3,4 +3,7 @@
  * dev.hookline.gateway.Gateway} assembles the components, and {@link
  * dev.hookline.gateway.GatewayConfig} describes the settings.
  */
+@NullMarked
 package dev.hookline.gateway;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,2 +1,5 @@
 /** Pure functions that compare the senders' history with ClickHouse's tables. */
+@NullMarked
 package dev.hookline.chaos.checker;
+
+import org.jspecify.annotations.NullMarked;

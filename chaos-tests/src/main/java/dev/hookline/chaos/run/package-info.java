@@ -1,2 +1,5 @@
 /** Runs schedules and reports their results. */
+@NullMarked
 package dev.hookline.chaos.run;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,2 +1,5 @@
 /** Loads, templates, runs and records SQL files. */
+@NullMarked
 package dev.hookline.schema.internal;
+
+import org.jspecify.annotations.NullMarked;

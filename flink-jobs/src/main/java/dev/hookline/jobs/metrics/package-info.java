@@ -1,2 +1,5 @@
 /** Aggregates hourly activity per person, with the same result after any crash. */
+@NullMarked
 package dev.hookline.jobs.metrics;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,2 +1,5 @@
 /** Converts events, hours and rejects to rows of the tables. */
+@NullMarked
 package dev.hookline.jobs.rows;
+
+import org.jspecify.annotations.NullMarked;

@@ -3,4 +3,7 @@
  * recounts the aggregates. docs/reference/audit.md says what each number means and what it cannot
  * see.
  */
+@NullMarked
 package dev.hookline.audit;
+
+import org.jspecify.annotations.NullMarked;

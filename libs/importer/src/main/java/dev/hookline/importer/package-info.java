@@ -1,2 +1,5 @@
 /** Reads the past from a provider's API, and sends the events that are missing as webhooks. */
+@NullMarked
 package dev.hookline.importer;
+
+import org.jspecify.annotations.NullMarked;

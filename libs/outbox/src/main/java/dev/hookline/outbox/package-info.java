@@ -1,2 +1,5 @@
 /** The table in PostgreSQL, defined in {@code outbox.sql}. The gateway uses only this package. */
+@NullMarked
 package dev.hookline.outbox;
+
+import org.jspecify.annotations.NullMarked;

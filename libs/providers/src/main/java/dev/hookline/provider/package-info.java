@@ -3,4 +3,7 @@
  * use this package. Every result depends only on the request. docs/reference/hourly-metrics.md
  * defines the metrics.
  */
+@NullMarked
 package dev.hookline.provider;
+
+import org.jspecify.annotations.NullMarked;

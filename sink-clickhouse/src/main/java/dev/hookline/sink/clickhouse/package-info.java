@@ -4,4 +4,7 @@
  * <p>Start with {@link dev.hookline.sink.clickhouse.ClickHouseSink#builder()}. Everything below
  * {@code internal} may change without notice.
  */
+@NullMarked
 package dev.hookline.sink.clickhouse;
+
+import org.jspecify.annotations.NullMarked;

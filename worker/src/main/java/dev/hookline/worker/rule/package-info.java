@@ -1,2 +1,5 @@
 /** Rules: SQL files whose results become messages. */
+@NullMarked
 package dev.hookline.worker.rule;
+
+import org.jspecify.annotations.NullMarked;

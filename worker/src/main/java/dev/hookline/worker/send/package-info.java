@@ -1,2 +1,5 @@
 /** Where messages go, and when they are tried again. */
+@NullMarked
 package dev.hookline.worker.send;
+
+import org.jspecify.annotations.NullMarked;

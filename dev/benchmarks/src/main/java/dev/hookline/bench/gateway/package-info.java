@@ -1,2 +1,5 @@
 /** Benchmarks the gateway against a bare HTTP server and a bare Kafka producer. */
+@NullMarked
 package dev.hookline.bench.gateway;
+
+import org.jspecify.annotations.NullMarked;

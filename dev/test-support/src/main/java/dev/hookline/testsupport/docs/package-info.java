@@ -1,2 +1,5 @@
 /** Checks of the documentation against the code. */
+@NullMarked
 package dev.hookline.testsupport.docs;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,2 +1,5 @@
 /** The parts for JUnit tests. */
+@NullMarked
 package dev.hookline.testsupport.junit;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,2 +1,5 @@
 /** Decides whether the job has caught up with Kafka. */
+@NullMarked
 package dev.hookline.clients.progress;
+
+import org.jspecify.annotations.NullMarked;

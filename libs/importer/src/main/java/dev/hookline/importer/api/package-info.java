@@ -1,2 +1,5 @@
 /** Clients of GitHub's and Jira's APIs: access, paging, rate limits and retries. */
+@NullMarked
 package dev.hookline.importer.api;
+
+import org.jspecify.annotations.NullMarked;

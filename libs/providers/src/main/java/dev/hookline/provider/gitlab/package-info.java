@@ -1,2 +1,5 @@
 /** GitLab: project and group webhooks. */
+@NullMarked
 package dev.hookline.provider.gitlab;
+
+import org.jspecify.annotations.NullMarked;

@@ -3,4 +3,7 @@
  * stack and for tests. Everything listens on loopback, keeps its data under one folder and ends
  * with the process that started it.
  */
+@NullMarked
 package dev.hookline.standalone.servers;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,2 +1,5 @@
 /** GitHub's public example payloads. */
+@NullMarked
 package dev.hookline.simulator.examples;
+
+import org.jspecify.annotations.NullMarked;

@@ -5,4 +5,7 @@
  * <p>Arguments come in the order who, when, what. Bodies are compact: they have the fields that a
  * reader of delivery metrics needs, with the providers' names, types and nesting.
  */
+@NullMarked
 package dev.hookline.simulator.organisation;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,2 +1,5 @@
 /** Kafka brokers as processes. */
+@NullMarked
 package dev.hookline.standalone.servers.kafka;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,2 +1,5 @@
 /** PostgreSQL as a process. */
+@NullMarked
 package dev.hookline.standalone.servers.postgres;
+
+import org.jspecify.annotations.NullMarked;

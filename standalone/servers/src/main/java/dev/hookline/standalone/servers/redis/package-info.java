@@ -1,2 +1,5 @@
 /** A Redis server as a process. */
+@NullMarked
 package dev.hookline.standalone.servers.redis;
+
+import org.jspecify.annotations.NullMarked;
