@@ -1,4 +1,4 @@
--- Runs on every new connection. The first one creates the tables.
+-- Runs on every new connection. The first one creates or upgrades the tables.
 
 -- A 202 and "sent" both rely on the commit being on disk.
 SET synchronous_commit = on;
@@ -37,14 +37,14 @@ CREATE TABLE outbox
     text        text NOT NULL,
     headers     text NOT NULL,               -- a JSON object
     body        bytea NOT NULL,
-    caused_at   timestamptz,                 -- NULL if the rule does not say; the row is then kept for ever
+    caused_at   timestamptz,                 -- NULL if the rule does not say; the row is then kept forever
     created_at  timestamptz NOT NULL DEFAULT now(),
     expires_at  timestamptz,                 -- NULL: never
     state       text NOT NULL DEFAULT 'pending'
                CHECK (state IN ('pending', 'sending', 'held', 'sent', 'failed', 'dropped')),
     due_at      timestamptz                  -- next attempt, or end of the lease; NULL behind another one of its key
                CHECK (due_at IS NULL OR state IN ('pending', 'sending', 'held')),
-    lease       uuid,                        -- only its holder may note an outcome
+    lease       uuid,                        -- only its holder may record an outcome
     attempts    integer NOT NULL DEFAULT 0,
     history     jsonb NOT NULL DEFAULT '[]'
 ) WITH (autovacuum_vacuum_scale_factor = 0, autovacuum_vacuum_threshold = 100000);

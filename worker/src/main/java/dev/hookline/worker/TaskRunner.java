@@ -23,7 +23,7 @@ public final class TaskRunner implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(TaskRunner.class);
   private static final Duration MIN_BACKOFF = Duration.ofSeconds(1);
-  private static final Duration MIN_MAX_BACKOFF = Duration.ofSeconds(5);
+  private static final Duration MIN_BACKOFF_CAP = Duration.ofSeconds(5);
 
   private final String name;
   private final Supplier<Task> factory;
@@ -58,7 +58,7 @@ public final class TaskRunner implements AutoCloseable {
   /** The backoff doubles from a tenth of the interval up to the interval, with lower bounds. */
   private void run() {
     Duration first = Collections.max(List.of(MIN_BACKOFF, interval.dividedBy(10)));
-    Duration max = Collections.max(List.of(MIN_MAX_BACKOFF, interval));
+    Duration max = Collections.max(List.of(MIN_BACKOFF_CAP, interval));
     Duration backoff = first;
     try {
       Duration delay;

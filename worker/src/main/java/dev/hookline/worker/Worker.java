@@ -25,7 +25,8 @@ import java.util.stream.Stream;
  *   <li>{@code send-<destination>} sends them ({@link MessageSender}). One of these destinations is
  *       Kafka, for events that the gateway accepted during an outage.
  *   <li>{@code cleanup} deletes old messages.
- *   <li>{@code reconcile} asks GitHub to redeliver what never arrived ({@link ReconcileTask}).
+ *   <li>{@code reconcile} requests redelivery of what never arrived from GitHub ({@link
+ *       ReconcileTask}).
  * </ul>
  */
 public final class Worker implements AutoCloseable {

@@ -25,7 +25,7 @@ import java.util.TreeMap;
  *
  * @param listen address for health, metrics and the console
  * @param flink the JobManager's REST API
- * @param rules their folder; in the file, relative to that file
+ * @param rules the directory of the rules, relative to the settings file
  * @param interval between two runs of the rules
  * @param destinations by the name that rules use
  */
@@ -40,7 +40,7 @@ public record WorkerConfig(
     @Setting(max = "100") Map<String, DestinationConfig> destinations,
     Reconcile reconcile) {
 
-  /** Checks the destinations' names and topics. */
+  /** Validates the destinations' names and topics. */
   public WorkerConfig {
     destinations.forEach(
         (name, destination) -> {
@@ -62,7 +62,7 @@ public record WorkerConfig(
   /**
    * The task that finds missed deliveries.
    *
-   * @param apis the file with the organisation and its token; in the file, relative to that file
+   * @param apis the file with the organisation and its token, relative to the settings file
    * @param interval between two runs
    * @param repositories those with hooks of their own; by default all, if there is no other hook
    */
@@ -90,7 +90,7 @@ public record WorkerConfig(
   }
 
   /**
-   * Loads the file, and checks the templates that it names.
+   * Loads the file, and validates the templates that it names.
    *
    * @throws SettingException naming the setting
    */

@@ -14,7 +14,7 @@ public final class WorkerMain {
 
   /** Runs until the process is stopped. */
   public static void main(String[] args) {
-    // The command has this jar too, and must find its own configuration.
+    // Not the default name: this jar is also on the class path of the CLI, which has its own.
     System.getProperties().putIfAbsent("log4j2.configurationFile", "worker-log4j2.xml");
     // A worker without one of its threads would look healthy and send nothing.
     Thread.setDefaultUncaughtExceptionHandler(

@@ -60,16 +60,16 @@ class WorkerCrashIT {
           1L,
           "before-request",
           1L,
-          "before-answer",
+          "before-response",
           2L,
-          "before-note",
+          "before-record",
           2L,
-          "after-note",
+          "after-record",
           1L,
           "postgres-between",
           2L);
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
   @AutoClose private final TestOutbox table = new TestOutbox(STACK.postgres());
   @AutoClose private final Receiver receiver = new Receiver();
   private final int port = LoopbackPort.free();
@@ -87,7 +87,7 @@ class WorkerCrashIT {
         """
         INSERT INTO outbox_disabled_destinations VALUES ('after-insert');
         ALTER TABLE outbox ADD CONSTRAINT no_insert CHECK (destination <> 'before-insert'),
-            ADD CONSTRAINT no_note CHECK (destination <> 'before-note' OR state <> 'sent')
+            ADD CONSTRAINT no_record CHECK (destination <> 'before-record' OR state <> 'sent')
         """);
     table.outbox.insert(List.of(Message.of(event)));
     try {
@@ -99,10 +99,10 @@ class WorkerCrashIT {
       eventually(
           () ->
               table.database.update(
-                  "TRUNCATE outbox_disabled_destinations; ALTER TABLE outbox DROP CONSTRAINT no_insert, DROP CONSTRAINT no_note"));
+                  "TRUNCATE outbox_disabled_destinations; ALTER TABLE outbox DROP CONSTRAINT no_insert, DROP CONSTRAINT no_record"));
     }
     table.makeDue("sending");
-    receiver.respondWith((request, answer) -> 200);
+    receiver.respondWith((request, headers) -> 200);
     try (ChildProcess second =
         start(
             receiver.url(),
@@ -120,8 +120,8 @@ class WorkerCrashIT {
               assertThat(get("/metrics"))
                   .contains(
                       "hookline_outbox_rule{rule=\"postgres-between\",state=\"running\"} 1",
-                      "hookline_outbox_attempts_total{destination=\"before-answer\",result=\"unknown\"} 1",
-                      "hookline_outbox_delay_seconds_count{destination=\"before-answer\"} 1",
+                      "hookline_outbox_attempts_total{destination=\"before-response\",result=\"unknown\"} 1",
+                      "hookline_outbox_delay_seconds_count{destination=\"before-response\"} 1",
                       "hookline_outbox_pending{destination=\"webhook-events\"} 0",
                       "hookline_outbox_failed{",
                       "hookline_outbox_oldest_pending_seconds{"));
@@ -140,9 +140,9 @@ class WorkerCrashIT {
   private void crash() throws IOException {
     CountDownLatch postgresIsDead = new CountDownLatch(1);
     Map<String, CountDownLatch> holds =
-        Map.of("/before-answer", new CountDownLatch(1), "/postgres-between", postgresIsDead);
+        Map.of("/before-response", new CountDownLatch(1), "/postgres-between", postgresIsDead);
     receiver.respondWith(
-        (request, answer) -> {
+        (request, headers) -> {
           holds.getOrDefault(request.path(), new CountDownLatch(0)).await();
           return 200;
         });
@@ -151,13 +151,13 @@ class WorkerCrashIT {
         ChildProcess first = start("http://127.0.0.1:" + nowhere.getLocalPort())) {
       eventually(
           () -> {
-            assertThat(Files.readString(first.log())).contains("no_insert", "no_note");
+            assertThat(Files.readString(first.log())).contains("no_insert", "no_record");
             assertThat(receiver.requests()).hasSize(4);
             assertThat(table.rows("destination, state"))
                 .contains(
                     "after-insert pending",
                     "before-request sending",
-                    "after-note sent",
+                    "after-record sent",
                     "webhook-events sending");
           });
       ProcessHandle.of(STACK.postgres().pid())
@@ -193,7 +193,7 @@ class WorkerCrashIT {
           "  %s: {url: '%s/%1$s', network: private, timeout: 1min}\n"
               .formatted(point, point.equals("before-request") ? beforeRequest : receiver.url()));
       Files.writeString(
-          folder.resolve(point + ".sql"),
+          directory.resolve(point + ".sql"),
           """
           -- rule: %s
           -- to: %1$s
@@ -213,8 +213,8 @@ class WorkerCrashIT {
             System.getProperty("java.class.path"),
             WorkerMain.class.getName(),
             "--config",
-            Files.writeString(folder.resolve("worker.yaml"), settings).toString()));
-    return ChildProcess.builder("worker", command).log(folder.resolve("worker.log")).start();
+            Files.writeString(directory.resolve("worker.yaml"), settings).toString()));
+    return ChildProcess.builder("worker", command).log(directory.resolve("worker.log")).start();
   }
 
   private String get(String path) throws IOException, InterruptedException {

@@ -6,21 +6,22 @@ import dev.hookline.contract.ContentHash;
 import java.util.regex.Pattern;
 
 /**
- * What an event is about. It is equal for a webhook and for its imported copy, whose ids differ.
+ * Identifies an event by its content. A webhook and its imported duplicate have equal keys but
+ * different ids.
  *
  * @param name event type, action and object, such as {@code pull_request:closed:1234}
- * @param second since 1970, for what can happen more than once to an object; otherwise 0
+ * @param second epoch second, for an action that can repeat on one object; otherwise 0
  */
 public record EventKey(String name, long second) {
-  /** The start of every imported event's id. */
+  /** The prefix of every imported event's id. */
   public static final String PREFIX = "import:1:";
 
-  private static final Pattern FITS_IN_AN_ID = Pattern.compile("[!-~]{1,200}");
+  private static final Pattern VALID_IN_ID = Pattern.compile("[!-~]{1,200}");
 
   /** The id of the imported event. */
   public String eventId() {
     return PREFIX
-        + (FITS_IN_AN_ID.matcher(name).matches() ? name : ContentHash.of(name.getBytes(UTF_8)))
+        + (VALID_IN_ID.matcher(name).matches() ? name : ContentHash.of(name.getBytes(UTF_8)))
         + (second == 0 ? "" : ":" + second);
   }
 }

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.List;
 import java.util.Set;
 
-/** Finds the keys of one provider's events. */
+/** Computes the keys of one provider's events. */
 public interface EventKeys {
   /** The provider's name. */
   String source();
@@ -16,7 +16,7 @@ public interface EventKeys {
   String fields();
 
   /**
-   * Returns the event's key, then those of other events that it makes unnecessary.
+   * Returns the event's key, then the keys of the other events that it covers.
    *
    * @throws dev.hookline.importer.api.ApiException if the payload lacks a part of the key
    */

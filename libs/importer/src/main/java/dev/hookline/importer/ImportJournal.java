@@ -11,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The finished steps of an import that has not ended. The file only saves requests: without it an
+ * Records the finished steps of an incomplete import. The file only saves requests: without it an
  * import reads everything again, and still sends nothing twice.
  */
 record ImportJournal(Path file) {
@@ -33,7 +33,7 @@ record ImportJournal(Path file) {
 
   void add(String step, Instant until) throws IOException {
     Files.createDirectories(file.getParent());
-    // The line break comes first: a kill may have cut the line before.
+    // The line break comes first: a kill may have truncated the previous line.
     Files.writeString(
         file,
         "\n" + until.getEpochSecond() + " " + step + " done",

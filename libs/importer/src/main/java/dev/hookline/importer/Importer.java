@@ -19,7 +19,7 @@ import java.util.function.Consumer;
  * far.
  *
  * @param org the organisation in Hookline
- * @param clickHouse reads the events that are there
+ * @param clickHouse reads the stored events
  * @param gateway returns when an event is stored
  * @param journalFile the same for the same import
  * @param log receives each skipped step
@@ -32,20 +32,20 @@ public record Importer(
     Path journalFile,
     Consumer<String> log,
     Consumer<String> progress) {
-  private static final int MAX_FAILURES_IN_A_ROW = 3;
+  private static final int MAX_CONSECUTIVE_FAILURES = 3;
 
   /**
-   * The end of an import.
+   * The result of an import.
    *
    * @param sent events that were missing
-   * @param present events that were there
+   * @param present events that were already stored
    * @param until later events were left out
    * @param skipped the steps that failed, each with its reason
    */
   public record Result(long sent, long present, Instant until, List<String> skipped) {}
 
   /**
-   * Sends what is missing.
+   * Sends the missing events.
    *
    * @throws HooklineException if the provider or the gateway stays down
    */
@@ -58,7 +58,7 @@ public record Importer(
       log.accept("continuing an import that has finished " + finished.size() + " steps");
     }
 
-    progress.accept("reading which events are there");
+    progress.accept("reading the stored events");
     KnownEvents known = KnownEvents.all(clickHouse, org, plan.keys());
     Instant until =
         finished.values().stream()
@@ -87,8 +87,8 @@ public record Importer(
         journal.add(step.name(), until);
         failures = 0;
       } catch (ApiException e) {
-        failures = e.isRefusal() ? 0 : failures + 1;
-        if (failures == MAX_FAILURES_IN_A_ROW) {
+        failures = e.isPermanent() ? 0 : failures + 1;
+        if (failures == MAX_CONSECUTIVE_FAILURES) {
           throw HooklineException.error(
               e.getMessage() + "; run the same command later to continue", e);
         }

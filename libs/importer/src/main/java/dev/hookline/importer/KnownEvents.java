@@ -29,8 +29,8 @@ public final class KnownEvents {
   /** Reads the keys of all events. */
   public static KnownEvents all(ClickHouseClient clickHouse, String org, EventKeys keys) {
     KnownEvents known = read(clickHouse, org, keys, "true");
-    // A reject may still be replayed, also a dropped one. Those of the two reasons have a row
-    // already.
+    // Any reject can still be replayed, even a dropped one. Rejects with the two excluded reasons
+    // already have a row.
     clickHouse.rows(
         """
         SELECT event_type, JSONExtract(ifNull(payload, ''), '%s'), false FROM v_rejected_events
@@ -92,7 +92,7 @@ public final class KnownEvents {
         }
       }
     } catch (ApiException e) {
-      // A stored payload without its ids stands for no object.
+      // A stored payload without its ids matches no object.
     }
   }
 
@@ -131,8 +131,8 @@ public final class KnownEvents {
   }
 
   /**
-   * The time from which events are left to webhooks: since there is a hook, a delivery may still
-   * come.
+   * Returns the time from which events are left to webhooks, because their deliveries may still
+   * arrive.
    *
    * @param now the provider's time
    * @param redeliveryWindow how long after an event its webhook can be sent

@@ -7,7 +7,7 @@ import dev.hookline.clients.gateway.OutgoingDelivery;
 import java.time.Instant;
 import java.util.function.Consumer;
 
-/** Takes the events that an API shows, and sends those that Hookline does not have. */
+/** Filters the events read from an API, and sends those that are not stored yet. */
 public final class MissingEvents {
   private final String org;
   private final EventKeys keys;
@@ -70,7 +70,7 @@ public final class MissingEvents {
     return sent;
   }
 
-  /** The number of events that were there already. */
+  /** The number of events that were already stored. */
   public long present() {
     return known.added() - sent;
   }

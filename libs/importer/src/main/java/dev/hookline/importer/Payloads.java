@@ -4,13 +4,16 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Collection;
+import org.jspecify.annotations.Nullable;
 
 /** Builds the JSON of imported events. */
 public final class Payloads {
   private Payloads() {}
 
-  /** An object from names and values in turn. A value that an answer lacks becomes null. */
-  public static ObjectNode object(Object... fields) {
+  /**
+   * Builds an object from alternating names and values. A value that a response lacks becomes null.
+   */
+  public static ObjectNode object(@Nullable Object... fields) {
     ObjectNode object = JsonNodeFactory.instance.objectNode();
     for (int i = 0; i < fields.length; i += 2) {
       object.set((String) fields[i], value(fields[i + 1]));
@@ -18,7 +21,7 @@ public final class Payloads {
     return object;
   }
 
-  private static JsonNode value(Object value) {
+  private static JsonNode value(@Nullable Object value) {
     JsonNodeFactory json = JsonNodeFactory.instance;
     if (value instanceof JsonNode node) {
       return node.isMissingNode() ? json.nullNode() : node;

@@ -1,4 +1,4 @@
-/** Reads the past from a provider's API, and sends the events that are missing as webhooks. */
+/** Reads history from a provider's API, and sends the events that are missing as webhooks. */
 @NullMarked
 package dev.hookline.importer;
 

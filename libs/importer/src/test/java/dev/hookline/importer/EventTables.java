@@ -122,7 +122,7 @@ public final class EventTables implements AutoCloseable {
 
   /** Imports into these tables. The listener sees each event after it is stored. */
   public Importer.Result runImport(
-      String org, ImportPlan plan, Path folder, Consumer<OutgoingDelivery> listener)
+      String org, ImportPlan plan, Path directory, Consumer<OutgoingDelivery> listener)
       throws IOException {
     flush();
     Consumer<OutgoingDelivery> gateway = delivery -> add(delivery, Instant.now());
@@ -130,7 +130,7 @@ public final class EventTables implements AutoCloseable {
             org,
             writer,
             gateway.andThen(listener),
-            folder.resolve(org),
+            directory.resolve(org),
             System.out::println,
             step -> {})
         .run(plan);

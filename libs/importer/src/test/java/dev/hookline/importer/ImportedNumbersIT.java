@@ -52,7 +52,7 @@ class ImportedNumbersIT {
   private static final Instant END = Instant.parse("2025-03-27T15:00:00Z");
   private static final List<String> ORGS = List.of("imported", "mixed");
 
-  @TempDir private static Path folder;
+  @TempDir private static Path directory;
   private static ApiStandIn api;
   private static EventTables tables;
 
@@ -60,7 +60,7 @@ class ImportedNumbersIT {
   static void importTheHistory() throws IOException {
     api = new ApiStandIn(Instant.now());
     api.pageSize = Math.min(100, REPOSITORIES);
-    api.graphQl.mostInTime = 20;
+    api.graphQl.maxPageSize = 20;
     api.requestsPerHour = Math.min(5_000, WEBHOOKS / 10);
     tables = new EventTables(STACK.clickHouse(), "imported_numbers", Migrator::new);
     Random random = new Random(1);
@@ -94,11 +94,11 @@ class ImportedNumbersIT {
     api.jira.cloud = org.equals("imported");
     for (ImportPlan plan :
         List.of(
-            GitHubImport.plan(api.client(note -> {}), List.of(), Instant.EPOCH),
+            GitHubImport.plan(api.client(line -> {}), List.of(), Instant.EPOCH),
             JiraImport.plan(api.jira.client(), List.of(), LocalDate.EPOCH))) {
       api.sleep(Duration.ofHours(1));
       api.requests.set(0);
-      Importer.Result result = tables.runImport(org, plan, folder, delivery -> {});
+      Importer.Result result = tables.runImport(org, plan, directory, delivery -> {});
       System.out.printf(
           "%s from %s in %s requests: %s%n", org, plan.keys().source(), api.requests, result);
       assertThat(result.skipped()).isEmpty();
@@ -125,7 +125,7 @@ class ImportedNumbersIT {
         "v_workflow_runs",
         "v_employee_metrics_hourly"
       })
-  void theFactsAndThePeoplesHoursAreThoseOfTheWebhooks(String view) {
+  void factsAndHourlyActivityEqualThoseFromWebhooks(String view) {
     assertThat(tables.lines("SELECT DISTINCT org FROM " + view)).hasSize(3);
     assertThat(
             tables.lines(
@@ -136,7 +136,7 @@ class ImportedNumbersIT {
   }
 
   @Test
-  void thePanelsAreThoseOfTheWebhooks() {
+  void panelsEqualThoseFromWebhooks() {
     ClickHouseClient analyst =
         new ClickHouseClient(
             URI.create(STACK.clickHouse().httpUrl()),
@@ -172,16 +172,16 @@ class ImportedNumbersIT {
   }
 
   @Test
-  void requestsAndAnswersFitGitHubsDescriptions() throws IOException {
+  void requestsAndResponsesMatchGitHubsSchemas() throws IOException {
     assertThat(ApiDescriptions.restViolations(api.exchanges)).isEmpty();
     assertThat(ApiDescriptions.graphQlViolations(api.exchanges)).isEmpty();
-    var wrong =
+    var invalid =
         new ApiStandIn.Exchange(
             "GET /orgs/{org}",
             Set.of("since"),
             "",
             200,
             Payloads.object("id", "1", "colour", 1, "login", null));
-    assertThat(ApiDescriptions.restViolations(List.of(wrong))).hasSize(4);
+    assertThat(ApiDescriptions.restViolations(List.of(invalid))).hasSize(4);
   }
 }

@@ -41,7 +41,7 @@ class ImporterIT extends SmallOrganisation {
                   tables.runImport(
                       org,
                       plan(),
-                      folder,
+                      directory,
                       delivery -> {
                         sent.add(delivery.deliveryId());
                         throw new IllegalStateException("killed");
@@ -67,7 +67,7 @@ class ImporterIT extends SmallOrganisation {
 
     assertThat(run(plan).skipped())
         .isNotEmpty()
-        .allMatch(line -> line.contains("acme/old answered 404"));
+        .allMatch(line -> line.contains("acme/old returned 404"));
     assertThat(tables.lines("SELECT repo_name FROM v_events WHERE org = '" + org + "'"))
         .containsExactly("acme/store", "acme/store");
   }
@@ -104,12 +104,12 @@ class ImporterIT extends SmallOrganisation {
   }
 
   @Test
-  void sinceTakesTheWholeHistoryOfWhatHasChangedLater() throws IOException {
+  void sinceImportsTheFullHistoryOfObjectsChangedAfterIt() throws IOException {
     pullRequest(31);
     pullRequest(30).close(ada, daysAgo(5));
     shop.issue(ada, daysAgo(30), "Bug");
 
-    run(GitHubImport.plan(api.client(note -> {}), List.of("shop"), daysAgo(10)));
+    run(GitHubImport.plan(api.client(line -> {}), List.of("shop"), daysAgo(10)));
 
     assertThat(kinds()).containsExactly("push", "pull_request:opened", "pull_request:closed");
   }
@@ -127,7 +127,7 @@ class ImporterIT extends SmallOrganisation {
   }
 
   @Test
-  void aWebhookThatIsDatedSecondsLaterStandsForOneTransition() throws IOException {
+  void aWebhookDatedSecondsLaterMatchesOneTransition() throws IOException {
     Issue issue = shop.issue(ada, daysAgo(9), "Bug");
     issue.close(ada, daysAgo(8));
     issue.reopen(ada, daysAgo(8).plusSeconds(1));
@@ -141,7 +141,7 @@ class ImporterIT extends SmallOrganisation {
   }
 
   @Test
-  void moreRunsThanOneFilterListsAreReadInSlices() throws IOException {
+  void runsBeyondTheFilterLimitAreReadInSlices() throws IOException {
     for (int i = 0; i < 1_001; i++) {
       shop.workflowRun(ada, daysAgo(9).minusSeconds(i), "ci", "push", "main");
     }
@@ -178,13 +178,13 @@ class ImporterIT extends SmallOrganisation {
   }
 
   @Test
-  void anEventIsSentAgainUnchangedAfterA503ButNotAfterARefusal() throws IOException {
+  void anEventIsRetriedUnchangedAfterA503ButNotAfterA401() throws IOException {
     shop.issue(ada, daysAgo(9), "Bug");
     OutgoingDelivery delivery = EventTables.delivery(org, webhooks.get(0));
     try (RecordingGateway gateway = new RecordingGateway()) {
       GatewaySender sender =
           new GatewaySender(
-              new WebhookClient(URI.create(gateway.address())), new Secret("s"), api, note -> {});
+              new WebhookClient(URI.create(gateway.address())), new Secret("s"), api, line -> {});
       gateway.enqueueStatuses(503, 202, 401);
 
       sender.accept(delivery);

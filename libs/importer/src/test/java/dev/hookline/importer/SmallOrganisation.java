@@ -48,7 +48,7 @@ public abstract class SmallOrganisation {
   protected final User ada = acme.user("ada");
   protected final Repository shop = acme.repository("shop");
 
-  @TempDir protected Path folder;
+  @TempDir protected Path directory;
 
   @BeforeAll
   static void migrate() {
@@ -70,14 +70,14 @@ public abstract class SmallOrganisation {
   }
 
   protected ImportPlan plan() {
-    return GitHubImport.plan(api.client(note -> {}), List.of(), Instant.EPOCH);
+    return GitHubImport.plan(api.client(line -> {}), List.of(), Instant.EPOCH);
   }
 
   protected Importer.Result run(ImportPlan plan) throws IOException {
     return tables.runImport(
         org,
         plan,
-        folder,
+        directory,
         delivery -> sent.add(delivery.deliveryId().substring(EventKey.PREFIX.length())));
   }
 

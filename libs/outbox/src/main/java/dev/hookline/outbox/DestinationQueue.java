@@ -31,14 +31,14 @@ public record DestinationQueue(OutboxDatabase database, String destination) {
           taken.state = 'sending' AS abandoned
       """;
 
-  private static final String NOTE =
+  private static final String RECORD_ATTEMPTS =
       """
-      UPDATE outbox SET state = note.state, lease = NULL, attempts = attempts + 1,
-          due_at = CASE note.state WHEN 'pending' THEN now() + delay WHEN 'held' THEN 'infinity' END,
+      UPDATE outbox SET state = attempt.state, lease = NULL, attempts = attempts + 1,
+          due_at = CASE attempt.state WHEN 'pending' THEN now() + delay WHEN 'held' THEN 'infinity' END,
           history = outbox_add_history(history, result, detail)
       FROM unnest(?::uuid[], ?::uuid[], ?::text[], ?::interval[], ?::text[], ?::text[])
-          AS note (id, lease, state, delay, result, detail)
-      WHERE outbox.id = note.id AND outbox.lease = note.lease
+          AS attempt (id, lease, state, delay, result, detail)
+      WHERE outbox.id = attempt.id AND outbox.lease = attempt.lease
       """;
 
   private static final String DROP_RESOLVED =
@@ -49,22 +49,22 @@ public record DestinationQueue(OutboxDatabase database, String destination) {
       """;
 
   /**
-   * What to note about an attempt.
+   * The outcome of one attempt, and the state that follows it.
    *
    * @param delay until the next attempt, if the state is pending
    * @param result one word for the history
    */
-  public record Note(
+  public record Attempt(
       LeasedMessage message, MessageState state, Duration delay, String result, String detail) {}
 
   /**
    * Marks due messages as sending, and returns them. An abandoned one must not be sent: it keeps
-   * its lease, so that a late answer still counts.
+   * its lease, so that a late response can still be recorded.
    *
-   * @param bytes of all bodies; the last one may exceed it
-   * @param time after it, another worker may take them
+   * @param maxBytes of all bodies; the last one may exceed it
+   * @param duration of the lease; after it another worker may take the messages
    */
-  public List<LeasedMessage> lease(int count, long bytes, Duration time) {
+  public List<LeasedMessage> lease(int maxCount, long maxBytes, Duration duration) {
     return database.query(
         LEASE,
         row ->
@@ -79,35 +79,36 @@ public record DestinationQueue(OutboxDatabase database, String destination) {
                 row.getBoolean("abandoned")),
         destination,
         destination,
-        count,
+        maxCount,
         UUID.randomUUID(),
-        time.toString(),
-        bytes);
+        duration.toString(),
+        maxBytes);
   }
 
-  /** Notes outcomes. It is idempotent, and only the first outcome of a lease counts. */
-  public void note(List<Note> notes) {
-    // An event that Kafka has needs no row: the job drops a copy.
-    Map<Boolean, List<Note>> byDeletion =
-        notes.stream()
+  /** Records outcomes. It is idempotent, and only the first outcome of a lease counts. */
+  public void recordAttempts(List<Attempt> attempts) {
+    // An event that Kafka has confirmed needs no row: the job drops a duplicate.
+    Map<Boolean, List<Attempt>> byDeletion =
+        attempts.stream()
             .collect(
                 Collectors.partitioningBy(
-                    note ->
-                        destination.equals(Message.EVENTS) && note.state() == MessageState.SENT));
+                    attempt ->
+                        destination.equals(Message.EVENTS)
+                            && attempt.state() == MessageState.SENT));
     if (!byDeletion.get(true).isEmpty()) {
-      Object ids = column(byDeletion.get(true), note -> note.message().id());
+      Object ids = column(byDeletion.get(true), attempt -> attempt.message().id());
       database.update("DELETE FROM outbox WHERE id = ANY (?::uuid[])", ids);
     }
-    List<Note> kept = byDeletion.get(false);
-    if (!kept.isEmpty()) {
+    List<Attempt> updated = byDeletion.get(false);
+    if (!updated.isEmpty()) {
       database.update(
-          NOTE,
-          column(kept, note -> note.message().id()),
-          column(kept, note -> note.message().lease()),
-          column(kept, Note::state),
-          column(kept, Note::delay),
-          column(kept, Note::result),
-          column(kept, note -> Outbox.storable(note.detail())));
+          RECORD_ATTEMPTS,
+          column(updated, attempt -> attempt.message().id()),
+          column(updated, attempt -> attempt.message().lease()),
+          column(updated, Attempt::state),
+          column(updated, Attempt::delay),
+          column(updated, Attempt::result),
+          column(updated, attempt -> Outbox.withoutNul(attempt.detail())));
     }
   }
 
@@ -118,7 +119,7 @@ public record DestinationQueue(OutboxDatabase database, String destination) {
     return database.update(DROP_RESOLVED, destination) > 0;
   }
 
-  /** Stops all leases until an operator retries a message of this destination. */
+  /** Disables leasing until an operator retries a message of this destination. */
   public void disable() {
     database.update(
         "INSERT INTO outbox_disabled_destinations VALUES (?) ON CONFLICT DO NOTHING", destination);

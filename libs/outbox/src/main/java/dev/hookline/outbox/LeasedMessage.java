@@ -7,9 +7,9 @@ import java.util.UUID;
 /**
  * A message that one worker may send now.
  *
- * @param lease proves that, when the outcome is noted
+ * @param lease the token required to record the outcome
  * @param since the time of its cause, or else of its insert
- * @param attempts before this one
+ * @param attempts the number of earlier attempts
  * @param abandoned whether an earlier lease has ended without an outcome
  */
 public record LeasedMessage(

@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A message to insert.
@@ -19,10 +20,10 @@ import java.util.UUID;
  * @param subject what it is about; the key of a Kafka record
  * @param orderKey messages with one key are sent one after the other; null for any order
  * @param resolves whether it ends what the earlier messages of its key reported
- * @param text for people
+ * @param text a human-readable summary
  * @param headers of a Kafka record
  * @param causedAt null if unknown
- * @param expire counted from the insert; null for never
+ * @param ttl counted from the insert; null for never
  */
 public record Message(
     UUID id,
@@ -30,20 +31,20 @@ public record Message(
     String rule,
     String destination,
     String subject,
-    UUID orderKey,
+    @Nullable UUID orderKey,
     boolean resolves,
     String text,
     Map<String, String> headers,
     byte[] body,
-    Instant causedAt,
-    Duration expire) {
+    @Nullable Instant causedAt,
+    @Nullable Duration ttl) {
 
   /** The destination of the gateway's events. */
   public static final String EVENTS = Topics.WEBHOOK_EVENTS;
 
   /**
-   * An event that Kafka has not confirmed. Another body under the same identity is a message of its
-   * own: the job counts and keeps it as a conflict.
+   * Wraps an event that Kafka has not confirmed. A different body with the same identity is a
+   * separate message: the job counts and keeps it as a conflict.
    */
   public static Message of(WebhookRecord event) {
     Map<String, String> headers = new LinkedHashMap<>();

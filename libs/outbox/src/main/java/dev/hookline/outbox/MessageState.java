@@ -9,15 +9,15 @@ public enum MessageState {
   /** A worker has a lease on it. */
   SENDING,
   /**
-   * It may have arrived, and its destination wants no repeat. It blocks its key until an operator
-   * decides.
+   * It may have arrived, and its destination has {@code onUnknown: hold}. It blocks its key until
+   * an operator decides.
    */
   HELD,
   /** The destination has confirmed it. */
   SENT,
-  /** Its attempts or its time are used up. */
+  /** It has no attempts left, has expired, or got a 410. */
   FAILED,
-  /** It is no longer wanted. */
+  /** An operator dropped it, or a later message resolved it. */
   DROPPED;
 
   @Override

@@ -24,7 +24,7 @@ public record Outbox(OutboxDatabase database) {
       """;
 
   /**
-   * Commits messages in their order. If an id is in the table, its first message stays.
+   * Commits messages in their order. A message whose id is already in the table is ignored.
    *
    * @return how many were new
    */
@@ -35,14 +35,14 @@ public record Outbox(OutboxDatabase database) {
         column(messages, Message::org),
         column(messages, Message::rule),
         column(messages, Message::destination),
-        column(messages, message -> storable(message.subject())),
+        column(messages, message -> withoutNul(message.subject())),
         column(messages, Message::orderKey),
         column(messages, Message::resolves),
-        column(messages, message -> storable(message.text())),
+        column(messages, message -> withoutNul(message.text())),
         column(messages, message -> JSON.valueToTree(message.headers())),
         messages.stream().map(Message::body).toArray(byte[][]::new),
         column(messages, Message::causedAt),
-        column(messages, Message::expire));
+        column(messages, Message::ttl));
   }
 
   /** Whether events of the gateway still wait for Kafka. */
@@ -56,7 +56,7 @@ public record Outbox(OutboxDatabase database) {
   }
 
   /** PostgreSQL's text cannot hold a NUL. */
-  static String storable(String text) {
+  static String withoutNul(String text) {
     return text.replace('\0', ' ');
   }
 }

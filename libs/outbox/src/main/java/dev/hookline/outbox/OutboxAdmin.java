@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Reads and changes messages for operators, and cleans the table. */
 public record OutboxAdmin(OutboxDatabase database) {
@@ -66,8 +67,12 @@ public record OutboxAdmin(OutboxDatabase database) {
       GROUP BY destination ORDER BY destination
       """;
 
-  /** Selects the messages that have all the values that are not null. */
-  public record Selection(UUID id, String org, String destination, MessageState state) {
+  /** Selects the messages that match every non-null component. */
+  public record Selection(
+      @Nullable UUID id,
+      @Nullable String org,
+      @Nullable String destination,
+      @Nullable MessageState state) {
     /** Every message. */
     public static final Selection ALL = new Selection(null, null, null, null);
 
@@ -90,8 +95,8 @@ public record OutboxAdmin(OutboxDatabase database) {
   /**
    * The open messages of a destination.
    *
-   * @param pending with those that are being sent
-   * @param failed with those that are held: both need an operator
+   * @param pending includes those that are being sent
+   * @param failed includes those that are held: both need an operator
    */
   public record Backlog(
       String destination, long pending, long failed, long oldestPendingSeconds, boolean disabled) {}
@@ -101,7 +106,10 @@ public record OutboxAdmin(OutboxDatabase database) {
     return newest(selection.sql(), limit, selection.values());
   }
 
-  /** The same without the gateway's events, which would hide all others during an outage. */
+  /**
+   * Like {@link #list}, but without the gateway's events, which would hide all others during an
+   * outage.
+   */
   public List<ObjectNode> listOfRules(int limit) {
     return newest("rule <> ''", limit);
   }
@@ -124,8 +132,8 @@ public record OutboxAdmin(OutboxDatabase database) {
   }
 
   /**
-   * Gives pending, held and failed messages new attempts, and enables their destinations. Returns
-   * their number.
+   * Resets the attempts of pending, held and failed messages, and enables their destinations.
+   * Returns their number.
    */
   public int retry(Selection selection) {
     return database
@@ -133,7 +141,7 @@ public record OutboxAdmin(OutboxDatabase database) {
         .get(0);
   }
 
-  /** Drops pending, held and failed messages, but no event of the gateway. Returns their number. */
+  /** Drops pending, held and failed messages, except the gateway's events. Returns their number. */
   public int drop(Selection selection) {
     return database.update(DROP + selection.sql(), selection.values());
   }

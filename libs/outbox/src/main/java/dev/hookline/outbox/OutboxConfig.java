@@ -13,7 +13,7 @@ import java.util.Optional;
  *
  * @param url may have parameters of the JDBC driver, such as {@code ?sslmode=verify-full}; empty:
  *     there is no outbox
- * @param user who may create tables there
+ * @param user must be allowed to create tables
  * @param password of that user
  */
 public record OutboxConfig(
@@ -24,7 +24,7 @@ public record OutboxConfig(
   /** No outbox. */
   public static final OutboxConfig NONE = at("");
 
-  /** Checks the URL. */
+  /** Validates the URL. */
   public OutboxConfig {
     if (url.isPresent()
         && (!"postgresql".equals(url.get().getScheme())
@@ -32,7 +32,7 @@ public record OutboxConfig(
             || url.get().getRawUserInfo() != null)) {
       throw new SettingException(
           "url",
-          "must be postgresql://host:port/database; 'user' and 'password' are settings of their own");
+          "must be postgresql://host:port/database; 'user' and 'password' are separate settings");
     }
   }
 

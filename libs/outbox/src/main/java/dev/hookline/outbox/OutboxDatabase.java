@@ -19,15 +19,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Connections to PostgreSQL. Each statement is a transaction, and a failure is an {@link
  * OutboxException}. Thread-safe.
  */
 public final class OutboxDatabase implements AutoCloseable {
-  private static final int CONNECTIONS = 8;
-  private static final Duration CONNECT_LIMIT = Duration.ofSeconds(10);
-  private static final Duration STATEMENT_LIMIT = Duration.ofSeconds(30);
+  private static final int MAX_CONNECTIONS = 8;
+  private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration STATEMENT_TIMEOUT = Duration.ofSeconds(30);
 
   private final String address;
   private final HikariDataSource pool;
@@ -38,7 +39,7 @@ public final class OutboxDatabase implements AutoCloseable {
     T read(ResultSet row) throws SQLException, IOException;
   }
 
-  /** Connects with the first statement, and creates the tables then if they are missing. */
+  /** Creates the pool. It connects on first use, and then creates or upgrades the tables. */
   public OutboxDatabase(OutboxConfig config) {
     URI url =
         config
@@ -47,7 +48,7 @@ public final class OutboxDatabase implements AutoCloseable {
                 () ->
                     new SettingException(
                         "outbox.url",
-                        "is not set; start the stack by './hookline up --with outbox', or set it in the settings file"));
+                        "is not set; start the stack with './hookline up --with outbox', or set it in the settings file"));
     address = url.getAuthority();
     HikariConfig settings = new HikariConfig();
     settings.setPoolName("outbox");
@@ -56,13 +57,14 @@ public final class OutboxDatabase implements AutoCloseable {
     settings.setUsername(config.user());
     config.password().map(Secret::reveal).ifPresent(settings::setPassword);
     settings.setMinimumIdle(0);
-    settings.setMaximumPoolSize(CONNECTIONS);
+    settings.setMaximumPoolSize(MAX_CONNECTIONS);
     settings.setInitializationFailTimeout(-1);
-    settings.setConnectionTimeout(CONNECT_LIMIT.toMillis());
+    settings.setConnectionTimeout(CONNECT_TIMEOUT.toMillis());
     settings.setTransactionIsolation("TRANSACTION_READ_COMMITTED");
     settings.setConnectionInitSql(
-        "SET statement_timeout = " + STATEMENT_LIMIT.toMillis() + ";\n" + schema());
-    settings.addDataSourceProperty("socketTimeout", Long.toString(STATEMENT_LIMIT.toSeconds() + 5));
+        "SET statement_timeout = " + STATEMENT_TIMEOUT.toMillis() + ";\n" + schema());
+    settings.addDataSourceProperty(
+        "socketTimeout", Long.toString(STATEMENT_TIMEOUT.toSeconds() + 5));
     // The details of an error quote the row, with its payload.
     settings.addDataSourceProperty("logServerErrorDetail", "false");
     pool = new HikariDataSource(settings);
@@ -101,13 +103,13 @@ public final class OutboxDatabase implements AutoCloseable {
     }
   }
 
-  /** Fails unless PostgreSQL answers. */
+  /** Fails unless PostgreSQL responds. */
   public void ping() {
     query("SELECT", row -> true);
   }
 
   /** One field of all rows, as a parameter for {@code unnest}. */
-  static <T> String[] column(List<T> rows, Function<T, Object> field) {
+  static <T> String[] column(List<T> rows, Function<T, @Nullable Object> field) {
     return rows.stream()
         .map(row -> Objects.toString(field.apply(row), null))
         .toArray(String[]::new);

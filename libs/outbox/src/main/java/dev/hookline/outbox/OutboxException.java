@@ -1,7 +1,7 @@
 package dev.hookline.outbox;
 
 /**
- * PostgreSQL is down, too slow, or refused a statement. The statement may still have been
+ * PostgreSQL is down, too slow, or rejected a statement. The statement may still have been
  * committed.
  */
 public final class OutboxException extends RuntimeException {

@@ -28,12 +28,12 @@ class OutboxIT {
     return queue.lease(100, 1 << 20, Duration.ofHours(1));
   }
 
-  private void note(List<LeasedMessage> messages, MessageState state) {
-    queue.note(
+  private void finish(List<LeasedMessage> messages, MessageState state) {
+    queue.recordAttempts(
         messages.stream()
             .map(
                 message ->
-                    new DestinationQueue.Note(message, state, Duration.ofHours(1), "test", ""))
+                    new DestinationQueue.Attempt(message, state, Duration.ofHours(1), "test", ""))
             .toList());
   }
 
@@ -51,18 +51,18 @@ class OutboxIT {
   }
 
   @Test
-  void aKnownIdChangesNothingInAnyState() {
+  void insertingAKnownIdChangesNothingInAnyState() {
     assertThat(table.insert("team", "a", "a", "b\0")).isEqualTo(2);
-    note(lease().subList(0, 1), MessageState.SENT);
+    finish(lease().subList(0, 1), MessageState.SENT);
     assertThat(table.insert("other", "a", "b\0")).isZero();
     assertThat(table.rows("destination, state"))
         .containsExactlyInAnyOrder("team sent", "team sending");
   }
 
   @Test
-  void aFailingMessageHoldsOnlyItsKeyAndOnlyUntilItExpires() {
+  void aFailingMessageBlocksOnlyItsKeyAndOnlyUntilItExpires() {
     table.insert("team", "a1", "a2");
-    note(lease(), MessageState.PENDING);
+    finish(lease(), MessageState.PENDING);
     table.insert("team", "b1", "a3");
     assertThat(lease()).extracting(LeasedMessage::subject).containsExactly("b1");
     table.database.update("UPDATE outbox SET expires_at = now(), due_at = now() WHERE text = 'a1'");
@@ -75,29 +75,29 @@ class OutboxIT {
   }
 
   @Test
-  void aRetriedMessageWaitsForTheOneInFlightAndADroppedOneMakesRoom() {
+  void aRetriedMessageWaitsForTheOneInFlightAndADropUnblocksTheKey() {
     table.insert("team", "a1", "a2", "a3");
-    note(lease(), MessageState.FAILED);
+    finish(lease(), MessageState.FAILED);
     List<LeasedMessage> second = lease();
     assertThat(table.admin.retry(new Selection(null, null, "team", MessageState.FAILED))).isOne();
     assertThat(lease()).isEmpty();
-    note(second, MessageState.HELD);
+    finish(second, MessageState.HELD);
     assertThat(lease()).isEmpty();
     assertThat(table.admin.drop(new Selection(second.get(0).id(), null, null, null))).isOne();
     assertThat(lease()).extracting(LeasedMessage::subject).containsExactly("a1");
   }
 
   @Test
-  void aWorkerThatHasLostItsLeaseNotesNothingAndOnlyAnAbandonedMessageExpires() {
+  void aLostLeaseRecordsNothingAndOnlyAnAbandonedMessageExpires() {
     table.insert("team", "a");
     List<LeasedMessage> old = lease();
     table.makeDue("sending");
     List<LeasedMessage> abandoned = lease();
     assertThat(abandoned).singleElement().matches(LeasedMessage::abandoned);
-    note(abandoned, MessageState.PENDING);
+    finish(abandoned, MessageState.PENDING);
     table.makeDue("pending");
     assertThat(lease()).hasSize(1);
-    note(old, MessageState.FAILED);
+    finish(old, MessageState.FAILED);
     table.database.update("UPDATE outbox SET expires_at = now()");
     table.admin.clean();
     table.awaitRows("a sending 1");
@@ -106,15 +106,18 @@ class OutboxIT {
     table.awaitRows("a failed 1");
   }
 
-  /** A request for leases that has waited in a frozen PostgreSQL runs before the note. */
+  /**
+   * A request for leases that has waited in a frozen PostgreSQL runs before the outcome is
+   * recorded.
+   */
   @Test
-  void anAnswerCountsAfterTheEndOfItsLeaseUntilAnotherOutcomeIsNoted() {
+  void aLateResponseCountsUntilAnotherOutcomeIsRecorded() {
     table.insert("team", "a");
-    List<LeasedMessage> answered = lease();
+    List<LeasedMessage> original = lease();
     table.makeDue("sending");
     List<LeasedMessage> abandoned = lease();
-    note(answered, MessageState.SENT);
-    note(abandoned, MessageState.PENDING);
+    finish(original, MessageState.SENT);
+    finish(abandoned, MessageState.PENDING);
     assertThat(table.rows("state, attempts")).containsExactly("sent 1");
   }
 
@@ -136,7 +139,7 @@ class OutboxIT {
         Stream.generate(
                 () ->
                     CompletableFuture.supplyAsync(
-                        OutboxTest::newProcessSeesEvents, task -> new Thread(task).start()))
+                        OutboxIT::newProcessSeesEvents, task -> new Thread(task).start()))
             .limit(4)
             .toList();
 

@@ -73,7 +73,7 @@ public final class TestOutbox implements AutoCloseable {
     return outbox.insert(Stream.of(names).map(name -> message(destination, name)).toList());
   }
 
-  /** Columns of each row, separated by blanks, in the order of insertion. */
+  /** Columns of each row, separated by spaces, in the order of insertion. */
   public List<String> rows(String columns) {
     return database.query(
         "SELECT concat_ws(' ', " + columns + ") FROM outbox ORDER BY seq", row -> row.getString(1));

@@ -19,13 +19,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * JSON with <code>{name}</code> in its strings. Values are put into the tree, so none can change
- * its structure.
+ * JSON with <code>{name}</code> in its strings. Values are substituted in the parsed tree, so they
+ * cannot change its structure.
  */
 public final class BodyTemplate {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)}");
-  private static final List<String> SHIPPED = List.of("slack", "pagerduty", "jira-comment", "json");
+  private static final List<String> BUILT_IN =
+      List.of("slack", "pagerduty", "jira-comment", "json");
 
   private final JsonNode json;
 
@@ -34,16 +35,16 @@ public final class BodyTemplate {
   }
 
   /**
-   * Loads a shipped template, or a file of the folder.
+   * Loads a built-in template, or a file in the directory.
    *
-   * @param setting for the error
-   * @throws SettingException if it is missing or no JSON
+   * @param setting its name, for the error message
+   * @throws SettingException if it is missing or not JSON
    */
-  public static BodyTemplate load(String setting, String name, Path folder) {
+  public static BodyTemplate load(String setting, String name, Path directory) {
     try (InputStream in =
-        SHIPPED.contains(name)
+        BUILT_IN.contains(name)
             ? BodyTemplate.class.getResourceAsStream("/templates/" + name + ".json")
-            : Files.newInputStream(folder.resolve(name))) {
+            : Files.newInputStream(directory.resolve(name))) {
       return new BodyTemplate(JSON.readValue(in, JsonNode.class));
     } catch (JsonProcessingException e) {
       throw new SettingException(setting, name + " is not JSON: " + e.getMessage());
@@ -51,24 +52,24 @@ public final class BodyTemplate {
       throw new SettingException(
           setting,
           "must be "
-              + String.join(", ", SHIPPED)
+              + String.join(", ", BUILT_IN)
               + ", or a JSON file in "
-              + folder
+              + directory
               + "; got '"
               + name
               + "'");
     }
   }
 
-  List<String> names() {
-    return namesIn(json.toString());
+  List<String> placeholders() {
+    return placeholdersIn(json.toString());
   }
 
-  static List<String> namesIn(String text) {
+  static List<String> placeholdersIn(String text) {
     return PLACEHOLDER.matcher(text).results().map(found -> found.group(1)).toList();
   }
 
-  /** Replaces the names in a text. NULL is written as nothing, an array as a list. */
+  /** Replaces the placeholders in a text. NULL is written as nothing, an array as a list. */
   static String fill(String text, JsonNode values, UnaryOperator<String> escape) {
     return PLACEHOLDER
         .matcher(text)
@@ -83,7 +84,7 @@ public final class BodyTemplate {
     return value.isObject() ? value.toString() : value.isNull() ? "" : value.asText();
   }
 
-  /** The body. A string that is only a name becomes that value, with its type. */
+  /** Renders the body. A string that is only a placeholder becomes that value, with its type. */
   byte[] render(JsonNode values) {
     return filled(json, values).toString().getBytes(UTF_8);
   }

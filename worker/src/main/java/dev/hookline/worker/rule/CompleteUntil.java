@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class CompleteUntil implements AutoCloseable {
 
-  /** An older marker says too little about the present, and is replaced. */
+  /** An older marker is stale, and is replaced. */
   private static final Duration MAX_MARKER_AGE = Duration.ofMinutes(3);
 
   private final WorkerConfig config;

@@ -9,28 +9,29 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /** Turns a row of a rule into its message. */
 record MessageFactory(Rule rule, DestinationConfig destination, BodyTemplate template) {
-  /** What a template may use beside the columns and the destination's fields. */
+  /** The placeholders that a template may use besides the columns and the destination's fields. */
   private static final List<String> PROVIDED =
       List.of("id", "org", "rule", "text", "slack_text", "order_key", "event_action", "row");
 
-  /** PagerDuty refuses a summary over 1,024 characters. */
-  private static final int LONGEST_TEXT = 1_000;
+  /** PagerDuty rejects a summary over 1,024 characters. */
+  private static final int MAX_TEXT_LENGTH = 1_000;
 
-  private static final int LONGEST_VALUE = 400;
+  private static final int MAX_VALUE_LENGTH = 400;
 
-  /** Checks that text and template use only names that will have a value. */
-  void check(Set<String> columns) {
-    for (String name : BodyTemplate.namesIn(rule.text())) {
-      rule.check(
+  /** Validates that every placeholder in the text and the template will have a value. */
+  void validate(Set<String> columns) {
+    for (String name : BodyTemplate.placeholdersIn(rule.text())) {
+      rule.require(
           "text",
           columns.contains(name),
           "uses {" + name + "}, but the SELECT returns only " + String.join(", ", columns));
     }
-    for (String name : template.names()) {
-      rule.check(
+    for (String name : template.placeholders()) {
+      rule.require(
           "to",
           columns.contains(name)
               || PROVIDED.contains(name)
@@ -47,9 +48,9 @@ record MessageFactory(Rule rule, DestinationConfig destination, BodyTemplate tem
   /**
    * Creates the message.
    *
-   * @param causedAt null if the rule does not say
+   * @param causedAt null if the rule has no column {@code at}
    */
-  Message create(String org, ObjectNode row, Instant causedAt) {
+  Message create(String org, ObjectNode row, @Nullable Instant causedAt) {
     String subject = row.path("subject").asText();
     UUID id =
         MessageIds.of(
@@ -62,7 +63,9 @@ record MessageFactory(Rule rule, DestinationConfig destination, BodyTemplate tem
     UUID orderKey = MessageIds.of(org, rule.destination(), subject);
     boolean resolves = row.path("resolves").asBoolean();
     String text =
-        cut(BodyTemplate.fill(rule.text(), row, value -> cut(value, LONGEST_VALUE)), LONGEST_TEXT);
+        truncate(
+            BodyTemplate.fill(rule.text(), row, value -> truncate(value, MAX_VALUE_LENGTH)),
+            MAX_TEXT_LENGTH);
     ObjectNode values = row.deepCopy();
     destination.fields().forEach((name, value) -> values.put(name, value.reveal()));
     values
@@ -70,7 +73,7 @@ record MessageFactory(Rule rule, DestinationConfig destination, BodyTemplate tem
         .put("org", org)
         .put("rule", rule.name())
         .put("text", text)
-        .put("slack_text", BodyTemplate.fill(rule.text(), row, MessageFactory::forSlack))
+        .put("slack_text", BodyTemplate.fill(rule.text(), row, MessageFactory::escapeForSlack))
         .put("order_key", orderKey.toString())
         .put("event_action", resolves ? "resolve" : "trigger")
         .set("row", row);
@@ -79,7 +82,7 @@ record MessageFactory(Rule rule, DestinationConfig destination, BodyTemplate tem
         org,
         rule.name(),
         rule.destination(),
-        cut(subject, LONGEST_TEXT),
+        truncate(subject, MAX_TEXT_LENGTH),
         orderKey,
         resolves,
         text,
@@ -90,10 +93,11 @@ record MessageFactory(Rule rule, DestinationConfig destination, BodyTemplate tem
   }
 
   /**
-   * The title of a pull request must not be able to mention a whole channel, or to disguise a link.
+   * Escapes a value, so that a pull request's title cannot mention a whole channel or disguise a
+   * link.
    */
-  private static String forSlack(String value) {
-    return cut(value, LONGEST_VALUE)
+  private static String escapeForSlack(String value) {
+    return truncate(value, MAX_VALUE_LENGTH)
         .replace("&", "&amp;")
         .replace("<", "&lt;")
         .replace(">", "&gt;")
@@ -101,7 +105,7 @@ record MessageFactory(Rule rule, DestinationConfig destination, BodyTemplate tem
         .replaceAll("(?i)@(?=channel|here|all|everyone)", "@ ");
   }
 
-  private static String cut(String text, int length) {
+  private static String truncate(String text, int length) {
     return text.codePointCount(0, text.length()) <= length
         ? text
         : text.substring(0, text.offsetByCodePoints(0, length - 1)) + "…";

@@ -20,9 +20,9 @@ import java.util.stream.Stream;
  */
 public final class Rule {
   /** The outbox keeps ids much longer. */
-  private static final Duration LONGEST_EXPIRY = Duration.ofDays(7);
+  private static final Duration MAX_EXPIRY = Duration.ofDays(7);
 
-  private static final int MOST_BYTES = 64 * 1024;
+  private static final int MAX_FILE_BYTES = 64 * 1024;
   private static final Pattern FIELD = Pattern.compile("\\s*--\\s*([a-z]+):(.*)");
   private static final List<String> KEYS =
       List.of("rule", "to", "expire", "text", "complete", "org");
@@ -43,30 +43,30 @@ public final class Rule {
       if (field.matches()) {
         String key = field.group(1);
         lineOf.put(key, queryLine);
-        check(key, KEYS.contains(key), "is unknown; use " + String.join(", ", KEYS));
-        check(key, header.put(key, field.group(2).strip()) == null, "is there twice; remove one");
+        require(key, KEYS.contains(key), "is unknown; use " + String.join(", ", KEYS));
+        require(key, header.put(key, field.group(2).strip()) == null, "is set twice; remove one");
       }
       queryLine++;
     }
     for (String key : REQUIRED) {
-      check(
+      require(
           key,
           !header.getOrDefault(key, "").isEmpty(),
           "is missing; write '-- " + key + ": ...' above the SELECT");
     }
-    check("rule", name().matches("[a-z0-9-]{1,64}"), "must be 1 to 64 of a-z, 0-9 and -");
-    check(
+    require("rule", name().matches("[a-z0-9-]{1,64}"), "must be 1 to 64 of a-z, 0-9 and -");
+    require(
         "complete",
         header.getOrDefault("complete", "false").matches("true|false"),
         "must be true or false");
-    check(
+    require(
         "org",
         org().map(EventIdentity::isOrg).orElse(true),
         "must be the name of one organisation");
-    check(
+    require(
         "expire",
         header.get("expire").matches("[1-9]\\d{0,5} ?(min|h|d)")
-            && expire().compareTo(LONGEST_EXPIRY) <= 0,
+            && expire().compareTo(MAX_EXPIRY) <= 0,
         "must be a duration from 1min to 7d, such as 30min, 6h or 2d");
     if (!sql.replaceAll("(?m)^\\s*--.*", "").contains("{org:String}")) {
       throw errorAt(
@@ -81,7 +81,7 @@ public final class Rule {
    */
   public static Rule read(Path file) {
     try {
-      if (Files.size(file) > MOST_BYTES) {
+      if (Files.size(file) > MAX_FILE_BYTES) {
         throw new RuleException(file, 1, "is over 64 KiB; move a part of the query into a view");
       }
       return new Rule(file, Files.readString(file));
@@ -90,9 +90,9 @@ public final class Rule {
     }
   }
 
-  /** The files of rules in a folder, by name. */
-  public static List<Path> files(Path folder) throws IOException {
-    try (Stream<Path> files = Files.list(folder)) {
+  /** Lists the rule files in a directory, sorted by name. */
+  public static List<Path> files(Path directory) throws IOException {
+    try (Stream<Path> files = Files.list(directory)) {
       return files
           .filter(file -> file.getFileName().toString().matches("[^.].*\\.sql"))
           .sorted()
@@ -124,7 +124,7 @@ public final class Rule {
     return header.get("text");
   }
 
-  /** Whether it is about something missing. */
+  /** Whether it alerts on the absence of an event, and so must wait for complete data. */
   boolean needsCompleteData() {
     return "true".equals(header.get("complete"));
   }
@@ -138,8 +138,8 @@ public final class Rule {
     return queryLine;
   }
 
-  void check(String key, boolean holds, String problem) {
-    if (!holds) {
+  void require(String key, boolean condition, String problem) {
+    if (!condition) {
       throw errorAt(lineOf.getOrDefault(key, queryLine), "'" + key + "' " + problem);
     }
   }

@@ -25,9 +25,9 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * A rule that ClickHouse has checked.
+ * Runs the query of a validated rule.
  *
- * <p>A subscription returns hours of events at every run. So a run first asks for one checksum for
+ * <p>A subscription returns hours of events at every run. So a run first queries one checksum for
  * each minute of causes, and reads only the minutes that have changed. The checksums only save
  * work: the ids decide what is sent.
  */
@@ -42,19 +42,19 @@ public final class RuleQuery {
   private final ClickHouseClient clickhouse;
   private final Map<String, String> types = new LinkedHashMap<>();
 
-  /** By organisation and minute: the sum of the hashes of the rows that were handed over. */
+  /** By organisation and minute: the sum of the hashes of the rows that were emitted. */
   private final Map<String, Map<Long, Long>> checksums = new HashMap<>();
 
   /**
-   * Checks the rule.
+   * Validates the rule.
    *
    * @throws RuleException if the rule is invalid
-   * @throws ClickHouseException if ClickHouse does not answer
+   * @throws ClickHouseException if ClickHouse does not respond
    */
   public RuleQuery(Rule rule, WorkerConfig config, ClickHouseClient clickhouse) {
     this.rule = rule;
     this.clickhouse = clickhouse;
-    rule.check(
+    rule.require(
         "to",
         config.destinations().containsKey(rule.destination()),
         "must be one of the destinations in the worker's settings: "
@@ -69,18 +69,18 @@ public final class RuleQuery {
         "",
         column -> types.put(column.path("name").asText(), column.path("type").asText()));
     for (String column : List.of("subject", "cause")) {
-      checkType(column, "", "String", "toString(...) AS " + column);
+      requireType(column, "", "String", "toString(...) AS " + column);
     }
-    checkType("at", "DateTime", "DateTime", "toDateTime(...) AS at");
-    checkType("resolves", "Bool", "Bool|UInt8", "toBool(...) AS resolves");
-    checkType("ordinal", "Int", "U?Int", "toUInt32(...) AS ordinal");
-    factory.check(types.keySet());
+    requireType("at", "DateTime", "DateTime", "toDateTime(...) AS at");
+    requireType("resolves", "Bool", "Bool|UInt8", "toBool(...) AS resolves");
+    requireType("ordinal", "Int", "U?Int", "toUInt32(...) AS ordinal");
+    factory.validate(types.keySet());
   }
 
-  private void checkType(String column, String ifAbsent, String wanted, String fix) {
+  private void requireType(String column, String ifAbsent, String expected, String fix) {
     if (!types
         .getOrDefault(column, ifAbsent)
-        .matches("(LowCardinality\\(|Nullable\\()*(" + wanted + ").*")) {
+        .matches("(LowCardinality\\(|Nullable\\()*(" + expected + ").*")) {
       throw rule.errorAt(
           lineWith(column),
           "column '"
@@ -97,10 +97,10 @@ public final class RuleQuery {
   }
 
   /**
-   * Hands over the messages for the causes within a time, those of a subject in order. It may skip
-   * what it has handed over before.
+   * Emits the messages for the causes in a time range, in order per subject. It may skip those that
+   * it has emitted before.
    *
-   * @param batches if it throws, the same messages come again at the next call
+   * @param batches if it throws, the same messages are emitted again by the next call
    */
   public void read(String org, Instant since, Instant until, Consumer<List<Message>> batches) {
     String rows = rows(since.truncatedTo(ChronoUnit.MINUTES), until);
@@ -121,11 +121,11 @@ public final class RuleQuery {
         });
     Iterator<Long> changed = minutes.keySet().iterator();
     while (changed.hasNext()) {
-      List<Long> some = new ArrayList<>();
+      List<Long> group = new ArrayList<>();
       long count = 0;
       while (changed.hasNext() && count < ROWS_PER_QUERY) {
-        some.add(changed.next());
-        count += minutes.get(some.get(some.size() - 1)).path("rows").asLong();
+        group.add(changed.next());
+        count += minutes.get(group.get(group.size() - 1)).path("rows").asLong();
       }
       // A busy minute is read in slices. Each has whole subjects, which keeps their order.
       long slices = (count - 1) / ROWS_PER_QUERY + 1;
@@ -134,7 +134,7 @@ public final class RuleQuery {
         readRows(
             rows
                 + " AND _minute IN "
-                + some
+                + group
                 + " AND sipHash64(subject) % "
                 + slices
                 + " = "
@@ -200,7 +200,8 @@ public final class RuleQuery {
     } catch (ClickHouseException e) {
       if (e.getCause() instanceof StreamConstraintsException) {
         throw rule.errorAt(
-            rule.queryLine(), "a value is over 20 MB; select less, as by left(column, 1000)");
+            rule.queryLine(),
+            "a value is over 20 MB; select less, for example with left(column, 1000)");
       }
       int start = e.getMessage().indexOf("DB::Exception: ");
       if (start < 0) {

@@ -18,11 +18,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the rules of a folder, and inserts their messages. It may run any number of times, in any
+ * Runs the rules of a directory, and inserts their messages. It may run any number of times, in any
  * number of processes.
  */
 public final class RuleRunner implements Task {
@@ -35,11 +36,11 @@ public final class RuleRunner implements Task {
    * A rule that needs complete data runs about once a minute. After this time it is reported as
    * waiting.
    */
-  private static final Duration USUAL_PAUSE = Duration.ofMinutes(3);
+  private static final Duration REPORT_WAITING_AFTER = Duration.ofMinutes(3);
 
   /**
-   * Only a reconciler sees what an outage of the gateway has lost. After 5 days without a run,
-   * there is none.
+   * Only reconciliation detects deliveries lost in a gateway outage. After 5 days without a run it
+   * counts as not in use.
    */
   private static final String INCOMPLETE =
       """
@@ -51,7 +52,7 @@ public final class RuleRunner implements Task {
   private final WorkerConfig config;
   private final Outbox outbox;
   private final ClickHouseClient clickhouse;
-  private final CompleteUntil lag;
+  private final CompleteUntil completeness;
   private final Map<Path, RuleQuery> queries = new HashMap<>();
   private Instant lastComplete = Instant.MIN;
   private volatile Map<Path, RuleStatus> statuses = Map.of();
@@ -63,12 +64,12 @@ public final class RuleRunner implements Task {
    */
   public record RuleStatus(String rule, String state, String detail) {}
 
-  /** Creates a runner that has run nothing yet. */
+  /** Creates a runner without connecting to any server. */
   public RuleRunner(WorkerConfig config, Outbox outbox) {
     this.config = config;
     this.outbox = outbox;
     clickhouse = config.clickhouse().analyst();
-    lag = new CompleteUntil(config, outbox, clickhouse);
+    completeness = new CompleteUntil(config, outbox, clickhouse);
   }
 
   /** The organisations that have events, or a hook that was checked. */
@@ -81,7 +82,9 @@ public final class RuleRunner implements Task {
         .findValuesAsText("org");
   }
 
-  /** Reads the folder again, and runs each rule. A broken rule stops no other. For one thread. */
+  /**
+   * Reads the directory again, and runs each rule. A broken rule stops no other. Not thread-safe.
+   */
   @Override
   public void runOnce() {
     Map<Path, RuleStatus> now = new TreeMap<>();
@@ -93,7 +96,7 @@ public final class RuleRunner implements Task {
     } catch (IOException e) {
       now.put(
           Path.of(config.rules()),
-          new RuleStatus("all rules", "broken", "cannot read the folder " + config.rules()));
+          new RuleStatus("all rules", "broken", "cannot read the directory " + config.rules()));
     }
     now.forEach(
         (file, status) -> {
@@ -105,18 +108,19 @@ public final class RuleRunner implements Task {
     statuses = now;
   }
 
-  /** The last run of each rule. For any thread. */
+  /** The last run of each rule. Thread-safe. */
   public List<RuleStatus> statuses() {
     return List.copyOf(statuses.values());
   }
 
   /**
-   * One run of all rules. It asks for organisations and lag once, and only if a rule needs them.
+   * One run of all rules. It queries the organisations and the completeness once, and only if a
+   * rule needs them.
    */
   private final class Round {
     private final Set<String> names = new HashSet<>();
-    private List<String> organisations;
-    private boolean lagChecked;
+    private @Nullable List<String> organisations;
+    private boolean completenessChecked;
     private boolean complete;
 
     RuleStatus run(Path file) {
@@ -124,7 +128,7 @@ public final class RuleRunner implements Task {
       try {
         Rule rule = Rule.read(file);
         name = rule.name();
-        rule.check("rule", names.add(name), "is also the name in another file; change one");
+        rule.require("rule", names.add(name), "is also the name in another file; change one");
         if (!queries.containsKey(file) || !queries.get(file).rule().sql().equals(rule.sql())) {
           queries.put(file, new RuleQuery(rule, config, clickhouse));
         }
@@ -146,9 +150,9 @@ public final class RuleRunner implements Task {
     }
 
     private RuleStatus runIfComplete(Path file) {
-      if (!lagChecked) {
-        lagChecked = true;
-        Optional<Instant> until = lag.poll();
+      if (!completenessChecked) {
+        completenessChecked = true;
+        Optional<Instant> until = completeness.poll();
         complete = until.isPresent();
         lastComplete = until.orElse(lastComplete);
       }
@@ -161,8 +165,9 @@ public final class RuleRunner implements Task {
         return insert(queries.get(file), lastComplete, incomplete);
       }
       RuleStatus waiting =
-          new RuleStatus(queries.get(file).rule().name(), "waiting", "for " + lag.waitingFor());
-      return lastComplete.plus(USUAL_PAUSE).isAfter(Instant.now())
+          new RuleStatus(
+              queries.get(file).rule().name(), "waiting", "for " + completeness.waitingFor());
+      return lastComplete.plus(REPORT_WAITING_AFTER).isAfter(Instant.now())
           ? statuses.getOrDefault(file, waiting)
           : waiting;
     }
@@ -191,6 +196,6 @@ public final class RuleRunner implements Task {
 
   @Override
   public void close() {
-    lag.close();
+    completeness.close();
   }
 }

@@ -4,14 +4,14 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * Stops the requests to a destination after 7 failures among the last 10, and during a Retry-After.
- * Not thread-safe.
+ * A circuit breaker. It stops the requests to a destination after 7 failures among the last 10, and
+ * during a Retry-After. Not thread-safe.
  */
 final class DestinationCircuit {
   private static final int WINDOW = 10;
-  private static final int OPENS_AT = 7;
+  private static final int FAILURE_THRESHOLD = 7;
 
-  private final Duration probeEvery;
+  private final Duration probeInterval;
   private final LongSupplier nanos;
 
   /** One bit for each of the last attempts. */
@@ -20,8 +20,8 @@ final class DestinationCircuit {
   private long nextProbe;
   private long pausedUntil;
 
-  DestinationCircuit(Duration probeEvery, LongSupplier nanos) {
-    this.probeEvery = probeEvery;
+  DestinationCircuit(Duration probeInterval, LongSupplier nanos) {
+    this.probeInterval = probeInterval;
     this.nanos = nanos;
     pausedUntil = nanos.getAsLong();
   }
@@ -37,16 +37,16 @@ final class DestinationCircuit {
 
   void record(SendOutcome outcome) {
     long now = nanos.getAsLong();
-    // Refused messages must not hold back the others.
+    // Rejected messages must not block the others.
     boolean works =
         outcome.result() == SendOutcome.Result.CONFIRMED
-            || outcome.result() == SendOutcome.Result.REFUSED;
+            || outcome.result() == SendOutcome.Result.REJECTED;
     failures = works && isOpen() ? 0 : ((failures << 1) | (works ? 0 : 1)) % (1 << WINDOW);
-    nextProbe = now + probeEvery.toNanos();
+    nextProbe = now + probeInterval.toNanos();
     pausedUntil = now + Math.max(pausedUntil - now, outcome.retryAfter().toNanos());
   }
 
   private boolean isOpen() {
-    return Integer.bitCount(failures) >= OPENS_AT;
+    return Integer.bitCount(failures) >= FAILURE_THRESHOLD;
   }
 }

@@ -11,17 +11,17 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A destination, as docs/reference/configuration.md describes it. Without a URL and a topic it is
- * off.
+ * A destination's settings; see docs/reference/configuration.md. With neither a URL nor a topic it
+ * is off.
  *
  * @param url for POST; may hold <code>{subject}</code>
- * @param topic of Kafka, in place of a URL
- * @param template a shipped one, or a JSON file in the folder of the rules
+ * @param topic of Kafka, instead of a URL
+ * @param template a built-in one, or a JSON file in the directory of the rules
  * @param fields further values for the template
  * @param headers of each request
  * @param secrets each signs the request; an empty entry is skipped
  * @param timeout of one attempt; a lease lasts twice as long
- * @param concurrency requests at once, of each worker
+ * @param concurrency concurrent requests per worker
  */
 public record DestinationConfig(
     Optional<Secret> url,
@@ -31,8 +31,8 @@ public record DestinationConfig(
     Map<String, Secret> headers,
     @Setting(max = "2") List<Optional<Secret>> secrets,
     @Setting("public") Network network,
-    @Setting("repeat") OnUnknown onUnknown,
-    @Setting(value = "10", min = "1", max = "100") int attempts,
+    @Setting("retry") OnUnknown onUnknown,
+    @Setting(value = "10", min = "1", max = "100") int maxAttempts,
     @Setting(value = "15s", min = "1s", max = "1min") Duration timeout,
     @Setting(value = "8", min = "1", max = "256") int concurrency) {
 
@@ -46,33 +46,33 @@ public record DestinationConfig(
 
   /** What happens to a message that may have arrived. */
   public enum OnUnknown {
-    REPEAT,
+    RETRY,
     HOLD
   }
 
-  /** Checks URL, topic and secrets. */
+  /** Validates URL, topic and secrets. */
   public DestinationConfig {
     if (url.isPresent() && topic.isPresent()) {
-      throw new SettingException("topic", "is set beside 'url'; remove one");
+      throw new SettingException("topic", "cannot be set together with 'url'; remove one");
     }
     if (topic.isPresent() && !topic.get().matches("[\\w.-]{1,249}")) {
       throw new SettingException("topic", "must be 1 to 249 letters, digits, '.', '_' and '-'");
     }
-    url.ifPresent(given -> checkUrl(given.reveal(), network));
-    Optional<String> fault =
+    url.ifPresent(given -> validateUrl(given.reveal(), network));
+    Optional<String> error =
         secrets.stream()
             .flatMap(Optional::stream)
             .flatMap(secret -> new StandardWebhooksProvider().validateSecret(secret).stream())
             .findFirst();
-    if (fault.isPresent()) {
+    if (error.isPresent()) {
       throw new SettingException(
           "secrets",
-          "must be base64 of 24 bytes or more; make one by: echo whsec_$(openssl rand -base64 32)");
+          "must be base64 of 24 bytes or more; create one with: echo whsec_$(openssl rand -base64 32)");
     }
   }
 
-  /** No message quotes the URL: that of a chat's webhook is a secret. */
-  private static void checkUrl(String url, Network network) {
+  /** Errors never quote the URL, because a chat's webhook URL is a secret. */
+  private static void validateUrl(String url, Network network) {
     boolean valid;
     try {
       URI parsed = URI.create(url.replace("{subject}", "x"));

@@ -39,19 +39,16 @@ import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 import org.apache.hc.core5.io.CloseMode;
 
-/**
- * Posts messages, signed as Standard Webhooks. It follows no redirect and repeats nothing by
- * itself.
- */
+/** Posts messages, signed as Standard Webhooks. It follows no redirect and does not retry. */
 public final class HttpDestination implements Destination {
-  private static final int MOST_ANSWER_BYTES = 16 * 1024;
+  private static final int MAX_RESPONSE_BYTES = 16 * 1024;
   private static final StandardWebhooksProvider SIGNER = new StandardWebhooksProvider();
 
   private final DestinationConfig config;
   private final CloseableHttpClient client;
   private final ExecutorService threads;
 
-  /** Creates a destination that connects with its first message. */
+  /** Creates a destination that connects on its first message. */
   public HttpDestination(DestinationConfig config) {
     this(config, SystemDefaultDnsResolver.INSTANCE);
   }
@@ -71,7 +68,7 @@ public final class HttpDestination implements Destination {
                         ManagedHttpClientConnectionFactory.builder()
                             .http1Config(
                                 Http1Config.custom()
-                                    .setMaxLineLength(MOST_ANSWER_BYTES)
+                                    .setMaxLineLength(MAX_RESPONSE_BYTES)
                                     .setMaxHeaderCount(100)
                                     .build())
                             .build())
@@ -104,13 +101,13 @@ public final class HttpDestination implements Destination {
   public CompletableFuture<SendOutcome> send(LeasedMessage message) {
     if (hasUrlPerSubject() && message.subject().matches("\\.{0,2}")) {
       return CompletableFuture.completedFuture(
-          Result.REFUSED.because("this subject cannot be part of a URL"));
+          Result.REJECTED.because("this subject cannot be part of a URL"));
     }
     HttpPost request = request(message);
     CompletableFuture<SendOutcome> outcome = new CompletableFuture<>();
     AtomicReference<SendOutcome> known =
         new AtomicReference<>(
-            Result.UNKNOWN.because("no answer within " + Durations.format(config.timeout())));
+            Result.UNKNOWN.because("no response within " + Durations.format(config.timeout())));
     threads.execute(() -> outcome.complete(post(request, known)));
     return outcome
         .orTimeout(config.timeout().toMillis(), TimeUnit.MILLISECONDS)
@@ -143,13 +140,13 @@ public final class HttpDestination implements Destination {
     return request;
   }
 
-  /** The status decides, even if the body of the answer never ends. */
+  /** The status determines the outcome, even if the response body never ends. */
   private SendOutcome post(HttpPost request, AtomicReference<SendOutcome> known) {
     try (ClassicHttpResponse response = client.executeOpen(null, request, null)) {
       known.set(outcome(response));
       if (response.getEntity() != null
-          && response.getEntity().getContent().readNBytes(MOST_ANSWER_BYTES).length
-              == MOST_ANSWER_BYTES) {
+          && response.getEntity().getContent().readNBytes(MAX_RESPONSE_BYTES).length
+              == MAX_RESPONSE_BYTES) {
         request.cancel();
       }
       return known.get();
@@ -159,7 +156,7 @@ public final class HttpDestination implements Destination {
       return Result.FAILED.because("no connection");
     } catch (IOException | RuntimeException e) {
       return known.get().result() == Result.UNKNOWN
-          ? Result.UNKNOWN.because("no valid answer: " + e.getClass().getSimpleName())
+          ? Result.UNKNOWN.because("no valid response: " + e.getClass().getSimpleName())
           : known.get();
     }
   }
@@ -172,21 +169,22 @@ public final class HttpDestination implements Destination {
     int status = response.getCode();
     Result result =
         switch (status) {
-          case 400, 409, 413, 422 -> Result.REFUSED;
-          case 403, 404 -> hasUrlPerSubject() ? Result.REFUSED : Result.FAILED;
-          case 410 -> hasUrlPerSubject() ? Result.REFUSED : Result.GONE;
+          case 400, 409, 413, 422 -> Result.REJECTED;
+          case 403, 404 -> hasUrlPerSubject() ? Result.REJECTED : Result.FAILED;
+          case 410 -> hasUrlPerSubject() ? Result.REJECTED : Result.GONE;
           default -> status / 100 == 2 ? Result.CONFIRMED : Result.FAILED;
         };
-    boolean asksToWait = (status == 429 || status == 503) && response.containsHeader("Retry-After");
+    boolean hasRetryAfter =
+        (status == 429 || status == 503) && response.containsHeader("Retry-After");
     return new SendOutcome(
         result,
         "HTTP " + status,
-        asksToWait
+        hasRetryAfter
             ? retryAfter(response.getFirstHeader("Retry-After").getValue(), Instant.now())
             : Duration.ZERO);
   }
 
-  /** Reads seconds or a date. The result is between zero and the longest delay. */
+  /** Reads seconds or a date. The result is between zero and the maximum backoff. */
   static Duration retryAfter(String value, Instant now) {
     Instant date = DateUtils.parseStandardDate(value);
     double seconds =
@@ -194,7 +192,7 @@ public final class HttpDestination implements Destination {
             ? Double.parseDouble(value)
             : date == null ? 0 : date.getEpochSecond() - now.getEpochSecond();
     return Duration.ofSeconds(
-        Math.max(0, Math.min((long) seconds, RetrySchedule.LONGEST.toSeconds())));
+        Math.max(0, Math.min((long) seconds, RetrySchedule.MAX_BACKOFF.toSeconds())));
   }
 
   @Override

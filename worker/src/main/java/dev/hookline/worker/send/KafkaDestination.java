@@ -18,6 +18,7 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
+import org.jspecify.annotations.Nullable;
 
 /** Writes messages to a topic with acks=all. The key of a record is the subject. */
 public final class KafkaDestination implements Destination {
@@ -30,13 +31,13 @@ public final class KafkaDestination implements Destination {
   /** The producer's {@code send} blocks while it has no metadata. */
   private final ExecutorService sender = Executors.newSingleThreadExecutor();
 
-  /** Created with the first message: that fails while no name of a broker resolves. */
-  private volatile KafkaProducer<byte[], byte[]> producer;
+  /** Created lazily, because the constructor fails while no broker's name resolves. */
+  private volatile @Nullable KafkaProducer<byte[], byte[]> producer;
 
   /**
-   * Creates a destination that connects with its first message.
+   * Creates a destination that connects on its first message.
    *
-   * @param access the brokers, and how they let clients in
+   * @param access the bootstrap servers and credentials
    */
   public KafkaDestination(DestinationConfig config, Map<String, Object> access) {
     topic = config.topic().orElseThrow();
@@ -63,7 +64,9 @@ public final class KafkaDestination implements Destination {
     CompletableFuture<SendOutcome> outcome = new CompletableFuture<>();
     sender.execute(() -> produce(message, outcome));
     return outcome.completeOnTimeout(
-        Result.UNKNOWN.because("no answer from Kafka"), timeout.toMillis(), TimeUnit.MILLISECONDS);
+        Result.UNKNOWN.because("no response from Kafka"),
+        timeout.toMillis(),
+        TimeUnit.MILLISECONDS);
   }
 
   private void produce(LeasedMessage message, CompletableFuture<SendOutcome> outcome) {
@@ -87,11 +90,11 @@ public final class KafkaDestination implements Destination {
     }
   }
 
-  private static SendOutcome outcome(RecordMetadata written, Exception error) {
+  private static SendOutcome outcome(RecordMetadata written, @Nullable Exception error) {
     if (error == null) {
       return Result.CONFIRMED.because(written.toString());
     }
-    return (error instanceof RecordTooLargeException ? Result.REFUSED : Result.UNKNOWN)
+    return (error instanceof RecordTooLargeException ? Result.REJECTED : Result.UNKNOWN)
         .because(error.toString());
   }
 

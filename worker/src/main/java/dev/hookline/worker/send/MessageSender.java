@@ -18,16 +18,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends the messages of one destination: lease, send, record the outcome. A slow message holds only
- * its own place.
+ * Sends the messages of one destination: lease, send, record the outcome. A slow message occupies
+ * only its own slot.
  */
 public final class MessageSender implements Task {
   private static final Logger LOG = LoggerFactory.getLogger(MessageSender.class);
-  private static final Duration POLL = Duration.ofMillis(250);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
-  private static final long MOST_BYTES = 16 << 20;
+  private static final long MAX_IN_FLIGHT_BYTES = 16 << 20;
   private static final SendOutcome ABANDONED =
-      Result.UNKNOWN.because("the worker stopped before it noted an answer");
+      Result.UNKNOWN.because("the worker stopped before it recorded a response");
 
   private final DestinationQueue queue;
   private final DestinationConfig config;
@@ -37,20 +37,20 @@ public final class MessageSender implements Task {
   private final DestinationCircuit circuit;
 
   /** Both hold only what is in flight. */
-  private final BlockingQueue<Answered> answers = new LinkedBlockingQueue<>();
+  private final BlockingQueue<Completion> completions = new LinkedBlockingQueue<>();
 
-  private final List<Answered> unnoted = new ArrayList<>();
+  private final List<Completion> unrecorded = new ArrayList<>();
 
   private int inFlight;
   private long inFlightBytes;
   private boolean stopping;
 
-  private record Answered(LeasedMessage message, SendOutcome outcome) {}
+  private record Completion(LeasedMessage message, SendOutcome outcome) {}
 
   /**
    * Creates a sender. It owns the destination.
    *
-   * @param listener gets each outcome once it is noted
+   * @param listener receives each outcome once it is recorded
    */
   public MessageSender(
       DestinationQueue queue,
@@ -62,7 +62,7 @@ public final class MessageSender implements Task {
     this.destination = destination;
     this.listener = listener;
     schedule = RetrySchedule.of(queue.destination(), config);
-    circuit = new DestinationCircuit(schedule.probeEvery(), System::nanoTime);
+    circuit = new DestinationCircuit(schedule.probeInterval(), System::nanoTime);
   }
 
   /** Returns how long {@link #close} may wait for the requests in flight. */
@@ -72,54 +72,54 @@ public final class MessageSender implements Task {
 
   @Override
   public void runOnce() throws InterruptedException {
-    noteAnswers();
+    recordAttempts();
     sendDue();
-    Optional.ofNullable(answers.poll(POLL.toMillis(), TimeUnit.MILLISECONDS))
-        .ifPresent(unnoted::add);
+    Optional.ofNullable(completions.poll(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS))
+        .ifPresent(unrecorded::add);
   }
 
   private void sendDue() {
     int free = circuit.permits(destination.capacity()) - inFlight;
     if (stopping
         || free <= 0
-        || inFlightBytes >= MOST_BYTES
+        || inFlightBytes >= MAX_IN_FLIGHT_BYTES
         || (config.dropsResolved() && queue.dropResolved())) {
       return;
     }
     for (LeasedMessage message :
-        queue.lease(free, MOST_BYTES - inFlightBytes, config.timeout().multipliedBy(2))) {
+        queue.lease(free, MAX_IN_FLIGHT_BYTES - inFlightBytes, config.timeout().multipliedBy(2))) {
       inFlight++;
       inFlightBytes += message.body().length;
       CompletableFuture<SendOutcome> attempt =
           message.abandoned()
               ? CompletableFuture.completedFuture(ABANDONED)
               : destination.send(message);
-      var unused = attempt.thenAccept(outcome -> answers.add(new Answered(message, outcome)));
+      var unused = attempt.thenAccept(outcome -> completions.add(new Completion(message, outcome)));
     }
   }
 
   /**
-   * While PostgreSQL is down the answers stay in memory, so its restart alone repeats no request.
+   * While PostgreSQL is down the outcomes stay in memory, so its restart alone repeats no request.
    */
-  private void noteAnswers() {
-    answers.drainTo(unnoted);
-    if (unnoted.stream().anyMatch(answered -> answered.outcome().result() == Result.GONE)) {
+  private void recordAttempts() {
+    completions.drainTo(unrecorded);
+    if (unrecorded.stream().anyMatch(completion -> completion.outcome().result() == Result.GONE)) {
       queue.disable();
     }
-    queue.note(
-        unnoted.stream()
-            .map(answered -> schedule.after(answered.message(), answered.outcome()))
+    queue.recordAttempts(
+        unrecorded.stream()
+            .map(completion -> schedule.after(completion.message(), completion.outcome()))
             .toList());
-    for (Answered answered : unnoted) {
+    for (Completion completion : unrecorded) {
       inFlight--;
-      inFlightBytes -= answered.message().body().length;
-      if (!answered.message().abandoned()) {
-        circuit.record(answered.outcome());
+      inFlightBytes -= completion.message().body().length;
+      if (!completion.message().abandoned()) {
+        circuit.record(completion.outcome());
       }
-      listener.accept(answered.message(), answered.outcome());
+      listener.accept(completion.message(), completion.outcome());
     }
-    unnoted.stream()
-        .filter(answered -> answered.outcome().result() != Result.CONFIRMED)
+    unrecorded.stream()
+        .filter(completion -> completion.outcome().result() != Result.CONFIRMED)
         .findFirst()
         .ifPresent(
             first ->
@@ -128,10 +128,10 @@ public final class MessageSender implements Task {
                     queue.destination(),
                     first.message().id(),
                     first.outcome().detail()));
-    unnoted.clear();
+    unrecorded.clear();
   }
 
-  /** Waits until the outcomes of the in-flight messages are noted, so that none is repeated. */
+  /** Waits until the outcomes of the in-flight messages are recorded, so that none is repeated. */
   @Override
   public void close() {
     stopping = true;
@@ -145,7 +145,7 @@ public final class MessageSender implements Task {
               "destination {} cannot record its outcomes yet: {}",
               queue.destination(),
               e.getMessage());
-          Thread.sleep(POLL.toMillis());
+          Thread.sleep(POLL_INTERVAL.toMillis());
         }
       }
     } catch (InterruptedException e) {

@@ -7,8 +7,8 @@ import java.nio.ByteBuffer;
 import org.apache.hc.client5.http.DnsResolver;
 
 /**
- * Refuses names with an address that is not public. The client connects to exactly the addresses
- * that were checked.
+ * Rejects host names that resolve to a non-public address. The client connects to exactly the
+ * addresses that were checked.
  */
 record PublicAddresses(DnsResolver dns) implements DnsResolver {
   @Override
@@ -17,7 +17,8 @@ record PublicAddresses(DnsResolver dns) implements DnsResolver {
     for (InetAddress address : addresses) {
       if (!isPublic(address)) {
         throw new UnknownHostException(
-            address.getHostAddress() + " is not a public address; allow it by 'network: private'");
+            address.getHostAddress()
+                + " is not a public address; allow it with 'network: private'");
       }
     }
     return addresses;

@@ -1,6 +1,6 @@
 package dev.hookline.worker.send;
 
-import dev.hookline.outbox.DestinationQueue.Note;
+import dev.hookline.outbox.DestinationQueue.Attempt;
 import dev.hookline.outbox.LeasedMessage;
 import dev.hookline.outbox.Message;
 import dev.hookline.outbox.MessageState;
@@ -8,47 +8,52 @@ import java.time.Duration;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * Decides what follows an attempt.
+ * Computes the state and the backoff that follow an attempt.
  *
- * @param attempts after so many a message has failed
- * @param longest delay between two of them
- * @param probeEvery while the circuit is open
+ * @param maxAttempts after which a message is failed
+ * @param maxBackoff between two attempts
+ * @param probeInterval while the circuit is open
  */
 record RetrySchedule(
-    long attempts, Duration longest, Duration probeEvery, DestinationConfig.OnUnknown onUnknown) {
-  static final Duration LONGEST = Duration.ofHours(1);
-  private static final Duration BASE = Duration.ofSeconds(5);
-  private static final double MOST_JITTER = 1.25;
+    long maxAttempts,
+    Duration maxBackoff,
+    Duration probeInterval,
+    DestinationConfig.OnUnknown onUnknown) {
+  static final Duration MAX_BACKOFF = Duration.ofHours(1);
+  private static final Duration BASE_BACKOFF = Duration.ofSeconds(5);
+  private static final double MAX_JITTER = 1.25;
 
-  /** Events of the gateway never fail, and should be rows soon after Kafka is back. */
+  /** Events of the gateway never fail, and should be stored soon after Kafka is back. */
   static RetrySchedule of(String destination, DestinationConfig config) {
     return destination.equals(Message.EVENTS)
         ? new RetrySchedule(
             Long.MAX_VALUE,
             Duration.ofSeconds(10),
             Duration.ofSeconds(1),
-            DestinationConfig.OnUnknown.REPEAT)
-        : new RetrySchedule(config.attempts(), LONGEST, Duration.ofMinutes(1), config.onUnknown());
+            DestinationConfig.OnUnknown.RETRY)
+        : new RetrySchedule(
+            config.maxAttempts(), MAX_BACKOFF, Duration.ofMinutes(1), config.onUnknown());
   }
 
-  Note after(LeasedMessage message, SendOutcome outcome) {
-    int made = message.attempts() + 1;
-    MessageState again = made < attempts ? MessageState.PENDING : MessageState.FAILED;
+  Attempt after(LeasedMessage message, SendOutcome outcome) {
+    int attempts = message.attempts() + 1;
+    MessageState retryOrFail = attempts < maxAttempts ? MessageState.PENDING : MessageState.FAILED;
     MessageState state =
         switch (outcome.result()) {
           case CONFIRMED -> MessageState.SENT;
           case GONE -> MessageState.FAILED;
-          case REFUSED, FAILED -> again;
-          case UNKNOWN -> onUnknown == DestinationConfig.OnUnknown.HOLD ? MessageState.HELD : again;
+          case REJECTED, FAILED -> retryOrFail;
+          case UNKNOWN ->
+              onUnknown == DestinationConfig.OnUnknown.HOLD ? MessageState.HELD : retryOrFail;
         };
-    double backOff =
-        BASE.toMillis()
-            * Math.pow(2, made)
-            * ThreadLocalRandom.current().nextDouble(1, MOST_JITTER);
+    double backoff =
+        BASE_BACKOFF.toMillis()
+            * Math.pow(2, attempts)
+            * ThreadLocalRandom.current().nextDouble(1, MAX_JITTER);
     long millis =
-        Math.max(Math.min((long) backOff, longest.toMillis()), outcome.retryAfter().toMillis());
+        Math.max(Math.min((long) backoff, maxBackoff.toMillis()), outcome.retryAfter().toMillis());
     // An abandoned message has already waited for the end of its lease.
     Duration delay = message.abandoned() ? Duration.ZERO : Duration.ofMillis(millis);
-    return new Note(message, state, delay, outcome.result().toString(), outcome.detail());
+    return new Attempt(message, state, delay, outcome.result().toString(), outcome.detail());
   }
 }

@@ -6,16 +6,16 @@ import java.util.Locale;
 /**
  * The outcome of one attempt.
  *
- * @param detail such as {@code HTTP 503}; never the URL or the body of an answer
- * @param retryAfter how long the receiver wants no request; zero if it does not say
+ * @param detail such as {@code HTTP 503}; never the URL or the response body
+ * @param retryAfter the response's Retry-After; zero if it has none
  */
 public record SendOutcome(Result result, String detail, Duration retryAfter) {
   /** What is known about the message. */
   public enum Result {
     /** The receiver has it. */
     CONFIRMED,
-    /** The receiver works, but has refused this one message. */
-    REFUSED,
+    /** The receiver works, but has rejected this one message. */
+    REJECTED,
     /** The receiver does not work, or was not reached. */
     FAILED,
     /** The receiver may have it. */

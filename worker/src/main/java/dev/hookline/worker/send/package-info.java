@@ -1,4 +1,4 @@
-/** Where messages go, and when they are tried again. */
+/** Sends messages to HTTP and Kafka destinations, with retries and a circuit breaker. */
 @NullMarked
 package dev.hookline.worker.send;
 

@@ -102,7 +102,7 @@ final class EventViews {
   }
 
   void run(String sql) throws IOException, InterruptedException {
-    HttpResponse<String> answer =
+    HttpResponse<String> response =
         http.send(
             HttpRequest.newBuilder(
                     URI.create(
@@ -112,6 +112,6 @@ final class EventViews {
                 .POST(HttpRequest.BodyPublishers.ofString(sql))
                 .build(),
             HttpResponse.BodyHandlers.ofString());
-    assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
+    assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
   }
 }

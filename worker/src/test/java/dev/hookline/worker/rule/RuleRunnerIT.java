@@ -71,7 +71,7 @@ class RuleRunnerIT {
 
   private static EventViews views;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
   @AutoClose private final TestOutbox table = new TestOutbox(STACK.postgres());
 
   @AutoClose
@@ -103,7 +103,7 @@ class RuleRunnerIT {
   }
 
   private void rule(String name, String text) throws IOException {
-    Files.writeString(folder.resolve(name + ".sql"), "-- org: " + org + "\n" + text);
+    Files.writeString(directory.resolve(name + ".sql"), "-- org: " + org + "\n" + text);
   }
 
   private void shipped(String... names) throws IOException {
@@ -132,7 +132,7 @@ class RuleRunnerIT {
                 "flink",
                 flink.base().toString(),
                 "rules",
-                folder.toString(),
+                directory.toString(),
                 "destinations",
                 Map.of("team", destination, "archive", destination))),
         table.outbox);
@@ -235,7 +235,7 @@ class RuleRunnerIT {
   }
 
   @Test
-  void aLongResultIsReadWholeAndOrdinalsSeparateTheEffectsOfOneCause() throws Exception {
+  void aLargeResultIsReadCompletelyAndOrdinalsSeparateTheMessagesOfOneCause() throws Exception {
     // Three quarters of the rows are in one minute.
     rule(
         "mine",
@@ -272,7 +272,7 @@ class RuleRunnerIT {
     views.run(
         "CREATE MATERIALIZED VIEW daily REFRESH EVERY 1 YEAR ENGINE = Memory EMPTY AS SELECT 1 AS x");
     reviewed.review(acme.user("bob"), opened.plusSeconds(3600), "approved");
-    Files.copy(ROOT.resolve("conf/rules/review-waiting.sql"), folder.resolve("review.sql"));
+    Files.copy(ROOT.resolve("conf/rules/review-waiting.sql"), directory.resolve("review.sql"));
     Map<String, Object> access = Map.of("bootstrap.servers", STACK.kafka().bootstrapServers());
     try (RuleRunner runner = runner("slack");
         Admin kafka = Admin.create(access);
@@ -305,7 +305,7 @@ class RuleRunnerIT {
   }
 
   private void awaitRun(RuleRunner runner) {
-    // The engine notes refreshes in whole seconds.
+    // ClickHouse records refreshes in whole seconds.
     await()
         .atMost(Duration.ofMinutes(3))
         .pollInterval(Duration.ofSeconds(1))
@@ -320,7 +320,7 @@ class RuleRunnerIT {
     eventually(() -> assertThat(detail(runner, checkpointsPerRun)).isEqualTo(expected));
   }
 
-  /** After enough runs for the mark to pass every step that is free. */
+  /** After enough runs for the marker to pass every step that is not blocked. */
   private String detail(RuleRunner runner, int checkpointsPerRun) throws InterruptedException {
     for (int run = 0; run < 3; run++) {
       checkpoint += checkpointsPerRun;
@@ -339,9 +339,9 @@ class RuleRunnerIT {
     "pagerduty, /event_action, resolve",
     "own.json, /a/0, c of mine"
   })
-  void aTemplateTakesAnyValueAsData(String template, String pointer, String expected)
+  void aTemplateEscapesEveryValue(String template, String pointer, String expected)
       throws Exception {
-    Files.writeString(folder.resolve("own.json"), "{\"a\": [\"{cause} of {rule}\"]}");
+    Files.writeString(directory.resolve("own.json"), "{\"a\": [\"{cause} of {rule}\"]}");
     rule("mine", VALID + ", true AS resolves");
     assertThat(run(template)).isEmpty();
     assertThat(
@@ -370,10 +370,10 @@ class RuleRunnerIT {
       'c' AS cause | 'c' 'd' cause | 7: Syntax error
       'c' AS cause | toString(toInt8('(line 9999999999, col 1)')) AS cause | 6: Cannot parse
       """)
-  void anInvalidRuleIsReportedWithItsLineAndStopsNoOther(String right, String wrong, String error)
+  void anInvalidRuleIsReportedWithItsLineAndStopsNoOther(String valid, String invalid, String error)
       throws Exception {
     rule("good", VALID.replace("mine", "good"));
-    rule("mine", VALID.replace(right, wrong));
+    rule("mine", VALID.replace(valid, invalid));
     rule("next", VALID.replace("mine", "next"));
     assertThat(run("slack")).singleElement().asString().startsWith("mine.sql:" + error);
     assertThat(table.rows("rule")).containsExactly("good", "next");

@@ -81,18 +81,19 @@ class HttpDestinationTest {
   @CsvSource({
     "204, CONFIRMED, 0",
     "307, FAILED, 0",
-    "400, REFUSED, 0",
+    "400, REJECTED, 0",
     "404, FAILED, 0",
-    "409, REFUSED, 0",
+    "409, REJECTED, 0",
     "410, GONE, 0",
     "429, FAILED, 90",
     "503, FAILED, 90"
   })
-  void theStatusDecidesAndNothingIsFollowed(int status, Result result, int seconds) {
+  void theStatusDeterminesTheResultAndRedirectsAreNotFollowed(
+      int status, Result result, int seconds) {
     receiver.respondWith(
-        (request, answer) -> {
-          answer.set("Retry-After", "90");
-          answer.set("Location", "/elsewhere");
+        (request, headers) -> {
+          headers.set("Retry-After", "90");
+          headers.set("Location", "/elsewhere");
           return status;
         });
     assertThat(send(receiver.url(), Map.of()))
@@ -102,9 +103,9 @@ class HttpDestinationTest {
 
   @Test
   void aSubjectThatIsGoneDoesNotDisableTheDestination() {
-    receiver.respondWith((request, answer) -> 410);
+    receiver.respondWith((request, headers) -> 410);
     assertThat(send(receiver.url() + "/issue/{subject}", Map.of()).result())
-        .isEqualTo(Result.REFUSED);
+        .isEqualTo(Result.REJECTED);
   }
 
   @ParameterizedTest
@@ -119,7 +120,7 @@ class HttpDestinationTest {
   }
 
   @Test
-  void silenceIsUnknownAndARefusedConnectionIsAFailure() throws IOException {
+  void aTimeoutIsUnknownAndARefusedConnectionIsAFailure() throws IOException {
     try (ServerSocket silent = new ServerSocket(0)) {
       assertThat(
               send("http://127.0.0.1:" + silent.getLocalPort(), Map.of("timeout", "1s")).result())
@@ -148,7 +149,7 @@ class HttpDestinationTest {
         "[64:ff9b::7f00:1]",
         "[2002:7f00:1::]"
       })
-  void addressesThatAreNotPublicAreRefused(String host) {
+  void addressesThatAreNotPublicAreRejected(String host) {
     assertThat(send("https://" + host, Map.of("network", "public")).detail())
         .contains("is not a public address");
   }
@@ -158,7 +159,7 @@ class HttpDestinationTest {
    * answers there.
    */
   @Test
-  void aNameThatTurnsToLoopbackAfterTheCheckGetsNoConnection() throws IOException {
+  void dnsRebindingToLoopbackGetsNoConnection() throws IOException {
     AtomicInteger lookups = new AtomicInteger();
     DnsResolver rebinding =
         new SystemDefaultDnsResolver() {
@@ -195,7 +196,7 @@ class HttpDestinationTest {
         "https://a/T0KEN b",
         "T0KEN"
       })
-  void anUnsafeUrlIsRefusedAndNotShown(String url) {
+  void anUnsafeUrlIsRejectedAndNotShown(String url) {
     assertThatThrownBy(() -> config(url, Map.of("network", "public")))
         .hasMessageStartingWith("url: must")
         .hasMessageNotContaining("T0KEN");

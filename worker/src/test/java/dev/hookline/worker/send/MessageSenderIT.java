@@ -63,10 +63,10 @@ class MessageSenderIT {
     return 200;
   }
 
-  private void cutTheFirstConnection() {
+  private void dropTheFirstConnection() {
     receiver.respondWith(
-        (request, answer) -> {
-          receiver.respondWith((next, headers) -> 200);
+        (request, headers) -> {
+          receiver.respondWith((next, nextHeaders) -> 200);
           throw new IOException("cut");
         });
   }
@@ -86,8 +86,8 @@ class MessageSenderIT {
   }
 
   @Test
-  void afterACutConnectionTheSecondRequestHasTheSameIdAndBody() {
-    cutTheFirstConnection();
+  void afterADroppedConnectionTheRetryHasTheSameIdAndBody() {
+    dropTheFirstConnection();
     table.insert("team", "a");
     start("team", Map.of());
     eventually(
@@ -101,7 +101,7 @@ class MessageSenderIT {
 
   @Test
   void aDestinationMayHoldAnUnknownOutcomeForTheOperator() {
-    cutTheFirstConnection();
+    dropTheFirstConnection();
     table.insert("team", "a1", "a2");
     start("team", Map.of("onUnknown", "hold"));
     table.awaitRows("a1 held 1", "a2 pending 0");
@@ -111,7 +111,7 @@ class MessageSenderIT {
 
   @Test
   void aHangingRequestStopsNeitherOtherKeysNorOtherDestinations() {
-    receiver.respondWith((request, answer) -> request.body().endsWith("hangs") ? hang() : 200);
+    receiver.respondWith((request, headers) -> request.body().endsWith("hangs") ? hang() : 200);
     table.insert("team", "a-hangs");
     table.insert("full", "b-hangs");
     start("team", Map.of());
@@ -122,10 +122,10 @@ class MessageSenderIT {
   }
 
   @Test
-  void anOpenCircuitUsesUpNoAttempts() {
-    receiver.respondWith((request, answer) -> 500);
+  void anOpenCircuitConsumesNoAttempts() {
+    receiver.respondWith((request, headers) -> 500);
     table.insert("team", "abcdefghijkl".split(""));
-    start("team", Map.of("concurrency", "1", "attempts", "1"));
+    start("team", Map.of("concurrency", "1", "maxAttempts", "1"));
     await()
         .atMost(Duration.ofMinutes(3))
         .during(Duration.ofMillis(600))
@@ -139,13 +139,13 @@ class MessageSenderIT {
 
   @Test
   void a410DisablesTheDestinationUntilARetry() {
-    receiver.respondWith((request, answer) -> 410);
+    receiver.respondWith((request, headers) -> 410);
     table.insert("team", "a1", "a2");
     start("team", Map.of());
     table.awaitRows("a1 failed 1", "a2 pending 0");
     assertThat(new DestinationQueue(table.database, "team").lease(1, 100, Duration.ofHours(1)))
         .isEmpty();
-    receiver.respondWith((request, answer) -> 200);
+    receiver.respondWith((request, headers) -> 200);
     table.admin.retry(OutboxAdmin.Selection.ALL);
     table.awaitRows("a1 sent 1", "a2 sent 1");
     assertThat(receiver.requests()).extracting(Received::body).containsExactly("a1", "a1", "a2");
@@ -160,7 +160,7 @@ class MessageSenderIT {
 
   @Test
   void aCrashOfPostgresAloneRepeatsNoRequest() {
-    receiver.respondWith((request, answer) -> hang());
+    receiver.respondWith((request, headers) -> hang());
     table.insert("team", "a");
     start("team", Map.of());
     eventually(() -> assertThat(receiver.requests()).hasSize(1));

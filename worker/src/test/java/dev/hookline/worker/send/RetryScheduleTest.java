@@ -27,7 +27,7 @@ class RetryScheduleTest {
   private final RetrySchedule schedule = RetrySchedule.of("team", DEFAULTS);
   private final AtomicLong now = new AtomicLong();
   private final DestinationCircuit circuit =
-      new DestinationCircuit(schedule.probeEvery(), () -> TimeUnit.SECONDS.toNanos(now.get()));
+      new DestinationCircuit(schedule.probeInterval(), () -> TimeUnit.SECONDS.toNanos(now.get()));
 
   static LeasedMessage message(int attempts) {
     return new LeasedMessage(
@@ -45,10 +45,10 @@ class RetryScheduleTest {
   void tenAttemptsWithDoublingDelaysOutlastAnHour() {
     Duration total = Duration.ZERO;
     for (int n = 1; n < 10; n++) {
-      DestinationQueue.Note note = schedule.after(message(n - 1), FAILED);
-      assertThat(note.state()).isEqualTo(MessageState.PENDING);
-      assertThat(note.delay().toMillis()).isBetween(5_000L << n, 6_250L << n);
-      total = total.plus(note.delay());
+      DestinationQueue.Attempt attempt = schedule.after(message(n - 1), FAILED);
+      assertThat(attempt.state()).isEqualTo(MessageState.PENDING);
+      assertThat(attempt.delay().toMillis()).isBetween(5_000L << n, 6_250L << n);
+      total = total.plus(attempt.delay());
     }
     assertThat(total).isGreaterThan(Duration.ofHours(1));
     assertThat(schedule.after(message(9), FAILED).state()).isEqualTo(MessageState.FAILED);
@@ -60,10 +60,10 @@ class RetryScheduleTest {
 
   @Test
   void anEventNeverFails() {
-    DestinationQueue.Note note =
+    DestinationQueue.Attempt attempt =
         RetrySchedule.of(Message.EVENTS, DEFAULTS).after(message(1_000_000), FAILED);
-    assertThat(note.state()).isEqualTo(MessageState.PENDING);
-    assertThat(note.delay()).hasSeconds(10);
+    assertThat(attempt.state()).isEqualTo(MessageState.PENDING);
+    assertThat(attempt.delay()).hasSeconds(10);
   }
 
   @Test
@@ -90,11 +90,11 @@ class RetryScheduleTest {
   }
 
   @Test
-  void refusedMessagesAreRetriedAndLeaveTheCircuitClosed() {
-    SendOutcome refused = Result.REFUSED.because("");
-    Collections.nCopies(10, refused).forEach(circuit::record);
+  void rejectedMessagesAreRetriedAndLeaveTheCircuitClosed() {
+    SendOutcome rejected = Result.REJECTED.because("");
+    Collections.nCopies(10, rejected).forEach(circuit::record);
     assertThat(permitsAt(0)).isEqualTo(8);
-    assertThat(schedule.after(message(0), refused).state()).isEqualTo(MessageState.PENDING);
+    assertThat(schedule.after(message(0), rejected).state()).isEqualTo(MessageState.PENDING);
   }
 
   private int permitsAt(long second) {

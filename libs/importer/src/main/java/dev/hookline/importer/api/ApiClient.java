@@ -27,20 +27,20 @@ import java.util.function.Predicate;
 
 /**
  * Sends one request at a time to a JSON API. It obeys rate limits and retries failures with a
- * back-off. A request without a usable answer throws {@link ApiException}; refused credentials
- * throw {@link HooklineException}.
+ * backoff. A request without a usable response throws {@link ApiException}; failed authentication
+ * throws {@link HooklineException}.
  */
 final class ApiClient {
-  /** Of any list. It ends a loop of cursors. */
+  /** Bounds every list, in case its cursors loop. */
   static final int MAX_PAGES = 50_000;
 
-  /** With pauses of 1, 2, 4 … seconds: two minutes. */
+  /** With a backoff of 1, 2, 4 … seconds: two minutes. */
   private static final int MAX_FAILURES = 8;
 
   private static final int MAX_REQUESTS = 20;
   private static final int MAX_BYTES = 64 << 20;
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
-  private static final Duration MAX_PAUSE = Duration.ofMinutes(65);
+  private static final Duration MAX_WAIT = Duration.ofMinutes(65);
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final HttpClient http =
@@ -51,38 +51,38 @@ final class ApiClient {
   private final String base;
   private final Function<Instant, Map<String, String>> headers;
   private final Sleeper sleeper;
-  private final Consumer<String> notes;
+  private final Consumer<String> log;
   private final Duration timeout;
   private Instant date = Instant.now();
   private long dateNanos;
   private Instant limitedUntil = Instant.MIN;
 
   /**
-   * @param headers of a request at the provider's time
+   * @param headers computes a request's headers from the provider's time
    */
   ApiClient(
       URI base,
       Function<Instant, Map<String, String>> headers,
       Sleeper sleeper,
-      Consumer<String> notes) {
-    this(base, headers, sleeper, notes, TIMEOUT);
+      Consumer<String> log) {
+    this(base, headers, sleeper, log, TIMEOUT);
   }
 
   ApiClient(
       URI base,
       Function<Instant, Map<String, String>> headers,
       Sleeper sleeper,
-      Consumer<String> notes,
+      Consumer<String> log,
       Duration timeout) {
     this.timeout = timeout;
     this.base = base.toString().replaceAll("/+$", "");
     this.headers = headers;
     this.sleeper = sleeper;
-    this.notes = notes;
+    this.log = log;
     this.dateNanos = sleeper.nanoTime();
   }
 
-  /** The provider's time, by the Date header of its last answer. Ours may differ by minutes. */
+  /** The provider's time, by the Date header of its last response. Ours may differ by minutes. */
   Instant now() {
     return date.plusNanos(sleeper.nanoTime() - dateNanos);
   }
@@ -92,9 +92,10 @@ final class ApiClient {
   }
 
   /**
-   * Sends a request until it has the expected answer.
+   * Sends a request, and retries until the response is the expected one.
    *
-   * @param body by the number of failed attempts, so that it can ask for less
+   * @param body computes the body from the number of failed attempts, so that a retry can request
+   *     less
    */
   ApiResponse send(
       String method, String path, IntFunction<String> body, Predicate<JsonNode> isExpected) {
@@ -102,9 +103,9 @@ final class ApiClient {
     String problem = "";
     int failures = 0;
     for (int request = 0; request < MAX_REQUESTS && failures < MAX_FAILURES; request++) {
-      awaitLimit();
+      awaitRateLimit();
       ApiResponse response = exchange(method, address, body.apply(failures));
-      Optional<Duration> requested = response.requestedPause(now());
+      Optional<Duration> requested = response.retryAfter(now());
       limitedUntil = requested.map(now()::plus).orElse(Instant.MIN);
       Optional<String> location = response.headers().firstValue("Location");
       if (response.status() / 100 == 2 && isExpected.test(response.body())) {
@@ -126,23 +127,22 @@ final class ApiClient {
         if (++failures > 1) {
           throw HooklineException.error(problem + "; check the token or the key");
         }
-      } else if (response.isRefusal()) {
-        throw ApiException.refused(problem);
+      } else if (response.isPermanentError()) {
+        throw ApiException.permanent(problem);
       } else if (++failures < MAX_FAILURES) {
         long seconds = 1L << (failures - 1);
-        notes.accept(problem + "; next attempt in " + seconds + " s");
+        log.accept(problem + "; next attempt in " + seconds + " s");
         sleeper.sleepOrFail(Duration.ofSeconds(seconds));
       }
     }
-    throw ApiException.failed(problem);
+    throw ApiException.retryable(problem);
   }
 
-  private void awaitLimit() {
+  private void awaitRateLimit() {
     if (limitedUntil.isAfter(now())) {
-      Duration pause = Collections.min(List.of(MAX_PAUSE, Duration.between(now(), limitedUntil)));
-      notes.accept(
-          "the rate limit of " + base + " is reached; waiting " + pause.toSeconds() + " s");
-      sleeper.sleepOrFail(pause);
+      Duration delay = Collections.min(List.of(MAX_WAIT, Duration.between(now(), limitedUntil)));
+      log.accept("the rate limit of " + base + " is reached; waiting " + delay.toSeconds() + " s");
+      sleeper.sleepOrFail(delay);
     }
   }
 
@@ -153,10 +153,10 @@ final class ApiClient {
       if (address.resolve("/").equals(URI.create(base).resolve("/"))) {
         return address;
       }
-      throw ApiException.refused(
+      throw ApiException.permanent(
           base + " refers to another server, " + address.resolve("/") + "; check the URL");
     } catch (IllegalArgumentException e) {
-      throw ApiException.failed("invalid address: " + e.getMessage());
+      throw ApiException.retryable("invalid address: " + e.getMessage());
     }
   }
 
@@ -177,18 +177,19 @@ final class ApiClient {
         http.sendAsync(
             request.build(),
             HttpResponse.BodyHandlers.ofByteArrayConsumer(
-                part -> part.filter(any -> bytes.size() < MAX_BYTES).ifPresent(bytes::writeBytes)));
+                chunk ->
+                    chunk.filter(any -> bytes.size() < MAX_BYTES).ifPresent(bytes::writeBytes)));
     try {
-      HttpResponse<Void> answer = exchange.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+      HttpResponse<Void> raw = exchange.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
       ApiResponse response =
-          new ApiResponse(answer.statusCode(), answer.headers(), json(bytes.toByteArray()));
+          new ApiResponse(raw.statusCode(), raw.headers(), json(bytes.toByteArray()));
       date = response.date().orElseGet(this::now);
       dateNanos = sleeper.nanoTime();
       return response;
     } catch (ExecutionException e) {
       return ApiResponse.none("cannot be reached (" + e.getCause() + ")");
     } catch (TimeoutException e) {
-      return ApiResponse.none("did not answer within " + timeout.toSeconds() + " s");
+      return ApiResponse.none("did not respond within " + timeout.toSeconds() + " s");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw HooklineException.error("interrupted", e);

@@ -7,7 +7,7 @@ import java.net.URI;
 import java.util.Optional;
 
 /**
- * The access to the providers' APIs, described in docs/reference/configuration.md.
+ * Addresses and credentials of the providers' APIs, described in docs/reference/configuration.md.
  *
  * @param org the organisation in Hookline, unless a command names one
  * @param github for import and reconcile
@@ -30,7 +30,7 @@ public record ApiConfig(Optional<String> org, GitHub github, Jira jira) {
       Optional<Secret> token,
       Optional<String> appId,
       Optional<Secret> appKey) {
-    /** Checks that an App has its id and its key. */
+    /** Validates that an App has its id and its key. */
     public GitHub {
       if (appId.isPresent() != appKey.isPresent()) {
         throw new SettingException(
@@ -44,11 +44,11 @@ public record ApiConfig(Optional<String> org, GitHub github, Jira jira) {
    * Jira Cloud or Data Center.
    *
    * @param url such as {@code https://acme.atlassian.net}
-   * @param user Cloud: the mail address of the token's owner; Data Center: empty
+   * @param user Cloud: the email address of the token's owner; Data Center: empty
    * @param token an API token or a personal access token
    */
   public record Jira(Optional<URI> url, Optional<String> user, Optional<Secret> token) {
-    /** Checks the token's form. */
+    /** Validates the token's form. */
     public Jira {
       checkToken(token);
     }

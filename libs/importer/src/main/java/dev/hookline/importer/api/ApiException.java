@@ -1,28 +1,28 @@
 package dev.hookline.importer.api;
 
-/** A request to a provider has no usable answer. Other requests may still work. */
+/** A request to a provider got no usable response. Other requests may still work. */
 public final class ApiException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
-  private final boolean refusal;
+  private final boolean permanent;
 
-  private ApiException(String message, boolean refusal) {
+  private ApiException(String message, boolean permanent) {
     super(message);
-    this.refusal = refusal;
+    this.permanent = permanent;
   }
 
-  /** The provider will not answer this: no permission, deleted, or switched off. */
-  public static ApiException refused(String message) {
+  /** Creates a permanent failure: the resource is forbidden, deleted or disabled. */
+  public static ApiException permanent(String message) {
     return new ApiException(message, true);
   }
 
-  /** The provider is down, too slow, or answers nonsense. */
-  public static ApiException failed(String message) {
+  /** Creates a transient failure: the provider is down, too slow, or sent an invalid response. */
+  public static ApiException retryable(String message) {
     return new ApiException(message, false);
   }
 
-  /** Whether the same request would be refused again. */
-  public boolean isRefusal() {
-    return refusal;
+  /** Whether the same request would fail again. */
+  public boolean isPermanent() {
+    return permanent;
   }
 }

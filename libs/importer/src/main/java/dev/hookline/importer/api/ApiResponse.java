@@ -14,15 +14,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A provider's answer to one request.
+ * A provider's response to one request.
  *
- * @param status 0 if there was no answer
- * @param headers of the answer
+ * @param status 0 if there was no response
+ * @param headers of the response
  * @param body a missing node if it is not JSON
  */
 record ApiResponse(int status, HttpHeaders headers, JsonNode body) {
   private static final Pattern NEXT = Pattern.compile("<([^>]+)>; *rel=\"next\"");
-  private static final int MAX_MESSAGE = 200;
+  private static final int MAX_MESSAGE_LENGTH = 200;
 
   static ApiResponse none(String reason) {
     return new ApiResponse(
@@ -49,39 +49,39 @@ record ApiResponse(int status, HttpHeaders headers, JsonNode body) {
     }
   }
 
-  /** How long the provider wants no further request. */
-  Optional<Duration> requestedPause(Instant now) {
-    boolean usedUp = number("X-RateLimit-Remaining").equals(Optional.of(0L));
+  /** Returns how long to wait before the next request, if the provider says so. */
+  Optional<Duration> retryAfter(Instant now) {
+    boolean exhausted = number("X-RateLimit-Remaining").equals(Optional.of(0L));
     return number("Retry-After")
         .or(
             () ->
                 number("X-RateLimit-Reset")
-                    .filter(reset -> usedUp)
+                    .filter(reset -> exhausted)
                     .map(reset -> reset - now.getEpochSecond() + 1))
         .map(seconds -> Duration.ofSeconds(Math.max(1, seconds)));
   }
 
-  /** GitHub answers 403 for a limit and for a missing permission. GraphQL answers 200. */
+  /** GitHub returns 403 for a rate limit and for a missing permission. GraphQL returns 200. */
   boolean isRateLimited() {
     return status == 429
         || errorType().startsWith("RATE_LIMIT")
         || (status == 403
-            && (requestedPause(Instant.EPOCH).isPresent() || message().contains("rate limit")));
+            && (retryAfter(Instant.EPOCH).isPresent() || message().contains("rate limit")));
   }
 
-  boolean isRefusal() {
+  boolean isPermanentError() {
     return (status / 100 == 4 && status != 408)
         || Set.of("NOT_FOUND", "FORBIDDEN", "INSUFFICIENT_SCOPES").contains(errorType());
   }
 
-  /** What went wrong, in one line. */
+  /** Describes the error in one line. */
   String problem() {
     String message = message().replaceAll("\\p{Cntrl}", " ");
     if (message.isEmpty()) {
-      return "answered " + status + (status == 200 ? " with an unexpected body" : "");
+      return "returned " + status + (status == 200 ? " with an unexpected body" : "");
     }
-    return (status == 0 ? "" : "answered " + status + ": ")
-        + message.substring(0, Math.min(MAX_MESSAGE, message.length()));
+    return (status == 0 ? "" : "returned " + status + ": ")
+        + message.substring(0, Math.min(MAX_MESSAGE_LENGTH, message.length()));
   }
 
   private String message() {

@@ -16,7 +16,7 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.HexFormat;
 
-/** Signs the JSON Web Tokens by which a GitHub App proves who it is. */
+/** Signs the JSON Web Tokens that authenticate a GitHub App. */
 final class AppKey {
   /** DER: version 0 and the algorithm rsaEncryption. */
   private static final byte[] RSA = HexFormat.of().parseHex("020100300d06092a864886f70d0101010500");
@@ -35,7 +35,8 @@ final class AppKey {
                       pem.reveal().contains("RSA PRIVATE KEY") ? pkcs8(der) : der));
     } catch (GeneralSecurityException | IllegalArgumentException e) {
       throw HooklineException.error(
-          "github.appKey is no RSA key as PEM; use the .pem file from the App's settings", e);
+          "github.appKey is not an RSA key in PEM format; use the .pem file from the App's settings",
+          e);
     }
   }
 

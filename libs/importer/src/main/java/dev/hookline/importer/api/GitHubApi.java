@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** GitHub's REST and GraphQL API for one organisation. Requests fail with {@link ApiException}. */
 public final class GitHubApi {
@@ -27,15 +28,15 @@ public final class GitHubApi {
   private final ApiClient client;
   private final Optional<ApiClient> app;
   private long installation;
-  private JsonNode installationToken;
+  private @Nullable JsonNode installationToken;
 
   /**
-   * Creates a client that has asked nothing yet.
+   * Creates a client without sending a request.
    *
    * @param org the organisation at GitHub, unless the settings name another one
-   * @param notes gets a line for each wait
+   * @param log receives a line for each retry or rate limit
    */
-  public GitHubApi(ApiConfig.GitHub config, String org, Sleeper sleeper, Consumer<String> notes) {
+  public GitHubApi(ApiConfig.GitHub config, String org, Sleeper sleeper, Consumer<String> log) {
     if (config.token().isPresent() == config.appKey().isPresent()) {
       throw HooklineException.error(
           "GitHub needs either a token or an App: set HOOKLINE_GITHUB_TOKEN, or"
@@ -47,14 +48,13 @@ public final class GitHubApi {
         config
             .appKey()
             .map(pem -> new AppKey(config.appId().orElseThrow(), pem))
-            .map(
-                key -> new ApiClient(config.url(), now -> headers(key.token(now)), sleeper, notes));
+            .map(key -> new ApiClient(config.url(), now -> headers(key.token(now)), sleeper, log));
     client =
         new ApiClient(
             config.url(),
             now -> headers(config.token().map(Secret::reveal).orElseGet(this::installationToken)),
             sleeper,
-            notes);
+            log);
   }
 
   private static Map<String, String> headers(String token) {
@@ -104,7 +104,7 @@ public final class GitHubApi {
         .toList();
   }
 
-  /** GitHub's time. It is ours until the first answer. */
+  /** GitHub's time. It is the local time until the first response. */
   public Instant now() {
     return client.now();
   }
@@ -135,7 +135,7 @@ public final class GitHubApi {
     Function<String, ApiResponse> read =
         page -> {
           if (!visited.add(page) || visited.size() > ApiClient.MAX_PAGES) {
-            throw ApiException.failed("the pages of " + path + " do not end");
+            throw ApiException.retryable("the pages of " + path + " do not end");
           }
           return clientOf(path).get(page, body -> body.at(pointer).isArray());
         };
@@ -147,9 +147,10 @@ public final class GitHubApi {
   }
 
   /**
-   * Runs a GraphQL query. An answer with errors is not used: it may have half of the data.
+   * Runs a GraphQL query. A response with errors is not used: its data may be partial.
    *
-   * @param request by the number of failed attempts, because GitHub answers a slow query with 502
+   * @param request computes the query from the number of failed attempts, because a slow query gets
+   *     a 502
    * @return the object at the JSON pointer
    */
   public JsonNode query(IntFunction<String> request, String pointer) {
@@ -165,7 +166,7 @@ public final class GitHubApi {
         .at(pointer);
   }
 
-  /** The files of a huge pull request may never be listed. They only tell its service. */
+  /** The files of a huge pull request may never be listed. They only determine its service. */
   private static boolean isAboutFiles(JsonNode error) {
     return error.path("path").valueStream().anyMatch(field -> field.asText().equals("files"));
   }

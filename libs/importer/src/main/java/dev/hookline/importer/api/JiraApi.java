@@ -25,14 +25,14 @@ import java.util.stream.Stream;
 public final class JiraApi {
   private static final String API = "/rest/api/2";
 
-  /** A row that is deleted meanwhile moves later ones to the page before. */
+  /** Pages overlap, because a concurrent delete shifts later items to the previous page. */
   private static final int OVERLAP = 2;
 
   private final ApiClient client;
   private final boolean cloud;
 
-  /** Checks the access, and asks which kind of server it is. */
-  public JiraApi(ApiConfig.Jira config, Sleeper sleeper, Consumer<String> notes) {
+  /** Verifies the credentials, and detects whether the server is Cloud or Data Center. */
+  public JiraApi(ApiConfig.Jira config, Sleeper sleeper, Consumer<String> log) {
     if (config.url().isEmpty() || config.token().isEmpty()) {
       throw HooklineException.error(
           "Jira needs an address and a token: set HOOKLINE_JIRA_URL, HOOKLINE_JIRA_TOKEN and,"
@@ -49,8 +49,8 @@ public final class JiraApi {
             .orElse("Bearer " + token);
     client =
         new ApiClient(
-            config.url().get(), now -> Map.of("Authorization", authorization), sleeper, notes);
-    // Other requests treat a wrong token as no token, and answer with empty lists.
+            config.url().get(), now -> Map.of("Authorization", authorization), sleeper, log);
+    // Other requests treat a wrong token as no token, and return empty lists.
     client.get(API + "/myself", JsonNode::isObject);
     cloud =
         client
@@ -79,7 +79,7 @@ public final class JiraApi {
     return client.get(API + path, JsonNode::isArray).body().valueStream();
   }
 
-  /** Finds issues, with the newest part of each changelog. An issue may come twice. */
+  /** Finds issues, with the newest part of each changelog. An issue may be returned twice. */
   public Stream<JsonNode> search(String jql, String fields) {
     String query = "?expand=changelog&fields=" + fields + "&jql=" + URLEncoder.encode(jql, UTF_8);
     if (!cloud) {
@@ -93,7 +93,7 @@ public final class JiraApi {
                 .map(token -> "&nextPageToken=" + URLEncoder.encode(token, UTF_8)));
   }
 
-  /** Reads a list whose pages start at an offset. An item may come twice. */
+  /** Reads a list whose pages start at an offset. An item may be returned twice. */
   public Stream<JsonNode> list(String path, String field) {
     return pages(
         path,
@@ -112,7 +112,7 @@ public final class JiraApi {
     Function<String, JsonNode> read =
         position -> {
           if (!visited.add(position) || visited.size() > ApiClient.MAX_PAGES) {
-            throw ApiException.failed("the pages of " + path + " do not end");
+            throw ApiException.retryable("the pages of " + path + " do not end");
           }
           return client
               .get(

@@ -1,4 +1,4 @@
-/** Clients of GitHub's and Jira's APIs: access, paging, rate limits and retries. */
+/** Clients of GitHub's and Jira's APIs: authentication, pagination, rate limits and retries. */
 @NullMarked
 package dev.hookline.importer.api;
 

@@ -37,7 +37,7 @@ public final class GitHubImport {
    * @param since objects that have not changed since then are left out
    */
   public static ImportPlan plan(GitHubApi api, List<String> repositories, Instant since) {
-    api.get(api.organisation()); // checks the access, and sets the clock
+    api.get(api.organisation()); // verifies the credentials, and sets the clock
     Map<String, JsonNode> byName = new HashMap<>();
     List<ImportPlan.Step> steps = new ArrayList<>();
     steps.add(new ImportPlan.Step("teams", events -> teams(api, events)));

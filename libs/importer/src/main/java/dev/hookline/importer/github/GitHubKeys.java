@@ -82,7 +82,7 @@ public final class GitHubKeys implements EventKeys {
                       + id(payload, "/workflow_run/id")
                       + ":"
                       + Math.max(1, payload.at("/workflow_run/run_attempt").asInt()));
-          // Any webhook about a member knows more than the list of members does.
+          // Any webhook about a member takes precedence over the list of members.
           case "membership" ->
               once("membership:added:" + id(payload, "/team/id") + ":" + id(payload, "/member/id"));
           default -> once(start + id(payload, "/" + eventType + "/id"));

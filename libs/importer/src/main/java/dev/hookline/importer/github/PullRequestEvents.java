@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The events of pull requests, their reviews and their review comments. Each has the state of its
- * time, and the title and the size of today.
+ * The events of pull requests, their reviews and their review comments. Each has the state at the
+ * event's time, but the current title and size.
  */
 final class PullRequestEvents {
   private static final Map<String, String> ACTIONS =
@@ -60,7 +60,7 @@ final class PullRequestEvents {
             time(node, "/createdAt"));
     byNumber.put(text(node, "/number"), summary);
     firstCommit(node);
-    transitions(node, whole(node, summary));
+    transitions(node, full(node, summary));
     for (JsonNode review : node.at("/reviews/nodes")) {
       String state = text(review, "/state").toLowerCase(Locale.ROOT);
       if (!state.equals("pending")) {
@@ -72,22 +72,22 @@ final class PullRequestEvents {
     }
   }
 
-  private static ObjectNode whole(JsonNode node, ObjectNode summary) {
-    ObjectNode whole = summary.deepCopy().put("state", "open").put("merged", false);
+  private static ObjectNode full(JsonNode node, ObjectNode summary) {
+    ObjectNode full = summary.deepCopy().put("state", "open").put("merged", false);
     JsonNode headId = node.at("/headRepository/databaseId");
-    whole.set(
+    full.set(
         "head",
         object(
             "ref",
             node.path("headRefName"),
             "repo",
             headId.isNumber() ? object("id", headId) : null));
-    whole.set("base", object("ref", node.path("baseRefName")));
-    whole.set("title", node.get("title"));
-    whole.set("additions", node.get("additions"));
-    whole.set("deletions", node.get("deletions"));
-    whole.set("changed_files", node.get("changedFiles"));
-    return whole;
+    full.set("base", object("ref", node.path("baseRefName")));
+    full.set("title", node.get("title"));
+    full.set("additions", node.get("additions"));
+    full.set("deletions", node.get("deletions"));
+    full.set("changed_files", node.get("changedFiles"));
+    return full;
   }
 
   private void transitions(JsonNode node, ObjectNode state) {

@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the pull requests of a repository by GraphQL, each with all its reviews and transitions.
@@ -32,8 +33,8 @@ final class PullRequestPages {
   }
 
   /**
-   * Reads from the last changed one back. A pull request that changes meanwhile moves to the top,
-   * where the next pass finds it. So one may come twice.
+   * Reads the most recently updated first. A pull request that changes meanwhile moves to the top,
+   * where the next pass finds it. So a pull request may be read twice.
    */
   void forEach(Consumer<JsonNode> action) {
     Instant since = repository.since();
@@ -49,7 +50,7 @@ final class PullRequestPages {
       }
       since = time(first, "/nodes/0/updatedAt");
     }
-    throw ApiException.failed("they change faster than they can be read");
+    throw ApiException.retryable("the pull requests change faster than they can be read");
   }
 
   /** Returns false at the first one that is too old. */
@@ -65,8 +66,8 @@ final class PullRequestPages {
     return true;
   }
 
-  /** Asks for half as many after each failure, and for one more on each new page. */
-  private JsonNode page(String cursor) {
+  /** Halves the page size after each failure, and increases it by one for each new page. */
+  private JsonNode page(@Nullable String cursor) {
     return repository
         .api()
         .query(
@@ -101,7 +102,7 @@ final class PullRequestPages {
   private static String next(JsonNode page, Set<String> cursors) {
     String cursor = text(page, "/pageInfo/endCursor");
     if (!cursors.add(cursor)) {
-      throw ApiException.failed("the pages do not end");
+      throw ApiException.retryable("the pages do not end");
     }
     return cursor;
   }

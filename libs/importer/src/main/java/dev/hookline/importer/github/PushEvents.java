@@ -15,7 +15,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The pushes to the default branch. Their order tells which deployment contains which merge. */
+/**
+ * The pushes to the default branch. Their order determines which deployment contains which merge.
+ */
 final class PushEvents {
   /** As in GitHub's webhooks. */
   private static final int MAX_COMMITS = 2_048;
@@ -49,7 +51,7 @@ final class PushEvents {
                     new Commit(
                         time(commit, "/commit/author/date"),
                         commit.at("/parents/0/sha").asText())));
-    // From the oldest on: a commit belongs to the first push that brought it.
+    // Oldest first: a commit belongs to the first push that brought it.
     for (int i = pushes.size() - 1; i >= 0; i--) {
       JsonNode push = pushes.get(i);
       List<JsonNode> commits = new ArrayList<>();

@@ -16,16 +16,16 @@ import java.util.stream.Stream;
  * @param api of its organisation
  * @param repository as the API shows it now
  * @param since objects that have not changed since then are left out
- * @param events gets its events
+ * @param events receives its events
  */
 record RepositoryEvents(GitHubApi api, JsonNode repository, Instant since, MissingEvents events) {
 
-  String path(String below) {
-    return api.repository(text(repository, "/full_name")) + below;
+  String path(String suffix) {
+    return api.repository(text(repository, "/full_name")) + suffix;
   }
 
-  Stream<JsonNode> list(String below) {
-    return api.list(path(below));
+  Stream<JsonNode> list(String suffix) {
+    return api.list(path(suffix));
   }
 
   /** The parameters for a list of what has changed. In this order new items shift no page. */
@@ -39,7 +39,7 @@ record RepositoryEvents(GitHubApi api, JsonNode repository, Instant since, Missi
     return url.substring(url.lastIndexOf('/') + 1);
   }
 
-  /** Adds what every webhook has, and offers the event. */
+  /** Adds the fields that every webhook has, and offers the event. */
   void offer(String eventType, Instant at, JsonNode sender, ObjectNode payload) {
     ObjectNode about = payload.putObject("repository");
     for (String field : List.of("id", "name", "full_name", "html_url", "default_branch")) {

@@ -15,7 +15,7 @@ import java.util.List;
 
 /** The newest event of each attempt of a workflow run, and of each of its jobs. */
 final class WorkflowEvents {
-  /** GitHub lists no more runs for one filter. */
+  /** GitHub returns at most this many runs for one filter. */
   private static final int MAX_RUNS = 1_000;
 
   private WorkflowEvents() {}
@@ -42,7 +42,9 @@ final class WorkflowEvents {
     }
   }
 
-  /** The last attempt is sent last, so a later import need not ask for the rest again. */
+  /**
+   * The last attempt is sent last, so a later import can skip the earlier attempts and the jobs.
+   */
   private static void run(RepositoryEvents repository, JsonNode run) {
     if (!repository.events().wasImported("workflow_run", payload(run))) {
       String path = repository.path("/actions/runs/" + id(run, "/id"));
@@ -56,7 +58,7 @@ final class WorkflowEvents {
         }
       } catch (ApiException e) {
         // GitHub removes the details of old runs.
-        if (!e.isRefusal()) {
+        if (!e.isPermanent()) {
           throw e;
         }
       }
@@ -84,8 +86,8 @@ final class WorkflowEvents {
         object("action", action(job, "queued"), "workflow_job", copy(job).without("steps")));
   }
 
-  private static String action(JsonNode runOrJob, String beforeTheStart) {
+  private static String action(JsonNode runOrJob, String ifNotStarted) {
     String status = runOrJob.path("status").asText();
-    return status.equals("completed") || status.equals("in_progress") ? status : beforeTheStart;
+    return status.equals("completed") || status.equals("in_progress") ? status : ifNotStarted;
   }
 }

@@ -21,15 +21,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The events of Jira's issues: creation, changes and comments. Each has the status and the
- * resolution of its time, and the other fields of today.
+ * The events of Jira's issues: creation, changes and comments. Each has the status and resolution
+ * at the event's time; its other fields are the current ones.
  */
 public final class JiraImport {
   private static final String FIELDS =
       "summary,description,project,issuetype,priority,labels,status,resolution,resolutiondate,"
           + "created,updated,duedate,creator,reporter,assignee,comment";
 
-  /** Jira Cloud repeats a failed delivery for some hours at most. */
+  /** Jira Cloud retries a failed delivery for some hours at most. */
   private static final Duration REDELIVERY_WINDOW = Duration.ofDays(1);
 
   private final JiraApi api;
@@ -68,12 +68,12 @@ public final class JiraImport {
   private void issue(JsonNode found) {
     String path = "/issue/" + id(found, "/id");
     List<JsonNode> changes =
-        whole(found.path("changelog"), "histories", path + "/changelog", "values");
+        readAll(found.path("changelog"), "histories", path + "/changelog", "values");
     ObjectNode fields = copy(found.path("fields")).without("comment");
     ObjectNode issue = copy(found).retain("id", "key", "self").set("fields", fields);
     statuses.put(text(fields, "/status/id"), fields.get("status"));
     for (JsonNode comment :
-        whole(found.at("/fields/comment"), "comments", path + "/comment", "comments")) {
+        readAll(found.at("/fields/comment"), "comments", path + "/comment", "comments")) {
       offer(
           JiraKeys.COMMENTED,
           time(comment, "/created"),
@@ -111,10 +111,11 @@ public final class JiraImport {
     }
   }
 
-  /** A list of an issue, the oldest item first. A search shows only a part of a long one. */
-  private List<JsonNode> whole(JsonNode part, String field, String path, String fieldOfPages) {
-    boolean cut = part.path("total").asInt() > part.path(field).size();
-    return (cut ? api.list(path, fieldOfPages) : part.path(field).valueStream())
+  /** Reads one of an issue's lists completely, oldest first. A search truncates long lists. */
+  private List<JsonNode> readAll(
+      JsonNode embedded, String field, String path, String fieldOfPages) {
+    boolean truncated = embedded.path("total").asInt() > embedded.path(field).size();
+    return (truncated ? api.list(path, fieldOfPages) : embedded.path(field).valueStream())
         .distinct()
         .sorted(
             Comparator.comparing((JsonNode item) -> time(item, "/created"))

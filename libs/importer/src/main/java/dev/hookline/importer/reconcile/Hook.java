@@ -16,7 +16,7 @@ import java.util.function.Consumer;
  *
  * @param name its id, or {@code app}; it stays when a repository is renamed
  * @param path in the API
- * @param createdAt 1970 if GitHub does not say
+ * @param createdAt the epoch if GitHub does not report it
  */
 record Hook(String name, String path, Instant createdAt) {
 
@@ -24,18 +24,18 @@ record Hook(String name, String path, Instant createdAt) {
    * Finds the hooks. Those of repositories cost a request each, so they are searched only if
    * repositories are named or there is no other hook.
    *
-   * @param problems gets a line for each hook that is switched off, and each repository that
-   *     refuses
+   * @param problems receives a line for each inactive hook and each inaccessible repository
    */
   static List<Hook> find(
       GitHubApi api, String org, List<String> repositories, Consumer<String> problems) {
     List<Hook> hooks = new ArrayList<>();
-    // A token often has the right for one kind of hook only.
-    List<String> refusals = new ArrayList<>();
-    unlessRefused(refusals::add, () -> hooks.addAll(list(api, api.organisation(), org, problems)));
+    // A token often has permission for one kind of hook only.
+    List<String> errors = new ArrayList<>();
+    catchPermanentError(
+        errors::add, () -> hooks.addAll(list(api, api.organisation(), org, problems)));
     if (api.installation().isPresent()) {
-      unlessRefused(
-          refusals::add,
+      catchPermanentError(
+          errors::add,
           () -> {
             if (pointsAt(org, api.get("/app/hook/config"))) {
               hooks.add(new Hook("app", "/app/hook", Instant.EPOCH));
@@ -44,10 +44,11 @@ record Hook(String name, String path, Instant createdAt) {
     }
     for (String name :
         hooks.isEmpty() && repositories.isEmpty() ? api.repositories() : repositories) {
-      unlessRefused(problems, () -> hooks.addAll(list(api, api.repository(name), org, problems)));
+      catchPermanentError(
+          problems, () -> hooks.addAll(list(api, api.repository(name), org, problems)));
     }
     if (hooks.isEmpty()) {
-      refusals.forEach(problems);
+      errors.forEach(problems);
       problems.accept(
           "found no active hook whose URL ends with /webhooks/github/"
               + org
@@ -70,7 +71,7 @@ record Hook(String name, String path, Instant createdAt) {
                 + name
                 + " of "
                 + owner
-                + " is switched off; activate it, then run 'hookline import github'");
+                + " is inactive; activate it, then run 'hookline import github'");
       }
     }
     return hooks;
@@ -80,14 +81,14 @@ record Hook(String name, String path, Instant createdAt) {
     return config.path("url").asText().matches(".*/webhooks/github/" + org + "/?(\\?.*)?");
   }
 
-  private static void unlessRefused(Consumer<String> refusals, Runnable request) {
+  private static void catchPermanentError(Consumer<String> errors, Runnable request) {
     try {
       request.run();
     } catch (ApiException e) {
-      if (!e.isRefusal()) {
+      if (!e.isPermanent()) {
         throw e;
       }
-      refusals.accept(e.getMessage());
+      errors.accept(e.getMessage());
     }
   }
 }

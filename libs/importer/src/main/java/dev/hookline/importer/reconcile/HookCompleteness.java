@@ -7,7 +7,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A row of {@code v_completeness}, whose columns describe the components. */
+/** A row of {@code v_completeness}, which documents the columns. */
 public record HookCompleteness(
     String org,
     String source,
@@ -40,16 +40,20 @@ public record HookCompleteness(
     return hooks;
   }
 
-  /** One line for people. */
+  /** Formats the row as one line of text. */
   public String text() {
     return "%s hook %s of %s: complete from %s until %s, %s missing, %s redelivered"
             .formatted(source, hook, org, from, until, missing, redelivered)
         + (expired == 0
             ? ""
-            : "; " + expired + " before " + from + " have expired, so only an import brings them");
+            : "; "
+                + expired
+                + " before "
+                + from
+                + " have expired, so only an import can recover them");
   }
 
-  /** The same with the names of the view. */
+  /** Formats the row as JSON, with the view's column names. */
   public JsonNode json() {
     return JsonNodeFactory.instance
         .objectNode()

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * What the tables say about one hook. Rows are only added, and each stays true. So a reconciler may
+ * Reads and writes one hook's reconciliation state. The tables are append-only. So a reconciler may
  * be killed at any point, and several may run at once.
  */
 record HookLog(ClickHouseClient writer, String org, String hook) {
@@ -50,8 +50,11 @@ record HookLog(ClickHouseClient writer, String org, String hook) {
     return ids;
   }
 
-  /** Notes those that have arrived, so that the views no longer search the events for them. */
-  void noteArrivals() {
+  /**
+   * Records the missed deliveries that have arrived, so that the views no longer search the events
+   * for them.
+   */
+  void recordArrivals() {
     writer.text(
         """
         INSERT INTO missed_deliveries SELECT org, source, hook, event_id, 'arrived', delivered_at

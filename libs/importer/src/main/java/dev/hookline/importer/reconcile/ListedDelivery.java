@@ -17,7 +17,7 @@ import java.time.Instant;
  * @param first time of the oldest attempt
  * @param last time of the newest attempt
  * @param attempts their number
- * @param acknowledged whether one was answered with a 2xx
+ * @param acknowledged whether any attempt got a 2xx
  */
 record ListedDelivery(
     String guid,

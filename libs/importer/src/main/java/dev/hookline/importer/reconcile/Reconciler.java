@@ -21,15 +21,15 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * One run over the hooks of an organisation. A redelivery keeps its id, so one too many does no
- * harm.
+ * Reconciles an organisation's hooks once. A redelivery keeps its id, so a redundant one is
+ * deduplicated.
  */
 public final class Reconciler {
-  /** For entries that GitHub lists late, and for clocks that differ. */
+  /** For entries that GitHub lists late, and for clock skew. */
   private static final Duration OVERLAP = Duration.ofHours(1);
 
-  /** GitHub asks for this between two POSTs. */
-  private static final Duration BETWEEN_REDELIVERIES = Duration.ofSeconds(1);
+  /** GitHub recommends this delay between two POSTs. */
+  private static final Duration REDELIVERY_DELAY = Duration.ofSeconds(1);
 
   private static final GitHubKeys KEYS = new GitHubKeys();
 
@@ -42,10 +42,10 @@ public final class Reconciler {
   private long compared;
 
   /**
-   * The end of a run.
+   * The result of a run.
    *
    * @param compared deliveries in GitHub's lists
-   * @param redelivered those that GitHub was asked to send again
+   * @param redelivered redeliveries requested
    * @param problems what an operator has to fix, a line each
    */
   public record Result(long compared, int redelivered, List<String> problems) {}
@@ -59,9 +59,9 @@ public final class Reconciler {
   }
 
   /**
-   * Compares, and asks for redeliveries. It does not wait for them.
+   * Finds missed deliveries and requests their redelivery, without waiting for them.
    *
-   * @param repositories whose own hooks are checked in any case
+   * @param repositories whose own hooks are always checked
    */
   public Result run(List<String> repositories) {
     for (Hook hook : Hook.find(api, org, repositories, problems::add)) {
@@ -79,7 +79,7 @@ public final class Reconciler {
   private List<ListedDelivery> compare(Hook hook, HookLog log) {
     Instant until = api.now().minus(ListedDelivery.GRACE);
     Instant keptFrom = api.now().minus(api.deliveryRetention());
-    log.noteArrivals();
+    log.recordArrivals();
     Optional<HookLog.Check> last = log.lastCheck();
     if (last.isPresent() && last.get().until().isBefore(keptFrom)) {
       problems.add(
@@ -117,13 +117,13 @@ public final class Reconciler {
     long acknowledged = missing.stream().filter(ListedDelivery::acknowledged).count();
     if (acknowledged > 0) {
       problems.add(
-          ("hook %s: %s deliveries got a 2xx and are no rows yet, so a redelivery would not help;"
+          ("hook %s: %s deliveries got a 2xx but are not stored yet, so a redelivery would not help;"
                   + " run 'hookline status' and 'hookline audit'")
               .formatted(hook.name(), acknowledged));
     }
     KnownEvents imported =
         KnownEvents.importedSince(writer, org, KEYS, missing.get(0).first().minus(OVERLAP));
-    int refusalsInARow = 0;
+    int consecutiveErrors = 0;
     for (ListedDelivery delivery : missing) {
       if (delivery.acknowledged()
           || !delivery.isDue(api.now())
@@ -132,10 +132,10 @@ public final class Reconciler {
       }
       try {
         redeliver(hook.path() + "/deliveries/" + delivery.attemptId(), delivery, imported, log);
-        refusalsInARow = 0;
+        consecutiveErrors = 0;
       } catch (ApiException e) {
-        // One that has just expired must not hold up the others.
-        if (!e.isRefusal() || ++refusalsInARow == 10) {
+        // One that has just expired must not block the others.
+        if (!e.isPermanent() || ++consecutiveErrors == 10) {
           throw e;
         }
         problems.add("hook " + hook.name() + ": " + e.getMessage());
@@ -150,11 +150,11 @@ public final class Reconciler {
       api.post(path + "/attempts");
       redelivered.add(delivery.guid());
       log.add("redelivered", List.of(delivery));
-      sleeper.sleepOrFail(BETWEEN_REDELIVERIES);
+      sleeper.sleepOrFail(REDELIVERY_DELAY);
     }
   }
 
-  /** An imported copy has another id, so the webhook would count a second time. */
+  /** An imported event has another id, so the webhook would count a second time. */
   private boolean wasImported(String path, String eventType, KnownEvents imported) {
     if (!imported.hasImported() || !KEYS.eventTypes().contains(eventType)) {
       return false;

@@ -27,20 +27,20 @@ import org.junit.jupiter.params.provider.ValueSource;
 class GitHubApiTest {
   private final Instant start = Instant.now().minusSeconds(420).truncatedTo(ChronoUnit.SECONDS);
   private final ApiStandIn server = new ApiStandIn(start);
-  private final List<String> notes = new ArrayList<>();
-  private final GitHubApi api = server.client(notes::add);
+  private final List<String> log = new ArrayList<>();
+  private final GitHubApi api = server.client(log::add);
 
   @AfterEach
   void stop() {
     server.close();
   }
 
-  private void answer(int times, Consumer<Context> answer) {
+  private void respond(int times, Consumer<Context> response) {
     server.fault =
         request -> {
           boolean faulty = server.requests.get() <= times;
           if (faulty) {
-            answer.accept(request);
+            response.accept(request);
           }
           return faulty;
         };
@@ -61,40 +61,41 @@ class GitHubApiTest {
       200 |    | {"errors": [{"type": "RATE_LIMITED"}]} | 180
       429 | 99999999 | {}                               | 7800
       """)
-  void twoBadAnswersAreWaitedOut(int status, String retryAfter, String body, int seconds) {
-    answer(
+  void twoFailedResponsesAreRetriedWithBackoff(
+      int status, String retryAfter, String body, int seconds) {
+    respond(
         2,
         request -> request.status(status).result(body).res().setHeader("Retry-After", retryAfter));
 
     assertThat(api.repositories()).isEmpty();
     assertThat(server.now()).isEqualTo(start.plusSeconds(seconds));
-    assertThat(notes).hasSizeGreaterThanOrEqualTo(2);
+    assertThat(log).hasSizeGreaterThanOrEqualTo(2);
   }
 
   @Test
-  void aProviderThatNeverAnswersIsGivenUpAfterABackOff() throws IOException {
+  void aProviderThatNeverRespondsFailsAfterTheLastRetry() throws IOException {
     try (ServerSocket mute = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
       URI url = URI.create("http://127.0.0.1:" + mute.getLocalPort());
       ApiClient client =
-          new ApiClient(url, now -> Map.of(), server, notes::add, Duration.ofMillis(20));
+          new ApiClient(url, now -> Map.of(), server, log::add, Duration.ofMillis(20));
 
       assertThatThrownBy(() -> client.get("/orgs/acme", body -> true))
-          .hasMessageContaining("/orgs/acme did not answer within");
+          .hasMessageContaining("/orgs/acme did not respond within");
     }
-    assertThat(notes).hasSize(7).last().asString().endsWith("next attempt in 64 s");
+    assertThat(log).hasSize(7).last().asString().endsWith("next attempt in 64 s");
   }
 
   @ParameterizedTest
   @ValueSource(ints = {403, 404, 409, 410, 451})
-  void aRefusalIsNotRepeated(int status) {
-    answer(1, request -> request.status(status));
+  void aPermanentErrorIsNotRetried(int status) {
+    respond(1, request -> request.status(status));
 
     assertThatThrownBy(api::repositories)
-        .hasMessageEndingWith("/orgs/acme/repos answered " + status);
+        .hasMessageEndingWith("/orgs/acme/repos returned " + status);
   }
 
   @Test
-  void aUsedUpLimitIsAwaitedByGitHubsClock() {
+  void anExhaustedRateLimitIsAwaitedByGitHubsClock() {
     server.requestsPerHour = 2;
 
     IntStream.range(0, 5).forEach(i -> api.repositories());
@@ -104,12 +105,12 @@ class GitHubApiTest {
   }
 
   @Test
-  void linksLeadNeitherToAnotherServerNorInACircle() {
-    answer(
+  void linksToAnotherServerAndLoopsAreRejected() {
+    respond(
         9, request -> request.result("[]").header("Link", "<http://127.0.0.1:1/a>; rel=\"next\""));
     assertThatThrownBy(api::repositories).hasMessageContaining("another server");
 
-    answer(
+    respond(
         9,
         request ->
             request.result("[]").header("Link", "<" + request.fullUrl() + ">; rel=\"next\""));
@@ -117,8 +118,8 @@ class GitHubApiTest {
   }
 
   @Test
-  void halfAnAnswerOfGraphQlIsNotUsed() {
-    answer(
+  void aPartialGraphQlResponseIsRejected() {
+    respond(
         99,
         request -> request.result("{\"data\": {}, \"errors\": [{\"message\": \"too large\"}]}"));
 
@@ -126,7 +127,7 @@ class GitHubApiTest {
   }
 
   @Test
-  void anAppSignsInByGitHubsClockAndRenewsItsToken() throws Exception {
+  void anAppAuthenticatesByGitHubsClockAndRenewsItsToken() throws Exception {
     GitHubApi app = server.app.client();
 
     assertThat(app.repositories()).isEmpty();
@@ -142,16 +143,16 @@ class GitHubApiTest {
                 ApiConfig.GitHub.class, Map.of("url", server.url() + "/api/v3/", "token", "t")),
             "acme",
             server,
-            notes::add);
-    answer(2, request -> request.result("{\"path\": \"" + request.path() + "\"}"));
+            log::add);
+    respond(2, request -> request.result("{\"path\": \"" + request.path() + "\"}"));
 
     assertThat(enterprise.get("/orgs/acme").get("path").asText()).isEqualTo("/api/v3/orgs/acme");
     assertThat(enterprise.query(failures -> "", "").get("path").asText()).isEqualTo("/api/graphql");
   }
 
   @Test
-  void anAnswerThatLacksOnlyFilesIsUsed() {
-    answer(
+  void aResponseThatLacksOnlyFilesIsAccepted() {
+    respond(
         1, request -> request.result("{\"data\": {}, \"errors\": [{\"path\": [3, \"files\"]}]}"));
 
     assertThat(api.query(failures -> "", "/data")).isEmpty();

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ReconcilerIT extends SmallOrganisation {
-  private GitHubApi client = api.client(note -> {});
+  private GitHubApi client = api.client(line -> {});
 
   /** A new event whose first attempt has this status. */
   private Webhook deliver(int status, boolean stored) {
@@ -60,14 +60,14 @@ class ReconcilerIT extends SmallOrganisation {
   @ParameterizedTest
   @ValueSource(
       strings = {GitHubHooks.OF_ORGANISATION, GitHubHooks.OF_REPOSITORY, GitHubHooks.OF_APP})
-  void onlyWhatNeverArrivedIsRedeliveredAndOnlyOnce(String place) throws Exception {
-    api.hooks.place = place;
+  void onlyWhatNeverArrivedIsRedeliveredAndOnlyOnce(String scope) throws Exception {
+    api.hooks.scope = scope;
     api.pageSize = 2;
-    Webhook refused = deliver(503, false);
+    Webhook failed = deliver(503, false);
     Webhook timedOut = deliver(0, false);
     deliver(0, true);
     deliver(202, true);
-    if (place.equals(GitHubHooks.OF_APP)) {
+    if (scope.equals(GitHubHooks.OF_APP)) {
       client = api.app.client();
       long ours = api.hooks.installation;
       api.hooks.installation = 999;
@@ -77,14 +77,14 @@ class ReconcilerIT extends SmallOrganisation {
 
     assertThat(reconcileAfter(9).compared()).as("too recent").isZero();
     assertThat(reconcileAfter(2).problems()).isEmpty();
-    assertThat(api.hooks.requested).containsExactlyInAnyOrder(refused, timedOut);
+    assertThat(api.hooks.requested).containsExactlyInAnyOrder(failed, timedOut);
     assertThat(completeness())
         .extracting("until", "missing")
-        .containsExactly(refused.at().minusSeconds(1), 2L);
+        .containsExactly(failed.at().minusSeconds(1), 2L);
     redeliver(202);
     assertThat(completeness())
         .extracting("until", "missing", "redelivered")
-        .containsExactly(refused.at().plusSeconds(60), 0L, 2L);
+        .containsExactly(failed.at().plusSeconds(60), 0L, 2L);
     assertThat(reconcileAfter(90).redelivered()).isZero();
     assertThat(ApiDescriptions.restViolations(api.exchanges)).isEmpty();
   }
@@ -104,7 +104,7 @@ class ReconcilerIT extends SmallOrganisation {
   }
 
   @Test
-  void aTimeThatNobodyCheckedIsNotCalledComplete() {
+  void anUncheckedPeriodIsNotReportedAsComplete() {
     reconcileAfter(0);
 
     assertThat(reconcileAfter(4 * 24 * 60).problems())
@@ -149,7 +149,7 @@ class ReconcilerIT extends SmallOrganisation {
 
     var other =
         CompletableFuture.supplyAsync(
-            () -> new Reconciler(api.client(note -> {}), org, tables.writer, api).run(List.of()));
+            () -> new Reconciler(api.client(line -> {}), org, tables.writer, api).run(List.of()));
     reconcileAfter(0);
     assertThat(other.join().problems()).isEmpty();
     redeliver(202);

@@ -14,9 +14,9 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /**
- * Compares requests and answers with GitHub's OpenAPI description and its GraphQL schema. The
- * stand-in may leave fields of a REST answer out. It may not have a path, parameter, status, field
- * or type that GitHub does not have.
+ * Compares requests and responses with GitHub's OpenAPI description and its GraphQL schema. The
+ * stand-in may leave fields of a REST response out. It may not have a path, parameter, status,
+ * field or type that GitHub does not have.
  */
 public final class ApiDescriptions {
   private static final NpmPackage OPENAPI =
@@ -39,17 +39,19 @@ public final class ApiDescriptions {
           "16.11.0",
           "sha512-mS1lbMsxgQj6hge1XZ6p7GPhbrtFwUFYi3wRzXAC/FmYnyXMTvvI3td3rjmQ2u8ewXueaSvRPWaEcgVVOT9Jnw==");
 
-  /** Run on an answer, a query must give that answer. The generator's ids exceed GraphQL's Int. */
+  /**
+   * Run on a response, a query must give that response. The generator's ids exceed GraphQL's Int.
+   */
   private static final String SCRIPT =
       """
       const [, library, description] = process.argv;
       const {buildClientSchema, graphqlSync} = require(library);
       const schema = buildClientSchema(require(description), {assumeValid: true});
       const small = (name, value) => name === 'databaseId' ? value % 2 ** 31 : value;
-      for (const {body, answer} of JSON.parse(require('fs').readFileSync(0, 'utf8'), small)) {
+      for (const {body, response} of JSON.parse(require('fs').readFileSync(0, 'utf8'), small)) {
         const {query, variables, operationName} = JSON.parse(body);
-        const result = graphqlSync({schema, source: query, variableValues: variables, operationName, rootValue: answer.data});
-        require('assert').deepStrictEqual(JSON.parse(JSON.stringify(result)), answer);
+        const result = graphqlSync({schema, source: query, variableValues: variables, operationName, rootValue: response.data});
+        require('assert').deepStrictEqual(JSON.parse(JSON.stringify(result)), response);
       }
       """;
 
@@ -65,7 +67,7 @@ public final class ApiDescriptions {
     }
   }
 
-  /** What the schema objects to; empty if nothing. */
+  /** Returns the violations of the GraphQL schema, or an empty string. */
   public static String graphQlViolations(List<ApiStandIn.Exchange> exchanges) throws IOException {
     var queries =
         exchanges.stream().filter(exchange -> exchange.route().endsWith("/graphql")).toList();
@@ -86,16 +88,16 @@ public final class ApiDescriptions {
     return new String(node.getInputStream().readAllBytes(), UTF_8);
   }
 
-  /** What the OpenAPI description objects to. */
+  /** Returns the violations of the OpenAPI description. */
   public static List<String> restViolations(List<ApiStandIn.Exchange> exchanges) {
     return exchanges.stream()
         .filter(exchange -> !exchange.route().matches("\\w+ /(graphql|rest/.*)"))
-        .flatMap(ApiDescriptions::faults)
+        .flatMap(ApiDescriptions::violations)
         .distinct()
         .toList();
   }
 
-  private static Stream<String> faults(ApiStandIn.Exchange exchange) {
+  private static Stream<String> violations(ApiStandIn.Exchange exchange) {
     String[] route = exchange.route().split(" ", 2);
     JsonNode operation = REST.path("paths").path(route[1]).path(route[0].toLowerCase(Locale.ROOT));
     List<String> parameters =
@@ -108,26 +110,26 @@ public final class ApiDescriptions {
         exchange.parameters().stream()
             .filter(name -> !parameters.contains(name))
             .map(name -> exchange.route() + " ?" + name + " is unknown"),
-        faults(
+        violations(
             exchange.route() + " ",
-            exchange.answer(),
+            exchange.response(),
             resolved(operation.at("/responses/" + exchange.status()))
                 .at("/content/application~1json/schema")));
   }
 
-  private static Stream<String> faults(String place, JsonNode value, JsonNode reference) {
+  private static Stream<String> violations(String path, JsonNode value, JsonNode reference) {
     JsonNode schema = resolved(reference);
     JsonNode choices = schema.path(schema.has("oneOf") ? "oneOf" : "anyOf");
     if (schema.isMissingNode()) {
-      return Stream.of(place + " is unknown");
+      return Stream.of(path + " is unknown");
     } else if (value.isNull()) {
       return schema.path("nullable").asBoolean()
           ? Stream.empty()
-          : Stream.of(place + " is never null");
+          : Stream.of(path + " is never null");
     } else if (!choices.isEmpty()) {
       return choices
           .valueStream()
-          .map(choice -> faults(place, value, choice).toList())
+          .map(choice -> violations(path, value, choice).toList())
           .min(Comparator.comparing(List::size))
           .orElseThrow()
           .stream();
@@ -135,17 +137,17 @@ public final class ApiDescriptions {
     String type = value.getNodeType().name().toLowerCase(Locale.ROOT);
     if (!schema.path("type").asText(type).replace("integer", "number").equals(type)
         || (schema.has("enum") && schema.get("enum").valueStream().noneMatch(value::equals))) {
-      return Stream.of(place + " cannot be " + value);
+      return Stream.of(path + " cannot be " + value);
     } else if (value.isArray()) {
-      return value.valueStream().flatMap(item -> faults(place, item, schema.path("items")));
+      return value.valueStream().flatMap(item -> violations(path, item, schema.path("items")));
     }
     return value
         .propertyStream()
         .filter(any -> schema.has("properties"))
         .flatMap(
             field ->
-                faults(
-                    place + "." + field.getKey(),
+                violations(
+                    path + "." + field.getKey(),
                     field.getValue(),
                     schema.path("properties").path(field.getKey())));
   }

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 
 /**
  * The APIs of GitHub and Jira for the objects that webhooks have described. It has a clock of its
- * own, which the client's pauses move. {@link ApiDescriptions} checks its answers.
+ * own, which the client's sleeps advance. {@link ApiDescriptions} checks its responses.
  */
 public final class ApiStandIn implements Sleeper, AutoCloseable {
   public static final String TOKEN = "a-token";
@@ -48,10 +48,10 @@ public final class ApiStandIn implements Sleeper, AutoCloseable {
   public final GitHubApp app = new GitHubApp(this);
   public final JiraRest jira = new JiraRest(this);
 
-  /** The first requests, with their answers. */
+  /** The first requests, with their responses. */
   public final List<Exchange> exchanges = Collections.synchronizedList(new ArrayList<>());
 
-  /** Sees each request first, and returns true if it has answered. */
+  /** Sees each request first, and returns true if it has responded. */
   public volatile Predicate<Context> fault = request -> false;
 
   public volatile int pageSize = 100;
@@ -64,12 +64,12 @@ public final class ApiStandIn implements Sleeper, AutoCloseable {
   private Instant limitResetsAt = Instant.MIN;
   private int remaining;
 
-  /** A request by its route, such as {@code GET /orgs/{org}}, and the answer. */
+  /** A request by its route, such as {@code GET /orgs/{org}}, and the response. */
   public record Exchange(
-      String route, Set<String> parameters, String body, int status, JsonNode answer) {}
+      String route, Set<String> parameters, String body, int status, JsonNode response) {}
 
   interface Routes {
-    void add(String route, Function<Context, JsonNode> answer);
+    void add(String route, Function<Context, JsonNode> response);
   }
 
   public ApiStandIn(Instant now) {
@@ -78,14 +78,14 @@ public final class ApiStandIn implements Sleeper, AutoCloseable {
         Javalin.create(
                 javalin -> {
                   Routes routes =
-                      (route, answer) -> {
+                      (route, response) -> {
                         String path = route.substring(route.indexOf('/'));
                         for (String prefix :
                             List.of("", path.equals("/graphql") ? "/api" : "/api/v3")) {
                           javalin.routes.addHttpHandler(
                               route.startsWith("GET") ? HandlerType.GET : HandlerType.POST,
                               prefix + path,
-                              request -> handle(route, answer, request));
+                              request -> handle(route, response, request));
                         }
                       };
                   github.register(routes);
@@ -101,13 +101,13 @@ public final class ApiStandIn implements Sleeper, AutoCloseable {
     return URI.create("http://127.0.0.1:" + server.port());
   }
 
-  /** A client with the token, whose pauses take no time. */
-  public GitHubApi client(Consumer<String> notes) {
+  /** A client with the token, whose sleeps take no time. */
+  public GitHubApi client(Consumer<String> log) {
     return new GitHubApi(
         Settings.of(ApiConfig.GitHub.class, Map.of("url", url().toString(), "token", TOKEN)),
         "acme",
         this,
-        notes);
+        log);
   }
 
   /** Changes the objects as a webhook says. */
@@ -120,7 +120,7 @@ public final class ApiStandIn implements Sleeper, AutoCloseable {
   }
 
   private synchronized void handle(
-      String route, Function<Context, JsonNode> answer, Context request) {
+      String route, Function<Context, JsonNode> response, Context request) {
     requests.incrementAndGet();
     request.res().setDateHeader("Date", now.toEpochMilli());
     if (fault.test(request)) {
@@ -129,7 +129,7 @@ public final class ApiStandIn implements Sleeper, AutoCloseable {
     try {
       authenticate(route, String.valueOf(request.header("Authorization")));
       limit(route, request);
-      JsonNode body = answer.apply(request);
+      JsonNode body = response.apply(request);
       request.result(body.toString());
       if (exchanges.size() < MAX_EXCHANGES) {
         exchanges.add(

@@ -46,7 +46,7 @@ public final class GitHubApp {
             Map.of("url", server.url().toString(), "appId", "42", "appKey", pem)),
         "acme",
         server,
-        note -> {});
+        line -> {});
   }
 
   void register(ApiStandIn.Routes routes) {

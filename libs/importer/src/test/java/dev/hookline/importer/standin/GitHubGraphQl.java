@@ -15,8 +15,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Answers the two queries for pull requests. */
+/** Serves the two queries for pull requests. */
 public final class GitHubGraphQl {
   private static final Map<String, String> TYPES =
       Map.of(
@@ -30,7 +31,7 @@ public final class GitHubGraphQl {
           "ReopenedEvent");
 
   /** A query for more pull requests is too slow. */
-  public volatile int mostInTime = 100;
+  public volatile int maxPageSize = 100;
 
   private final ApiStandIn server;
 
@@ -50,7 +51,8 @@ public final class GitHubGraphQl {
                   state ->
                       object(
                           "data",
-                          object("node", answer(state, variables).put("__typename", "Repository"))))
+                          object(
+                              "node", response(state, variables).put("__typename", "Repository"))))
               .orElse(
                   object(
                       "data",
@@ -61,14 +63,14 @@ public final class GitHubGraphQl {
         });
   }
 
-  private ObjectNode answer(RepositoryState state, JsonNode variables) {
+  private ObjectNode response(RepositoryState state, JsonNode variables) {
     if (variables.has("number")) {
       return object(
           "pullRequest",
           pullRequest(state, state.one("pulls", text(variables, "/number")), variables));
     }
     int size = variables.get("size").asInt();
-    if (size > mostInTime) {
+    if (size > maxPageSize) {
       throw new HttpResponseException(502, "This may be the result of a timeout");
     }
     Function<JsonNode, String> cursor = pull -> text(pull, "/updated_at") + id(pull, "/id");
@@ -199,7 +201,7 @@ public final class GitHubGraphQl {
         account(review.get("user")));
   }
 
-  private static JsonNode account(JsonNode user) {
+  private static @Nullable JsonNode account(JsonNode user) {
     String login = user.path("login").asText("ghost");
     return login.equals("ghost")
         ? null

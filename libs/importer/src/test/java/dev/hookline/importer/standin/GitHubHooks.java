@@ -24,11 +24,11 @@ public final class GitHubHooks {
   /** A double cannot hold it. */
   private static final long FIRST_ID = (1L << 60) + 1;
 
-  public volatile String place = OF_ORGANISATION;
+  public volatile String scope = OF_ORGANISATION;
   public volatile String org = "acme";
   public volatile long installation = GitHubApp.INSTALLATION;
 
-  /** The redeliveries that were asked for. The test makes them. */
+  /** The redeliveries that were requested. The test makes them. */
   public final Queue<Webhook> requested = new ConcurrentLinkedQueue<>();
 
   private final ApiStandIn server;
@@ -103,11 +103,11 @@ public final class GitHubHooks {
     }
   }
 
-  /** The hooks in the other places belong to somebody else. */
-  private JsonNode config(String ofPlace) {
+  /** The hooks of the other scopes belong to somebody else. */
+  private JsonNode config(String hookScope) {
     return object(
         "url",
-        "https://example.org/webhooks/github/" + org + (ofPlace.equals(place) ? "" : "-other"));
+        "https://example.org/webhooks/github/" + org + (hookScope.equals(scope) ? "" : "-other"));
   }
 
   private Webhook webhook(Context request) {

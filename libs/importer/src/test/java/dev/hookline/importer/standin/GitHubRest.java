@@ -70,7 +70,7 @@ public final class GitHubRest {
                     .filter(team -> text(team, "/slug").equals(request.pathParam("team_slug")))
                     .flatMap(team -> teams.get(team).stream())));
     BiConsumer<String, Function<Context, JsonNode>> get =
-        (path, answer) -> routes.add("GET /repos/{owner}/{repo}" + path, answer);
+        (path, response) -> routes.add("GET /repos/{owner}/{repo}" + path, response);
     get.accept("", request -> of(request).repository);
     get.accept("/issues", request -> list(request, "issues"));
     get.accept("/issues/comments", request -> list(request, "comments"));
@@ -111,13 +111,13 @@ public final class GitHubRest {
   }
 
   RepositoryState of(Context request) {
-    String asked = request.pathParam("repo");
+    String requested = request.pathParam("repo");
     RepositoryState state =
-        node(idsOfAllNames.get(asked))
+        node(idsOfAllNames.get(requested))
             .orElseThrow(() -> new HttpResponseException(404, "Not Found"));
     String name = text(state.repository, "/name");
-    if (!name.equals(asked)) {
-      request.header("Location", request.fullUrl().replace("/acme/" + asked, "/acme/" + name));
+    if (!name.equals(requested)) {
+      request.header("Location", request.fullUrl().replace("/acme/" + requested, "/acme/" + name));
       throw new HttpResponseException(301, "Moved Permanently");
     }
     return state;

@@ -25,7 +25,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
-/** The endpoints of Jira. Cloud and Data Center each refuse those of the other. */
+/** The endpoints of Jira. Cloud and Data Center each reject those of the other. */
 public final class JiraRest {
   private static final Pattern JQL =
       Pattern.compile("project = \"(\\w+)\" AND updated >= \"([\\d-]+)\" ORDER BY created ASC.*");
@@ -42,7 +42,7 @@ public final class JiraRest {
     this.server = server;
   }
 
-  /** A client whose pauses take no time. */
+  /** A client whose sleeps take no time. */
   public JiraApi client() {
     return new JiraApi(
         Settings.of(
@@ -55,7 +55,7 @@ public final class JiraRest {
                 "user",
                 cloud ? "ada" : "")),
         server,
-        note -> {});
+        line -> {});
   }
 
   void apply(JsonNode payload) {
@@ -85,7 +85,7 @@ public final class JiraRest {
 
   void register(ApiStandIn.Routes routes) {
     BiConsumer<String, Function<Context, JsonNode>> get =
-        (path, answer) -> routes.add("GET /rest/api/2" + path, answer);
+        (path, response) -> routes.add("GET /rest/api/2" + path, response);
     get.accept("/myself", request -> object());
     get.accept("/serverInfo", request -> object("deploymentType", cloud ? "Cloud" : "DataCenter"));
     get.accept("/status", request -> ApiStandIn.JSON.valueToTree(statuses));
@@ -112,7 +112,7 @@ public final class JiraRest {
   private ObjectNode search(Context request, String position) {
     var jql = JQL.matcher(request.queryParam("jql")).results().findFirst().orElseThrow();
     ObjectNode page =
-        part(
+        slice(
                 "issues",
                 ApiStandIn.number(request, position, 0),
                 server.pageSize,
@@ -128,22 +128,22 @@ public final class JiraRest {
       Collections.reverse(changes);
       issue
           .withObjectProperty("changelog")
-          .setAll(part("histories", 0, cloud ? server.pageSize : changes.size(), changes));
+          .setAll(slice("histories", 0, cloud ? server.pageSize : changes.size(), changes));
       issue
           .withObjectProperty("fields")
           .set(
               "comment",
-              part("comments", 0, server.pageSize, list("comments", text(issue, "/id"))));
+              slice("comments", 0, server.pageSize, list("comments", text(issue, "/id"))));
       issue.withObjectProperty("fields").retain(request.queryParam("fields").split(",", -1));
     }
     return page;
   }
 
   private JsonNode page(Context request, String field, Collection<JsonNode> items) {
-    return part(field, ApiStandIn.number(request, "startAt", 0), server.pageSize, items);
+    return slice(field, ApiStandIn.number(request, "startAt", 0), server.pageSize, items);
   }
 
-  private static ObjectNode part(String field, int start, int size, Collection<JsonNode> items) {
+  private static ObjectNode slice(String field, int start, int size, Collection<JsonNode> items) {
     return object(
         "startAt",
         start,
@@ -153,10 +153,10 @@ public final class JiraRest {
         items.stream().skip(start).limit(size).toList());
   }
 
-  private static JsonNode only(boolean exists, JsonNode answer) {
+  private static JsonNode only(boolean exists, JsonNode response) {
     if (!exists) {
       throw new HttpResponseException(410, "Gone");
     }
-    return answer;
+    return response;
   }
 }
