@@ -1,5 +1,6 @@
-# The settings of the worker. With an outbox it runs the rules in rules/ and sends their messages.
-# With a token in apis.yaml it asks GitHub to redeliver what was missed.
+# The worker's settings (docs/guides/worker.md).
+# With an outbox it runs the rules in rules/ and sends their messages.
+# With a token in apis.yaml it requests missed deliveries from GitHub.
 listen: "${HOOKLINE_WORKER_HOST:-127.0.0.1}:${HOOKLINE_WORKER_PORT:-8084}"
 outbox:
   url: "${HOOKLINE_OUTBOX:-}"
@@ -18,6 +19,6 @@ destinations:
     url: "${HOOKLINE_ALERT_URL:-}"
     template: slack
     secrets: ["${HOOKLINE_ALERT_SECRET:-}"]
-    # private: also http://, and addresses of your own network
+    # 'private' also allows http:// and private addresses
     network: "${HOOKLINE_ALERT_NETWORK:-public}"
     timeout: "${HOOKLINE_ALERT_TIMEOUT:-15s}"

@@ -3,7 +3,7 @@
 -- expire: 3d
 -- text: The numbers of {org} are incomplete: {problem}
 --
--- At most one message a day for each hook, and for each reason of a reject.
+-- At most one message a day for each hook, and for each reject reason.
 SELECT
     concat(source, '/hook:', hook) AS subject,
     toString(toDate(delivered_at)) AS cause,
@@ -11,7 +11,7 @@ SELECT
     org,
     concat('hook ', hook, ' misses ', toString(count()), ' of its deliveries. Run hookline reconcile github.') AS problem
 FROM v_missed_deliveries
--- The reconciler usually gets them within its next runs.
+-- Reconciliation usually recovers them within its next runs.
 WHERE org = {org:String} AND NOT arrived AND delivered_at < now() - INTERVAL 1 HOUR
 GROUP BY org, source, hook, cause
 UNION ALL

@@ -8,8 +8,8 @@ groups:
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: "{{ or $labels.part $labels.job }} is down."
-          runbook: Run 'hookline status' and start the part. After the gateway or Kafka, redeliver GitHub's failed webhooks.
+          summary: "{{ or $labels.component $labels.job }} is down."
+          runbook: Run 'hookline status' and start the component. After the gateway or Kafka, redeliver GitHub's failed webhooks.
 
       - alert: HooklineDeliveriesFail
         # A counter appears with its first failure, which increase() does not see.
