@@ -27,7 +27,7 @@ public record CliContext(
     PrintStream out,
     PrintStream err) {
 
-  /** Makes the paths absolute and the environment unchangeable. */
+  /** Makes the paths absolute and copies the environment. */
   public CliContext {
     environment = Map.copyOf(environment);
     root = root.toAbsolutePath().normalize();
@@ -36,11 +36,9 @@ public record CliContext(
   }
 
   /**
-   * Those of this process: the system properties {@code hookline.root} and {@code hookline.dist}
-   * that the script sets (else the working directory), and {@code HOOKLINE_HOME} (else {@code
-   * .hookline} in the root).
-   *
-   * @return never null
+   * Creates a context from this JVM's properties and environment. The launcher sets {@code
+   * hookline.root} (default: the working directory) and {@code hookline.dist}. {@code
+   * HOOKLINE_HOME} defaults to {@code .hookline} in the root.
    */
   public static CliContext fromSystem() {
     Map<String, String> environment = System.getenv();
@@ -57,17 +55,12 @@ public record CliContext(
         stream(FileDescriptor.err));
   }
 
-  /**
-   * Where a command writes.
-   *
-   * @param json whether the command was asked for JSON
-   * @return a terminal on {@link #out} and {@link #err}
-   */
+  /** Returns a terminal on {@link #out} and {@link #err}, for text or for JSON. */
   public Terminal terminal(boolean json) {
     return new Terminal(out, err, json);
   }
 
-  /** This context with a value for a variable that is not set. */
+  /** Returns a copy that sets the variable if it is not set. */
   public CliContext withDefault(String variable, String value) {
     return with(variable, environment.getOrDefault(variable, value));
   }
@@ -76,7 +69,7 @@ public record CliContext(
     return new PrintStream(new FileOutputStream(descriptor), true, StandardCharsets.UTF_8);
   }
 
-  /** This context with another value of a variable. */
+  /** Returns a copy that sets the variable. */
   public CliContext with(String variable, String value) {
     Map<String, String> variables = new HashMap<>(environment);
     variables.put(variable, value);

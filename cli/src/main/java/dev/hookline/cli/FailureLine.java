@@ -5,37 +5,31 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Makes one clear line of a failure. A part that did not start reports the end of its log with it:
- * of that the reason is kept, if the part says one before it ends, else the last line that says
- * something; and where to read the rest.
+ * Formats an exception as one line. If a component fails to start, the message includes the tail of
+ * its log. The line keeps the log's path and its "cannot start" line, or else its last message.
  */
 public final class FailureLine {
 
   private static final String LOG = "log: ";
   private static final int MAX_LENGTH = 600;
 
-  /** What the job's main says of its settings; the cluster logs its own end after it. */
+  /** Marks the job's startup error. Flink logs its shutdown after it. */
   private static final String REASON = "cannot start: ";
 
   private FailureLine() {}
 
-  /**
-   * The line for a person.
-   *
-   * @param failure what was thrown
-   * @return one line, never blank
-   */
+  /** Returns one line that is not blank. */
   public static String of(Throwable failure) {
     String message = failure.getMessage();
     if (message == null || message.isBlank()) {
-      // the class says at least what kind it was
+      // fall back to the exception's type
       return failure.getClass().getSimpleName().toLowerCase(Locale.ROOT);
     }
     List<String> lines = message.strip().lines().map(String::strip).toList();
     Optional<String> log = lines.stream().filter(line -> line.startsWith(LOG)).findFirst();
     String first = lines.get(0);
     if (log.isEmpty()) {
-      return shortened(String.join(" ", lines));
+      return truncate(String.join(" ", lines));
     }
     String last = first;
     boolean reason = false;
@@ -44,18 +38,18 @@ public final class FailureLine {
       if (at >= 0) {
         reason = true;
         last = line.substring(at);
-      } else if (!reason && isTelling(line)) {
+      } else if (!reason && isMessageLine(line)) {
         last = line;
       }
     }
-    return shortened(last.equals(first) ? first : first + ": " + last) + " (" + log.get() + ")";
+    return truncate(last.equals(first) ? first : first + ": " + last) + " (" + log.get() + ")";
   }
 
-  private static boolean isTelling(String line) {
+  private static boolean isMessageLine(String line) {
     return !line.isEmpty() && !line.startsWith("at ") && !line.startsWith("...");
   }
 
-  private static String shortened(String line) {
+  private static String truncate(String line) {
     return line.length() > MAX_LENGTH ? line.substring(0, MAX_LENGTH - 1) + "…" : line;
   }
 }

@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.ScopeType;
 
-/** The {@code hookline} command: chooses the sub-command and turns its end into an exit code. */
+/** The {@code hookline} command: runs a subcommand and maps its result to an exit code. */
 @Command(
     name = "hookline",
     description =
@@ -33,7 +33,7 @@ import picocli.CommandLine.ScopeType;
     footer = {
       "",
       "'hookline test' runs all tests, 'hookline chaos' the chaos suite, 'hookline bench' the benchmarks.",
-      "Exit codes: 0 good, 1 wrong, 2 could not decide.",
+      "Exit codes: 0 success, 1 a check failed, 2 error.",
       "Data, logs and state are kept in ${HOOKLINE_HOME:-.hookline}."
     },
     mixinStandardHelpOptions = true,
@@ -65,22 +65,12 @@ public final class HooklineMain {
 
   private HooklineMain() {}
 
-  /**
-   * Runs the command and ends the process.
-   *
-   * @param arguments as given to the script
-   */
+  /** Runs the command and exits. */
   public static void main(String[] arguments) {
     System.exit(run(CliContext.fromSystem(), arguments));
   }
 
-  /**
-   * Runs the command.
-   *
-   * @param context what it finds around itself
-   * @param arguments the sub-command and its arguments
-   * @return 0 good, 1 wrong, 2 could not decide
-   */
+  /** Runs the command, and returns an {@link ExitCode}. */
   public static int run(CliContext context, String... arguments) {
     return new HooklineMain().execute(context, arguments);
   }

@@ -4,6 +4,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reports the current step of a long operation to the user. It checks every two seconds, and prints
@@ -12,18 +13,18 @@ import java.util.function.Consumer;
 public final class Progress implements AutoCloseable {
 
   private static final long INTERVAL_SECONDS = 2;
-  private static final long LONGEST_SILENCE_SECONDS = 10;
+  private static final long MAX_SILENCE_SECONDS = 10;
 
-  private final String work;
+  private final String operation;
   private final Consumer<String> lines;
   private final long startedNanos = System.nanoTime();
   private final ScheduledExecutorService ticker;
   private volatile String step = "";
-  private String reported;
+  private @Nullable String reported;
   private long reportedAtSeconds;
 
-  Progress(String work, Consumer<String> lines) {
-    this.work = work;
+  Progress(String operation, Consumer<String> lines) {
+    this.operation = operation;
     this.lines = lines;
     this.ticker =
         Executors.newSingleThreadScheduledExecutor(
@@ -46,26 +47,22 @@ public final class Progress implements AutoCloseable {
     step = newStep;
   }
 
-  /**
-   * The time since the work began.
-   *
-   * @return whole seconds
-   */
+  /** Returns the elapsed time in whole seconds. */
   public long seconds() {
     return TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startedNanos);
   }
 
   private void report() {
-    String at = step;
-    if (at.equals(reported) && seconds() - reportedAtSeconds < LONGEST_SILENCE_SECONDS) {
+    String current = step;
+    if (current.equals(reported) && seconds() - reportedAtSeconds < MAX_SILENCE_SECONDS) {
       return;
     }
-    reported = at;
+    reported = current;
     reportedAtSeconds = seconds();
-    lines.accept(work + (at.isEmpty() ? "" : ": " + at) + " (" + seconds() + " s)");
+    lines.accept(operation + (current.isEmpty() ? "" : ": " + current) + " (" + seconds() + " s)");
   }
 
-  /** Ends the reports; a line that is being written is finished first. */
+  /** Stops reporting. */
   @Override
   public void close() {
     ticker.shutdownNow();

@@ -10,11 +10,11 @@ import java.util.stream.Stream;
 
 /** Writes a table for a terminal. */
 public final class TextTable {
-  private static final int MAX_TEXT = 60;
+  private static final int MAX_CELL_LENGTH = 60;
 
   private TextTable() {}
 
-  /** The header and the rows, without a line end after the last one. Numbers are aligned right. */
+  /** Formats the header and the rows, without a final newline. Numbers are aligned right. */
   public static String of(Table table) {
     List<StringBuilder> lines =
         Stream.generate(StringBuilder::new).limit(table.rows().size() + 1L).toList();
@@ -22,15 +22,18 @@ public final class TextTable {
       Table.Column column = table.columns().get(i);
       List<String> texts = new ArrayList<>(List.of(column.label()));
       for (List<Cell> row : table.rows()) {
-        // A payload may hold anything, also what controls a terminal.
+        // A payload may contain terminal control characters.
         String text = row.get(i).text().replaceAll("[\\p{Cc}\\p{Cf}]+", " ");
-        texts.add(Set.of("url", "trend").contains(column.name()) ? text : shortened(text));
+        texts.add(Set.of("url", "trend").contains(column.name()) ? text : truncate(text));
       }
       int width = texts.stream().mapToInt(TextTable::length).max().orElse(0);
       for (int line = 0; line < texts.size(); line++) {
         String text = texts.get(line);
-        String blanks = " ".repeat(width - length(text));
-        lines.get(line).append(column.unit() == null ? text + blanks : blanks + text).append("  ");
+        String padding = " ".repeat(width - length(text));
+        lines
+            .get(line)
+            .append(column.unit() == null ? text + padding : padding + text)
+            .append("  ");
       }
     }
     return lines.stream()
@@ -38,9 +41,9 @@ public final class TextTable {
         .collect(Collectors.joining("\n"));
   }
 
-  private static String shortened(String text) {
-    return length(text) > MAX_TEXT
-        ? text.substring(0, text.offsetByCodePoints(0, MAX_TEXT - 1)) + "…"
+  private static String truncate(String text) {
+    return length(text) > MAX_CELL_LENGTH
+        ? text.substring(0, text.offsetByCodePoints(0, MAX_CELL_LENGTH - 1)) + "…"
         : text;
   }
 

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * What one run of the command did.
+ * The exit code and output of one run of the command.
  *
  * @param exitCode its exit code
  * @param out what it printed on stdout
@@ -53,7 +53,10 @@ public record CommandRun(int exitCode, String out, String err) {
         exitCode, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
   }
 
-  /** What starts the command as a process of its own, on the packaged distribution. */
+  /**
+   * Returns the command line that starts the command as a separate process, on the packaged
+   * distribution.
+   */
   public static List<String> commandLine(String... arguments) {
     return Stream.concat(
             Stream.of(

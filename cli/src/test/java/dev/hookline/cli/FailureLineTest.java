@@ -13,12 +13,12 @@ class FailureLineTest {
   }
 
   @Test
-  void aFailureWithoutAMessageIsNamedByItsKind() {
+  void usesTheTypeIfThereIsNoMessage() {
     assertThat(FailureLine.of(new IOException())).isEqualTo("ioexception");
   }
 
   @Test
-  void ofALogsEndTheLastLineThatSaysSomethingIsKept() {
+  void keepsTheLastMessageOfALogTail() {
     String message =
         """
         gateway (pid 7) ended with exit code 2 before a 200
@@ -35,7 +35,7 @@ class FailureLineTest {
   }
 
   @Test
-  void aReasonThatThePartSaysWinsOverWhatIsLoggedAfterIt() {
+  void prefersTheStartupErrorToLaterLogLines() {
     String message =
         """
         flink-jobmanager (pid 7) ended with exit code 2 before the job
@@ -51,7 +51,7 @@ class FailureLineTest {
   }
 
   @Test
-  void aVeryLongMessageIsShortened() {
+  void truncatesALongMessage() {
     assertThat(FailureLine.of(new IOException("x".repeat(100_000)))).hasSize(600).endsWith("…");
   }
 }

@@ -23,7 +23,7 @@ class HooklineMainTest {
   }
 
   @Test
-  void withoutACommandTheUsageNamesAll() {
+  void withoutACommandPrintsTheUsage() {
     CommandRun run = CommandRun.of(home);
     assertThat(run.exitCode()).isEqualTo(2);
     assertThat(run.err())
@@ -58,7 +58,7 @@ class HooklineMainTest {
   }
 
   @Test
-  void anAddressThatIsNoneIsNamedByItsSetting() {
+  void anInvalidAddressIsReportedWithItsSetting() {
     String file = Installations.FILE.toString();
     CommandRun query =
         CommandRun.of(
@@ -77,14 +77,14 @@ class HooklineMainTest {
   }
 
   @Test
-  void aStackTraceIsShownOnlyWhenAskedFor() {
+  void aStackTraceNeedsVerbose() {
     assertThat(CommandRun.of(home, "query", "SELECT 1").err()).doesNotContain("\tat ");
     assertThat(CommandRun.of(home, "--verbose", "query", "SELECT 1").err()).contains("\tat ");
     assertThat(CommandRun.of(home, "query", "SELECT 1", "--verbose").err()).contains("\tat ");
   }
 
   @Test
-  void downWithoutAStackIsGoodAndSaysSo() throws Exception {
+  void downWithoutAStackSucceeds() throws Exception {
     CommandRun run = CommandRun.of(home, "down", "--json");
     assertThat(run.exitCode()).isZero();
     assertThat(run.json().toString()).isEqualTo("{\"stopped\":[]}");
@@ -103,7 +103,7 @@ class HooklineMainTest {
   }
 
   @Test
-  void aStateFileThatIsNoneIsNamed() throws Exception {
+  void anInvalidStateFileIsReported() throws Exception {
     Files.writeString(home.resolve("state.json"), "{");
     CommandRun run = CommandRun.of(home, "status");
     assertThat(run.exitCode()).isEqualTo(2);
@@ -119,7 +119,7 @@ class HooklineMainTest {
   }
 
   @Test
-  void logsNameThePartsThatThereAre() throws Exception {
+  void logsListsTheKnownComponents() throws Exception {
     assertThat(CommandRun.of(home, "logs", "kafka").err()).contains("no stack was started there");
     Files.createDirectories(home.resolve("logs"));
     Files.writeString(home.resolve("logs/kafka.log"), "one\ntwo\nthree\n");

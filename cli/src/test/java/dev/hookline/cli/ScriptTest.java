@@ -31,7 +31,7 @@ class ScriptTest {
 
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
   private Path root;
   private Path bin;
   private Path calls;
@@ -40,9 +40,9 @@ class ScriptTest {
 
   @BeforeEach
   void prepare() throws Exception {
-    root = Files.createDirectories(folder.resolve("checkout"));
-    bin = Files.createDirectories(folder.resolve("bin"));
-    calls = folder.resolve("calls");
+    root = Files.createDirectories(directory.resolve("checkout"));
+    bin = Files.createDirectories(directory.resolve("bin"));
+    calls = directory.resolve("calls");
     Files.createDirectories(root.resolve("cli/src/main"));
     Files.writeString(root.resolve("pom.xml"), "<project/>");
     Files.copy(
@@ -96,8 +96,8 @@ class ScriptTest {
     builder.command().add(root.resolve("hookline").toString());
     builder.command().addAll(List.of(arguments));
     builder.environment().put("PATH", bin.toString());
-    builder.redirectOutput(Files.createTempFile(folder, "out", "").toFile());
-    builder.redirectError(Files.createTempFile(folder, "err", "").toFile());
+    builder.redirectOutput(Files.createTempFile(directory, "out", "").toFile());
+    builder.redirectError(Files.createTempFile(directory, "err", "").toFile());
     return builder;
   }
 
@@ -122,7 +122,7 @@ class ScriptTest {
   }
 
   @Test
-  void theFirstUseBuildsAndSaysSoAndTheSecondDoesNot() throws Exception {
+  void onlyTheFirstUseBuilds() throws Exception {
     Run first = run(script("status", "--json"));
     assertThat(first.exitCode()).isZero();
     assertThat(first.out()).isEmpty();
@@ -218,7 +218,7 @@ class ScriptTest {
   }
 
   @Test
-  void theExitCodeIsTheCommandsOwn() throws Exception {
+  void returnsTheCommandsExitCode() throws Exception {
     run(script("status"));
     ProcessBuilder builder = script("audit");
     builder.environment().put("FAKE_EXIT", "1");
@@ -269,14 +269,14 @@ class ScriptTest {
   }
 
   @Test
-  void theTestsOnContainersRunWhenAskedFor() throws Exception {
+  void theContainersFlagEnablesContainerTests() throws Exception {
     run(script("test", "--containers", "-pl", "a b"));
     assertThat(Files.readString(calls))
         .isEqualTo("mvn -B -T 3 verify -Dhookline.containers=true -pl a b\n");
   }
 
   @Test
-  void whatIsMissingIsOneClearLine() throws Exception {
+  void aMissingToolIsReportedInOneLine() throws Exception {
     Files.delete(bin.resolve("npm"));
     assertMissing(run(script("up")), "npm is missing");
     Files.delete(bin.resolve("node"));
@@ -291,7 +291,7 @@ class ScriptTest {
   }
 
   @Test
-  void anOlderJavaIsNamed() throws Exception {
+  void anOldJavaVersionIsReported() throws Exception {
     for (String version : List.of("1.8", "11", "16")) {
       ProcessBuilder builder = script("status");
       builder.environment().put("FAKE_JAVA", version);
@@ -308,9 +308,9 @@ class ScriptTest {
   }
 
   @Test
-  void itFindsItsRootThroughALinkAndFromAnyFolder() throws Exception {
+  void findsItsRootThroughASymlinkFromAnyDirectory() throws Exception {
     Path relative = Files.createSymbolicLink(bin.resolve("link"), Path.of("../checkout/hookline"));
-    Path link = Files.createSymbolicLink(folder.resolve("link"), relative);
+    Path link = Files.createSymbolicLink(directory.resolve("link"), relative);
     ProcessBuilder builder = script("status");
     builder.command().set(0, link.toString());
     builder.directory(Path.of("/").toFile());

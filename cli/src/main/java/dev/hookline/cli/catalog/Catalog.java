@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What an organisation says about itself, as in its file. docs/guides/catalog.md describes it.
+ * An organisation's catalog file. docs/guides/catalog.md describes it.
  *
  * @param organisation as in the URL of its webhooks
  * @param deployments what counts as a deployment; GitHub's deployment statuses if there are none
@@ -46,7 +46,7 @@ public record Catalog(
     private static final List<String> KINDS = List.of("deployment_status", "workflow", "release");
 
     /**
-     * Checks the kind.
+     * Validates the kind.
      *
      * @throws SettingException if it is unknown, or a workflow has no name
      */
@@ -73,7 +73,7 @@ public record Catalog(
    * A service.
    *
    * @param repository its repository, such as {@code acme/shop}
-   * @param path its folder; without it the whole repository
+   * @param path its directory; without it the whole repository
    * @param environment the only one that counts for it
    * @param project its Jira project, for incidents
    */

@@ -25,10 +25,10 @@ public record CatalogDocument(JsonNode json) {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** A catalog that says nothing: the defaults apply. */
+  /** An empty catalog, so the defaults apply. */
   public static final CatalogDocument EMPTY = new CatalogDocument(JSON.createObjectNode());
 
-  /** The document of a file. */
+  /** Converts a catalog to its stored form. */
   public static CatalogDocument of(Catalog catalog) {
     ObjectNode json = JSON.createObjectNode();
     ArrayNode deployments = json.putArray("deployments");
@@ -58,7 +58,7 @@ public record CatalogDocument(JsonNode json) {
     return new CatalogDocument(json);
   }
 
-  /** The document that a row has. */
+  /** Parses a stored document. */
   static CatalogDocument read(String document) {
     try {
       return new CatalogDocument(JSON.readTree(document));
@@ -68,9 +68,9 @@ public record CatalogDocument(JsonNode json) {
   }
 
   /**
-   * What changes if another document replaces this one.
+   * Returns the diff from this document to the next.
    *
-   * @return lines such as {@code + teams.core: [ada]}; empty if nothing does
+   * @return lines such as {@code + teams.core: [ada]}; empty if they are equal
    */
   public List<String> changesTo(CatalogDocument next) {
     Map<String, String> before = entries();
@@ -91,7 +91,7 @@ public record CatalogDocument(JsonNode json) {
     return entries.containsKey(path) ? List.of(sign + path + ": " + entries.get(path)) : List.of();
   }
 
-  /** What the file says, by path, without what is empty. */
+  /** Returns the non-empty values by path. */
   private Map<String, String> entries() {
     Map<String, String> entries = new LinkedHashMap<>();
     put(entries, "deployments", json.path("deployments"));

@@ -10,15 +10,11 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.Properties;
 
-/**
- * The stored catalogs, through JDBC. Only the writer may change them.
- *
- * @param target the deployment
- */
-public record CatalogTable(Installation target) {
+/** Reads and writes the stored catalogs through JDBC. Only the writer may change them. */
+public record CatalogTable(Installation installation) {
 
   /**
-   * A catalog and the number of its change.
+   * A catalog and its version.
    *
    * @param document empty if none was ever applied
    * @param version 0 if none was ever applied
@@ -28,10 +24,10 @@ public record CatalogTable(Installation target) {
   /**
    * Reads an organisation's catalog.
    *
-   * @throws HooklineException if ClickHouse cannot be asked
+   * @throws HooklineException if ClickHouse does not respond
    */
   public Stored read(String org) {
-    Installation.ClickHouse clickhouse = target.clickhouse();
+    Installation.ClickHouse clickhouse = installation.clickhouse();
     try (Connection connection =
             connect(MigrationSettings.ANALYST, clickhouse.analystPassword().reveal());
         PreparedStatement select =
@@ -52,10 +48,10 @@ public record CatalogTable(Installation target) {
    * Replaces an organisation's catalog.
    *
    * @param before what {@link #read} returned
-   * @throws HooklineException if the target has no password of the writer, or ClickHouse refuses
+   * @throws HooklineException if the writer's password is not set, or the insert fails
    */
   public void replace(String org, Stored before, CatalogDocument document) {
-    String password = target.requireWriterPassword().reveal();
+    String password = installation.requireWriterPassword().reveal();
     try (Connection connection = connect(MigrationSettings.WRITER, password);
         PreparedStatement insert =
             connection.prepareStatement(
@@ -74,12 +70,15 @@ public record CatalogTable(Installation target) {
     properties.setProperty("user", user);
     properties.setProperty("password", password);
     return DriverManager.getConnection(
-        "jdbc:clickhouse:" + target.clickhouse().url() + "/" + target.clickhouse().database(),
+        "jdbc:clickhouse:"
+            + installation.clickhouse().url()
+            + "/"
+            + installation.clickhouse().database(),
         properties);
   }
 
   private HooklineException failure(SQLException e) {
     return HooklineException.error(
-        "ClickHouse at " + target.clickhouse().url() + ": " + e.getMessage(), e);
+        "ClickHouse at " + installation.clickhouse().url() + ": " + e.getMessage(), e);
   }
 }

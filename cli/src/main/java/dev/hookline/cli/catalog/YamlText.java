@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** JSON as YAML on one line, without the quotes that nobody needs. */
+/** Formats JSON as one line of YAML, with quotes only where needed. */
 final class YamlText {
 
   private static final Pattern PLAIN =

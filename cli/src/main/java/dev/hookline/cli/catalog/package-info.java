@@ -1,6 +1,4 @@
-/**
- * The catalog: the file in which an organisation says what counts, who is who and what is where.
- */
+/** The catalog: an organisation's deployments, incidents, services, people and teams. */
 @NullMarked
 package dev.hookline.cli.catalog;
 

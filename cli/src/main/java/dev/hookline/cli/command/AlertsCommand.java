@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -30,7 +31,7 @@ import picocli.CommandLine.Parameters;
 /** {@code hookline alerts}. */
 @Command(
     name = "alerts",
-    description = "Try a rule without sending anything.",
+    description = "Test a rule without sending anything.",
     mixinStandardHelpOptions = true)
 public final class AlertsCommand {
   private final CliContext context;
@@ -40,31 +41,31 @@ public final class AlertsCommand {
   }
 
   @Command(
-      description = "Print the messages that a rule finds in the present data. It needs no outbox.",
+      description = "Print the messages that a rule finds in the current data. It needs no outbox.",
       mixinStandardHelpOptions = true)
   void test(
       @Parameters(
               paramLabel = "RULE",
               description =
-                  "A file, or its name in the folder of the rules, such as deployment-failed.")
+                  "A file, or its name in the rules directory, such as deployment-failed.")
           String name,
       @Option(
               names = "--since",
               paramLabel = "TIME",
               defaultValue = "7d",
-              description = "An age or a day; 7d unless given.")
+              description = "An age or a day. Default: 7d.")
           String since,
       @Option(names = "--body", description = "Print the body of each request too.")
           boolean withBody,
       @Option(
               names = "--config",
               paramLabel = "FILE",
-              description = "The worker's settings; conf/worker.yaml unless given.")
-          Path settings,
-      @Mixin InstallationOption target)
+              description = "The worker's settings. Default: conf/worker.yaml.")
+          @Nullable Path settings,
+      @Mixin InstallationOption installationOption)
       throws IOException, InterruptedException {
     Instant now = Instant.now();
-    Instant from = AuditCommand.time(since, now);
+    Instant from = AuditCommand.parseSince(since, now);
     WorkerConfig config =
         WorkerConfig.load(
             settings == null ? context.root().resolve("conf/worker.yaml") : settings,
@@ -72,7 +73,7 @@ public final class AlertsCommand {
     Rule rule = Rule.read(find(name, Path.of(config.rules())));
     Terminal terminal = context.terminal(false);
     Set<UUID> ids = new HashSet<>();
-    ClickHouseClient clickhouse = target.load(context).analyst();
+    ClickHouseClient clickhouse = installationOption.load(context).analyst();
     List<String> orgs =
         rule.org().map(List::of).orElseGet(() -> RuleRunner.organisations(clickhouse));
     RuleQuery query = new RuleQuery(rule, config, clickhouse);
@@ -108,8 +109,9 @@ public final class AlertsCommand {
                 ids.size(), ids.size() == 1 ? "message" : "messages", rule.destination(), from));
   }
 
-  private static Path find(String name, Path folder) throws IOException {
-    for (Path file : List.of(folder.resolve(name + ".sql"), Path.of(name), folder.resolve(name))) {
+  private static Path find(String name, Path directory) throws IOException {
+    for (Path file :
+        List.of(directory.resolve(name + ".sql"), Path.of(name), directory.resolve(name))) {
       if (Files.isRegularFile(file)) {
         return file;
       }
@@ -118,9 +120,9 @@ public final class AlertsCommand {
         "no rule '"
             + name
             + "'; "
-            + folder
+            + directory
             + " has "
-            + Rule.files(folder).stream().map(Path::getFileName).toList());
+            + Rule.files(directory).stream().map(Path::getFileName).toList());
   }
 
   private static void print(Terminal terminal, Message message, boolean withBody) {

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
-/** What the commands that read a provider's API have in common. */
+/** The options of the commands that read a provider's API. */
 final class ApiOptions {
   @Option(names = "--org", description = "The organisation, as in the address of its webhooks.")
   private Optional<String> org = Optional.empty();

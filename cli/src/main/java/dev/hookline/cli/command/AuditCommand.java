@@ -17,6 +17,7 @@ import java.time.OffsetDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -37,7 +38,7 @@ public final class AuditCommand implements Callable<Integer> {
 
   private final CliContext context;
 
-  @Mixin private InstallationOption target;
+  @Mixin private InstallationOption installationOption;
 
   @Option(
       names = "--json",
@@ -47,7 +48,7 @@ public final class AuditCommand implements Callable<Integer> {
   @Option(
       names = "--wait",
       paramLabel = "SECONDS",
-      description = "How long to wait until all is settled; ${DEFAULT-VALUE} unless given.")
+      description = "How long to wait for the job to catch up. Default: ${DEFAULT-VALUE}.")
   private long wait = 120;
 
   @Option(
@@ -64,7 +65,7 @@ public final class AuditCommand implements Callable<Integer> {
       paramLabel = "TIME",
       description =
           "Only the records of the last 90min, 6h or 2d, or since 2026-03-02 (UTC) or 2026-03-02T14:00:00Z.")
-  private String since;
+  private @Nullable String since;
 
   AuditCommand(CliContext context) {
     this.context = context;
@@ -75,21 +76,22 @@ public final class AuditCommand implements Callable<Integer> {
     if (wait < 0) {
       throw HooklineException.error("--wait must be 0 or more; got " + wait);
     }
-    Optional<Instant> from = Optional.ofNullable(since).map(text -> time(text, Instant.now()));
+    Optional<Instant> from =
+        Optional.ofNullable(since).map(text -> parseSince(text, Instant.now()));
     Terminal terminal = context.terminal(json);
-    Installation deployment = target.load(context);
+    Installation installation = installationOption.load(context);
     AuditReport report;
     try (Progress progress = terminal.progress("audit")) {
       report =
           new Audit(
-                  deployment.connections(),
+                  installation.connections(),
                   from,
                   Duration.ofSeconds(wait),
                   afterReplay,
                   progress::setStep)
               .run();
     }
-    AuditLog.add(deployment.writer(), report).ifPresent(terminal::log);
+    AuditLog.add(installation.writer(), report).ifPresent(terminal::log);
     AuditText.of(report).forEach(terminal::print);
     terminal.result(report.toJson());
     return switch (report.verdict()) {
@@ -99,7 +101,7 @@ public final class AuditCommand implements Callable<Integer> {
     };
   }
 
-  static Instant time(String text, Instant now) {
+  static Instant parseSince(String text, Instant now) {
     try {
       Instant time =
           text.matches("\\d{4}-.*")

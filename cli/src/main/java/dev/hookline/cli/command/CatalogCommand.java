@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 /** {@code hookline catalog}. */
 @Command(
     name = "catalog",
-    description = "Say what counts as a deployment or an incident, and who is who.",
+    description = "Define deployments, incidents, services, people and teams.",
     footer = {"", "conf/catalog.yaml is an example, docs/guides/catalog.md describes it."},
     mixinStandardHelpOptions = true)
 public final class CatalogCommand {
@@ -37,12 +37,12 @@ public final class CatalogCommand {
   void apply(
       @Parameters(paramLabel = "FILE", description = "Such as conf/catalog.yaml.") Path file,
       @Option(names = "--dry-run", description = "Only print what it would change.") boolean dryRun,
-      @Mixin InstallationOption target) {
+      @Mixin InstallationOption installationOption) {
     Terminal terminal = context.terminal(false);
     Catalog catalog = Settings.load(file, Catalog.class, context.environment());
-    Installation deployment = target.load(context);
-    CatalogTable table = new CatalogTable(deployment);
-    ClickHouseClient analyst = deployment.analyst();
+    Installation installation = installationOption.load(context);
+    CatalogTable table = new CatalogTable(installation);
+    ClickHouseClient analyst = installation.analyst();
     CatalogCheck.warnings(catalog, new KnownNames(analyst))
         .forEach(warning -> terminal.log("warning: " + warning));
 
@@ -59,6 +59,6 @@ public final class CatalogCommand {
       return;
     }
     table.replace(catalog.organisation(), before, document);
-    terminal.print("applied; the numbers follow within a minute");
+    terminal.print("applied; the metrics are updated within a minute");
   }
 }

@@ -6,17 +6,13 @@ import java.lang.reflect.InvocationTargetException;
 import picocli.CommandLine;
 import picocli.CommandLine.IFactory;
 
-/** Makes commands through the constructor that takes {@link CliContext}. */
+/** Creates commands through the constructor that takes {@link CliContext}. */
 public final class CommandFactory implements IFactory {
 
-  private final IFactory others = CommandLine.defaultFactory();
+  private final IFactory defaultFactory = CommandLine.defaultFactory();
   private final CliContext context;
 
-  /**
-   * Makes the factory.
-   *
-   * @param context what every command is given
-   */
+  /** Creates a factory that passes this context to every command. */
   public CommandFactory(CliContext context) {
     this.context = context;
   }
@@ -26,8 +22,8 @@ public final class CommandFactory implements IFactory {
     Constructor<K> constructor;
     try {
       constructor = type.getDeclaredConstructor(CliContext.class);
-    } catch (NoSuchMethodException none) {
-      return others.create(type);
+    } catch (NoSuchMethodException e) {
+      return defaultFactory.create(type);
     }
     constructor.setAccessible(true);
     try {

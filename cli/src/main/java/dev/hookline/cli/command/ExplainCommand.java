@@ -15,6 +15,7 @@ import dev.hookline.console.panel.People;
 import dev.hookline.schema.Explanation;
 import dev.hookline.schema.Panels;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -30,17 +31,17 @@ public final class ExplainCommand implements Callable<Integer> {
 
   private final CliContext context;
 
-  @Mixin private InstallationOption target;
+  @Mixin private InstallationOption installationOption;
   @Mixin private FilterOptions filter;
 
   @Parameters(paramLabel = "METRIC", arity = "0..1", description = "Such as lead-time.")
-  private String metric;
+  private @Nullable String metric;
 
   @Option(
       names = "--limit",
       defaultValue = "20",
       description =
-          "The most counted objects to list, and the most others. Default: ${DEFAULT-VALUE}.")
+          "The maximum number of counted and of excluded objects to list. Default: ${DEFAULT-VALUE}.")
   private int limit;
 
   @Option(
@@ -68,17 +69,17 @@ public final class ExplainCommand implements Callable<Integer> {
     Explanation explanation =
         Panels.explanations()
             .get(KnownNames.validate("metric", metric, Panels.explanations().keySet()));
-    ClickHouseClient analyst = target.load(context).analyst();
+    ClickHouseClient analyst = installationOption.load(context).analyst();
     try (Progress progress = terminal.progress("querying")) {
       progress.setStep("ClickHouse");
-      PanelFilter asked = filter.load(analyst, "week", explanation.parameters());
+      PanelFilter panelFilter = filter.load(analyst, "week", explanation.parameters());
       ExplanationResult result =
-          new PanelReader(analyst, People.VISIBLE).explain(explanation, asked, series, limit);
+          new PanelReader(analyst, People.VISIBLE).explain(explanation, panelFilter, series, limit);
       terminal.print(result.title() + ": " + result.total());
       if (!result.notCounted().isEmpty()) {
         terminal.print("Not counted: " + result.notCounted());
       }
-      terminal.print(result.about() + " " + asked);
+      terminal.print(result.about() + " " + panelFilter);
       terminal.print("");
       terminal.print(result.candidates() == 0 ? "nothing to count" : TextTable.of(result.table()));
       if (result.table().rows().size() < result.candidates()) {

@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import picocli.CommandLine.Option;
 
-/** What {@code panel}, {@code explain} and {@code report} are asked for. */
+/** The filter options of {@code panel}, {@code explain} and {@code report}. */
 final class FilterOptions {
 
   static final String PERIOD_HELP = "day, week, month, quarter or year. Default: ${DEFAULT-VALUE}.";
@@ -47,15 +47,15 @@ final class FilterOptions {
   private String tz;
 
   /**
-   * Checks the options, the names against those that the events brought.
+   * Validates the options. Names must occur in the stored events.
    *
    * @param period such as week
-   * @param parameters of the query: without repo_id or team it has no numbers of a part
-   * @throws HooklineException naming the option and the way out
+   * @param parameters of the query; without repo_id or team it does not support that filter
+   * @throws HooklineException if an option is invalid
    */
   PanelFilter load(ClickHouseClient analyst, String period, Set<String> parameters) {
-    checkUse("--repo", repo, parameters.contains("repo_id"));
-    checkUse("--team", team, parameters.contains("team"));
+    requireSupported("--repo", repo, parameters.contains("repo_id"));
+    requireSupported("--team", team, parameters.contains("team"));
     KnownNames names = new KnownNames(analyst);
     try {
       if (!org.isEmpty()) {
@@ -72,8 +72,8 @@ final class FilterOptions {
     }
   }
 
-  private static void checkUse(String option, String value, boolean isUsed) {
-    if (!value.isEmpty() && !isUsed) {
+  private static void requireSupported(String option, String value, boolean supported) {
+    if (!value.isEmpty() && !supported) {
       throw HooklineException.error(
           option + ": these numbers are only about the whole organisation; leave it out");
     }

@@ -44,11 +44,11 @@ import picocli.CommandLine.Parameters;
 /** {@code hookline import}. */
 @Command(
     name = "import",
-    description = "Read the past from GitHub or Jira, and send the events that are missing.",
+    description = "Read history from GitHub or Jira, and send the events that are missing.",
     footer = {
       "",
       "It can be killed and repeated: nothing is counted twice. See docs/guides/import.md.",
-      "Exit code 1 if a part was skipped."
+      "Exit code 1 if a step was skipped."
     },
     mixinStandardHelpOptions = true)
 public final class ImportCommand implements Callable<Integer> {
@@ -56,7 +56,7 @@ public final class ImportCommand implements Callable<Integer> {
 
   private final CliContext context;
 
-  @Mixin private InstallationOption target;
+  @Mixin private InstallationOption installationOption;
   @Mixin private ApiOptions options;
 
   @Parameters(paramLabel = "SOURCE", description = "github or jira.")
@@ -88,23 +88,23 @@ public final class ImportCommand implements Callable<Integer> {
     Terminal terminal = context.terminal(json);
     ApiConfig config = options.load(context);
     String org = options.org(config);
-    Installation deployment = target.load(context);
+    Installation installation = installationOption.load(context);
     ImportPlan plan = plan(config, org, terminal);
-    Secret secret = new Secret(deployment.webhookSecret(org, source, context.environment()));
-    awaitJob(deployment, terminal);
+    Secret secret = new Secret(installation.webhookSecret(org, source, context.environment()));
+    awaitJob(installation, terminal);
     // Secrets print as a mask, so a new token continues the same import.
     String identity =
-        List.of(deployment.clickhouse(), config, org, source, names, since).toString();
+        List.of(installation.clickhouse(), config, org, source, names, since).toString();
     Path journal =
         context.home().resolve("imports").resolve(ContentHash.of(identity.getBytes(UTF_8)));
     GatewaySender gateway =
         new GatewaySender(
-            new WebhookClient(deployment.gateway()), secret, Sleeper.SYSTEM, terminal::log);
+            new WebhookClient(installation.gateway()), secret, Sleeper.SYSTEM, terminal::log);
     Importer.Result result;
     try (Progress progress = terminal.progress("import")) {
       result =
           new Importer(
-                  org, deployment.analyst(), gateway, journal, terminal::log, progress::setStep)
+                  org, installation.analyst(), gateway, journal, terminal::log, progress::setStep)
               .run(plan);
     }
     terminal.print(

@@ -6,9 +6,10 @@ import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.HooklineException;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** {@code --installation}, for the commands that work on any deployment. */
+/** {@code --installation}, for the commands that work on any installation. */
 public final class InstallationOption {
 
   private static final String VARIABLE = "HOOKLINE_INSTALLATION";
@@ -17,11 +18,11 @@ public final class InstallationOption {
       names = "--installation",
       paramLabel = "FILE",
       description =
-          "The deployment, such as conf/compose.yaml; unless given $HOOKLINE_INSTALLATION, else the stack"
+          "The installation file, such as conf/compose.yaml. Default: $HOOKLINE_INSTALLATION, else the stack"
               + " that 'up' started.")
-  private Path file;
+  private @Nullable Path file;
 
-  /** The file that the user has named by the option or the variable. */
+  /** Returns the file from the option or the environment variable. */
   public Optional<Path> given(CliContext context) {
     return Optional.ofNullable(file)
         .or(
@@ -46,7 +47,7 @@ public final class InstallationOption {
                     HooklineException.error(
                         "no stack is up in "
                             + context.home()
-                            + ": run './hookline up --detach', or name another deployment by"
+                            + ": run './hookline up --detach', or select another installation with"
                             + " --installation FILE"));
     return Installation.load(found, context.environment());
   }

@@ -24,13 +24,13 @@ import picocli.CommandLine.Option;
 /** {@code hookline migrate}. */
 @Command(
     name = "migrate",
-    description = "Bring ClickHouse's schema and Kafka's topics to this release.",
+    description = "Migrate the ClickHouse schema and create the Kafka topics.",
     mixinStandardHelpOptions = true)
 public final class MigrateCommand implements Callable<Integer> {
 
   private final CliContext context;
 
-  @Mixin private InstallationOption target;
+  @Mixin private InstallationOption installationOption;
 
   @Option(names = "--json", description = "Print one JSON object: done[].")
   private boolean json;
@@ -38,7 +38,7 @@ public final class MigrateCommand implements Callable<Integer> {
   @Option(
       names = "--wait",
       paramLabel = "SECONDS",
-      description = "How long to wait until ClickHouse and Kafka answer; not at all unless given.")
+      description = "How long to wait for ClickHouse and Kafka to respond. Default: 0.")
   private long wait;
 
   MigrateCommand(CliContext context) {
@@ -51,23 +51,23 @@ public final class MigrateCommand implements Callable<Integer> {
       throw HooklineException.error("--wait must be 0 or more; got " + wait);
     }
     Terminal terminal = context.terminal(json);
-    Installation deployment = target.load(context);
+    Installation installation = installationOption.load(context);
     List<String> done;
     try (Progress progress = terminal.progress("migrating")) {
       if (wait > 0) {
-        URI clickHouse = deployment.clickhouse().url();
+        URI clickHouse = installation.clickhouse().url();
         await("clickhouse at " + clickHouse, () -> Health.ofHttp(clickHouse, "/ping"), progress);
         await(
-            "kafka at " + deployment.kafka().bootstrapServers(),
-            () -> Health.ofKafka(deployment.kafka()),
+            "kafka at " + installation.kafka().bootstrapServers(),
+            () -> Health.ofKafka(installation.kafka()),
             progress);
       }
       progress.setStep("ClickHouse and Kafka");
-      done = Migrations.apply(deployment);
+      done = Migrations.apply(installation);
     }
     done.forEach(terminal::print);
     if (done.isEmpty()) {
-      terminal.print("nothing to do: schema and topics are those of this release");
+      terminal.print("nothing to do: schema and topics are up to date");
     }
     ObjectNode result = JsonNodeFactory.instance.objectNode();
     ArrayNode lines = result.putArray("done");

@@ -13,6 +13,7 @@ import dev.hookline.outbox.OutboxDatabase;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -24,27 +25,27 @@ import picocli.CommandLine.Parameters;
     description = "List, show, retry or drop outgoing messages.",
     mixinStandardHelpOptions = true)
 public final class OutboxCommand {
-  private static final int MOST_LISTED = 10_000;
+  private static final int MAX_LIMIT = 10_000;
 
   private final CliContext context;
 
   /** Which messages a command works on. */
   static final class Options {
-    @Mixin private InstallationOption target;
+    @Mixin private InstallationOption installationOption;
 
     @Parameters(arity = "0..1", paramLabel = "ID", description = "One message.")
-    private String id;
+    private @Nullable String id;
 
     @Option(names = "--to", paramLabel = "NAME", description = "The messages of this destination.")
-    private String to;
+    private @Nullable String to;
 
     @Option(
         names = "--state",
         description = "The messages in this state: ${COMPLETION-CANDIDATES}.")
-    private MessageState state;
+    private @Nullable MessageState state;
 
     @Option(names = "--org", description = "The messages of this organisation.")
-    private String org;
+    private @Nullable String org;
 
     @Option(names = "--json", description = "Print one JSON object.")
     private boolean json;
@@ -69,13 +70,14 @@ public final class OutboxCommand {
               names = "--limit",
               paramLabel = "N",
               defaultValue = "50",
-              description = "How many; 50 unless given.")
+              description = "The maximum number of messages. Default: 50.")
           int limit) {
-    if (limit < 1 || limit > MOST_LISTED) {
-      throw HooklineException.error("--limit must be 1 to " + MOST_LISTED + "; got " + limit);
+    if (limit < 1 || limit > MAX_LIMIT) {
+      throw HooklineException.error("--limit must be 1 to " + MAX_LIMIT + "; got " + limit);
     }
     Terminal terminal = context.terminal(options.json);
-    List<ObjectNode> messages = ask(options, outbox -> outbox.list(options.selection(), limit));
+    List<ObjectNode> messages =
+        withOutbox(options, outbox -> outbox.list(options.selection(), limit));
     List<String> columns = List.of("id", "created_at", "state", "attempts", "destination", "text");
     String line = "%-36s  %-20s  %-7s  %8s  %-14s  %s";
     terminal.print(messages.isEmpty() ? "no messages" : line.formatted(columns.toArray()));
@@ -95,7 +97,7 @@ public final class OutboxCommand {
   void show(@Mixin Options options) {
     Terminal terminal = context.terminal(options.json);
     ObjectNode message =
-        ask(
+        withOutbox(
             options,
             outbox ->
                 outbox.list(options.selection(), 1).stream()
@@ -139,8 +141,7 @@ public final class OutboxCommand {
   }
 
   @Command(
-      description =
-          "Give up failed, held or pending messages. Their rule does not create them again.",
+      description = "Drop failed, held or pending messages. Their rule does not create them again.",
       mixinStandardHelpOptions = true)
   void drop(@Mixin Options options) {
     change(
@@ -152,7 +153,7 @@ public final class OutboxCommand {
     if (options.selection().equals(Selection.ALL)) {
       throw HooklineException.error("name the messages by an ID, or by --state, --to or --org");
     }
-    int count = ask(options, change);
+    int count = withOutbox(options, change);
     if (count == 0) {
       throw HooklineException.checkFailed(
           "nothing matches: only failed, held and pending messages can be " + done + exception);
@@ -162,13 +163,14 @@ public final class OutboxCommand {
     terminal.result(JsonNodeFactory.instance.objectNode().put(done, count));
   }
 
-  private <T> T ask(Options options, Function<OutboxAdmin, T> question) {
-    try (OutboxDatabase database = new OutboxDatabase(options.target.load(context).outbox())) {
-      return question.apply(new OutboxAdmin(database));
+  private <T> T withOutbox(Options options, Function<OutboxAdmin, T> action) {
+    try (OutboxDatabase database =
+        new OutboxDatabase(options.installationOption.load(context).outbox())) {
+      return action.apply(new OutboxAdmin(database));
     }
   }
 
-  /** PagerDuty wants its secret in the body. */
+  /** Masks PagerDuty's routing key, a secret that is part of the body. */
   static String masked(String body) {
     return body.replaceAll("(\"routing_key\":\")[^\"]*", "$1****");
   }

@@ -14,6 +14,7 @@ import dev.hookline.console.panel.Table;
 import dev.hookline.schema.Panel;
 import dev.hookline.schema.Panels;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -22,21 +23,21 @@ import picocli.CommandLine.Parameters;
 /** {@code hookline panel}. */
 @Command(
     name = "panel",
-    description = "Print numbers about delivery, reviews, CI and issues.",
+    description = "Print metrics about delivery, reviews, CI and issues.",
     footer = {
       "",
-      "Without a name it lists the panels. docs/reference/metrics.md defines the numbers."
+      "Without a name it lists the panels. docs/reference/metrics.md defines the metrics."
     },
     mixinStandardHelpOptions = true)
 public final class PanelCommand implements Callable<Integer> {
 
   private final CliContext context;
 
-  @Mixin private InstallationOption target;
+  @Mixin private InstallationOption installationOption;
   @Mixin private FilterOptions filter;
 
   @Parameters(paramLabel = "NAME", arity = "0..1", description = "The panel, such as dora.")
-  private String name;
+  private @Nullable String name;
 
   @Option(names = "--period", defaultValue = "week", description = FilterOptions.PERIOD_HELP)
   private String period;
@@ -53,12 +54,12 @@ public final class PanelCommand implements Callable<Integer> {
       return ExitCode.OK;
     }
     Panel panel = Panels.all().get(KnownNames.validate("panel", name, Panels.all().keySet()));
-    ClickHouseClient analyst = target.load(context).analyst();
+    ClickHouseClient analyst = installationOption.load(context).analyst();
     try (Progress progress = terminal.progress("querying")) {
       progress.setStep("ClickHouse");
-      PanelFilter asked = filter.load(analyst, period, panel.parameters());
-      Table table = new PanelReader(analyst, People.VISIBLE).panel(panel, asked);
-      terminal.print(panel.title() + " · " + asked);
+      PanelFilter panelFilter = filter.load(analyst, period, panel.parameters());
+      Table table = new PanelReader(analyst, People.VISIBLE).panel(panel, panelFilter);
+      terminal.print(panel.title() + " · " + panelFilter);
       terminal.print(panel.about());
       terminal.print("");
       terminal.print(table.rows().isEmpty() ? "no data" : TextTable.of(table));

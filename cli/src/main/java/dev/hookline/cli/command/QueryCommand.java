@@ -25,7 +25,7 @@ public final class QueryCommand implements Callable<Integer> {
 
   private final CliContext context;
 
-  @Mixin private InstallationOption target;
+  @Mixin private InstallationOption installationOption;
 
   @Parameters(paramLabel = "SQL", description = "The statement.")
   private String sql;
@@ -33,7 +33,7 @@ public final class QueryCommand implements Callable<Integer> {
   @Option(
       names = "--format",
       defaultValue = "PrettyCompactMonoBlock",
-      description = "ClickHouse's name of the output format; ${DEFAULT-VALUE} unless given.")
+      description = "A ClickHouse output format. Default: ${DEFAULT-VALUE}.")
   private String format;
 
   QueryCommand(CliContext context) {
@@ -42,17 +42,17 @@ public final class QueryCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
-    try (InputStream answer = run(context.terminal(false), target.load(context))) {
-      answer.transferTo(context.out());
+    try (InputStream result = run(context.terminal(false), installationOption.load(context))) {
+      result.transferTo(context.out());
       context.out().flush();
     }
     return ExitCode.OK;
   }
 
-  private InputStream run(Terminal terminal, Installation deployment) {
+  private InputStream run(Terminal terminal, Installation installation) {
     try (Progress progress = terminal.progress("querying")) {
       progress.setStep("ClickHouse");
-      return deployment.analyst().run(sql, format);
+      return installation.analyst().run(sql, format);
     } catch (ClickHouseException e) {
       throw e.isRejected() ? HooklineException.checkFailed(e.getMessage()) : e;
     }

@@ -32,7 +32,7 @@ public final class ReconcileCommand implements Callable<Integer> {
 
   private final CliContext context;
 
-  @Mixin private InstallationOption target;
+  @Mixin private InstallationOption installationOption;
   @Mixin private ApiOptions options;
 
   @Parameters(paramLabel = "SOURCE", description = "github.")
@@ -60,11 +60,11 @@ public final class ReconcileCommand implements Callable<Integer> {
     ApiConfig config = options.load(context);
     String org = options.org(config);
     GitHubApi api = new GitHubApi(config.github(), org, Sleeper.SYSTEM, terminal::log);
-    ClickHouseClient writer = target.load(context).requireWriter();
+    ClickHouseClient writer = installationOption.load(context).requireWriter();
 
     Reconciler.Result result;
     try (Progress progress = terminal.progress("reconcile")) {
-      progress.setStep("asking GitHub");
+      progress.setStep("querying GitHub");
       result = new Reconciler(api, org, writer, Sleeper.SYSTEM).run(repositories);
     }
     terminal.print(

@@ -32,9 +32,9 @@ public final class RefillCommand implements Callable<Integer> {
 
   private final CliContext context;
 
-  @Mixin private InstallationOption target;
+  @Mixin private InstallationOption installationOption;
 
-  @Parameters(paramLabel = "TABLE", description = "The tables to fill; all unless given.")
+  @Parameters(paramLabel = "TABLE", description = "The tables to fill. Default: all.")
   private List<String> tables = List.of();
 
   @Option(names = "--json", description = "Print one JSON object: filled[].")
@@ -47,11 +47,11 @@ public final class RefillCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     Terminal terminal = context.terminal(json);
-    Installation deployment = target.load(context);
-    ClickHouseClient writer = deployment.requireWriter();
+    Installation installation = installationOption.load(context);
+    ClickHouseClient writer = installation.requireWriter();
     List<String> filled;
     try (Progress progress = terminal.progress("filling")) {
-      ObjectQueries queries = new ObjectQueries(deployment.clickhouse().database());
+      ObjectQueries queries = new ObjectQueries(installation.clickhouse().database());
       filled = ObjectTables.refill(writer, queries, tables, progress::setStep);
     }
     filled.forEach(table -> terminal.print("filled " + table));

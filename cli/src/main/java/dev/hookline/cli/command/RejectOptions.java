@@ -7,6 +7,7 @@ import dev.hookline.clients.HooklineException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -19,24 +20,28 @@ final class RejectOptions {
   @Option(names = "--all", description = "All open rejects.")
   private boolean all;
 
-  @Option(names = "--reason", description = "Those with this reason, such as unreadable_payload.")
-  private String reason;
+  @Option(
+      names = "--reason",
+      description = "Only rejects with this reason, such as unreadable_payload.")
+  private @Nullable String reason;
 
-  @Option(names = "--org", description = "Those of this organisation.")
-  private String org;
+  @Option(names = "--org", description = "Only rejects of this organisation.")
+  private @Nullable String org;
 
   @Option(
       names = "--limit",
       defaultValue = "1000",
       description =
-          "At most so many; default ${DEFAULT-VALUE}, up to " + RejectFilter.MAX_LIMIT + ".")
+          "The maximum number of rejects. Default: ${DEFAULT-VALUE}, up to "
+              + RejectFilter.MAX_LIMIT
+              + ".")
   private int limit;
 
   RejectFilter filter() {
     return new RejectFilter(ids, Optional.ofNullable(reason), Optional.ofNullable(org), limit);
   }
 
-  /** The filter for a change, which must not affect all rejects by accident. */
+  /** Returns the filter for a change, which must not affect all rejects by accident. */
   RejectFilter explicitFilter() {
     if (ids.isEmpty() && !all && reason == null && org == null) {
       throw HooklineException.error("select the rejects: give IDs, --reason, --org or --all");
@@ -44,8 +49,8 @@ final class RejectOptions {
     return filter();
   }
 
-  /** Tells the user if the limit leaves rejects out. */
-  void noteLimit(RejectTable table, Terminal terminal) {
+  /** Warns if the limit leaves rejects out. */
+  void warnIfTruncated(RejectTable table, Terminal terminal) {
     long count = table.count(filter());
     if (count > limit) {
       terminal.log(

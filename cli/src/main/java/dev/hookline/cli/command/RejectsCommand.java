@@ -29,16 +29,16 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "rejects",
     description = "List, show, replay or drop the events that the job has rejected.",
-    footer = {"", "docs/guides/rejects.md says what helps for each reason."},
+    footer = {"", "docs/guides/rejects.md lists the action for each reason."},
     mixinStandardHelpOptions = true)
 public final class RejectsCommand {
 
-  private static final int MAX_SHOWN = 4_000;
+  private static final int MAX_BODY_CHARACTERS = 4_000;
 
   private final CliContext context;
 
   static final class Options {
-    @Mixin private InstallationOption target;
+    @Mixin private InstallationOption installationOption;
 
     @Option(names = "--json", description = "Print one JSON object.")
     private boolean json;
@@ -52,7 +52,7 @@ public final class RejectsCommand {
   void list(@Mixin Options options, @Mixin RejectOptions selection) {
     Terminal terminal = context.terminal(options.json);
     RejectFilter filter = selection.filter();
-    RejectTable table = RejectTable.forReading(options.target.load(context));
+    RejectTable table = RejectTable.forReading(options.installationOption.load(context));
     List<RejectRow> rejects = table.find(filter);
     ObjectNode result = JsonNodeFactory.instance.objectNode();
     ArrayNode list = result.putArray("rejects");
@@ -66,7 +66,7 @@ public final class RejectsCommand {
       terminal.print(
           line(reject.id(), received, reject.reason(), reject.eventType(), reject.identity()));
     }
-    selection.noteLimit(table, terminal);
+    selection.warnIfTruncated(table, terminal);
     terminal.result(result);
   }
 
@@ -81,30 +81,33 @@ public final class RejectsCommand {
           String id) {
     Terminal terminal = context.terminal(options.json);
     RejectFilter filter = RejectFilter.of(id);
-    Installation deployment = options.target.load(context);
-    RejectTable table = RejectTable.forReading(deployment);
+    Installation installation = options.installationOption.load(context);
+    RejectTable table = RejectTable.forReading(installation);
     RejectRow reject = table.find(filter).get(0);
     ObjectNode result = reject.toJson();
     for (var field : result.properties()) {
       terminal.print("%-13s %s".formatted(field.getKey(), printable(field.getValue().asText())));
     }
-    Optional<String> body = table.payload(reject).or(() -> fromKafka(deployment, reject));
+    Optional<String> body = table.payload(reject).or(() -> fromKafka(installation, reject));
     String text = body.orElse("no body: the table keeps up to 1 MiB, and Kafka does not have it");
     if (!options.json) {
       terminal.print("");
-      text.substring(0, Math.min(text.length(), MAX_SHOWN))
+      text.substring(0, Math.min(text.length(), MAX_BODY_CHARACTERS))
           .lines()
           .map(RejectsCommand::printable)
           .forEach(terminal::print);
-      if (text.length() > MAX_SHOWN) {
-        terminal.log("the body is cut after " + MAX_SHOWN + " characters: --json prints all");
+      if (text.length() > MAX_BODY_CHARACTERS) {
+        terminal.log(
+            "the body is truncated after "
+                + MAX_BODY_CHARACTERS
+                + " characters: --json prints all");
       }
     }
     terminal.result(result.put("payload", body.orElse(null)));
   }
 
-  private static Optional<String> fromKafka(Installation deployment, RejectRow reject) {
-    try (RejectedRecords records = new RejectedRecords(deployment.kafka())) {
+  private static Optional<String> fromKafka(Installation installation, RejectRow reject) {
+    try (RejectedRecords records = new RejectedRecords(installation.kafka())) {
       return records.find(reject).map(WireRecord::value).map(body -> new String(body, UTF_8));
     }
   }
@@ -116,13 +119,13 @@ public final class RejectsCommand {
   int replay(@Mixin Options options, @Mixin RejectOptions selection) throws InterruptedException {
     Terminal terminal = context.terminal(options.json);
     RejectFilter filter = selection.explicitFilter();
-    Installation deployment = options.target.load(context);
-    RejectTable table = RejectTable.forWriting(deployment);
-    selection.noteLimit(table, terminal);
+    Installation installation = options.installationOption.load(context);
+    RejectTable table = RejectTable.forWriting(installation);
+    selection.warnIfTruncated(table, terminal);
     ObjectNode result = JsonNodeFactory.instance.objectNode();
     ArrayNode replayed = result.putArray("replayed");
     ArrayNode refused = result.putArray("refused");
-    try (Replay replay = new Replay(deployment.kafka(), table)) {
+    try (Replay replay = new Replay(installation.kafka(), table)) {
       replay.run(
           filter,
           one -> {
@@ -142,8 +145,8 @@ public final class RejectsCommand {
   void drop(@Mixin Options options, @Mixin RejectOptions selection) {
     Terminal terminal = context.terminal(options.json);
     RejectFilter filter = selection.explicitFilter();
-    RejectTable table = RejectTable.forWriting(options.target.load(context));
-    selection.noteLimit(table, terminal);
+    RejectTable table = RejectTable.forWriting(options.installationOption.load(context));
+    selection.warnIfTruncated(table, terminal);
     List<RejectRow> rejects =
         table.find(filter).stream()
             .filter(reject -> !reject.state().equals(RejectTable.REPLAYED))
@@ -158,7 +161,7 @@ public final class RejectsCommand {
     terminal.result(result);
   }
 
-  /** Removes what could control a terminal: a reject may hold anything. */
+  /** Replaces terminal control characters, which any stored text may contain. */
   static String printable(String text) {
     return text.replaceAll("[\\p{Cc}\\p{Cf}]", " ");
   }

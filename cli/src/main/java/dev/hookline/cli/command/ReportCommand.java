@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
 public final class ReportCommand implements Callable<Integer> {
   private final CliContext context;
 
-  @Mixin private InstallationOption target;
+  @Mixin private InstallationOption installationOption;
   @Mixin private FilterOptions filter;
 
   @Option(names = "--period", defaultValue = "week", description = FilterOptions.PERIOD_HELP)
@@ -45,15 +45,15 @@ public final class ReportCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    ClickHouseClient analyst = target.load(context).analyst();
+    ClickHouseClient analyst = installationOption.load(context).analyst();
     try {
-      PanelFilter asked = filter.load(analyst, period, Set.of("repo_id", "team"));
-      Files.writeString(out, HtmlReport.of(new PanelReader(analyst, People.HIDDEN), asked));
-      context.terminal(false).log("wrote " + out + ": " + asked);
+      PanelFilter panelFilter = filter.load(analyst, period, Set.of("repo_id", "team"));
+      Files.writeString(out, HtmlReport.of(new PanelReader(analyst, People.HIDDEN), panelFilter));
+      context.terminal(false).log("wrote " + out + ": " + panelFilter);
       return ExitCode.OK;
     } catch (IOException e) {
       throw HooklineException.error(
-          "--out: cannot write " + out + "; name a file in a folder that exists and is writable",
+          "--out: cannot write " + out + "; name a file in a directory that exists and is writable",
           e);
     }
   }

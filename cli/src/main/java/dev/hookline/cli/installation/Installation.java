@@ -26,19 +26,19 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A deployment, as its file describes it: {@code conf/compose.yaml}, or the one that {@code
+ * An installation, as its file describes it: {@code conf/compose.yaml}, or the one that {@code
  * hookline up} writes.
  *
  * @param gateway where webhooks are sent
- * @param admin where the gateway answers {@code /readyz}
+ * @param admin where the gateway responds to {@code /readyz}
  * @param outbox the database of the outbox, if there is one
  * @param kafka the cluster
  * @param flink the JobManager's REST API
  * @param clickhouse the server and its users
  * @param worker where the worker responds to {@code /readyz}
  * @param console the web page
- * @param gatewayConfig the gateway's file, for the secrets that sign what is sent; without it
- *     nothing can be sent
+ * @param gatewayConfig the gateway's file, with the secrets that sign webhooks; required for
+ *     sending
  */
 public record Installation(
     @Setting(example = "http://127.0.0.1:8080") URI gateway,
@@ -79,7 +79,7 @@ public record Installation(
   public static Installation load(Path file, Map<String, String> environment) {
     try {
       Installation loaded = Settings.load(file, Installation.class, environment);
-      Path folder = file.toAbsolutePath().getParent();
+      Path directory = file.toAbsolutePath().getParent();
       return new Installation(
           loaded.gateway,
           loaded.admin,
@@ -89,13 +89,13 @@ public record Installation(
           loaded.clickhouse,
           loaded.worker,
           loaded.console,
-          loaded.gatewayConfig.map(path -> folder.resolve(path).toString()));
+          loaded.gatewayConfig.map(path -> directory.resolve(path).toString()));
     } catch (SettingException e) {
       throw HooklineException.error(e.getMessage(), e);
     }
   }
 
-  /** A client for {@code hookline_analyst}, who reads the views and the tables. */
+  /** Returns a read-only client. */
   public ClickHouseClient analyst() {
     return new ClickHouseClient(
         clickhouse.url,
@@ -135,7 +135,7 @@ public record Installation(
     return new Connections(kafka, new FlinkClient(flink), analyst());
   }
 
-  /** A client for {@code hookline_writer}; empty if the file has no password for it. */
+  /** Returns the writer's client, if its password is set. */
   public Optional<ClickHouseClient> writer() {
     return clickhouse.writerPassword.map(
         password ->
@@ -143,23 +143,23 @@ public record Installation(
                 clickhouse.url, MigrationSettings.WRITER, password.reveal(), clickhouse.database));
   }
 
-  /** The writer's client, for a command that cannot work without it. */
+  /** Returns the writer's client, or fails if its password is not set. */
   public ClickHouseClient requireWriter() {
     return writer().orElseThrow(Installation::noWriter);
   }
 
-  /** The writer's password, for a command that cannot work without it. */
+  /** Returns the writer's password, or fails if it is not set. */
   public Secret requireWriterPassword() {
     return clickhouse.writerPassword.orElseThrow(Installation::noWriter);
   }
 
   private static HooklineException noWriter() {
     return HooklineException.error(
-        "the target's file has no clickhouse.writerPassword, and this command writes: add it");
+        "the installation file has no clickhouse.writerPassword, and this command writes: add it");
   }
 
   /**
-   * What the migrations run with.
+   * Returns the settings for the migrations.
    *
    * @throws HooklineException when the file has no password for the writer
    */
@@ -176,10 +176,10 @@ public record Installation(
   }
 
   /**
-   * The secret that signs an organisation's webhooks.
+   * Returns the secret that signs an organisation's webhooks.
    *
    * @param environment for the references of the gateway's file
-   * @return for an organisation that is not configured some text, so that its refusal can be seen
+   * @return a placeholder for an unknown organisation, so that the gateway rejects the request
    * @throws HooklineException when the gateway's file is not named or cannot be used
    */
   public String webhookSecret(String org, String source, Map<String, String> environment) {
@@ -187,7 +187,7 @@ public record Installation(
         gatewayConfig.orElseThrow(
             () ->
                 HooklineException.error(
-                    "the target's file has no gatewayConfig: name the gateway's file there, which"
+                    "the installation file has no gatewayConfig: name the gateway's file there, which"
                         + " has the secrets that sign webhooks"));
     try {
       return Settings.load(

@@ -8,7 +8,7 @@ import dev.hookline.schema.Migrator;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Brings ClickHouse's schema and Kafka's topics to this release. Idempotent. */
+/** Migrates the ClickHouse schema and creates the Kafka topics. Idempotent. */
 public final class Migrations {
 
   private Migrations() {}
@@ -16,20 +16,20 @@ public final class Migrations {
   /**
    * Applies what is missing: the schema first, so that no record waits for a table.
    *
-   * @return what was done, one line each; empty when nothing was to do
-   * @throws HooklineException naming the server that refused, and why
+   * @return what was done, one line each; empty if nothing changed
+   * @throws HooklineException with the server and its error
    */
-  public static List<String> apply(Installation target) {
+  public static List<String> apply(Installation installation) {
     List<String> done = new ArrayList<>();
     try {
-      MigrationReport report = new Migrator(target.migration()).migrate();
+      MigrationReport report = new Migrator(installation.migration()).migrate();
       for (String file : report.applied()) {
         done.add("applied " + file + " to " + report.database());
       }
     } catch (MigrationException e) {
       throw HooklineException.error(e.getMessage(), e);
     }
-    done.addAll(TopicSetup.apply(target.kafka()));
+    done.addAll(TopicSetup.apply(installation.kafka()));
     return done;
   }
 }

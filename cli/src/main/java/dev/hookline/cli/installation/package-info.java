@@ -1,4 +1,4 @@
-/** The deployment that a command works on: its file, and clients for its servers. */
+/** The installation that a command works on: its file, and clients for its servers. */
 @NullMarked
 package dev.hookline.cli.installation;
 

@@ -16,12 +16,12 @@ import java.util.stream.Stream;
  * @param ids these rejects, in any state; empty: the open ones
  * @param reason as stored
  * @param org the organisation's name
- * @param limit the most rows
+ * @param limit the maximum number of rows
  */
 public record RejectFilter(
     List<String> ids, Optional<String> reason, Optional<String> org, int limit) {
 
-  /** The most rejects that one command handles. */
+  /** The maximum number of rejects that one command handles. */
   public static final int MAX_LIMIT = 10_000;
 
   private static final Pattern ID = Pattern.compile("(0|[1-9]\\d{0,8})/(0|[1-9]\\d{0,17})");
@@ -29,7 +29,7 @@ public record RejectFilter(
       Stream.of(RejectReason.values()).map(RejectReason::wireName).toList();
 
   /**
-   * Checks the values, which also makes them safe in SQL.
+   * Validates the values, which also makes them safe in SQL.
    *
    * @throws HooklineException naming the option
    */
@@ -42,11 +42,9 @@ public record RejectFilter(
     org.ifPresent(
         name ->
             require(EventIdentity.isOrg(name), "--org must be 1 to 64 of a-z, 0-9, _ and -", name));
-    int least = Math.max(1, ids.size());
+    int min = Math.max(1, ids.size());
     require(
-        limit >= least && limit <= MAX_LIMIT,
-        "--limit must be " + least + " to " + MAX_LIMIT,
-        limit);
+        limit >= min && limit <= MAX_LIMIT, "--limit must be " + min + " to " + MAX_LIMIT, limit);
   }
 
   /** Selects one reject. */
@@ -54,8 +52,8 @@ public record RejectFilter(
     return new RejectFilter(List.of(id), Optional.empty(), Optional.empty(), 1);
   }
 
-  private static void require(boolean holds, String rule, Object value) {
-    if (!holds) {
+  private static void require(boolean condition, String rule, Object value) {
+    if (!condition) {
       throw HooklineException.error(rule + "; got '" + value + "'");
     }
   }

@@ -23,33 +23,34 @@ public final class RejectTable {
   /** The state of a reject whose event is in the log again, or has a row. */
   public static final String REPLAYED = "replayed";
 
-  /** The state of a reject that was given up. */
+  /** The state of a reject that was dropped. */
   public static final String DROPPED = "dropped";
 
-  /** Within a partition this is the order of the log, which decides what copy counts. */
-  private static final String FIRST = " ORDER BY kafka_offset, kafka_partition, reason LIMIT ";
+  /** Within a partition this is the order of the log, which decides which duplicate counts. */
+  private static final String ORDER_AND_LIMIT =
+      " ORDER BY kafka_offset, kafka_partition, reason LIMIT ";
 
-  private final ClickHouseClient tables;
+  private final ClickHouseClient clickHouse;
 
-  private RejectTable(ClickHouseClient tables) {
-    this.tables = tables;
+  private RejectTable(ClickHouseClient clickHouse) {
+    this.clickHouse = clickHouse;
   }
 
   /** Opens it as the analyst. */
-  public static RejectTable forReading(Installation target) {
-    return new RejectTable(target.analyst());
+  public static RejectTable forReading(Installation installation) {
+    return new RejectTable(installation.analyst());
   }
 
   /** Opens it as the writer, who can also {@link #mark}. */
-  public static RejectTable forWriting(Installation target) {
-    return new RejectTable(target.requireWriter());
+  public static RejectTable forWriting(Installation installation) {
+    return new RejectTable(installation.requireWriter());
   }
 
   /** Returns the selected rejects. Fails if one of the filter's ids is not among them. */
   public List<RejectRow> find(RejectFilter filter) {
     List<RejectRow> rows = new ArrayList<>();
-    tables.rows(
-        "SELECT " + RejectRow.COLUMNS + filter.sql() + FIRST + filter.limit(),
+    clickHouse.rows(
+        "SELECT " + RejectRow.COLUMNS + filter.sql() + ORDER_AND_LIMIT + filter.limit(),
         row -> rows.add(RejectRow.of(row)));
     Set<String> found = rows.stream().map(RejectRow::id).collect(Collectors.toSet());
     for (String id : filter.ids()) {
@@ -62,17 +63,17 @@ public final class RejectTable {
 
   /** Counts the rejects that match, also beyond the limit. */
   public long count(RejectFilter filter) {
-    return Long.parseLong(tables.text("SELECT count()" + filter.sql(), "TSV").strip());
+    return Long.parseLong(clickHouse.text("SELECT count()" + filter.sql(), "TSV").strip());
   }
 
   /** Returns identity to content hash, for the selected rejects whose identity has a row. */
   Map<String, String> countedHashes(RejectFilter filter) {
     Map<String, String> hashes = new HashMap<>();
-    tables.rows(
+    clickHouse.rows(
         "SELECT concat(org, ':', source, ':', event_id), content_hash FROM v_events"
             + " WHERE (org, source, event_id) IN (SELECT org, source, event_id"
             + filter.sql()
-            + FIRST
+            + ORDER_AND_LIMIT
             + filter.limit()
             + ")",
         row -> hashes.put(row.get(0).asText(), row.get(1).asText()));
@@ -82,7 +83,7 @@ public final class RejectTable {
   /** Returns the stored payload; empty if there is none, as for a body over 1 MiB. */
   public Optional<String> payload(RejectRow reject) {
     List<String> found = new ArrayList<>();
-    tables.rows(
+    clickHouse.rows(
         "SELECT payload" + RejectFilter.of(reject.id()).sql() + " AND payload IS NOT NULL LIMIT 1",
         row -> found.add(row.get(0).asText()));
     return found.stream().findFirst();
@@ -108,6 +109,6 @@ public final class RejectTable {
               .put("decision", decision);
       insert.append('\n').append(row);
     }
-    tables.text(insert.toString(), "TSV");
+    clickHouse.text(insert.toString(), "TSV");
   }
 }

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the original records of rejects in Kafka. */
 public final class RejectedRecords implements AutoCloseable {
@@ -26,7 +27,7 @@ public final class RejectedRecords implements AutoCloseable {
   /**
    * Returns the record; empty if it has expired, or if a recreated topic has another one there.
    *
-   * @throws CliFailure if Kafka does not answer
+   * @throws dev.hookline.clients.HooklineException if Kafka does not respond
    */
   public Optional<WireRecord> find(RejectRow reject) {
     if (!log.now().contains(reject.partition(), reject.offset())) {
@@ -53,7 +54,7 @@ public final class RejectedRecords implements AutoCloseable {
         && (reject.contentHash().isEmpty() || hash.equals(reject.contentHash()));
   }
 
-  private static String text(byte[] bytes) {
+  private static String text(byte @Nullable [] bytes) {
     return bytes == null ? "" : new String(bytes, UTF_8);
   }
 

@@ -23,13 +23,13 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /**
  * Appends rejected records to the log again, under their identity. It bypasses the gateway, whose
- * claim would answer "duplicate". A reject is marked only after Kafka's confirmation, so a killed
- * replay causes at most copies, which the job drops.
+ * claim would treat them as duplicates. A reject is marked only after Kafka's acknowledgement, so a
+ * killed replay causes at most duplicates, which the job drops.
  */
 public final class Replay implements AutoCloseable {
 
-  private static final int SEND_LIMIT_MILLIS = 30_000;
-  private static final int MARKED_AT_ONCE = 100;
+  private static final int SEND_TIMEOUT_MILLIS = 30_000;
+  private static final int MARK_BATCH_SIZE = 100;
 
   /**
    * What happened to one reject.
@@ -50,8 +50,8 @@ public final class Replay implements AutoCloseable {
     settings.put(ProducerConfig.ACKS_CONFIG, "all");
     settings.put(ProducerConfig.COMPRESSION_TYPE_CONFIG, "lz4");
     settings.put(ProducerConfig.MAX_REQUEST_SIZE_CONFIG, Topics.MAX_RECORD_BYTES);
-    settings.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, SEND_LIMIT_MILLIS);
-    settings.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, SEND_LIMIT_MILLIS);
+    settings.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, SEND_TIMEOUT_MILLIS);
+    settings.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, SEND_TIMEOUT_MILLIS);
     producer = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer());
     records = new RejectedRecords(kafka);
   }
@@ -72,7 +72,7 @@ public final class Replay implements AutoCloseable {
       } catch (ReplayPlan.Refusal refusal) {
         each.accept(new Result(reject.id(), false, "refused: " + refusal.getMessage()));
       }
-      if (done.size() == MARKED_AT_ONCE) {
+      if (done.size() == MARK_BATCH_SIZE) {
         table.mark(done, RejectTable.REPLAYED);
         done.clear();
       }
@@ -83,9 +83,9 @@ public final class Replay implements AutoCloseable {
   private String replay(RejectRow reject, Map<String, String> counted)
       throws ReplayPlan.Refusal, InterruptedException {
     if (reject.has(RejectReason.WINDOW_EXPIRED)) {
-      throw new ReplayPlan.Refusal("it has a row, and a copy cannot change its hour; drop it");
+      throw new ReplayPlan.Refusal("it has a row, and a duplicate cannot change its hour; drop it");
     }
-    // The job forgets an identity after some time. Then a copy would become a second row.
+    // The job forgets an identity after some time. Then a duplicate would become a second row.
     if (reject.contentHash().equals(counted.get(reject.identity()))) {
       return "already has a row; nothing sent";
     }
@@ -102,7 +102,7 @@ public final class Replay implements AutoCloseable {
       return "sent %s as %d/%d".formatted(record.identity(), sent.partition(), sent.offset());
     } catch (ExecutionException | KafkaException e) {
       throw HooklineException.error(
-          "Kafka did not confirm %s (%s): it is safe to run the command again"
+          "Kafka did not acknowledge %s (%s): it is safe to run the command again"
               .formatted(reject.id(), e.getMessage()),
           e);
     }

@@ -53,7 +53,8 @@ final class ReplayPlan {
       throw unreadable(rejected.detail());
     }
     WebhookRecord record = ((DecodeResult.Decoded) result).record();
-    return checked(record, record.receivedAt().isBefore(now.minusMillis(Topics.RETENTION_MS)), now);
+    return validate(
+        record, record.receivedAt().isBefore(now.minusMillis(Topics.RETENTION_MS)), now);
   }
 
   /** Returns the record to send for one that has expired in Kafka. */
@@ -68,7 +69,7 @@ final class ReplayPlan {
     // The row has no content type. A form has its braces encoded, and starts with a field name.
     boolean json = payload.orElse("").replace('\uFEFF', ' ').stripLeading().startsWith("{");
     try {
-      return checked(
+      return validate(
           new WebhookRecord(
               new EventIdentity(row.org(), row.source(), row.eventId()),
               row.hookId(),
@@ -89,11 +90,11 @@ final class ReplayPlan {
    * The job keeps an hour's state only as long as Kafka keeps its records. So an old event that
    * counts for a person is received now, like a redelivery, and the view adds it as a late one.
    */
-  private static WebhookRecord checked(WebhookRecord record, boolean old, Instant now)
+  private static WebhookRecord validate(WebhookRecord record, boolean old, Instant now)
       throws Refusal {
     Instant received = record.receivedAt();
     if (!received.isAfter(Instant.EPOCH) || received.isAfter(now.plus(Duration.ofDays(1)))) {
-      throw new Refusal("its time of receipt, " + received + ", is impossible; drop it");
+      throw new Refusal("its receive time, " + received + ", is impossible; drop it");
     }
     NormalizeResult result;
     try {

@@ -15,7 +15,7 @@ class CatalogDocumentTest {
   private static final Path EXAMPLE =
       Path.of(System.getProperty("hookline.root"), "conf", "catalog.yaml");
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   void theExampleHasEverySection() throws Exception {
@@ -28,7 +28,7 @@ class CatalogDocumentTest {
   }
 
   @Test
-  void aChangeIsTheLineBeforeAndTheLineAfter() throws Exception {
+  void aChangeIsShownAsADiff() throws Exception {
     CatalogDocument before = read("organisation: acme\nteams: {core: [ada], web: [bob]}");
     CatalogDocument after =
         read("organisation: acme\nteams: {core: ['a: b', 'null']}\nagents: [x]");
@@ -49,7 +49,7 @@ class CatalogDocumentTest {
   }
 
   @Test
-  void aFolderEndsWithASlash() throws Exception {
+  void aDirectoryEndsWithASlash() throws Exception {
     assertThat(
             read("organisation: acme\nservices: {cart: {repository: acme/shop, path: cart}}")
                 .json()
@@ -59,7 +59,7 @@ class CatalogDocumentTest {
   }
 
   @Test
-  void aWrongDeploymentIsNamedByItsPath() {
+  void anInvalidDeploymentIsReportedWithItsPath() {
     assertThatThrownBy(() -> read("organisation: acme\ndeployments: [{by: tag}]"))
         .hasMessageContaining(
             "deployments[0].by: must be one of deployment_status, workflow, release; got 'tag'");
@@ -69,7 +69,7 @@ class CatalogDocumentTest {
   }
 
   private CatalogDocument read(String yaml) throws Exception {
-    return read(Files.writeString(folder.resolve("catalog.yaml"), yaml));
+    return read(Files.writeString(directory.resolve("catalog.yaml"), yaml));
   }
 
   private static CatalogDocument read(Path file) {

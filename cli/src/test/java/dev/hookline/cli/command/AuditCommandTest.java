@@ -19,12 +19,13 @@ class AuditCommandTest {
     "999999999d, 1970-01-01T00:00:00Z"
   })
   void sinceIsAnAgeADayOrATime(String text, Instant time) {
-    assertThat(AuditCommand.time(text, NOW)).isEqualTo(time);
+    assertThat(AuditCommand.parseSince(text, NOW)).isEqualTo(time);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "6", "-1h", "2026-02-30", "2026-03-02T14:00"})
-  void anythingElseIsRefusedWithExamples(String text) {
-    assertThatThrownBy(() -> AuditCommand.time(text, NOW)).hasMessageContainingAll("--since", "6h");
+  void anInvalidSinceIsRejectedWithExamples(String text) {
+    assertThatThrownBy(() -> AuditCommand.parseSince(text, NOW))
+        .hasMessageContainingAll("--since", "6h");
   }
 }

@@ -15,7 +15,7 @@ class AuditTextTest {
   private static final String HINT = "use --after-replay";
 
   @Test
-  void whatAReplayLeavesBehindIsMarkedAndTheWayOutIsSaid() {
+  void replayDuplicatesFailAndSuggestAfterReplay() {
     List<String> lines = AuditText.of(report(0, 4, 2, false));
     assertThat(lines)
         .anyMatch(line -> line.matches(" *physical_duplicates +4 +<- must be 0"))
@@ -25,7 +25,7 @@ class AuditTextTest {
   }
 
   @Test
-  void besideALossTheWayOutIsNotSaid() {
+  void aLossDoesNotSuggestAfterReplay() {
     assertThat(AuditText.of(report(1, 4, 2, false))).noneMatch(line -> line.contains(HINT));
   }
 
@@ -37,8 +37,7 @@ class AuditTextTest {
         .noneMatch(line -> line.contains(HINT));
     assertThat(last(lines))
         .isEqualTo(
-            "audit passed: every accepted event is counted exactly once; what a replay has left"
-                + " behind is shown above");
+            "audit passed: every accepted event is counted exactly once; the duplicates from the replay are shown above");
     assertThat(last(AuditText.of(report(0, 0, 0, true)))).endsWith("counted exactly once");
   }
 
@@ -46,12 +45,13 @@ class AuditTextTest {
     return lines.get(lines.size() - 1);
   }
 
-  private static AuditReport report(long lost, long copies, long differing, boolean afterReplay) {
+  private static AuditReport report(
+      long lost, long duplicates, long differing, boolean afterReplay) {
     return new AuditReport(
         true,
         Optional.empty(),
         new OffsetRanges(Map.of(0, new OffsetRanges.Range(0, 9))),
-        new Findings(9, 0, 0, 9 - lost, lost, 0, 0, 0, copies, 0),
+        new Findings(9, 0, 0, 9 - lost, lost, 0, 0, 0, duplicates, 0),
         new AuditReport.Aggregates(8, 0, 0),
         new AuditReport.Views(8, differing, 0),
         new AuditReport.Objects(0, 0, 0),

@@ -26,8 +26,9 @@ class ImportCommandIT {
 
   /** An import would send such an event again, under another identity. */
   @Test
-  void anEventInTheOutboxIsNotTakenForMissing() {
-    Installation target = Installations.of(Map.of("HOOKLINE_OUTBOX", STACK.postgres().endpoint()));
+  void importFailsWhileEventsWaitInTheOutbox() {
+    Installation installation =
+        Installations.of(Map.of("HOOKLINE_OUTBOX", STACK.postgres().endpoint()));
     byte[] body = {'{', '}'};
     WebhookRecord event =
         new WebhookRecord(
@@ -39,12 +40,12 @@ class ImportCommandIT {
             Instant.ofEpochSecond(1_700_000_000),
             ContentHash.of(body),
             body);
-    try (OutboxDatabase database = new OutboxDatabase(target.outbox())) {
+    try (OutboxDatabase database = new OutboxDatabase(installation.outbox())) {
       new Outbox(database).insert(List.of(Message.of(event)));
     }
 
     assertThatThrownBy(
-            () -> ImportCommand.awaitJob(target, new Terminal(System.out, System.err, false)))
+            () -> ImportCommand.awaitJob(installation, new Terminal(System.out, System.err, false)))
         .hasMessageContaining("accepted events still wait for Kafka");
   }
 }

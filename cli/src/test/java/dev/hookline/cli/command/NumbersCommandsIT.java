@@ -75,7 +75,7 @@ class NumbersCommandsIT {
   }
 
   @Test
-  void withoutANameTheyListWhatThereIs() {
+  void withoutANameTheyListPanelsAndMetrics() {
     assertThat(run("panel").out()).contains("delivery\n  dora ", "DORA metrics");
     assertThat(run("explain").out()).contains("lead-time ", "From the first commit");
   }
@@ -98,7 +98,7 @@ class NumbersCommandsIT {
   }
 
   @Test
-  void aFilterThatAPanelCannotUseIsRefused() {
+  void anUnsupportedFilterIsRejected() {
     assertFails(
         "--repo: these numbers are only about the whole organisation",
         "panel",
@@ -120,7 +120,7 @@ class NumbersCommandsIT {
   }
 
   @Test
-  void aWrongNameIsAnsweredWithTheNearestOne() {
+  void anUnknownNameSuggestsTheNearestOne() {
     assertFails("panel 'leadtime' is unknown; did you mean lead-time?", "panel", "leadtime");
     assertFails("metric 'leadtime' is unknown; did you mean lead-time?", "explain", "leadtime");
     assertFails("--org 'acm' is unknown; did you mean acme?", "panel", "dora", "--org", "acm");
@@ -139,7 +139,7 @@ class NumbersCommandsIT {
   }
 
   @Test
-  void aWrongTimeIsAnsweredWithTheRightForm() {
+  void anInvalidTimeShowsTheExpectedFormat() {
     assertFails(
         "--from must be a day such as 2026-03-02, or a time ago such as 7d; got 'monday'",
         "panel",

@@ -25,16 +25,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code hookline rejects} on the parts of {@link AuditedLog}. */
+/** {@code hookline rejects} on the servers of {@link AuditedLog}. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RejectsCommandIT extends AuditedLog {
 
   @TempDir private Path home;
-  private Path target;
+  private Path installationFile;
 
   @BeforeEach
-  void writeTarget() throws IOException {
-    target =
+  void writeInstallationFile() throws IOException {
+    installationFile =
         Files.writeString(
             home.resolve("installation.yaml"),
             """
@@ -55,7 +55,7 @@ class RejectsCommandIT extends AuditedLog {
   /** First, because it audits the whole log. */
   @Test
   @Order(1)
-  void aRepeatedReplayKeepsTheIdentityAndTheAuditWantsOneRow() throws Exception {
+  void aRepeatedReplayKeepsTheIdentityAndTheAuditExpectsOneRow() throws Exception {
     assertThat(rejects("replay 1/0").exitCode()).isZero();
     run("TRUNCATE TABLE reject_decisions"); // as if it was killed after Kafka's confirmation
     assertThat(rejects("replay --all").out()).contains("1 replayed, 1 refused");
@@ -65,14 +65,14 @@ class RejectsCommandIT extends AuditedLog {
         "INSERT INTO rejected_events SELECT * REPLACE (generateUUIDv7() AS ingest_block) FROM rejected_events");
     assertThat(rejects("list").out()).contains("no open rejects");
 
-    var copies = records("odd");
-    assertThat(copies)
+    var duplicates = records("odd");
+    assertThat(duplicates)
         .hasSize(3)
         .extracting(ConsumerRecord::headers)
-        .containsOnly(copies.get(0).headers());
-    var sent = copies.get(1);
+        .containsOnly(duplicates.get(0).headers());
+    var sent = duplicates.get(1);
     commit(sent.partition() == 0 ? 7 : 5, sent.partition() == 0 ? 2 : 4);
-    assertThat(audit(LIMIT).failedFields()).containsExactly("lost");
+    assertThat(audit(TIMEOUT).failedFields()).containsExactly("lost");
     run(
         """
         INSERT INTO normalized_events (org, source, event_type, event_id, content_hash,
@@ -80,11 +80,11 @@ class RejectsCommandIT extends AuditedLog {
         VALUES ('acme', 'github', 'pull_request', 'odd', '%s', %d, %d, '{}', generateUUIDv7())
         """
             .formatted(ContentHash.of(sent.value()), sent.partition(), sent.offset()));
-    assertThat(audit(LIMIT).passed()).isTrue();
+    assertThat(audit(TIMEOUT).passed()).isTrue();
   }
 
   @Test
-  void eachRejectIsReplayedFromWhereItsBodyIsOrRefusedWithTheReason() throws Exception {
+  void replaysFromKafkaOrTheTableOrReportsWhyNot() throws Exception {
     run("DELETE FROM normalized_events WHERE event_id = 'big'");
     reject(0, "unreadable_payload", "of-an-older-topic", opened());
     reject(1, "unreadable_payload", "b", opened());
@@ -121,7 +121,7 @@ class RejectsCommandIT extends AuditedLog {
   }
 
   @Test
-  void aWrongSelectionChangesNothing() {
+  void anInvalidSelectionChangesNothing() {
     assertThat(rejects("drop").err()).contains("give IDs");
     assertThat(rejects("drop 1/0 1/9").err()).contains("no reject 1/9");
     assertThat(rejects("drop --reason x'").err()).contains("--reason must be one of");
@@ -143,14 +143,14 @@ class RejectsCommandIT extends AuditedLog {
   private CommandRun rejects(String arguments) {
     return CommandRun.of(
         home,
-        Map.of("HOOKLINE_INSTALLATION", target.toString()),
+        Map.of("HOOKLINE_INSTALLATION", installationFile.toString()),
         ("rejects " + arguments).split(" "));
   }
 
   /** The records of one identity, oldest first. */
   private List<ConsumerRecord<byte[], byte[]>> records(String id) {
     List<ConsumerRecord<byte[], byte[]>> all = new ArrayList<>();
-    try (WebhookLog log = new WebhookLog(Installation.load(target, Map.of()).kafka())) {
+    try (WebhookLog log = new WebhookLog(Installation.load(installationFile, Map.of()).kafka())) {
       log.read(log.now(), all::add, read -> {});
     }
     return all.stream()

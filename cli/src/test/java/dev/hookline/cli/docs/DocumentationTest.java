@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Holds the documents against the tree: what they link exists, what they call a test is one. */
+/** Checks that the documents' links and test names exist. */
 class DocumentationTest {
 
   private static final Path ROOT = Path.of(System.getProperty("hookline.root"));

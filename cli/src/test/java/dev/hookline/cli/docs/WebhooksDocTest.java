@@ -13,7 +13,8 @@ import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 
 /**
- * The gateway's file that docs/guides/webhooks.md shows is the demo's but for the organisations.
+ * The gateway's file that docs/guides/webhooks.md shows equals the demo's, except for the
+ * organisations.
  */
 class WebhooksDocTest {
 
@@ -24,7 +25,7 @@ class WebhooksDocTest {
   }
 
   @Test
-  void theExampleFindsThePartsAsTheDemosFileDoesAndTakesSecretsFromFiles() throws Exception {
+  void theExampleMatchesTheDemoAndReadsSecretsFromFiles() throws Exception {
     Matcher block =
         Pattern.compile("(?s)```yaml\n(.*?)```")
             .matcher(Files.readString(ROOT.resolve("docs/guides/webhooks.md")));

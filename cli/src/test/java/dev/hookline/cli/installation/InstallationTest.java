@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class InstallationTest {
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private Installation load(String clickhouse, String more) throws Exception {
     String yaml =
@@ -27,49 +27,49 @@ class InstallationTest {
         clickhouse: {url: "http://127.0.0.1:5", analystPassword: a%s}
         %s
         """;
-    Files.writeString(folder.resolve("client.properties"), "security.protocol=SSL");
+    Files.writeString(directory.resolve("client.properties"), "security.protocol=SSL");
     return Installation.load(
-        Files.writeString(folder.resolve("installation.yaml"), yaml.formatted(clickhouse, more)),
+        Files.writeString(directory.resolve("installation.yaml"), yaml.formatted(clickhouse, more)),
         Map.of());
   }
 
   @Test
   void theShippedFileIsDockerComposeOnThisMachine() {
-    Installation target = Installation.load(Installations.FILE, Map.of());
-    assertThat(target.gateway()).isEqualTo(URI.create("http://127.0.0.1:8080"));
-    assertThat(target.kafka().clientSettings())
+    Installation installation = Installation.load(Installations.FILE, Map.of());
+    assertThat(installation.gateway()).isEqualTo(URI.create("http://127.0.0.1:8080"));
+    assertThat(installation.kafka().clientSettings())
         .containsEntry("bootstrap.servers", "127.0.0.1:9092")
         .doesNotContainKey("security.protocol");
-    assertThat(target.migration().user()).isEqualTo("hookline_admin");
-    assertThat(target.webhookSecret("acme", "jira", Map.of())).isEqualTo("demo-jira-secret");
-    assertThat(target.webhookSecret("other", "jira", Map.of())).isEqualTo("unconfigured");
+    assertThat(installation.migration().user()).isEqualTo("hookline_admin");
+    assertThat(installation.webhookSecret("acme", "jira", Map.of())).isEqualTo("demo-jira-secret");
+    assertThat(installation.webhookSecret("other", "jira", Map.of())).isEqualTo("unconfigured");
   }
 
   @Test
-  void filesAreRelativeToTheTargetsFile() throws Exception {
+  void pathsAreRelativeToTheInstallationFile() throws Exception {
     Files.writeString(
-        folder.resolve("gateway.yaml"),
+        directory.resolve("gateway.yaml"),
         """
         kafka: {bootstrapServers: "${UNSET}"}
         organisations:
           mine: {secrets: {github: ["${MINE}"]}}
           other: {secrets: {github: ["${UNSET}"]}}
         """);
-    Installation target = load("", "gatewayConfig: gateway.yaml");
-    assertThat(target.kafka().clientSettings()).containsEntry("security.protocol", "SSL");
-    assertThat(target.webhookSecret("mine", "github", Map.of("MINE", "geheim")))
+    Installation installation = load("", "gatewayConfig: gateway.yaml");
+    assertThat(installation.kafka().clientSettings()).containsEntry("security.protocol", "SSL");
+    assertThat(installation.webhookSecret("mine", "github", Map.of("MINE", "geheim")))
         .as("without the variables of the other settings")
         .isEqualTo("geheim");
   }
 
   @Test
-  void whatACommandNeedsAndTheFileLacksIsNamed() throws Exception {
-    Installation target = load("", "");
-    assertThat(target.analyst()).isNotNull();
-    assertThatThrownBy(target::migration)
+  void aMissingSettingIsReported() throws Exception {
+    Installation installation = load("", "");
+    assertThat(installation.analyst()).isNotNull();
+    assertThatThrownBy(installation::migration)
         .isInstanceOf(HooklineException.class)
         .hasMessageContaining("no clickhouse.writerPassword");
-    assertThatThrownBy(() -> target.webhookSecret("acme", "github", Map.of()))
+    assertThatThrownBy(() -> installation.webhookSecret("acme", "github", Map.of()))
         .isInstanceOf(HooklineException.class)
         .hasMessageContaining("no gatewayConfig");
     assertThatThrownBy(() -> load("", "flnk: x"))

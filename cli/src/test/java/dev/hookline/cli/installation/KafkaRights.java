@@ -23,7 +23,7 @@ import org.apache.kafka.common.resource.Resource;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 
-/** The rights on Kafka that docs/guides/containers.md says each part needs. */
+/** The rights on Kafka that docs/guides/containers.md lists for each component. */
 final class KafkaRights {
 
   private static final String HEAD = "| who | operations |\n| --- | --- |\n";
@@ -36,11 +36,11 @@ final class KafkaRights {
   private KafkaRights() {}
 
   /**
-   * One user for each row, who is called as the row's first word.
+   * One user for each row, named after the row's first word.
    *
    * @return by user
    */
-  static Map<String, List<AclBinding>> ofThePage() throws IOException {
+  static Map<String, List<AclBinding>> fromDocs() throws IOException {
     String page =
         Files.readString(Path.of(System.getProperty("hookline.root"), "docs/guides/containers.md"));
     assertThat(page).contains(HEAD);

@@ -42,20 +42,20 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class SaslKafkaIT {
 
-  private static final Duration LIMIT = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final String LOGIN =
       "org.apache.kafka.common.security.plain.PlainLoginModule required";
 
-  @TempDir private static Path folder;
+  @TempDir private static Path directory;
 
   private static ChildProcess broker;
   private static String address;
 
   @BeforeAll
-  static void startABrokerWithPasswordsAndRights() throws Exception {
+  static void startBrokerWithSaslAndAcls() throws Exception {
     int port = LoopbackPort.free();
     address = "127.0.0.1:" + port;
-    Path config = Files.writeString(folder.resolve("server.properties"), settings(port));
+    Path config = Files.writeString(directory.resolve("server.properties"), settings(port));
     try (ChildProcess format =
         kafka(
             "format",
@@ -65,15 +65,15 @@ class SaslKafkaIT {
             "aG9va2xpbmUtc2FzbC10ZQ",
             "-c",
             config.toString())) {
-      assertThat(format.awaitExit(LIMIT)).isTrue();
+      assertThat(format.awaitExit(TIMEOUT)).isTrue();
       assertThat(format.exitCode()).as(format.logTail()).isZero();
     }
     broker = kafka("broker", "kafka.Kafka", config.toString());
-    broker.awaitReady("an answer with the password", () -> isUp(as("broker")), LIMIT);
+    broker.awaitReady("a response with the password", () -> isUp(as("broker")), TIMEOUT);
     try (Admin admin = Admin.create(as("broker").kafka().clientSettings())) {
       List<AclBinding> rights =
-          KafkaRights.ofThePage().values().stream().flatMap(List::stream).toList();
-      admin.createAcls(rights).all().get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+          KafkaRights.fromDocs().values().stream().flatMap(List::stream).toList();
+      admin.createAcls(rights).all().get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
   }
 
@@ -109,7 +109,7 @@ class SaslKafkaIT {
         transaction.state.log.min.isr=1
         log.cleaner.dedupe.buffer.size=2097152
         """
-        .formatted(port, controller, LOGIN, folder.resolve("data"));
+        .formatted(port, controller, LOGIN, directory.resolve("data"));
   }
 
   private static ChildProcess kafka(String name, String... arguments) {
@@ -123,16 +123,16 @@ class SaslKafkaIT {
                 "-cp",
                 Path.of(System.getProperty("hookline.dist"), "lib", "kafka") + "/*"));
     command.addAll(List.of(arguments));
-    return ChildProcess.builder(name, command).log(folder.resolve(name + ".log")).start();
+    return ChildProcess.builder(name, command).log(directory.resolve(name + ".log")).start();
   }
 
-  private static Installation target(String file) {
+  private static Installation installation(String file) {
     return Installations.of(Map.of("HOOKLINE_KAFKA", address, "HOOKLINE_KAFKA_PROPERTIES", file));
   }
 
   private static Installation as(String user) {
     try {
-      Path file = folder.resolve(user + ".properties");
+      Path file = directory.resolve(user + ".properties");
       Files.writeString(
           file,
           """
@@ -141,26 +141,26 @@ class SaslKafkaIT {
           sasl.jaas.config=%s username="%s" password="b";
           """
               .formatted(LOGIN, user));
-      return target(file.toString());
+      return installation(file.toString());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private static boolean isUp(Installation target) {
-    return Health.ofKafka(target.kafka()).isUp();
+  private static boolean isUp(Installation installation) {
+    return Health.ofKafka(installation.kafka()).isUp();
   }
 
   @Test
-  void aClientWithoutThePasswordGetsNoAnswer() {
-    assertThat(isUp(target(""))).isFalse();
+  void aClientWithoutThePasswordCannotConnect() {
+    assertThat(isUp(installation(""))).isFalse();
   }
 
   @Test
-  void theRightsOfThePageSufficeToMigrateToPublishAndToAudit() {
+  void theDocumentedAclsAllowMigratePublishAndAudit() {
     await("the topics to be made and known to the broker")
-        .atMost(LIMIT)
-        .ignoreExceptions() // of a request without an answer in time
+        .atMost(TIMEOUT)
+        .ignoreExceptions() // such as request timeouts
         .untilAsserted(() -> assertThat(TopicSetup.apply(as("migrations").kafka())).isEmpty());
     GatewayConfig.Kafka kafka =
         new GatewayConfig.Kafka(
@@ -169,17 +169,17 @@ class SaslKafkaIT {
         new KafkaEventPublisher(kafka, PublishTimeouts.within(Duration.ofSeconds(8)));
     try (TopicMonitor watch = new TopicMonitor(kafka)) {
       await("a record to be confirmed")
-          .atMost(LIMIT)
+          .atMost(TIMEOUT)
           .until(() -> published(publisher) instanceof PublishOutcome.Confirmed);
       await("the gateway to see the topic")
-          .atMost(LIMIT)
+          .atMost(TIMEOUT)
           .untilAsserted(() -> assertThat(watch.error()).isEmpty());
     } finally {
       publisher.close(Duration.ofSeconds(5));
     }
     try (WebhookLog log = new WebhookLog(as("audit").kafka())) {
       await("the record to be seen")
-          .atMost(LIMIT)
+          .atMost(TIMEOUT)
           .ignoreExceptions()
           .until(() -> log.lag().records() > 0);
     }

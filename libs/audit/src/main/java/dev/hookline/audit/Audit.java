@@ -30,18 +30,19 @@ import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /**
- * One audit. It fixes the cut, reads the log up to it and waits until the job has processed it.
- * Then it recounts the aggregates, reads the rows and compares them with the log.
+ * Compares Kafka with ClickHouse. It records the topic's offset ranges, reads their records and
+ * waits until the job has processed them. Then it recounts the aggregates and compares the rows
+ * with the records.
  */
 public final class Audit {
 
-  /** The most rows from beyond the cut that can be checked. */
-  private static final int MAX_BEYOND = 100_000;
+  /** The maximum number of rows after the offset ranges that can be checked. */
+  private static final int MAX_NEWER_ROWS = 100_000;
 
-  /** The most identities whose row is searched outside the cut. Further ones count as lost. */
-  private static final int MAX_SEARCHED = 100_000;
+  /** How many missing rows are searched outside the offset ranges. The rest count as lost. */
+  private static final int MAX_SEARCHED_IDENTITIES = 100_000;
 
-  /** The consequence of windows.fireInterval (5 s) and clickhouse.flushInterval (1 s). */
+  /** The sum of windows.fireInterval (5 s) and clickhouse.flushInterval (1 s). */
   private static final Duration FIRING_AND_FLUSH = Duration.ofSeconds(6);
 
   /** The first step after the wait for the job. */
@@ -52,19 +53,19 @@ public final class Audit {
 
   private final Connections connections;
   private final Optional<Instant> since;
-  private final ClickHouseClient tables;
-  private final Duration bound;
+  private final ClickHouseClient clickHouse;
+  private final Duration timeout;
   private final boolean afterReplay;
   private final Sleeper sleeper;
   private final Consumer<String> progress;
 
   /**
-   * Prepares an audit.
+   * Creates an audit.
    *
    * @param connections what to audit; its analyst may be read-only
    * @param since only the records from this time on, and the numbers that they changed; empty for
    *     all
-   * @param bound how long to wait at most until the job has settled
+   * @param timeout how long to wait for the job to settle
    * @param afterReplay whether the job was started without its state, from an older savepoint, or
    *     so long after its savepoint that its blocks have left the server's deduplication window.
    *     Then physical duplicates and view counts that are too high are reported, but are not errors
@@ -73,96 +74,97 @@ public final class Audit {
   public Audit(
       Connections connections,
       Optional<Instant> since,
-      Duration bound,
+      Duration timeout,
       boolean afterReplay,
       Consumer<String> progress) {
-    this(connections, since, bound, afterReplay, Sleeper.SYSTEM, progress);
+    this(connections, since, timeout, afterReplay, Sleeper.SYSTEM, progress);
   }
 
   Audit(
       Connections connections,
       Optional<Instant> since,
-      Duration bound,
+      Duration timeout,
       boolean afterReplay,
       Sleeper sleeper,
       Consumer<String> progress) {
     this.connections = connections;
     this.since = since;
-    this.tables = connections.clickHouse();
-    this.bound = bound;
+    this.clickHouse = connections.clickHouse();
+    this.timeout = timeout;
     this.afterReplay = afterReplay;
     this.sleeper = sleeper;
     this.progress = progress;
   }
 
   /**
-   * Runs it. May be run again.
+   * Runs the audit. It may be called again.
    *
-   * @return what was found; {@code settled} is false if the bound was reached first
-   * @throws HooklineException with exit code 2 when Kafka or ClickHouse does not answer
-   * @throws InterruptedException when the thread is interrupted
+   * @return a report whose {@code settled} is false after the timeout
+   * @throws HooklineException with exit code 2 when Kafka or ClickHouse does not respond
    */
   public AuditReport run() throws InterruptedException {
     try (WebhookLog log = new WebhookLog(connections.kafka())) {
       return run(log);
     } catch (HooklineException e) {
-      // a refused query says nothing about the events, so the exit code must not be 1
+      // a rejected query says nothing about the events, so the exit code must not be 1
       throw HooklineException.error(e.getMessage(), e);
     }
   }
 
   private AuditReport run(WebhookLog log) throws InterruptedException {
-    OffsetRanges cut = since.map(log::since).orElseGet(log::now);
-    // Reading the log uses this process. Meanwhile the job settles and ClickHouse recounts.
+    OffsetRanges offsets = since.map(log::since).orElseGet(log::now);
+    // A thread reads the topic. Meanwhile the job settles and ClickHouse recounts.
     ExecutorService reader = Executors.newSingleThreadExecutor();
     try {
-      return run(log, cut, reader.submit(() -> read(cut)));
+      return run(log, offsets, reader.submit(() -> read(offsets)));
     } catch (ExecutionException e) {
       throw e.getCause() instanceof HooklineException known
           ? known
           : HooklineException.error(
-              "cannot hold or read " + cut.size() + " records; try --since: " + e.getCause(), e);
+              "cannot hold or read " + offsets.size() + " records; try --since: " + e.getCause(),
+              e);
     } finally {
       reader.shutdownNow();
     }
   }
 
-  private AuditComparison read(OffsetRanges cut) {
-    AuditComparison comparison = new AuditComparison(cut);
+  private AuditComparison read(OffsetRanges offsets) {
+    AuditComparison comparison = new AuditComparison(offsets);
     try (WebhookLog log = new WebhookLog(connections.kafka())) {
       log.read(
-          cut,
-          record -> take(record, comparison),
-          read -> progress.accept(read + " of " + cut.size() + " records read"));
+          offsets,
+          record -> addRecord(record, comparison),
+          read -> progress.accept(read + " of " + offsets.size() + " records read"));
     }
     return comparison;
   }
 
-  private AuditReport run(WebhookLog log, OffsetRanges cut, Future<AuditComparison> records)
+  private AuditReport run(WebhookLog log, OffsetRanges offsets, Future<AuditComparison> records)
       throws InterruptedException, ExecutionException {
     AuditQueries queries =
-        new AuditQueries(tables.database(), Topics.WEBHOOK_EVENTS, cut, since.isPresent());
+        new AuditQueries(clickHouse.database(), Topics.WEBHOOK_EVENTS, offsets, since.isPresent());
     Settling settling =
         new Settling(
             JobProgress.of(log, connections.flink()),
-            () -> counts(log, cut, queries),
+            () -> counts(log, offsets, queries),
             sleeper,
             FIRING_AND_FLUSH,
             progress);
-    boolean settled = settling.await(cut, bound);
-    Recounts recounts = new Recounts(tables, () -> hasGrown(log, cut), FIRING_AND_FLUSH, progress);
+    boolean settled = settling.await(offsets, timeout);
+    Recounts recounts =
+        new Recounts(clickHouse, () -> hasGrown(log, offsets), FIRING_AND_FLUSH, progress);
     progress.accept(RECOUNTING);
     Recounts.Hours hours = recounts.hours(queries.aggregateSummary());
     Recounts.View view = recounts.view(queries.viewSummary());
     Recounts.Objects objects = recounts.objects(queries.objects());
-    long unreadable = number(queries.unreadablePayloads());
+    long unreadable = queryLong(queries.unreadablePayloads());
 
     AuditComparison comparison = records.get();
     progress.accept(COMPARING);
     compare(log, queries, comparison);
     AuditComparison.Findings findings = comparison.findings();
-    List<AuditReport.Example> copies =
-        findings.physicalDuplicates() == 0 ? List.of() : copies(queries);
+    List<AuditReport.Example> physicalDuplicates =
+        findings.physicalDuplicates() == 0 ? List.of() : physicalDuplicates(queries);
 
     List<AuditReport.Example> examples = new ArrayList<>();
     if (!settled) {
@@ -177,7 +179,7 @@ public final class Audit {
                   + ": nothing was compared"));
     }
     examples.addAll(comparison.examples());
-    examples.addAll(copies);
+    examples.addAll(physicalDuplicates);
     examples.addAll(cells("aggregate_difference", hours.differing()));
     examples.addAll(cells("view_difference", view.differing()));
     objects
@@ -186,7 +188,7 @@ public final class Audit {
     return new AuditReport(
         settled,
         since,
-        cut,
+        offsets,
         findings,
         new AuditReport.Aggregates(hours.cells(), hours.unverified(), hours.differing().count()),
         new AuditReport.Views(view.cells(), view.differing().count(), view.fewer().count()),
@@ -195,8 +197,8 @@ public final class Audit {
         examples);
   }
 
-  private long number(String sql) {
-    return Long.parseLong(tables.text(sql, "TSV").strip());
+  private long queryLong(String sql) {
+    return Long.parseLong(clickHouse.text(sql, "TSV").strip());
   }
 
   private static List<AuditReport.Example> cells(String field, Recounts.Cells cells) {
@@ -206,7 +208,7 @@ public final class Audit {
         .toList();
   }
 
-  private static void take(ConsumerRecord<byte[], byte[]> record, AuditComparison into) {
+  private static void addRecord(ConsumerRecord<byte[], byte[]> record, AuditComparison into) {
     Map<String, byte[]> headers = new LinkedHashMap<>();
     record.headers().forEach(header -> headers.put(header.key(), header.value()));
     DecodeResult result = RecordCodec.decode(new WireRecord(record.key(), headers, record.value()));
@@ -218,7 +220,7 @@ public final class Audit {
   }
 
   private void compare(WebhookLog log, AuditQueries queries, AuditComparison comparison) {
-    tables.rows(
+    clickHouse.rows(
         queries.rejectedRows(),
         row ->
             comparison.reject(
@@ -226,39 +228,41 @@ public final class Audit {
                 row.get(4).asLong(),
                 row.get(0).asText() + ":" + row.get(1).asText() + ":" + row.get(2).asText(),
                 row.get(5).asText()));
-    tables.rows(queries.eventRows(), row -> comparison.row(eventRow(row)));
-    tables.rows(queries.physicalRows(), row -> comparison.physicalRow(eventRow(row)));
-    tables.rows(queries.duplicatesOutsideRange(), row -> comparison.rowElsewhere(eventRow(row)));
+    clickHouse.rows(queries.eventRows(), row -> comparison.row(eventRow(row)));
+    clickHouse.rows(queries.physicalRows(), row -> comparison.physicalRow(eventRow(row)));
+    clickHouse.rows(
+        queries.duplicatesOutsideRange(), row -> comparison.rowElsewhere(eventRow(row)));
     if (since.isPresent()) {
-      tables.rows(
+      clickHouse.rows(
           queries.physicalDuplicatesOutsideRange(),
           row -> comparison.physicalRowElsewhere(eventRow(row)));
     }
     findEarlierRows(queries, comparison);
-    List<EventRow> beyond = new ArrayList<>();
+    List<EventRow> newerRows = new ArrayList<>();
     // Read the rows before the log's end: a record is in the log before its row exists.
-    tables.rows(queries.rowsBeyond(comparison.cut()), row -> keep(beyond, eventRow(row)));
+    clickHouse.rows(
+        queries.rowsBeyond(comparison.offsets()), row -> addBounded(newerRows, eventRow(row)));
     OffsetRanges now = log.now();
-    beyond.stream()
+    newerRows.stream()
         .filter(row -> !now.ranges().containsKey(row.partition()) || row.offset() >= end(now, row))
         .forEach(comparison::rowFromNowhere);
   }
 
-  /** The row of a redelivery may be older than the cut. */
+  /** The row of a redelivery may be older than the offset ranges. */
   private void findEarlierRows(AuditQueries queries, AuditComparison comparison) {
-    List<String> missing = comparison.missing(MAX_SEARCHED);
+    List<String> missing = comparison.missing(MAX_SEARCHED_IDENTITIES);
     for (int from = 0; from < missing.size(); from += AuditQueries.MAX_IDENTITIES) {
       List<String> batch =
           missing.subList(from, Math.min(missing.size(), from + AuditQueries.MAX_IDENTITIES));
-      tables.rows(queries.rowsOf(batch), row -> comparison.rowElsewhere(eventRow(row)));
+      clickHouse.rows(queries.rowsOf(batch), row -> comparison.rowElsewhere(eventRow(row)));
     }
   }
 
-  private static void keep(List<EventRow> rows, EventRow row) {
-    if (rows.size() == MAX_BEYOND) {
+  private static void addBounded(List<EventRow> rows, EventRow row) {
+    if (rows.size() == MAX_NEWER_ROWS) {
       throw HooklineException.error(
           "more than "
-              + MAX_BEYOND
+              + MAX_NEWER_ROWS
               + " events arrived during the audit, which is too many to compare: run it again when fewer arrive");
     }
     rows.add(row);
@@ -280,10 +284,10 @@ public final class Audit {
         row.path(7).asText(""));
   }
 
-  /** A few examples of rows that are stored more than once, with the likely cause. */
-  private List<AuditReport.Example> copies(AuditQueries queries) {
+  /** Returns examples of rows that are stored more than once, with the likely cause. */
+  private List<AuditReport.Example> physicalDuplicates(AuditQueries queries) {
     List<AuditReport.Example> examples = new ArrayList<>();
-    tables.rows(
+    clickHouse.rows(
         queries.physicalDuplicates(AuditComparison.EXAMPLES_PER_FIELD),
         row ->
             examples.add(
@@ -302,19 +306,19 @@ public final class Audit {
     return examples;
   }
 
-  private static boolean hasGrown(WebhookLog log, OffsetRanges cut) {
+  private static boolean hasGrown(WebhookLog log, OffsetRanges offsets) {
     OffsetRanges now = log.now();
-    return cut.ranges().entrySet().stream()
-        .anyMatch(span -> now.ranges().get(span.getKey()).to() > span.getValue().to());
+    return offsets.ranges().entrySet().stream()
+        .anyMatch(range -> now.ranges().get(range.getKey()).to() > range.getValue().to());
   }
 
   /**
    * Returns the row counts. While events arrive the windows keep changing, so they are left out.
    */
-  private String counts(WebhookLog log, OffsetRanges cut, AuditQueries queries) {
-    boolean live = hasGrown(log, cut);
+  private String counts(WebhookLog log, OffsetRanges offsets, AuditQueries queries) {
+    boolean live = hasGrown(log, offsets);
     Set<String> counts = new HashSet<>();
-    tables.rows(
+    clickHouse.rows(
         queries.counts(),
         row ->
             counts.add(

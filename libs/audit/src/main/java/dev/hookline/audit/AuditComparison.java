@@ -11,6 +11,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Compares the log with the rows. It does no I/O. Add all records first, then rejects and rows in
@@ -22,18 +23,18 @@ public final class AuditComparison {
   static final int EXAMPLES_PER_FIELD = 5;
 
   /** An event that was rejected for one of these reasons still has a row. */
-  private static final Set<String> BESIDE_A_ROW =
+  private static final Set<String> REASONS_WITH_ROW =
       Set.of(RejectReason.IDENTITY_CONFLICT.wireName(), RejectReason.WINDOW_EXPIRED.wireName());
 
-  private final OffsetRanges cut;
-  private final Map<IdentityHash, Tally> identities = new HashMap<>();
+  private final OffsetRanges offsets;
+  private final Map<IdentityHash, IdentityCounts> identities = new HashMap<>();
 
   /** By partition and {@link #index}; null where an offset has no record. */
-  private final Map<Integer, List<Place>> places = new HashMap<>();
+  private final Map<Integer, List<@Nullable RecordDigest>> digests = new HashMap<>();
 
   private final List<AuditReport.Example> examples = new ArrayList<>();
-  private final Map<String, Integer> examplesOf = new HashMap<>();
-  private final Map<Integer, BitSet> rejectedPlaces = new HashMap<>();
+  private final Map<String, Integer> exampleCounts = new HashMap<>();
+  private final Map<Integer, BitSet> rejectedOffsets = new HashMap<>();
   private long undecodable;
   private long rows;
   private long late;
@@ -42,9 +43,9 @@ public final class AuditComparison {
   private long expired;
 
   /**
-   * What was found.
+   * The counts that the comparison produces.
    *
-   * @param accepted different identities in the log; a record that holds none counts as one
+   * @param accepted distinct identities in the log; a record that holds none counts as one
    * @param rejected records that are in rejected_events instead of a row, or beside one as the
    *     second body of an identity
    * @param late rows that are marked as late
@@ -72,8 +73,9 @@ public final class AuditComparison {
    * One record of the log: its identity (null if unreadable), the SHA-256 of its body in four
    * parts, and the first 8 bytes of that of the payload to be stored (0 if none).
    */
-  private record Place(IdentityHash identity, long a, long b, long c, long d, long payload) {
-    static final Place UNREADABLE = new Place(null, 0, 0, 0, 0, 0);
+  private record RecordDigest(
+      @Nullable IdentityHash identity, long a, long b, long c, long d, long payload) {
+    static final RecordDigest UNREADABLE = new RecordDigest(null, 0, 0, 0, 0, 0);
 
     String body() {
       return HexFormat.of()
@@ -82,7 +84,7 @@ public final class AuditComparison {
   }
 
   /** The counts of one identity. Mutable. */
-  private static final class Tally {
+  private static final class IdentityCounts {
     private final int partition;
     private final long offset;
     private int rows;
@@ -90,91 +92,72 @@ public final class AuditComparison {
     private int records;
     private int rejected;
 
-    Tally(int partition, long offset) {
+    IdentityCounts(int partition, long offset) {
       this.partition = partition;
       this.offset = offset;
     }
   }
 
-  /**
-   * A comparison.
-   *
-   * @param cut the offsets that are compared; rows of other offsets are not
-   */
-  public AuditComparison(OffsetRanges cut) {
-    this.cut = cut;
+  /** Creates a comparison that ignores rows outside these offsets. */
+  public AuditComparison(OffsetRanges offsets) {
+    this.offsets = offsets;
   }
 
-  /** What is compared. */
-  OffsetRanges cut() {
-    return cut;
+  OffsetRanges offsets() {
+    return offsets;
   }
 
-  /**
-   * Adds a record of the log.
-   *
-   * @param partition where it is
-   * @param offset where it is
-   * @param record as RecordCodec has read it, which computes the hash of the body again; not kept
-   */
+  /** Adds a record of the topic. {@code RecordCodec} has already verified its content hash. */
   public void record(int partition, long offset, WebhookRecord record) {
     IdentityHash hash = IdentityHash.of(record.identity().toString());
-    identities.computeIfAbsent(hash, h -> new Tally(partition, offset)).records++;
+    identities.computeIfAbsent(hash, h -> new IdentityCounts(partition, offset)).records++;
     ByteBuffer body = ByteBuffer.wrap(HexFormat.of().parseHex(record.contentHash()));
-    place(
+    putDigest(
         partition,
         offset,
-        new Place(
+        new RecordDigest(
             hash,
             body.getLong(),
             body.getLong(),
             body.getLong(),
             body.getLong(),
-            shortened(StoredPayload.hashOf(record))));
+            hashPrefix(StoredPayload.hashOf(record))));
   }
 
-  /**
-   * Adds a record whose identity cannot be read.
-   *
-   * @param partition where it is
-   * @param offset where it is
-   */
+  /** Adds a record whose identity cannot be read. */
   public void undecodableRecord(int partition, long offset) {
     undecodable++;
-    place(partition, offset, Place.UNREADABLE);
+    putDigest(partition, offset, RecordDigest.UNREADABLE);
   }
 
-  private void place(int partition, long offset, Place place) {
-    List<Place> known = places.computeIfAbsent(partition, p -> new ArrayList<>());
+  private void putDigest(int partition, long offset, RecordDigest digest) {
+    List<@Nullable RecordDigest> known = digests.computeIfAbsent(partition, p -> new ArrayList<>());
     int index = index(partition, offset);
     while (known.size() <= index) {
       known.add(null);
     }
-    known.set(index, place);
+    known.set(index, digest);
   }
 
   private int index(int partition, long offset) {
-    return Math.toIntExact(offset - cut.ranges().get(partition).from());
+    return Math.toIntExact(offset - offsets.ranges().get(partition).from());
   }
 
   private BitSet rejectedIn(int partition) {
-    return rejectedPlaces.computeIfAbsent(partition, p -> new BitSet());
+    return rejectedOffsets.computeIfAbsent(partition, p -> new BitSet());
   }
 
-  private static long shortened(String hash) {
+  private static long hashPrefix(String hash) {
     return hash.isEmpty() ? 0 : HexFormat.fromHexDigitsToLong(hash, 0, 16);
   }
 
   /**
-   * Adds a row of rejected_events. It is ignored if its record is outside the cut.
+   * Adds a row of rejected_events, unless its record is outside the offset ranges.
    *
-   * @param partition where its record is
-   * @param offset where its record is
-   * @param identity what it says; may be an identity's text or nothing of use
-   * @param reason why
+   * @param identity as the row states it; may be incomplete
    */
   public void reject(int partition, long offset, String identity, String reason) {
-    if (!cut.contains(partition, offset)) {
+    if (!offsets.contains(partition, offset)) {
       return;
     }
     if (reason.equals(RejectReason.WINDOW_EXPIRED.wireName())) {
@@ -184,112 +167,105 @@ public final class AuditComparison {
     }
     boolean first = !rejectedIn(partition).get(index(partition, offset));
     rejectedIn(partition).set(index(partition, offset));
-    Place place = placeAt(partition, offset);
-    if (!first || BESIDE_A_ROW.contains(reason) || place == null || place.identity() == null) {
+    RecordDigest digest = digestAt(partition, offset);
+    if (!first
+        || REASONS_WITH_ROW.contains(reason)
+        || digest == null
+        || digest.identity() == null) {
       return;
     }
     // A reject accounts only for the record at its offset, not for others of the same identity.
     // After the topic was recreated, another event may be at that offset: it is not accounted for.
-    if (identity.startsWith(":") || IdentityHash.of(identity).equals(place.identity())) {
-      identities.get(place.identity()).rejected++;
+    if (identity.startsWith(":") || IdentityHash.of(identity).equals(digest.identity())) {
+      identities.get(digest.identity()).rejected++;
     }
   }
 
-  /**
-   * Adds a row that readers see. It is ignored if its record is outside the cut.
-   *
-   * @param row not null
-   */
+  /** Adds a row that readers see. It is ignored if its record is outside the offset ranges. */
   public void row(EventRow row) {
-    if (!cut.contains(row.partition(), row.offset())) {
+    if (!offsets.contains(row.partition(), row.offset())) {
       return;
     }
     rows++;
     late += row.late() ? 1 : 0;
-    Tally tally = identities.get(IdentityHash.of(row.identity()));
-    if (tally == null) {
+    IdentityCounts counts = identities.get(IdentityHash.of(row.identity()));
+    if (counts == null) {
       invented(row, "no record has this identity");
     } else {
-      tally.rows++;
+      counts.rows++;
     }
   }
 
   /**
-   * Adds a row that readers see, whose record is outside the cut but whose identity is inside it.
-   * Either retention has removed the record of the first delivery, or the row is a duplicate.
-   *
-   * @param row not null
+   * Adds a row that readers see, whose record is outside the offset ranges but whose identity is
+   * inside it. Either retention has removed the record of the first delivery, or the row is a
+   * duplicate.
    */
   public void rowElsewhere(EventRow row) {
-    Tally tally = identities.get(IdentityHash.of(row.identity()));
-    if (tally != null && !cut.contains(row.partition(), row.offset())) {
-      tally.rows++;
+    IdentityCounts counts = identities.get(IdentityHash.of(row.identity()));
+    if (counts != null && !offsets.contains(row.partition(), row.offset())) {
+      counts.rows++;
     }
   }
 
-  /**
-   * Adds a row whose partition or offset does not exist in the log, even at its current end.
-   *
-   * @param row not null
-   */
+  /** Adds a row whose partition or offset does not exist in the log, even at its current end. */
   public void rowFromNowhere(EventRow row) {
     invented(row, "the log has no such offset");
   }
 
-  private void invented(EventRow row, String why) {
+  private void invented(EventRow row, String reason) {
     invented++;
-    example("invented", row.identity() + " at " + row.place() + ": " + why);
+    example("invented", row.identity() + " at " + row.position() + ": " + reason);
+  }
+
+  /** Adds a row that is stored in the table, whether or not readers see it. */
+  public void physicalRow(EventRow row) {
+    IdentityCounts counts = identities.get(IdentityHash.of(row.identity()));
+    if (counts == null || !offsets.contains(row.partition(), row.offset())) {
+      return;
+    }
+    counts.physicalRows++;
+    String mismatch = mismatch(row, digestAt(row.partition(), row.offset()));
+    if (!mismatch.isEmpty()) {
+      payloadMismatch++;
+      example("payload_mismatch", row.identity() + " at " + row.position() + ": " + mismatch);
+    }
   }
 
   /**
-   * Adds a row that is stored in the table, whether or not readers see it.
-   *
-   * @param row not null
+   * Adds a stored row from outside the offset ranges whose identity also has a stored row inside
+   * it.
    */
-  public void physicalRow(EventRow row) {
-    Tally tally = identities.get(IdentityHash.of(row.identity()));
-    if (tally == null || !cut.contains(row.partition(), row.offset())) {
-      return;
-    }
-    tally.physicalRows++;
-    String fault = fault(row, placeAt(row.partition(), row.offset()));
-    if (!fault.isEmpty()) {
-      payloadMismatch++;
-      example("payload_mismatch", row.identity() + " at " + row.place() + ": " + fault);
-    }
-  }
-
-  /** Adds a stored row from outside the cut whose identity also has a stored row inside it. */
   void physicalRowElsewhere(EventRow row) {
-    Tally tally = identities.get(IdentityHash.of(row.identity()));
-    if (tally != null) {
-      tally.physicalRows++;
-      example("physical_duplicates", row.identity() + " is also stored for " + row.place());
+    IdentityCounts counts = identities.get(IdentityHash.of(row.identity()));
+    if (counts != null) {
+      counts.physicalRows++;
+      example("physical_duplicates", row.identity() + " is also stored for " + row.position());
     }
   }
 
-  private static String fault(EventRow row, Place place) {
-    if (place == null) {
+  private static String mismatch(EventRow row, @Nullable RecordDigest digest) {
+    if (digest == null) {
       return "there is no record there";
     }
-    if (!IdentityHash.of(row.identity()).equals(place.identity())) {
+    if (!IdentityHash.of(row.identity()).equals(digest.identity())) {
       return "the record there is another event's";
     }
-    if (!place.body().equals(row.contentHash())) {
-      return "the row has hash " + row.contentHash() + ", the record " + place.body();
+    if (!digest.body().equals(row.contentHash())) {
+      return "the row has hash " + row.contentHash() + ", the record " + digest.body();
     }
 
-    return place.payload() == shortened(row.payloadHash())
+    return digest.payload() == hashPrefix(row.payloadHash())
         ? ""
         : "the row's payload is not the record's";
   }
 
   /**
-   * Identities that have neither a row nor a reject so far, in the format of {@link
-   * dev.hookline.schema.AuditQueries#rowsOf}. Their rows may be outside the cut. Pass such rows to
-   * {@link #rowElsewhere}.
+   * Returns the identities that have neither a row nor a reject so far, in the format of {@link
+   * dev.hookline.schema.AuditQueries#rowsOf}. Their rows may be outside the offset ranges. Pass
+   * such rows to {@link #rowElsewhere}.
    *
-   * @param limit how many at most
+   * @param limit the maximum number to return
    * @return 32 hex digits each
    */
   List<String> missing(int limit) {
@@ -300,31 +276,31 @@ public final class AuditComparison {
         .toList();
   }
 
-  /**
-   * The findings. Call it after everything was added.
-   *
-   * @return never null
-   */
+  /** Returns the findings. Call it after everything was added. */
   public Findings findings() {
     long lost = 0;
     long duplicates = 0;
     long physicalDuplicates = 0;
-    for (Tally tally : identities.values()) {
-      if (isLost(tally)) {
+    for (IdentityCounts counts : identities.values()) {
+      if (isLost(counts)) {
         lost++;
-        example("lost", "the event at " + at(tally.partition, tally.offset));
+        example("lost", "the event at " + at(counts.partition, counts.offset));
       }
-      if (tally.rows > 1) {
+      if (counts.rows > 1) {
         duplicates++;
         example(
             "duplicates",
-            "the event at " + at(tally.partition, tally.offset) + " has " + tally.rows + " rows");
+            "the event at "
+                + at(counts.partition, counts.offset)
+                + " has "
+                + counts.rows
+                + " rows");
       }
-      physicalDuplicates += Math.max(0, tally.physicalRows - 1);
+      physicalDuplicates += Math.max(0, counts.physicalRows - 1);
     }
     return new Findings(
         identities.size() + undecodable,
-        rejectedPlaces.values().stream().mapToLong(BitSet::cardinality).sum(),
+        rejectedOffsets.values().stream().mapToLong(BitSet::cardinality).sum(),
         late,
         rows,
         lost + lostUndecodable(),
@@ -335,38 +311,34 @@ public final class AuditComparison {
         expired);
   }
 
-  /**
-   * Examples of what is wrong. Complete after {@link #findings}.
-   *
-   * @return at most five of each field
-   */
+  /** Returns up to five examples for each field. Call {@link #findings} first. */
   public List<AuditReport.Example> examples() {
     return List.copyOf(examples);
   }
 
   private long lostUndecodable() {
     long lost = 0;
-    for (int partition : places.keySet()) {
-      List<Place> known = places.get(partition);
+    for (int partition : digests.keySet()) {
+      List<@Nullable RecordDigest> known = digests.get(partition);
       for (int index = 0; index < known.size(); index++) {
-        if (Place.UNREADABLE.equals(known.get(index)) && !rejectedIn(partition).get(index)) {
+        if (RecordDigest.UNREADABLE.equals(known.get(index)) && !rejectedIn(partition).get(index)) {
           lost++;
           example(
               "lost",
               "the unreadable record at "
-                  + at(partition, cut.ranges().get(partition).from() + index));
+                  + at(partition, offsets.ranges().get(partition).from() + index));
         }
       }
     }
     return lost;
   }
 
-  private static boolean isLost(Tally tally) {
-    return tally.rows == 0 && tally.rejected < tally.records;
+  private static boolean isLost(IdentityCounts counts) {
+    return counts.rows == 0 && counts.rejected < counts.records;
   }
 
-  private Place placeAt(int partition, long offset) {
-    List<Place> known = places.getOrDefault(partition, List.of());
+  private @Nullable RecordDigest digestAt(int partition, long offset) {
+    List<@Nullable RecordDigest> known = digests.getOrDefault(partition, List.of());
     int index = index(partition, offset);
     return index < known.size() ? known.get(index) : null;
   }
@@ -376,7 +348,7 @@ public final class AuditComparison {
   }
 
   private void example(String field, String detail) {
-    if (examplesOf.merge(field, 1, Integer::sum) <= EXAMPLES_PER_FIELD) {
+    if (exampleCounts.merge(field, 1, Integer::sum) <= EXAMPLES_PER_FIELD) {
       examples.add(new AuditReport.Example(field, detail));
     }
   }

@@ -17,21 +17,21 @@ public final class AuditLog {
   private AuditLog() {}
 
   /**
-   * Adds a result, with the time of now.
+   * Stores a result with the current time.
    *
-   * @return empty if the table has it, otherwise one line that says why not
+   * @return an error message, or empty on success
    */
   public static Optional<String> add(Optional<ClickHouseClient> writer, AuditReport report) {
 
     if (writer.isEmpty()) {
-      return Optional.of(notKept("the target's file has no clickhouse.writerPassword"));
+      return Optional.of(notStored("the installation file has no clickhouse.writerPassword"));
     }
     ObjectNode row = report.toJson();
-    String whole = row.toString();
+    String json = row.toString();
     row.remove(NOT_COLUMNS);
     row.put("audited_at", Instant.now().truncatedTo(ChronoUnit.MILLIS).toString());
     row.put("ok", report.passed());
-    row.put("report", whole);
+    row.put("report", json);
     try {
       writer
           .get()
@@ -42,11 +42,11 @@ public final class AuditLog {
               "TSV");
       return Optional.empty();
     } catch (HooklineException e) {
-      return Optional.of(notKept(e.getMessage().lines().findFirst().orElse("no reason given")));
+      return Optional.of(notStored(e.getMessage().lines().findFirst().orElse("no reason given")));
     }
   }
 
-  private static String notKept(String reason) {
-    return "this result is not kept in the table audits: " + reason;
+  private static String notStored(String reason) {
+    return "this result is not stored in the table audits: " + reason;
   }
 }

@@ -11,15 +11,15 @@ import java.util.Optional;
 /**
  * What the audit found. docs/reference/audit.md defines each number.
  *
- * @param settled whether the job had finished processing the cut when the rows were read
+ * @param settled whether the job had finished processing the offset ranges when the rows were read
  * @param since the time from which records were compared; empty for all
  * @param offsets the offsets that were compared
  * @param findings from the comparison, identity by identity
- * @param aggregates from the recount of people's hours
+ * @param aggregates from the recount of the hourly activity per person
  * @param views from the recount of what a materialized view counts while rows are inserted
  * @param objects from the comparison of the tables of objects with the events
  * @param afterReplay whether physical duplicates and view counts that are too high are permitted
- * @param examples a few of what is wrong, bounded per field
+ * @param examples a few examples for each failed field
  */
 public record AuditReport(
     boolean settled,
@@ -60,10 +60,10 @@ public record AuditReport(
   public record Objects(long rows, long differing, long unreadablePayloads) {}
 
   /**
-   * Something that is wrong.
+   * An example of a difference.
    *
-   * @param field the number that it counts in, as the JSON calls it
-   * @param detail which one, for a person
+   * @param field the JSON key of its count
+   * @param detail a description for the user
    */
   public record Example(String field, String detail) {}
 
@@ -74,19 +74,15 @@ public record AuditReport(
 
   /** The result of the audit. */
   public enum Verdict {
-    /** Settled, and nothing is wrong. */
+    /** The job settled, and nothing differs. */
     PASSED,
-    /** Not settled, or something is wrong. */
+    /** The job did not settle, or something differs. */
     FAILED,
     /** There was nothing to compare, so the audit proves nothing. */
     NOTHING_COMPARED
   }
 
-  /**
-   * The verdict.
-   *
-   * @return never null
-   */
+  /** Returns the verdict. */
   public Verdict verdict() {
     if (!settled || !failedFields().isEmpty()) {
       return Verdict.FAILED;
@@ -94,55 +90,42 @@ public record AuditReport(
     return findings.accepted() == 0 ? Verdict.NOTHING_COMPARED : Verdict.PASSED;
   }
 
-  /**
-   * Whether it is a success.
-   *
-   * @return true when it is settled, something was compared, and nothing is wrong
-   */
+  /** Returns true if the job settled, something was compared, and nothing differs. */
   public boolean passed() {
     return verdict() == Verdict.PASSED;
   }
 
   /**
-   * The numbers that must be 0 and are not. After a replay, rows may be stored more than once and
-   * the view may count too many events. A view that counts too few is always wrong.
-   *
-   * @return their names as the JSON calls them
+   * Returns the JSON keys of the counts that must be 0 and are not. After a replay, rows may be
+   * stored more than once and the view may count too many events. A view that counts too few always
+   * fails.
    */
   public List<String> failedFields() {
-    List<String> wrong = new ArrayList<>();
-    addIf(wrong, "lost", findings.lost());
-    addIf(wrong, "invented", findings.invented());
-    addIf(wrong, "duplicates", findings.duplicates());
-    addIf(wrong, "payload_mismatch", findings.payloadMismatch());
-    addIf(wrong, "physical_duplicates", afterReplay ? 0 : findings.physicalDuplicates());
-    addIf(wrong, "expired", findings.expired());
-    addIf(wrong, "aggregate_difference", aggregates.differing());
-    addIf(wrong, "view_difference", afterReplay ? views.fewer() : views.differing());
-    addIf(wrong, "object_difference", objects.differing());
-    return wrong;
+    List<String> failed = new ArrayList<>();
+    addIf(failed, "lost", findings.lost());
+    addIf(failed, "invented", findings.invented());
+    addIf(failed, "duplicates", findings.duplicates());
+    addIf(failed, "payload_mismatch", findings.payloadMismatch());
+    addIf(failed, "physical_duplicates", afterReplay ? 0 : findings.physicalDuplicates());
+    addIf(failed, "expired", findings.expired());
+    addIf(failed, "aggregate_difference", aggregates.differing());
+    addIf(failed, "view_difference", afterReplay ? views.fewer() : views.differing());
+    addIf(failed, "object_difference", objects.differing());
+    return failed;
   }
 
-  /**
-   * Whether an audit after a replay found physical duplicates or view differences.
-   *
-   * @return true only after a replay
-   */
+  /** Returns whether an audit after a replay found physical duplicates or view differences. */
   public boolean hasReplayDuplicates() {
     return afterReplay && (findings.physicalDuplicates() != 0 || views.differing() != 0);
   }
 
-  private static void addIf(List<String> wrong, String field, long count) {
+  private static void addIf(List<String> failed, String field, long count) {
     if (count != 0) {
-      wrong.add(field);
+      failed.add(field);
     }
   }
 
-  /**
-   * The report as {@code hookline audit --json} prints it.
-   *
-   * @return a new object
-   */
+  /** Returns the report as {@code hookline audit --json} prints it. */
   public ObjectNode toJson() {
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("settled", settled);

@@ -1,7 +1,7 @@
 package dev.hookline.audit;
 
 /**
- * A row of {@code normalized_events}, as far as the audit reads it.
+ * The columns of a row of {@code normalized_events} that the audit reads.
  *
  * @param org the organisation
  * @param source the source's name
@@ -27,7 +27,7 @@ public record EventRow(
     return org + ":" + source + ":" + eventId;
   }
 
-  String place() {
+  String position() {
     return "partition " + partition + ", offset " + offset;
   }
 }

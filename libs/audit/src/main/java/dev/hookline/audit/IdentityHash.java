@@ -20,7 +20,7 @@ record IdentityHash(long high, long low) {
         HexFormat.fromHexDigitsToLong(hex, 0, 16), HexFormat.fromHexDigitsToLong(hex, 16, 32));
   }
 
-  /** As SQL has it: 32 lower-case hex digits. */
+  /** Returns 32 lower-case hex digits, as in the SQL. */
   String hex() {
     return String.format("%016x%016x", high, low);
   }

@@ -18,35 +18,35 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The recounts by SQL. While deliveries arrive, a count can be ahead of its rows or behind them for
- * the time of one firing and one flush. So cells that differ are counted again after that time, and
- * only those that differ by the same numbers are reported.
+ * Recounts the aggregates in SQL. While deliveries arrive, a count can be ahead of its rows or
+ * behind them for the time of one firing and one flush. So cells that differ are counted again
+ * after that time, and only those that differ by the same numbers are reported.
  */
 final class Recounts {
 
-  private final ClickHouseClient tables;
-  private final BooleanSupplier deliveriesGoOn;
+  private final ClickHouseClient clickHouse;
+  private final BooleanSupplier deliveriesContinue;
   private final Duration firingAndFlush;
   private final Consumer<String> progress;
 
   Recounts(
-      ClickHouseClient tables,
-      BooleanSupplier deliveriesGoOn,
+      ClickHouseClient clickHouse,
+      BooleanSupplier deliveriesContinue,
       Duration firingAndFlush,
       Consumer<String> progress) {
-    this.tables = tables;
-    this.deliveriesGoOn = deliveriesGoOn;
+    this.clickHouse = clickHouse;
+    this.deliveriesContinue = deliveriesContinue;
     this.firingAndFlush = firingAndFlush;
     this.progress = progress;
   }
 
   /**
-   * Recounts people's hours.
+   * Recounts the hourly activity per person.
    *
    * @param sql {@link AuditQueries#aggregateSummary}
    */
   Hours hours(String sql) throws InterruptedException {
-    return settled(
+    return queryUntilStable(
         sql,
         row -> new Hours(row.get(0).asLong(), row.get(1).asLong(), Cells.of(row, 2, 3)),
         Hours::differing,
@@ -59,11 +59,11 @@ final class Recounts {
    * @param sql {@link AuditQueries#viewSummary}
    */
   View view(String sql) throws InterruptedException {
-    return settled(
+    return queryUntilStable(
         sql,
         row -> new View(row.get(0).asLong(), Cells.of(row, 1, 3), Cells.of(row, 2, 4)),
         View::differing,
-        (view, both) -> new View(view.cells, both, view.fewer.alsoIn(both)));
+        (view, both) -> new View(view.cells, both, view.fewer.intersect(both)));
   }
 
   /** Compares the tables of objects with the events, one after the other. */
@@ -71,10 +71,10 @@ final class Recounts {
     long rows = 0;
     long differing = 0;
     List<String> messages = new ArrayList<>();
-    for (ObjectTable table : ObjectTables.read(tables, queries)) {
+    for (ObjectTable table : ObjectTables.read(clickHouse, queries)) {
       progress.accept("comparing " + table.name());
       Compared found =
-          settled(
+          queryUntilStable(
               queries.comparison(table),
               row -> new Compared(row.get(0).asLong(), Cells.of(row, 1, 2)),
               Compared::differing,
@@ -99,25 +99,27 @@ final class Recounts {
                 ""));
   }
 
-  private <T> T settled(
-      String sql, Function<JsonNode, T> read, Function<T, Cells> differing, Narrowed<T> narrowed)
+  private <T> T queryUntilStable(
+      String sql, Function<JsonNode, T> parser, Function<T, Cells> differing, Narrowed<T> narrowed)
       throws InterruptedException {
-    T first = once(sql, read);
+    T first = queryOnce(sql, parser);
     Cells before = differing.apply(first);
-    if (before.count == 0 || !deliveriesGoOn.getAsBoolean()) {
+    if (before.count == 0 || !deliveriesContinue.getAsBoolean()) {
       return first;
     }
     progress.accept("deliveries arrive: counting " + before.count + " cells again");
     Sleeper.SYSTEM.sleep(firingAndFlush);
-    T second = once(sql, read);
+    T second = queryOnce(sql, parser);
     Cells after = differing.apply(second);
-    return before.isWhole() && after.isWhole() ? narrowed.to(second, after.alsoIn(before)) : second;
+    return before.isComplete() && after.isComplete()
+        ? narrowed.to(second, after.intersect(before))
+        : second;
   }
 
-  private <T> T once(String sql, Function<JsonNode, T> read) {
-    List<T> answers = new ArrayList<>();
-    tables.rows(sql, row -> answers.add(read.apply(row)));
-    return answers.get(0);
+  private <T> T queryOnce(String sql, Function<JsonNode, T> parser) {
+    List<T> results = new ArrayList<>();
+    clickHouse.rows(sql, row -> results.add(parser.apply(row)));
+    return results.get(0);
   }
 
   private interface Narrowed<T> {
@@ -125,7 +127,7 @@ final class Recounts {
   }
 
   /**
-   * People's hours.
+   * The recount of the hourly activity per person.
    *
    * @param cells cells that either side has a number for
    * @param unverified those of them that could not be recounted
@@ -167,11 +169,11 @@ final class Recounts {
       return new Cells(row.get(count).asLong(), all);
     }
 
-    boolean isWhole() {
+    boolean isComplete() {
       return count <= AuditQueries.MAX_CELLS;
     }
 
-    Cells alsoIn(Cells others) {
+    Cells intersect(Cells others) {
       Set<String> both = new TreeSet<>(texts);
       both.retainAll(others.texts);
       return new Cells(both.size(), both);

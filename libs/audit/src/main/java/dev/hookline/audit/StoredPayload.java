@@ -9,8 +9,8 @@ import dev.hookline.contract.WebhookRecord;
 import java.util.Arrays;
 
 /**
- * What must stand in a row's column {@code payload}, by docs/reference/hourly-metrics.md and the
- * table's DDL.
+ * Computes the expected value of the column {@code payload}, as defined by
+ * docs/reference/hourly-metrics.md and the table's DDL.
  */
 final class StoredPayload {
 
@@ -20,8 +20,8 @@ final class StoredPayload {
   private StoredPayload() {}
 
   /**
-   * The hash of a record's payload as stored: its JSON, decoded where a form carried it, with
-   * U+FFFD in place of what is not UTF-8.
+   * Returns the hash of the stored payload. That is the record's JSON, form-decoded if necessary,
+   * with U+FFFD in place of invalid UTF-8.
    *
    * @return empty where nothing is stored
    */

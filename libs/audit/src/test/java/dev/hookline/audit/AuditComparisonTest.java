@@ -17,17 +17,17 @@ import org.junit.jupiter.api.Test;
 /** The comparison against logs and rows that were written by hand. */
 class AuditComparisonTest {
 
-  private static final OffsetRanges CUT =
+  private static final OffsetRanges OFFSETS =
       new OffsetRanges(Map.of(0, new OffsetRanges.Range(10, 20), 1, new OffsetRanges.Range(0, 5)));
 
-  private final AuditComparison comparison = new AuditComparison(CUT);
+  private final AuditComparison comparison = new AuditComparison(OFFSETS);
 
   @Test
-  void allIsWellWhenEachIdentityHasItsRow() {
+  void findsNothingWhenEachIdentityHasItsRow() {
     record(0, 10, "a");
     record(0, 11, "b");
     record(1, 0, "c");
-    record(1, 1, "a"); // a copy that was dropped
+    record(1, 1, "a"); // a duplicate that was dropped
     rowOf(0, 10, "a");
     rowOf(0, 11, "b");
     rowOf(1, 0, "c");
@@ -58,7 +58,7 @@ class AuditComparisonTest {
   }
 
   @Test
-  void aRowFromWhereTheLogDoesNotReachIsInvented() {
+  void aRowAtANonexistentOffsetIsInvented() {
     comparison.rowFromNowhere(row(7, 3, "a", hash("a"), false));
     assertThat(comparison.findings().invented()).isEqualTo(1);
   }
@@ -75,7 +75,7 @@ class AuditComparisonTest {
   }
 
   @Test
-  void aSecondRowOutsideOfTheCutIsADuplicateToo() {
+  void aSecondRowOutsideTheOffsetRangesIsADuplicate() {
     record(0, 10, "a");
     rowOf(0, 10, "a");
     comparison.rowElsewhere(row(0, 3, "a", hash("a"), false));
@@ -83,7 +83,7 @@ class AuditComparisonTest {
   }
 
   @Test
-  void aRowWhoseFirstCopyRetentionHasTakenIsNotLost() {
+  void aRowWhoseFirstRecordHasExpiredIsNotLost() {
     record(0, 10, "a");
     comparison.rowElsewhere(row(0, 3, "a", hash("a"), false));
     assertThat(comparison.findings()).isEqualTo(new Findings(1, 0, 0, 0, 0, 0, 0, 0, 0, 0));
@@ -129,7 +129,7 @@ class AuditComparisonTest {
   }
 
   @Test
-  void aDoubleWithAnotherHashIsAMismatchAlsoWhereFinalHidesIt() {
+  void aDuplicateWithAnotherHashIsAMismatchEvenIfFinalHidesIt() {
     record(0, 10, "a");
     rowOf(0, 10, "a");
     comparison.physicalRow(row(0, 10, "a", hash("changed"), false));
@@ -158,7 +158,7 @@ class AuditComparisonTest {
   }
 
   @Test
-  void aRejectOfOneCopyDoesNotExcuseTheOtherCopysRow() {
+  void aRejectedDuplicateDoesNotHideALostRow() {
     record(0, 10, "a");
     record(0, 12, "a");
     comparison.reject(0, 12, "acme:github:a", "unreadable_payload");
@@ -166,14 +166,14 @@ class AuditComparisonTest {
   }
 
   @Test
-  void aRejectOfAnotherEventAtTheSamePlaceExcusesNothing() {
+  void aRejectOfAnotherEventAtTheSameOffsetDoesNotHideALoss() {
     record(0, 10, "a");
     comparison.reject(0, 10, "acme:github:of-the-topic-before", "unreadable_payload");
     assertThat(comparison.findings().lost()).isEqualTo(1);
   }
 
   @Test
-  void aRejectWhoseIdentityCouldNotBeReadIsKnownByItsPlace() {
+  void aRejectWithoutAnIdentityIsMatchedByOffset() {
     record(0, 10, "a");
     comparison.reject(0, 10, "::", "content_hash_mismatch");
     comparison.undecodableRecord(0, 11);
@@ -182,7 +182,7 @@ class AuditComparisonTest {
   }
 
   @Test
-  void anUnreadableRecordThatIsNowhereIsLost() {
+  void anUnreadableRecordWithoutARejectIsLost() {
     comparison.undecodableRecord(0, 11);
     assertThat(comparison.findings().lost()).isEqualTo(1);
     assertThat(details()).containsExactly("the unreadable record at partition 0, offset 11");
@@ -199,7 +199,7 @@ class AuditComparisonTest {
   }
 
   @Test
-  void anExpiredEventIsARowAndRed() {
+  void anExpiredEventHasARowAndIsReported() {
     record(0, 10, "a");
     rowOf(0, 10, "a");
     comparison.reject(0, 10, "acme:github:a", "window_expired");
@@ -215,7 +215,7 @@ class AuditComparisonTest {
   }
 
   @Test
-  void whatComesFromOutsideOfTheCutIsNotCompared() {
+  void rowsOutsideTheOffsetRangesAreIgnored() {
     record(0, 10, "a");
     rowOf(0, 10, "a");
     rowOf(0, 9, "older");
@@ -232,7 +232,7 @@ class AuditComparisonTest {
   }
 
   @Test
-  void examplesAreFewHoweverManyAreLost() {
+  void theNumberOfExamplesIsLimited() {
     for (int i = 10; i < 20; i++) {
       record(0, i, "e" + i);
     }

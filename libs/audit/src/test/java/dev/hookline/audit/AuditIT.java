@@ -9,11 +9,11 @@ import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Each planted fault must turn the audit red and name its field. */
+/** Each planted fault must fail the audit in the expected field. */
 class AuditIT extends AuditedLog {
 
   @Test
-  void rightRowsAreGood() throws Exception {
+  void correctRowsPass() throws Exception {
     AuditReport report = audit(Duration.ofSeconds(60));
     assertThat(report.examples()).isEmpty();
     assertThat(report.passed()).isTrue();
@@ -34,7 +34,7 @@ class AuditIT extends AuditedLog {
   }
 
   @Test
-  void aDoubleWithAnotherContentIsAMismatchWhicheverOfTheTwoReadersSee() throws Exception {
+  void aDuplicateWithOtherContentIsAMismatchWhetherVisibleOrNot() throws Exception {
     writeAgain("'b'", OTHER_CONTENT + ", 0 AS version");
     AuditReport hidden = audit(Duration.ofSeconds(60));
     assertThat(hidden.failedFields())
@@ -59,7 +59,7 @@ class AuditIT extends AuditedLog {
   }
 
   @Test
-  void rowsThatWereReadAgainArePhysicalCopiesAndTheViewExceeds() throws Exception {
+  void replayedRowsArePhysicalDuplicatesAndInflateTheView() throws Exception {
     writeAgain("'b', 'c'", "toUUID('" + OTHER_BLOCK + "') AS ingest_block");
     AuditReport report = audit(Duration.ofSeconds(60));
     assertThat(report.failedFields()).containsExactly("physical_duplicates", "view_difference");
@@ -82,7 +82,7 @@ class AuditIT extends AuditedLog {
   }
 
   @Test
-  void aBlockThatWasTakenTwiceIsSeenInTheRowsAndTheViewIsExact() throws Exception {
+  void aBlockInsertedTwiceDuplicatesRowsButNotTheView() throws Exception {
     run(
         "INSERT INTO normalized_events SELECT * FROM v_events WHERE ingest_block = '%s' SETTINGS insert_deduplicate = 0"
             .formatted(FIRST_BLOCK));
@@ -93,7 +93,7 @@ class AuditIT extends AuditedLog {
   }
 
   @Test
-  void aViewThatMissesABlockIsRedAfterAReplayToo() throws Exception {
+  void aViewThatMissesABlockFailsEvenAfterAReplay() throws Exception {
     run("TRUNCATE TABLE events_by_hour");
     AuditReport report = audit(Optional.empty(), Duration.ofSeconds(60), true);
     assertThat(report.failedFields()).containsExactly("view_difference");
@@ -110,7 +110,7 @@ class AuditIT extends AuditedLog {
       assertThat(report.failedFields()).containsExactly("object_difference");
       assertThat(report.examples().get(0).detail()).contains("4 (run 'hookline refill things')");
       run("INSERT INTO things VALUES ('big', 2), ('older', 1)");
-      assertThat(audit(Optional.of(afterB), LIMIT, false).objects().differing())
+      assertThat(audit(Optional.of(afterB), TIMEOUT, false).objects().differing())
           .as("c lacks its row; older events may explain the others")
           .isOne();
     } finally {
@@ -147,27 +147,27 @@ class AuditIT extends AuditedLog {
   void sinceComparesLaterRecordsAndTheWholeHoursThatTheyChanged() throws Exception {
     run(
         "INSERT INTO employee_metrics_hourly (org, source, person_id, hour, pr_opened, version) VALUES ('acme', 'github', '7', '2020-01-01 10:00:00', 9, 9)");
-    AuditReport good = audit(Optional.of(afterB), LIMIT, false);
-    assertThat(good.examples())
-        .as("the copy of a has an older row; 2020 is not compared")
+    AuditReport passed = audit(Optional.of(afterB), TIMEOUT, false);
+    assertThat(passed.examples())
+        .as("the duplicate of a has an older row; 2020 is not compared")
         .isEmpty();
-    assertThat(good.offsets().size()).isEqualTo(5);
-    assertThat(good.aggregates().cells()).isOne();
+    assertThat(passed.offsets().size()).isEqualTo(5);
+    assertThat(passed.aggregates().cells()).isOne();
 
     writeAgain("'a'", "3 AS kafka_offset, 0 AS version, generateUUIDv7() AS ingest_block");
-    assertThat(audit(Optional.of(afterB), LIMIT, false).failedFields())
+    assertThat(audit(Optional.of(afterB), TIMEOUT, false).failedFields())
         .contains("physical_duplicates");
 
     run("DELETE FROM normalized_events WHERE event_id = 'a'");
-    assertThat(audit(Optional.of(afterB), LIMIT, false).failedFields())
+    assertThat(audit(Optional.of(afterB), TIMEOUT, false).failedFields())
         .containsExactly("lost", "view_difference");
     run("DELETE FROM normalized_events WHERE event_id = 'b'");
-    assertThat(audit(Optional.of(afterB), LIMIT, false).failedFields())
+    assertThat(audit(Optional.of(afterB), TIMEOUT, false).failedFields())
         .contains("aggregate_difference");
   }
 
   @Test
-  void anExpiredEventIsRed() throws Exception {
+  void anExpiredEventFails() throws Exception {
     run(
         "INSERT INTO rejected_events (topic, kafka_partition, kafka_offset, reason, org, source,"
             + " event_id) VALUES ('webhook-events', 0, 2, 'window_expired', 'acme', 'github', 'c')");
@@ -189,10 +189,10 @@ class AuditIT extends AuditedLog {
   }
 
   @Test
-  void aPartThatIsNotThereLeavesItUndecided() {
-    Connections target = connections("http://127.0.0.1:1");
+  void anUnreachableServerIsAnError() {
+    Connections connections = connections("http://127.0.0.1:1");
     assertThatThrownBy(
-            () -> new Audit(target, Optional.empty(), Duration.ZERO, false, step -> {}).run())
+            () -> new Audit(connections, Optional.empty(), Duration.ZERO, false, step -> {}).run())
         .isInstanceOfSatisfying(HooklineException.class, e -> assertThat(e.exitCode()).isEqualTo(2))
         .hasMessageContaining("ClickHouse at http://127.0.0.1:1");
   }

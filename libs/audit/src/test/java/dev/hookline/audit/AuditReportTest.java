@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class AuditReportTest {
 
   private static final Findings CLEAN = new Findings(3, 1, 1, 2, 0, 0, 0, 0, 0, 0);
-  private static final Findings COPIES = new Findings(3, 1, 1, 2, 0, 0, 0, 0, 4, 0);
+  private static final Findings DUPLICATES = new Findings(3, 1, 1, 2, 0, 0, 0, 0, 4, 0);
   private static final AuditReport.Views NO_VIEW = new AuditReport.Views(0, 0, 0);
 
   @Test
@@ -56,13 +56,13 @@ class AuditReportTest {
   }
 
   @Test
-  void itIsGoodWhenItIsSettledAndNothingIsWrong() {
+  void passesWhenSettledAndNothingDiffers() {
     assertThat(report(true, CLEAN, 0).passed()).isTrue();
     assertThat(report(false, CLEAN, 0).passed()).isFalse();
   }
 
   @Test
-  void anAuditThatComparedNothingIsNoSuccess() {
+  void anAuditThatComparedNothingDoesNotPass() {
     AuditReport empty = report(true, new Findings(0, 0, 0, 0, 0, 0, 0, 0, 0, 0), 0);
     assertThat(empty.verdict()).isEqualTo(AuditReport.Verdict.NOTHING_COMPARED);
     assertThat(empty.passed()).isFalse();
@@ -71,22 +71,25 @@ class AuditReportTest {
   }
 
   @Test
-  void eachNumberThatMustBeZeroTurnsItRedAndIsNamed() {
-    assertThat(red(new Findings(3, 0, 0, 2, 1, 0, 0, 0, 0, 0), 0)).containsExactly("lost");
-    assertThat(red(new Findings(3, 0, 0, 2, 0, 1, 0, 0, 0, 0), 0)).containsExactly("invented");
-    assertThat(red(new Findings(3, 0, 0, 2, 0, 0, 1, 0, 0, 0), 0)).containsExactly("duplicates");
-    assertThat(red(new Findings(3, 0, 0, 2, 0, 0, 0, 1, 0, 0), 0))
+  void eachCountThatMustBeZeroFailsTheAudit() {
+    assertThat(failedFields(new Findings(3, 0, 0, 2, 1, 0, 0, 0, 0, 0), 0)).containsExactly("lost");
+    assertThat(failedFields(new Findings(3, 0, 0, 2, 0, 1, 0, 0, 0, 0), 0))
+        .containsExactly("invented");
+    assertThat(failedFields(new Findings(3, 0, 0, 2, 0, 0, 1, 0, 0, 0), 0))
+        .containsExactly("duplicates");
+    assertThat(failedFields(new Findings(3, 0, 0, 2, 0, 0, 0, 1, 0, 0), 0))
         .containsExactly("payload_mismatch");
-    assertThat(red(COPIES, 0)).containsExactly("physical_duplicates");
-    assertThat(red(new Findings(3, 0, 0, 2, 0, 0, 0, 0, 0, 1), 0)).containsExactly("expired");
-    assertThat(red(CLEAN, 1)).containsExactly("aggregate_difference");
+    assertThat(failedFields(DUPLICATES, 0)).containsExactly("physical_duplicates");
+    assertThat(failedFields(new Findings(3, 0, 0, 2, 0, 0, 0, 0, 0, 1), 0))
+        .containsExactly("expired");
+    assertThat(failedFields(CLEAN, 1)).containsExactly("aggregate_difference");
     assertThat(report(true, CLEAN, 0, new AuditReport.Views(5, 1, 0), false).failedFields())
         .containsExactly("view_difference");
   }
 
   @Test
-  void afterAReplayCopiesAndCountsThatExceedAreShownAndNoFault() {
-    AuditReport report = report(true, COPIES, 0, new AuditReport.Views(5, 2, 0), true);
+  void afterAReplayDuplicatesAndHigherCountsAreShownAndPass() {
+    AuditReport report = report(true, DUPLICATES, 0, new AuditReport.Views(5, 2, 0), true);
     assertThat(report.passed()).isTrue();
     assertThat(report.hasReplayDuplicates()).isTrue();
     assertThat(report.toJson().toString())
@@ -98,18 +101,18 @@ class AuditReportTest {
   }
 
   @Test
-  void aViewWithFewerEventsThanThereAreIsAFaultAfterAReplayToo() {
-    AuditReport report = report(true, COPIES, 0, new AuditReport.Views(5, 2, 1), true);
+  void aViewWithTooFewEventsFailsEvenAfterAReplay() {
+    AuditReport report = report(true, DUPLICATES, 0, new AuditReport.Views(5, 2, 1), true);
     assertThat(report.failedFields()).containsExactly("view_difference");
   }
 
   @Test
-  void anObjectThatDiffersIsAFaultAfterAReplayToo() {
+  void aDifferingObjectFailsEvenAfterAReplay() {
     assertThat(report(true, CLEAN, 0, NO_VIEW, 1, true).failedFields())
         .containsExactly("object_difference");
   }
 
-  private static List<String> red(Findings findings, long differing) {
+  private static List<String> failedFields(Findings findings, long differing) {
     AuditReport report = report(true, findings, differing);
     assertThat(report.passed()).isFalse();
     return report.failedFields();

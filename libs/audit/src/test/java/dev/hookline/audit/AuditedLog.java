@@ -48,17 +48,17 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /**
  * A real log and real tables to audit; SQL and a small server stand in for the job. Partition 0
  * holds the openings a, b and c, a duplicate of a and a body of 5 MiB, more than one fetch;
- * partition 1 a reject and a record that is none.
+ * partition 1 a reject and an undecodable record.
  */
 public abstract class AuditedLog {
   @RegisterExtension
   protected static final ServersExtension STACK =
       ServersExtension.with(ServerType.CLICKHOUSE, ServerType.KAFKA);
 
-  protected static final Duration LIMIT = Duration.ofMinutes(2);
+  protected static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-  /** A question that has no answer within 10 s leaves an audit undecided. */
-  static final int MOST_AUDITS = 3;
+  /** An audit ends with an error if a request takes over 10 s, so it is retried. */
+  static final int MAX_AUDITS = 3;
 
   protected static final String DATABASE = "audited";
   static final String FIRST_BLOCK = "018f0000-0000-7000-8000-000000000001";
@@ -85,7 +85,7 @@ public abstract class AuditedLog {
             .setUsername(EmbeddedClickHouse.WRITER)
             .setPassword(server.writerPassword())
             .setDefaultDatabase(DATABASE)
-            .setSocketTimeout(LIMIT.toMillis())
+            .setSocketTimeout(TIMEOUT.toMillis())
             .build();
     admin = Admin.create(Map.of("bootstrap.servers", STACK.kafka().bootstrapServers()));
     NewTopic topic =
@@ -98,7 +98,7 @@ public abstract class AuditedLog {
   }
 
   @AfterAll
-  static void takeDown() throws Exception {
+  static void tearDown() throws Exception {
     flink.close();
     await(admin.deleteTopics(List.of(Topics.WEBHOOK_EVENTS)).all());
     admin.close(Duration.ofSeconds(10));
@@ -164,7 +164,7 @@ public abstract class AuditedLog {
 
   /** What the job would have made of the log: a came late, b and c are in a window. */
   @BeforeEach
-  void writeRightRows() throws Exception {
+  void writeCorrectRows() throws Exception {
     tables("engine = 'ReplacingMergeTree'").forEach(table -> run("TRUNCATE TABLE " + table));
     run(
         "INSERT INTO normalized_events (org, source, event_type, event_id, payload_time, event_time,"
@@ -192,25 +192,26 @@ public abstract class AuditedLog {
             id, late, ContentHash.of(opened()), offset, new String(opened(), UTF_8), FIRST_BLOCK);
   }
 
-  /** Adds a copy of each of these events' rows, changed as {@code replaced} says. */
+  /** Adds a duplicate of each of these events' rows, changed as {@code replaced} says. */
   static void writeAgain(String ids, String replaced) {
     run(
         "INSERT INTO normalized_events SELECT * REPLACE (%s) FROM v_events WHERE event_id IN (%s)"
             .formatted(replaced, ids));
   }
 
-  protected static AuditReport audit(Duration bound) throws InterruptedException {
-    return audit(Optional.empty(), bound, false);
+  protected static AuditReport audit(Duration timeout) throws InterruptedException {
+    return audit(Optional.empty(), timeout, false);
   }
 
-  protected static AuditReport audit(Optional<Instant> since, Duration bound, boolean afterReplay)
+  protected static AuditReport audit(Optional<Instant> since, Duration timeout, boolean afterReplay)
       throws InterruptedException {
-    Connections target = connections(STACK.clickHouse().httpUrl());
+    Connections connections = connections(STACK.clickHouse().httpUrl());
     for (int audits = 1; ; audits++) {
       try {
-        return new Audit(target, since, bound, afterReplay, new FakeSleeper(), step -> {}).run();
+        return new Audit(connections, since, timeout, afterReplay, new FakeSleeper(), step -> {})
+            .run();
       } catch (HooklineException e) {
-        if (audits == MOST_AUDITS) {
+        if (audits == MAX_AUDITS) {
           throw e;
         }
       }
@@ -241,8 +242,8 @@ public abstract class AuditedLog {
     return clickHouse.queryAll(sql).stream().map(row -> row.getString("name"));
   }
 
-  static void await(Future<?> answer) throws Exception {
-    answer.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+  static void await(Future<?> future) throws Exception {
+    future.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
   }
 
   protected static void run(String sql) {

@@ -3,7 +3,7 @@ package dev.hookline.audit;
 import dev.hookline.clients.Sleeper;
 import java.time.Duration;
 
-/** Time that passes only during a pause. */
+/** A clock that advances only in {@link #sleep}. */
 final class FakeSleeper implements Sleeper {
 
   private long nanos;

@@ -94,7 +94,7 @@ class ObjectTablesIT {
   }
 
   @Test
-  void anObjectThatIsOnItsWayIsNoDifference() throws Exception {
+  void anObjectInFlightIsNotADifference() throws Exception {
     run("TRUNCATE TABLE things");
     Consumer<String> arrives =
         step -> {
@@ -109,7 +109,7 @@ class ObjectTablesIT {
   }
 
   @Test
-  void refillFillsAllTablesUnlessSomeAreNamedAndNamesThemIfOneIsUnknown() throws Exception {
+  void refillDefaultsToAllTablesAndRejectsUnknownOnes() throws Exception {
     run("TRUNCATE TABLE things");
     assertThat(refill()).contains("others", "things");
     assertThat(objects(false, step -> {}).differing()).isZero();
@@ -119,7 +119,7 @@ class ObjectTablesIT {
   }
 
   @Test
-  void resultsOfAuditsAreKeptIfTheTargetMayWrite() throws Exception {
+  void resultsAreStoredIfTheWriterIsConfigured() throws Exception {
     AuditReport report =
         new AuditReport(
             true,
@@ -135,7 +135,7 @@ class ObjectTablesIT {
     assertThat(AuditLog.add(Optional.of(writer), report)).isEmpty();
     assertThat(AuditLog.add(Optional.empty(), report))
         .contains(
-            "this result is not kept in the table audits: the target's file has no"
+            "this result is not stored in the table audits: the installation file has no"
                 + " clickhouse.writerPassword");
     assertThat(
             AuditLog.add(
@@ -147,7 +147,7 @@ class ObjectTablesIT {
                             DATABASE)),
                     report)
                 .orElseThrow())
-        .startsWith("this result is not kept in the table audits: ClickHouse at ")
+        .startsWith("this result is not stored in the table audits: ClickHouse at ")
         .doesNotContain("\n");
 
     assertThat(
@@ -159,9 +159,9 @@ class ObjectTablesIT {
                 .formatted(report.toJson().toString().replace("\"", "\\\"")));
   }
 
-  private static Recounts.Objects objects(boolean deliveriesGoOn, Consumer<String> progress)
+  private static Recounts.Objects objects(boolean deliveriesContinue, Consumer<String> progress)
       throws InterruptedException {
-    return new Recounts(writer, () -> deliveriesGoOn, Duration.ofMillis(1), progress)
+    return new Recounts(writer, () -> deliveriesContinue, Duration.ofMillis(1), progress)
         .objects(new ObjectQueries(DATABASE));
   }
 

@@ -5,7 +5,7 @@ import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.clients.kafka.KafkaConfig;
 
 /**
- * The way to the three systems that an event passes through.
+ * The clients of the three systems that an event passes through.
  *
  * @param clickHouse connects as the analyst
  */

@@ -17,13 +17,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client of the REST API of a cluster in application mode (Flink 2.2, "REST API"). Every question
- * is about its one job. Every request is bounded. Safe for use by several threads.
+ * A client of the REST API of a cluster in application mode (Flink 2.2, "REST API"). The cluster
+ * has one job. Every request has a timeout. Thread-safe.
  */
 public final class FlinkClient {
 
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
-  private static final int MOST_SHOWN = 300;
+  private static final int MAX_ERROR_LENGTH = 300;
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final Duration timeout;
@@ -45,12 +45,12 @@ public final class FlinkClient {
    *
    * @param id 32 hex digits
    * @param state Flink's name, such as {@code RUNNING}, {@code RESTARTING}, {@code INITIALIZING}
-   * @param runs whether every task of it runs, which a checkpoint needs
+   * @param allTasksRunning whether every task of it runs, which a checkpoint needs
    */
-  public record Job(String id, String state, boolean runs) {}
+  public record Job(String id, String state, boolean allTasksRunning) {}
 
   /**
-   * What the present JobManager knows of the job's checkpoints.
+   * The checkpoints that the current JobManager knows.
    *
    * @param completed how many it has seen completed
    * @param statuses of the last ten: number to Flink's name, {@code IN_PROGRESS}, {@code COMPLETED}
@@ -78,22 +78,22 @@ public final class FlinkClient {
    */
   public record Task(int subtask, String state, String taskManager) {}
 
-  private interface Question<T> {
-    T ask() throws IOException;
+  private interface Call<T> {
+    T run() throws IOException;
   }
 
-  /** Here, and only here, a failure becomes a reply. */
-  private static <T> FlinkResult<T> reply(Question<T> question) {
+  /** Turns an I/O error into a result without a value. */
+  private static <T> FlinkResult<T> attempt(Call<T> call) {
     try {
-      return FlinkResult.of(question.ask());
+      return FlinkResult.of(call.run());
     } catch (IOException e) {
       return FlinkResult.none(e.getMessage());
     }
   }
 
-  /** The job, in whatever state. */
+  /** Returns the job, in any state. */
   public FlinkResult<Job> job() {
-    return reply(this::newestJob);
+    return attempt(this::newestJob);
   }
 
   private Job newestJob() throws IOException {
@@ -108,14 +108,14 @@ public final class FlinkClient {
     }
     String state = newest.path("state").asText();
     int tasks = newest.at("/tasks/total").asInt();
-    boolean runs = tasks > 0 && newest.at("/tasks/running").asInt() == tasks;
-    return new Job(newest.path("jid").asText(), state, state.equals("RUNNING") && runs);
+    boolean allTasksRunning = tasks > 0 && newest.at("/tasks/running").asInt() == tasks;
+    return new Job(newest.path("jid").asText(), state, state.equals("RUNNING") && allTasksRunning);
   }
 
-  /** The job once every task of it runs; until then the reason says what keeps it. */
+  /** Returns the job if all its tasks run. Otherwise the reason has its state and last failure. */
   public FlinkResult<Job> runningJob() {
     FlinkResult<Job> job = job();
-    return job.value().isEmpty() || job.value().get().runs()
+    return job.value().isEmpty() || job.value().get().allTasksRunning()
         ? job
         : FlinkResult.none(
             "the job is "
@@ -123,25 +123,25 @@ public final class FlinkClient {
                 + latestFailure().value().map(text -> ": " + text).orElse(""));
   }
 
-  /** The counts and states of the job's checkpoints. */
+  /** Returns the counts and states of the job's checkpoints. */
   public FlinkResult<Checkpoints> checkpoints() {
-    return reply(
+    return attempt(
         () -> {
-          JsonNode answer = get(jobPath() + "/checkpoints");
+          JsonNode response = get(jobPath() + "/checkpoints");
           Map<Long, String> statuses = new HashMap<>();
-          for (JsonNode one : answer.path("history")) {
+          for (JsonNode one : response.path("history")) {
             statuses.put(one.path("id").asLong(), one.path("status").asText());
           }
-          return new Checkpoints(answer.at("/counts/completed").asLong(), statuses);
+          return new Checkpoints(response.at("/counts/completed").asLong(), statuses);
         });
   }
 
-  /** The newest completed checkpoint. */
+  /** Returns the latest completed checkpoint. */
   public FlinkResult<CompletedCheckpoint> latestCheckpoint() {
-    return reply(
+    return attempt(
         () -> {
-          JsonNode answer = get(jobPath() + "/checkpoints");
-          JsonNode latest = found(answer.at("/latest/completed"), "completed checkpoint");
+          JsonNode response = get(jobPath() + "/checkpoints");
+          JsonNode latest = required(response.at("/latest/completed"), "completed checkpoint");
           return new CompletedCheckpoint(
               latest.path("id").asLong(),
               Instant.ofEpochMilli(latest.path("trigger_timestamp").asLong()),
@@ -150,18 +150,18 @@ public final class FlinkClient {
         });
   }
 
-  /** Where the checkpoint or savepoint is that the present JobManager has restored last. */
+  /** Returns the path of the checkpoint or savepoint that the current JobManager restored last. */
   public FlinkResult<String> restoredFrom() {
-    return reply(
+    return attempt(
         () -> {
-          JsonNode answer = get(jobPath() + "/checkpoints");
-          return found(answer.at("/latest/restored/external_path"), "restored state").asText();
+          JsonNode response = get(jobPath() + "/checkpoints");
+          return required(response.at("/latest/restored/external_path"), "restored state").asText();
         });
   }
 
-  /** Every task of the job, one for each vertex and subtask. */
+  /** Returns the job's tasks, one for each vertex and subtask. */
   public FlinkResult<List<Task>> tasks() {
-    return reply(
+    return attempt(
         () -> {
           List<Task> tasks = new ArrayList<>();
           String job = jobPath();
@@ -179,15 +179,15 @@ public final class FlinkClient {
         });
   }
 
-  /** How many records all tasks together have received from other tasks. */
+  /** Returns how many records all tasks together have received from other tasks. */
   public FlinkResult<Long> recordsReceived() {
-    return reply(
+    return attempt(
         () -> get(jobPath()).findValues("read-records").stream().mapToLong(JsonNode::asLong).sum());
   }
 
   /** Returns how long the source has been running since its last start. */
   public FlinkResult<Duration> sourceUptime() {
-    return reply(
+    return attempt(
         () -> Duration.ofMillis(Math.max(0, get(jobPath()).at("/vertices/0/duration").asLong())));
   }
 
@@ -196,7 +196,7 @@ public final class FlinkClient {
    * record. Flink fetches metrics after a request, so the value is that of the previous request.
    */
   public FlinkResult<Long> pendingRecords() {
-    return reply(
+    return attempt(
         () -> {
           String job = jobPath();
           String metrics =
@@ -205,14 +205,14 @@ public final class FlinkClient {
             if (name.endsWith(".pendingRecords")) {
               JsonNode sums =
                   get(metrics + "?agg=sum&get=" + URLEncoder.encode(name, StandardCharsets.UTF_8));
-              return found(sums.at("/0/sum"), "lag").asLong();
+              return required(sums.at("/0/sum"), "lag").asLong();
             }
           }
           throw new IOException("the job has no lag yet");
         });
   }
 
-  /** The resource id of a TaskManager that runs a task of the job. */
+  /** Returns the resource id of a TaskManager that runs a task of the job. */
   public FlinkResult<String> workingTaskManager() {
     FlinkResult<List<Task>> tasks = tasks();
     return tasks.value().orElse(List.of()).stream()
@@ -222,9 +222,9 @@ public final class FlinkClient {
         .orElseGet(() -> FlinkResult.none("no task runs. " + tasks.reason()));
   }
 
-  /** The registered TaskManagers: resource id to data port, which differs after a restart. */
+  /** Returns the data port of each TaskManager by resource id. A restart changes the port. */
   public FlinkResult<Map<String, Integer>> taskManagers() {
-    return reply(
+    return attempt(
         () -> {
           Map<String, Integer> dataPorts = new HashMap<>();
           for (JsonNode one : get("/taskmanagers").path("taskmanagers")) {
@@ -234,51 +234,51 @@ public final class FlinkClient {
         });
   }
 
-  /** The innermost cause of the failure that made the job restart last, in one line. */
+  /** Returns the root cause of the job's last restart, in one line. */
   public FlinkResult<String> latestFailure() {
-    return reply(
+    return attempt(
         () -> {
           JsonNode trace =
               get(jobPath() + "/exceptions").at("/exceptionHistory/entries/0/stacktrace");
-          return shortened(cause(found(trace, "failure").asText()));
+          return truncate(cause(required(trace, "failure").asText()));
         });
   }
 
   /** The outer exceptions of a stack trace only say that a task failed. */
   private static String cause(String stackTrace) {
-    String found = "";
+    String cause = "";
     for (String line : stackTrace.split("\\R", -1)) {
-      if (found.isEmpty() || line.startsWith("Caused by: ")) {
-        found = line.replace("Caused by: ", "").strip();
+      if (cause.isEmpty() || line.startsWith("Caused by: ")) {
+        cause = line.replace("Caused by: ", "").strip();
       }
     }
-    return found;
+    return cause;
   }
 
   /**
    * Stops the job with a savepoint, without drain: windows stay open.
    *
-   * @param limit for the savepoint
+   * @param timeout for the savepoint
    */
-  public SavepointOutcome stopWithSavepoint(Duration limit) {
-    FlinkResult<JsonNode> trigger = reply(() -> send(jobPath() + "/stop", "{\"drain\": false}"));
+  public SavepointOutcome stopWithSavepoint(Duration timeout) {
+    FlinkResult<JsonNode> trigger = attempt(() -> send(jobPath() + "/stop", "{\"drain\": false}"));
     if (trigger.value().isEmpty()) {
       return new SavepointOutcome(End.UNKNOWN, trigger.reason());
     }
     String savepoint = "/savepoints/" + trigger.value().get().path("request-id").asText();
-    // A late or refused answer says nothing of the savepoint, which may still be made.
+    // After a timeout or an error response the savepoint may still complete.
     FlinkResult<JsonNode> end =
         FlinkResult.await(
-            limit,
+            timeout,
             () ->
-                reply(() -> get(jobPath() + savepoint))
-                    .filter(answer -> answer.at("/status/id").asText().equals("COMPLETED")));
+                attempt(() -> get(jobPath() + savepoint))
+                    .filter(response -> response.at("/status/id").asText().equals("COMPLETED")));
     return end.value()
-        .map(answer -> SavepointOutcome.of(answer.path("operation")))
+        .map(response -> SavepointOutcome.of(response.path("operation")))
         .orElseGet(() -> new SavepointOutcome(End.UNKNOWN, end.reason()));
   }
 
-  private static JsonNode found(JsonNode node, String what) throws IOException {
+  private static JsonNode required(JsonNode node, String what) throws IOException {
     if (node.isMissingNode() || node.isNull()) {
       throw new IOException("the job has no " + what);
     }
@@ -304,12 +304,12 @@ public final class FlinkClient {
     if (response.status() / 100 != 2) {
       throw new IOException(
           "Flink responded with %d to %s: %s"
-              .formatted(response.status(), uri, shortened(response.body())));
+              .formatted(response.status(), uri, truncate(response.body())));
     }
     return JSON.readTree(response.body());
   }
 
-  private static String shortened(String text) {
-    return text.length() > MOST_SHOWN ? text.substring(0, MOST_SHOWN) + "…" : text;
+  private static String truncate(String text) {
+    return text.length() > MAX_ERROR_LENGTH ? text.substring(0, MAX_ERROR_LENGTH) + "…" : text;
   }
 }

@@ -8,53 +8,50 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * What Flink replied: a value, or why there is none. A JobManager that is starting, dying or away
- * is an expected state, and no exception.
+ * The result of a request to Flink: a value, or the reason why there is none. It is not an
+ * exception, because a JobManager that is starting or down is an expected state.
  *
- * @param value empty when Flink does not answer, refuses, or does not know it yet
- * @param reason why there is no value; empty when there is one
+ * @param value empty if Flink does not respond, returns an error, or has no value yet
+ * @param reason empty if there is a value
  */
 public record FlinkResult<T>(Optional<T> value, String reason) {
 
-  /** Flink's REST API gives the same answer for as long (web.refresh-interval). */
-  private static final Duration STEP = Duration.ofMillis(200);
+  /** Flink's REST API caches its responses for this long (web.refresh-interval). */
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
-  /** A reply with a value. */
+  /** Creates a result with a value. */
   public static <T> FlinkResult<T> of(T value) {
     return new FlinkResult<>(Optional.of(value), "");
   }
 
-  /** A reply without a value. */
+  /** Creates a result without a value. */
   public static <T> FlinkResult<T> none(String reason) {
     return new FlinkResult<>(Optional.empty(), reason);
   }
 
-  /** This reply, without its value where that is not what is waited for. */
-  public FlinkResult<T> filter(Predicate<T> wanted) {
-    return value.isEmpty() || wanted.test(value.get()) ? this : none("so far it is " + value.get());
+  /** Drops the value unless it meets the condition. */
+  public FlinkResult<T> filter(Predicate<T> condition) {
+    return value.isEmpty() || condition.test(value.get())
+        ? this
+        : none("the current value is " + value.get());
   }
 
-  /** The value, for callers that cannot go on without it. */
+  /** Returns the value, or throws with the reason. */
   public T orElseThrow() throws IOException {
     return value.orElseThrow(() -> new IOException(reason));
   }
 
-  /**
-   * Asks until there is a value, every 200 ms.
-   *
-   * @param limit for how long at most; it is asked once at least
-   * @return the last reply
-   */
-  public static <T> FlinkResult<T> await(Duration limit, Supplier<FlinkResult<T>> question) {
-    long deadline = System.nanoTime() + limit.toNanos();
-    FlinkResult<T> reply = question.get();
-    while (reply.value().isEmpty() && System.nanoTime() - deadline < 0) {
-      LockSupport.parkNanos(STEP.toNanos());
+  /** Polls every 200 ms until there is a value, and at least once. Returns the last result. */
+  public static <T> FlinkResult<T> await(Duration timeout, Supplier<FlinkResult<T>> request) {
+    long deadline = System.nanoTime() + timeout.toNanos();
+    FlinkResult<T> result = request.get();
+    while (result.value().isEmpty() && System.nanoTime() - deadline < 0) {
+      LockSupport.parkNanos(POLL_INTERVAL.toNanos());
       if (Thread.currentThread().isInterrupted()) {
         return none("interrupted");
       }
-      reply = question.get();
+      result = request.get();
     }
-    return reply;
+    return result;
   }
 }

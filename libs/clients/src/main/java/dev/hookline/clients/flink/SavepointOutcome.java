@@ -3,33 +3,32 @@ package dev.hookline.clients.flink;
 import com.fasterxml.jackson.databind.JsonNode;
 
 /**
- * How a stop with a savepoint has ended.
+ * The outcome of stop-with-savepoint.
  *
- * @param end which of three ends it was
- * @param text where the savepoint is, or what Flink said
+ * @param text the path of the savepoint, or Flink's error
  */
 public record SavepointOutcome(End end, String text) {
 
-  /** Flink's word for a savepoint that was made, by a job that has not stopped with it. */
-  private static final String MADE_AND_NOT_STOPPED = "StopWithSavepointStoppingException";
+  /** Flink's error if the savepoint completed but the job did not stop. */
+  private static final String NOT_STOPPED_ERROR = "StopWithSavepointStoppingException";
 
-  /** The ends of a stop with a savepoint. */
+  /** How stop-with-savepoint ended. */
   public enum End {
     /** The savepoint is complete and the job has stopped. */
     STOPPED,
-    /** No savepoint was made, and the job goes on. */
+    /** The savepoint failed, and the job continues. */
     FAILED,
-    /** Nothing is known in time: a savepoint may be there, and the job may have stopped. */
+    /** No result within the timeout: the savepoint may exist, and the job may have stopped. */
     UNKNOWN
   }
 
-  /** The outcome of a completed operation, as Flink describes it. */
+  /** Parses Flink's description of a completed operation. */
   static SavepointOutcome of(JsonNode operation) {
     if (operation.path("location").isTextual()) {
       return new SavepointOutcome(End.STOPPED, operation.path("location").asText());
     }
-    String said = operation.toString();
+    String response = operation.toString();
     return new SavepointOutcome(
-        said.contains(MADE_AND_NOT_STOPPED) ? End.UNKNOWN : End.FAILED, said);
+        response.contains(NOT_STOPPED_ERROR) ? End.UNKNOWN : End.FAILED, response);
   }
 }

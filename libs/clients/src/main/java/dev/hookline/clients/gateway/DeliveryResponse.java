@@ -1,14 +1,14 @@
 package dev.hookline.clients.gateway;
 
 /**
- * A gateway's answer to one request.
+ * A gateway's response to one request.
  *
- * @param status the HTTP status; 0 when there was no answer
- * @param body the answer's body; when there was no answer, the reason
+ * @param status the HTTP status; 0 when there was no response
+ * @param body the response's body; when there was no response, the reason
  */
 public record DeliveryResponse(int status, String body) {
 
-  /** Whether there was no answer, so that it is unknown if the delivery was received. */
+  /** Whether there was no response, so that it is unknown if the delivery was received. */
   public boolean isMissing() {
     return status == 0;
   }
@@ -18,7 +18,7 @@ public record DeliveryResponse(int status, String body) {
     return Outcome.of(status) == Outcome.OK;
   }
 
-  /** Whether the same delivery would be refused again: 4xx other than 408 and 429. */
+  /** Whether the same delivery would be rejected again: 4xx other than 408 and 429. */
   public boolean isPermanentFailure() {
     return Outcome.of(status) == Outcome.FAIL && status != 408 && status != 429;
   }

@@ -1,6 +1,6 @@
 package dev.hookline.clients.gateway;
 
-/** What a sender knows about one attempt. A timeout is neither a yes nor a no. */
+/** What a sender knows about one attempt. After a timeout the outcome is unknown. */
 public enum Outcome {
   /** 2xx: the delivery must be counted. */
   OK,
@@ -12,7 +12,7 @@ public enum Outcome {
   /**
    * The outcome of an HTTP status.
    *
-   * @param status 0 when there was no answer
+   * @param status 0 when there was no response
    */
   public static Outcome of(int status) {
     if (status >= 200 && status < 300) {

@@ -29,18 +29,14 @@ public record OutgoingDelivery(
     String contentType,
     byte[] body) {
 
-  /**
-   * The identity that the gateway gives to this delivery.
-   *
-   * @return never null
-   */
+  /** Returns the identity that the gateway gives to this delivery. */
   public EventIdentity identity() {
     String eventId = deliveryId.isEmpty() ? ContentHash.ofEvent(eventType, body) : deliveryId;
     return new EventIdentity(org, source, eventId);
   }
 
   /**
-   * The signed request that the provider sends.
+   * Builds the signed request that the provider sends.
    *
    * @param secret the hook's secret
    */
@@ -53,7 +49,7 @@ public record OutgoingDelivery(
     return new Request("/webhooks/" + source + "/" + org, headers, body, 1);
   }
 
-  /** Identity, type and size; a body has no place in a log. */
+  /** Omits the body, which must not be logged. */
   @Override
   public String toString() {
     return identity() + " (" + eventType + ", " + body.length + " bytes)";

@@ -17,14 +17,14 @@ import java.util.Map;
  */
 public record Request(String path, Map<String, String> headers, byte[] body, int times) {
 
-  /** The same with another value of a header. */
+  /** Returns a copy with this header set. */
   public Request with(String header, String value) {
     Map<String, String> changed = new LinkedHashMap<>(headers);
     changed.put(header, value);
     return new Request(path, changed, body, times);
   }
 
-  /** The same without a header. */
+  /** Returns a copy without this header. */
   public Request without(String header) {
     Map<String, String> changed = new LinkedHashMap<>(headers);
     changed.remove(header);
@@ -43,7 +43,7 @@ public record Request(String path, Map<String, String> headers, byte[] body, int
             (long) times * body.length);
   }
 
-  /** Without signature and body. */
+  /** Omits the signature and the body. */
   @Override
   public String toString() {
     return "POST " + path + ", " + (long) times * body.length + " bytes";

@@ -18,14 +18,14 @@ public final class WebhookClient {
 
   public static final Duration GITHUB_TIMEOUT = Duration.ofSeconds(10);
 
-  private static final Duration CONNECT_LIMIT = Duration.ofSeconds(5);
+  private static final Duration MIN_CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
   private final URI gateway;
   private final Duration timeout;
   private final HttpClient http;
 
   /**
-   * Makes a client.
+   * Creates a client with GitHub's timeout.
    *
    * @param gateway the gateway's base address, such as {@code http://127.0.0.1:8080}
    */
@@ -41,14 +41,14 @@ public final class WebhookClient {
     this.http =
         HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
-            .connectTimeout(half.compareTo(CONNECT_LIMIT) > 0 ? half : CONNECT_LIMIT)
+            .connectTimeout(half.compareTo(MIN_CONNECT_TIMEOUT) > 0 ? half : MIN_CONNECT_TIMEOUT)
             .build();
   }
 
   /**
    * Sends a request once.
    *
-   * @return the answer; fails only when the request could not be made at all
+   * @return the response; fails only when the request could not be made at all
    */
   public CompletableFuture<DeliveryResponse> send(Request request) {
     HttpRequest.Builder builder =
@@ -56,23 +56,24 @@ public final class WebhookClient {
     request.headers().forEach(builder::header);
     CompletableFuture<HttpResponse<String>> exchange =
         http.sendAsync(builder.build(), BodyHandlers.ofString());
-    // The timeout of HttpRequest ends with the answer's headers. A gateway may stop in the middle
-    // of an answer.
+    // The timeout of HttpRequest ends with the response's headers. A gateway may stop in the middle
+    // of a response.
     return exchange
         .copy()
         .orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS)
         .handle(
             (response, error) -> {
-              exchange.cancel(true); // closes the connection when there was no answer
+              exchange.cancel(true); // closes the connection when there was no response
               return error == null
                   ? new DeliveryResponse(response.statusCode(), response.body())
-                  : noAnswer(error instanceof CompletionException ? error.getCause() : error);
+                  : noResponse(error instanceof CompletionException ? error.getCause() : error);
             });
   }
 
-  private DeliveryResponse noAnswer(Throwable cause) {
+  private DeliveryResponse noResponse(Throwable cause) {
     if (cause instanceof TimeoutException) {
-      return new DeliveryResponse(0, gateway + ": no answer within " + timeout.toMillis() + " ms");
+      return new DeliveryResponse(
+          0, gateway + ": no response within " + timeout.toMillis() + " ms");
     } else if (cause instanceof IOException failure) {
       return new DeliveryResponse(0, gateway + ": " + reason(failure));
     }
@@ -86,7 +87,7 @@ public final class WebhookClient {
       return "no connection" + (message.isEmpty() ? "" : ": " + message);
     }
     if (message.contains("received no bytes")) {
-      return "the connection ended without an answer";
+      return "the connection ended without a response";
     }
     return failure.getClass().getSimpleName() + (message.isEmpty() ? "" : ": " + message);
   }

@@ -30,10 +30,10 @@ import org.apache.kafka.common.errors.TopicExistsException;
  */
 public final class TopicSetup {
 
-  private static final Duration LIMIT = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final int REPLICAS = 3;
 
-  /** Topic to its largest record. */
+  /** The maximum record size of each topic. */
   private static final Map<String, Integer> TOPICS =
       new TreeMap<>(
           Map.of(
@@ -53,20 +53,20 @@ public final class TopicSetup {
    * request may take 60 s.
    */
   public static List<String> apply(String kafka) {
-    int limit = Math.toIntExact(LIMIT.toMillis());
+    int timeoutMillis = Math.toIntExact(TIMEOUT.toMillis());
     return apply(
         kafka,
         Map.of(
             CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, kafka,
-            CommonClientConfigs.REQUEST_TIMEOUT_MS_CONFIG, limit,
-            CommonClientConfigs.DEFAULT_API_TIMEOUT_MS_CONFIG, limit));
+            CommonClientConfigs.REQUEST_TIMEOUT_MS_CONFIG, timeoutMillis,
+            CommonClientConfigs.DEFAULT_API_TIMEOUT_MS_CONFIG, timeoutMillis));
   }
 
   /**
    * Creates and corrects the topics.
    *
-   * @return what was done, one line each; empty when nothing was to do
-   * @throws HooklineException when Kafka does not answer or refuses
+   * @return what was done, one line each; empty if nothing changed
+   * @throws HooklineException when Kafka does not respond or rejects a request
    */
   public static List<String> apply(KafkaConfig kafka) {
     return apply(kafka.bootstrapServers(), kafka.clientSettings());
@@ -88,18 +88,19 @@ public final class TopicSetup {
   }
 
   /**
-   * Asks for fewer replicas until the controller agrees. It counts the registered brokers. A client
-   * would see only those that run, and a topic created during a restart would lack a replica.
+   * Retries with fewer replicas until the controller accepts. The controller counts the registered
+   * brokers. A client would see only those that run, and a topic created during a restart would
+   * lack a replica.
    *
    * @return empty when another process has just created the topic
    */
   private Optional<String> create(String topic, int maxRecordBytes) {
     for (int replicas = REPLICAS; ; replicas--) {
-      NewTopic wanted =
+      NewTopic newTopic =
           new NewTopic(topic, Topics.DEFAULT_PARTITIONS, (short) replicas)
               .configs(settings(replicas, maxRecordBytes));
       try {
-        await(admin.createTopics(List.of(wanted)).all());
+        await(admin.createTopics(List.of(newTopic)).all());
         return Optional.of(
             "created topic %s with %d partitions, replication factor %d"
                 .formatted(topic, Topics.DEFAULT_PARTITIONS, replicas));
@@ -117,8 +118,8 @@ public final class TopicSetup {
   /**
    * The settings of a new topic, which are also the bounds of an existing one.
    *
-   * <p>With three replicas two must confirm a record. With two, one is enough: if both had to, the
-   * gateway would answer 503 to everything whenever either broker restarts.
+   * <p>With three replicas two must acknowledge a record. With two, one is enough: if both had to,
+   * the gateway would return 503 to everything whenever either broker restarts.
    */
   static Map<String, String> settings(int replicas, int maxRecordBytes) {
     return Map.of(
@@ -130,7 +131,7 @@ public final class TopicSetup {
   }
 
   /**
-   * Finds the settings that are out of bounds. What an operator has set more strictly stays.
+   * Finds the settings that are out of bounds. Stricter values stay.
    *
    * @param actual the topic's settings, with the broker's defaults
    * @param bounds by {@link #settings}
@@ -191,13 +192,13 @@ public final class TopicSetup {
 
   private <T> T await(KafkaFuture<T> future) {
     try {
-      return future.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+      return future.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     } catch (ExecutionException e) {
       throw HooklineException.error(
           "Kafka at " + kafka + ": " + e.getCause().getMessage(), e.getCause());
     } catch (TimeoutException e) {
       throw HooklineException.error(
-          "Kafka at " + kafka + " has not answered within " + LIMIT.toSeconds() + " s", e);
+          "Kafka at " + kafka + " has not responded within " + TIMEOUT.toSeconds() + " s", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw HooklineException.error("interrupted while setting up the topics", e);

@@ -1,6 +1,5 @@
 package dev.hookline.clients.kafka;
 
-
 import dev.hookline.clients.HooklineException;
 import dev.hookline.contract.Topics;
 import java.time.Duration;
@@ -27,8 +26,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /**
- * The topic of the accepted deliveries, and how far the job has read it. Every method throws {@link
- * HooklineException} when Kafka does not answer. Used by one thread at a time.
+ * Reads the topic of accepted deliveries and the job's committed offsets. Every method throws
+ * {@link HooklineException} when Kafka does not respond. Not thread-safe.
  */
 public final class WebhookLog implements AutoCloseable {
 
@@ -37,10 +36,10 @@ public final class WebhookLog implements AutoCloseable {
 
   private static final String TOPIC = Topics.WEBHOOK_EVENTS;
 
-  /** How long a read may bring no record before it fails. */
-  private static final Duration STALL_LIMIT = Duration.ofMinutes(1);
+  /** A read fails if it receives no record for this long. */
+  private static final Duration STALL_TIMEOUT = Duration.ofMinutes(1);
 
-  private static final Duration POLL = Duration.ofMillis(500);
+  private static final Duration POLL_TIMEOUT = Duration.ofMillis(500);
 
   /** A larger record is still fetched, alone. */
   private static final int FETCH_BYTES = 4 << 20;
@@ -48,11 +47,7 @@ public final class WebhookLog implements AutoCloseable {
   private final String servers;
   private final KafkaConsumer<byte[], byte[]> consumer;
 
-  /**
-   * Opens a client.
-   *
-   * @param kafka the cluster
-   */
+  /** Opens a consumer. */
   public WebhookLog(KafkaConfig kafka) {
     this.servers = kafka.bootstrapServers();
     Map<String, Object> settings = new HashMap<>(kafka.clientSettings());
@@ -76,47 +71,50 @@ public final class WebhookLog implements AutoCloseable {
    */
   public record Lag(long records, Duration age) {}
 
-  /** The offsets that the log holds now. */
+  /** Returns the topic's current offset ranges. */
   public OffsetRanges now() {
     try {
       Collection<TopicPartition> partitions = partitions();
       Map<TopicPartition, Long> from = consumer.beginningOffsets(partitions);
       Map<TopicPartition, Long> to = consumer.endOffsets(partitions);
-      Map<Integer, OffsetRanges.Range> spans = new TreeMap<>();
+      Map<Integer, OffsetRanges.Range> ranges = new TreeMap<>();
       for (TopicPartition partition : partitions) {
-        spans.put(
+        ranges.put(
             partition.partition(), new OffsetRanges.Range(from.get(partition), to.get(partition)));
       }
-      return new OffsetRanges(spans);
+      return new OffsetRanges(ranges);
     } catch (KafkaException e) {
-      throw noAnswer(e);
+      throw noResponse(e);
     }
   }
 
-  /** The offsets that the log holds now, from each partition's first record at or after a time. */
+  /**
+   * Returns the topic's current offset ranges, from each partition's first record at or after a
+   * time.
+   */
   public OffsetRanges since(Instant time) {
-    Map<Integer, OffsetRanges.Range> spans = new TreeMap<>(now().ranges());
+    Map<Integer, OffsetRanges.Range> ranges = new TreeMap<>(now().ranges());
     Map<TopicPartition, Long> times = new HashMap<>();
-    spans
+    ranges
         .keySet()
         .forEach(
             partition ->
                 times.put(new TopicPartition(TOPIC, partition), Math.max(0, time.toEpochMilli())));
     try {
       var firsts = consumer.offsetsForTimes(times);
-      spans.replaceAll(
+      ranges.replaceAll(
           (partition, all) -> {
             var first = firsts.get(new TopicPartition(TOPIC, partition));
             return new OffsetRanges.Range(
                 first == null ? all.to() : Math.min(first.offset(), all.to()), all.to());
           });
-      return new OffsetRanges(spans);
+      return new OffsetRanges(ranges);
     } catch (KafkaException e) {
-      throw noAnswer(e);
+      throw noResponse(e);
     }
   }
 
-  /** What the job has committed: partition to the offset of the next record. */
+  /** Returns the job's committed offset for each partition. */
   public Map<Integer, Long> committed() {
     try {
       Map<Integer, Long> offsets = new TreeMap<>();
@@ -130,7 +128,7 @@ public final class WebhookLog implements AutoCloseable {
               });
       return offsets;
     } catch (KafkaException e) {
-      throw noAnswer(e);
+      throw noResponse(e);
     }
   }
 
@@ -141,10 +139,10 @@ public final class WebhookLog implements AutoCloseable {
     Instant now = Instant.now();
     Instant oldest = now;
     for (Map.Entry<Integer, OffsetRanges.Range> entry : now().ranges().entrySet()) {
-      OffsetRanges.Range span = entry.getValue();
-      long next = Math.max(span.from(), committed.getOrDefault(entry.getKey(), span.from()));
-      if (next < span.to()) {
-        records += span.to() - next;
+      OffsetRanges.Range range = entry.getValue();
+      long next = Math.max(range.from(), committed.getOrDefault(entry.getKey(), range.from()));
+      if (next < range.to()) {
+        records += range.to() - next;
         Instant written = timeOf(new TopicPartition(TOPIC, entry.getKey()), next).orElse(now);
         oldest = written.isBefore(oldest) ? written : oldest;
       }
@@ -156,12 +154,12 @@ public final class WebhookLog implements AutoCloseable {
     try {
       consumer.assign(List.of(partition));
       consumer.seek(partition, offset);
-      for (ConsumerRecord<byte[], byte[]> record : consumer.poll(POLL)) {
+      for (ConsumerRecord<byte[], byte[]> record : consumer.poll(POLL_TIMEOUT)) {
         return Optional.of(Instant.ofEpochMilli(record.timestamp()));
       }
       return Optional.empty();
     } catch (KafkaException e) {
-      throw noAnswer(e);
+      throw noResponse(e);
     }
   }
 
@@ -175,14 +173,14 @@ public final class WebhookLog implements AutoCloseable {
   }
 
   /**
-   * Reads all records of a cut.
+   * Reads all records in the offset ranges.
    *
    * @param progress gets the number of records read so far, from time to time
    */
   public void read(
-      OffsetRanges cut, Consumer<ConsumerRecord<byte[], byte[]>> each, LongConsumer progress) {
+      OffsetRanges offsets, Consumer<ConsumerRecord<byte[], byte[]>> each, LongConsumer progress) {
     Map<TopicPartition, Long> ends =
-        cut.ranges().entrySet().stream()
+        offsets.ranges().entrySet().stream()
             .filter(entry -> entry.getValue().to() > entry.getValue().from())
             .collect(
                 Collectors.toMap(
@@ -191,39 +189,39 @@ public final class WebhookLog implements AutoCloseable {
     try {
       consumer.assign(ends.keySet());
       consumer.resume(ends.keySet()); // an earlier read has paused them
-      ends.keySet().forEach(p -> consumer.seek(p, cut.ranges().get(p.partition()).from()));
-      pollUntil(ends, cut, each, progress);
+      ends.keySet().forEach(p -> consumer.seek(p, offsets.ranges().get(p.partition()).from()));
+      pollUntil(ends, offsets, each, progress);
     } catch (OffsetOutOfRangeException e) {
       throw HooklineException.error(
           "retention removed records while they were read: run it again (" + e.getMessage() + ")",
           e);
     } catch (KafkaException e) {
-      throw noAnswer(e);
+      throw noResponse(e);
     }
   }
 
   private void pollUntil(
       Map<TopicPartition, Long> ends,
-      OffsetRanges cut,
+      OffsetRanges offsets,
       Consumer<ConsumerRecord<byte[], byte[]>> each,
       LongConsumer progress) {
     long read = 0;
-    long lastMove = System.nanoTime();
+    long lastProgressNanos = System.nanoTime();
     Map<TopicPartition, Long> left = new LinkedHashMap<>(ends);
     while (!left.isEmpty()) {
       long before = position(left.keySet());
-      for (ConsumerRecord<byte[], byte[]> record : consumer.poll(POLL)) {
-        if (cut.contains(record.partition(), record.offset())) {
+      for (ConsumerRecord<byte[], byte[]> record : consumer.poll(POLL_TIMEOUT)) {
+        if (offsets.contains(record.partition(), record.offset())) {
           each.accept(record);
           read++;
         }
       }
       if (position(left.keySet()) > before) {
-        lastMove = System.nanoTime();
+        lastProgressNanos = System.nanoTime();
         progress.accept(read);
-      } else if (System.nanoTime() - lastMove > STALL_LIMIT.toNanos()) {
+      } else if (System.nanoTime() - lastProgressNanos > STALL_TIMEOUT.toNanos()) {
         throw HooklineException.error(
-            "Kafka at " + servers + " sent no record of " + TOPIC + " within " + STALL_LIMIT);
+            "Kafka at " + servers + " sent no record of " + TOPIC + " within " + STALL_TIMEOUT);
       }
       // position() is past the end also where the last offsets hold no record
       left.entrySet().removeIf(entry -> consumer.position(entry.getKey()) >= entry.getValue());
@@ -235,9 +233,9 @@ public final class WebhookLog implements AutoCloseable {
     return partitions.stream().mapToLong(consumer::position).sum();
   }
 
-  private HooklineException noAnswer(KafkaException e) {
+  private HooklineException noResponse(KafkaException e) {
     return HooklineException.error(
-        "Kafka at " + servers + " does not answer: " + e.getMessage(), e);
+        "Kafka at " + servers + " does not respond: " + e.getMessage(), e);
   }
 
   @Override

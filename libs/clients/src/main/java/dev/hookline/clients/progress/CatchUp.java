@@ -10,7 +10,7 @@ import java.util.TreeMap;
 
 /**
  * Decides whether the job has written the records up to some offsets. The audit, the import and the
- * alert rules all use this answer. Not thread-safe.
+ * alert rules all use it. Not thread-safe.
  *
  * <ol>
  *   <li>The source has committed the offsets. So a completed checkpoint contains the records.

@@ -21,8 +21,8 @@ class ClickHouseClientTest {
           403 | Code: 516. DB::Exception: hookline_analyst: Authentication failed | false | authentication failed for user hookline_analyst
           404 | Code: 60. DB::Exception: Unknown table x. (UNKNOWN_TABLE)         | true  | Unknown table
           """)
-  void aWrongPasswordIsNoRejectedStatement(int status, String body, boolean rejected, String said)
-      throws Exception {
+  void anAuthenticationFailureIsNotARejectedStatement(
+      int status, String body, boolean rejected, String message) throws Exception {
     HttpServer server =
         HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext(
@@ -43,7 +43,7 @@ class ClickHouseClientTest {
               "hookline");
       assertThatThrownBy(() -> client.run("SELECT 1", "TSV"))
           .isInstanceOf(HooklineException.class)
-          .hasMessageContaining(said)
+          .hasMessageContaining(message)
           .hasMessageNotContaining("secret-word")
           .extracting(failure -> ((ClickHouseException) failure).isRejected())
           .isEqualTo(rejected);

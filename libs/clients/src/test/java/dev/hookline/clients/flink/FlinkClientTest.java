@@ -20,15 +20,15 @@ class FlinkClientTest {
   private static final String SAVEPOINT = "/jobs/j1/savepoints/t";
   private static final String SAVEPOINT_FAILED =
       "{\"status\":{\"id\":\"COMPLETED\"},\"operation\":{\"failure-cause\":\"%s\"}}";
-  private static final Duration LIMIT = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   private StubServer server;
-  private FlinkClient rest;
+  private FlinkClient client;
 
   @BeforeEach
   void start() throws IOException {
     server = new StubServer();
-    rest = new FlinkClient(server.base());
+    client = new FlinkClient(server.base());
     overview("RUNNING", 3);
     server.stub(
         "/jobs/j1",
@@ -60,28 +60,28 @@ class FlinkClientTest {
 
   @Test
   void theJobIsTheOneThatWasStartedLastAndRunsWhenAllItsTasksDo() {
-    assertThat(rest.job()).isEqualTo(FlinkResult.of(new FlinkClient.Job("j1", "RUNNING", true)));
+    assertThat(client.job()).isEqualTo(FlinkResult.of(new FlinkClient.Job("j1", "RUNNING", true)));
     overview("RUNNING", 2);
-    assertThat(rest.job()).isEqualTo(FlinkResult.of(new FlinkClient.Job("j1", "RUNNING", false)));
+    assertThat(client.job()).isEqualTo(FlinkResult.of(new FlinkClient.Job("j1", "RUNNING", false)));
   }
 
   @Test
-  void aJobThatDoesNotRunIsNoneWithItsStateAndFailure() {
+  void aJobThatIsNotRunningReportsItsStateAndFailure() {
     overview("RESTARTING", 0);
-    assertThat(rest.runningJob()).isEqualTo(FlinkResult.none("the job is RESTARTING"));
+    assertThat(client.runningJob()).isEqualTo(FlinkResult.none("the job is RESTARTING"));
     server.stub(
         "/jobs/j1/exceptions",
         """
         {"exceptionHistory":{"entries":[{"stacktrace":
         "java.lang.Exception: task failed\\n\\tat a.B\\nCaused by: java.io.IOException: table missing\\n\\t... 3 more"}]}}""");
-    assertThat(rest.runningJob())
+    assertThat(client.runningJob())
         .isEqualTo(FlinkResult.none("the job is RESTARTING: java.io.IOException: table missing"));
   }
 
   @Test
   void aJobThatHasNotFailedHasNoFailure() {
     server.stub("/jobs/j1/exceptions", "{\"exceptionHistory\":{\"entries\":[]}}");
-    assertThat(rest.latestFailure()).isEqualTo(FlinkResult.none("the job has no failure"));
+    assertThat(client.latestFailure()).isEqualTo(FlinkResult.none("the job has no failure"));
   }
 
   @Test
@@ -94,64 +94,64 @@ class FlinkClientTest {
          "latest":{"completed":{"id":7,"trigger_timestamp":1000,"latest_ack_timestamp":1500,
                                 "state_size":99},
                    "restored":{"id":3,"external_path":"file:/s/savepoint-1"}}}""");
-    assertThat(rest.checkpoints())
+    assertThat(client.checkpoints())
         .isEqualTo(FlinkResult.of(new FlinkClient.Checkpoints(7, Map.of(8L, "IN_PROGRESS"))));
-    assertThat(rest.latestCheckpoint())
+    assertThat(client.latestCheckpoint())
         .isEqualTo(
             FlinkResult.of(
                 new FlinkClient.CompletedCheckpoint(
                     7, Instant.ofEpochMilli(1000), Instant.ofEpochMilli(1500), 99)));
-    assertThat(rest.restoredFrom()).isEqualTo(FlinkResult.of("file:/s/savepoint-1"));
+    assertThat(client.restoredFrom()).isEqualTo(FlinkResult.of("file:/s/savepoint-1"));
   }
 
   @Test
   void aJobWithoutACheckpointHasNone() {
     server.stub(CHECKPOINTS, "{\"latest\":{\"completed\":null,\"restored\":null}}");
-    assertThat(rest.latestCheckpoint().reason()).isEqualTo("the job has no completed checkpoint");
-    assertThat(rest.restoredFrom().value()).isEmpty();
+    assertThat(client.latestCheckpoint().reason()).isEqualTo("the job has no completed checkpoint");
+    assertThat(client.restoredFrom().value()).isEmpty();
   }
 
   @Test
   void onlyATaskManagerWithARunningTaskIsWorking() {
-    assertThat(rest.workingTaskManager()).isEqualTo(FlinkResult.of("tm-1"));
+    assertThat(client.workingTaskManager()).isEqualTo(FlinkResult.of("tm-1"));
     server.stub("/jobs/j1/vertices/v1", "{\"subtasks\":[]}");
-    assertThat(rest.workingTaskManager().value()).isEmpty();
+    assertThat(client.workingTaskManager().value()).isEmpty();
   }
 
   @Test
-  void aRefusalNamesTheRequestAndASilentServerTheAddress() {
-    assertThat(rest.checkpoints().reason()).contains("404", CHECKPOINTS);
-    FlinkClient silent = new FlinkClient(URI.create("http://127.0.0.1:1"));
-    assertThat(silent.job().reason()).contains("http://127.0.0.1:1 does not answer");
+  void errorsNameTheRequestOrTheAddress() {
+    assertThat(client.checkpoints().reason()).contains("404", CHECKPOINTS);
+    FlinkClient unreachable = new FlinkClient(URI.create("http://127.0.0.1:1"));
+    assertThat(unreachable.job().reason()).contains("http://127.0.0.1:1 does not respond");
   }
 
-  private SavepointOutcome stopped(Duration limit, String end) {
+  private SavepointOutcome stopped(Duration timeout, String end) {
     server.stub("/jobs/j1/stop", "{\"request-id\":\"t\"}");
     server.stub(SAVEPOINT, end);
-    return rest.stopWithSavepoint(limit);
+    return client.stopWithSavepoint(timeout);
   }
 
   @Test
   void aStopIsFollowedUntilTheSavepointIsComplete() {
     server.failNext(SAVEPOINT, 2);
     String end = "{\"status\":{\"id\":\"COMPLETED\"},\"operation\":{\"location\":\"file:/s\"}}";
-    assertThat(stopped(LIMIT, end)).isEqualTo(new SavepointOutcome(End.STOPPED, "file:/s"));
+    assertThat(stopped(TIMEOUT, end)).isEqualTo(new SavepointOutcome(End.STOPPED, "file:/s"));
   }
 
   @Test
-  void thatNoSavepointWasMadeIsToldApartFromAnUnknownEnd() {
-    SavepointOutcome none = stopped(LIMIT, SAVEPOINT_FAILED.formatted("Some tasks do not run"));
+  void aFailedSavepointDiffersFromAnUnknownOutcome() {
+    SavepointOutcome none = stopped(TIMEOUT, SAVEPOINT_FAILED.formatted("Some tasks do not run"));
     assertThat(none.end()).isEqualTo(End.FAILED);
     assertThat(none.text()).contains("Some tasks do not run");
     String notStopped = SAVEPOINT_FAILED.formatted("StopWithSavepointStoppingException: created");
-    assertThat(stopped(LIMIT, notStopped).end()).isEqualTo(End.UNKNOWN);
+    assertThat(stopped(TIMEOUT, notStopped).end()).isEqualTo(End.UNKNOWN);
   }
 
   @Test
-  void aSavepointThatIsNotCompleteInTimeHasAnUnknownEnd() {
+  void aSavepointTimeoutHasAnUnknownOutcome() {
     server.failNext(SAVEPOINT, Integer.MAX_VALUE);
     SavepointOutcome unknown = stopped(Duration.ofMillis(200), "{}");
     assertThat(unknown.end()).isEqualTo(End.UNKNOWN);
-    assertThat(unknown.text()).contains("Flink answered 503");
+    assertThat(unknown.text()).contains("Flink responded with 503");
   }
 }

@@ -19,17 +19,17 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The topics of three brokers, one of which is away. */
+/** The topics of three brokers, one of which is down. */
 class TopicSetupClusterIT {
 
   private static final Path LIB = Path.of(System.getProperty("hookline.dist"), "lib", "kafka");
-  private static final Duration LIMIT = Duration.ofSeconds(90);
+  private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
-  void aBrokerThatIsAwayTakesNoReplicaFromATopicThatIsMadeNorFromOneThatIsThere() throws Exception {
-    try (KafkaCluster cluster = KafkaCluster.start(LIB, new DataDirectory(folder), 3, 192);
+  void aStoppedBrokerDoesNotReduceReplicationOfNewOrExistingTopics() throws Exception {
+    try (KafkaCluster cluster = KafkaCluster.start(LIB, new DataDirectory(directory), 3, 192);
         Admin admin = Admin.create(Map.of("bootstrap.servers", cluster.bootstrapServers()))) {
       awaitBrokers(admin, 3);
       NewTopic stricter =
@@ -57,13 +57,13 @@ class TopicSetupClusterIT {
 
   private static void awaitBrokers(Admin admin, int count) {
     await(count + " brokers to be in the cluster")
-        .atMost(LIMIT)
+        .atMost(TIMEOUT)
         .until(() -> admin.describeCluster().nodes().get(60, TimeUnit.SECONDS).size() == count);
   }
 
   private static TopicDescription description(Admin admin, String topic) {
     return await("the partitions of " + topic)
-        .atMost(LIMIT)
+        .atMost(TIMEOUT)
         .ignoreExceptions() // as below
         .until(
             () ->
@@ -75,11 +75,11 @@ class TopicSetupClusterIT {
             made -> made != null);
   }
 
-  /** Any broker may be asked, and one learns of a topic a moment after it was made. */
+  /** Retries, because a broker may learn of a new topic with a delay. */
   private static String setting(Admin admin, String topic, String name) {
     ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
     return await("the settings of " + topic)
-        .atMost(LIMIT)
+        .atMost(TIMEOUT)
         .ignoreExceptions()
         .until(
             () ->

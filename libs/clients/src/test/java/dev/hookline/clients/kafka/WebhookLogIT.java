@@ -42,10 +42,10 @@ class WebhookLogIT {
 
   @RegisterExtension static final ServersExtension STACK = ServersExtension.with(ServerType.KAFKA);
 
-  /** Long beside the 10 s that a question may take: a broker that is slow is asked again. */
-  private static final Duration LIMIT = Duration.ofMinutes(3);
+  /** Much longer than the request timeout of 10 s, so that requests can be retried. */
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
-  /** Within the retention, else the broker would take the records. */
+  /** Within the retention, else the broker would delete the records. */
   private final Instant longAgo = Instant.now().minusSeconds(600);
 
   private String kafka;
@@ -55,18 +55,19 @@ class WebhookLogIT {
   void open() throws Exception {
     kafka = STACK.kafka().bootstrapServers();
     admin = Admin.create(Map.of("bootstrap.servers", kafka));
-    awaitTheTopicOfOffsets();
+    awaitOffsetsTopic();
   }
 
-  /** A broker makes it when it is first asked for a group's offsets, and answers none before. */
-  private void awaitTheTopicOfOffsets() throws Exception {
-    int limit = (int) LIMIT.toMillis();
+  /** A broker creates the offsets topic at the first request for a group's offsets. */
+  private void awaitOffsetsTopic() throws Exception {
+    int timeoutMillis = (int) TIMEOUT.toMillis();
     var unused =
         admin
             .listConsumerGroupOffsets(
-                WebhookLog.JOB_GROUP, new ListConsumerGroupOffsetsOptions().timeoutMs(limit))
+                WebhookLog.JOB_GROUP,
+                new ListConsumerGroupOffsetsOptions().timeoutMs(timeoutMillis))
             .partitionsToOffsetAndMetadata()
-            .get(limit, TimeUnit.MILLISECONDS);
+            .get(timeoutMillis, TimeUnit.MILLISECONDS);
   }
 
   @AfterEach
@@ -80,7 +81,7 @@ class WebhookLogIT {
             WebhookLog.JOB_GROUP,
             Map.of(new TopicPartition(Topics.WEBHOOK_EVENTS, 0), new OffsetAndMetadata(offset)))
         .all()
-        .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+        .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
   }
 
   private WebhookLog.Lag read() {
@@ -93,28 +94,28 @@ class WebhookLogIT {
   private Config topic(String name) {
     ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, name);
     return await("the settings of " + name)
-        .atMost(LIMIT)
+        .atMost(TIMEOUT)
         .ignoreExceptions()
         .until(
             () ->
                 admin
                     .describeConfigs(Set.of(resource))
                     .all()
-                    .get(LIMIT.toSeconds(), TimeUnit.SECONDS),
+                    .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS),
             found -> found.containsKey(resource))
         .get(resource);
   }
 
   @Test
   @Order(1)
-  void theTopicsAreMadeAsTheContractSaysAndMadeAgainChangeNothing() throws Exception {
+  void createsTheTopicsIdempotently() throws Exception {
     assertThat(TopicSetup.apply(kafka)).hasSize(2);
     assertThat(TopicSetup.apply(kafka)).isEmpty();
     assertThat(
             admin
                 .describeTopics(Set.of(Topics.WEBHOOK_EVENTS))
                 .allTopicNames()
-                .get(LIMIT.toSeconds(), TimeUnit.SECONDS)
+                .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                 .get(Topics.WEBHOOK_EVENTS)
                 .partitions())
         .hasSize(Topics.DEFAULT_PARTITIONS);
@@ -136,7 +137,7 @@ class WebhookLogIT {
 
   @Test
   @Order(3)
-  void whatAnOperatorHasSetMoreStrictlyStays() throws Exception {
+  void stricterSettingsAreKept() throws Exception {
     String longer = "" + 2 * Topics.RETENTION_MS;
     set("retention.ms", longer);
     set("segment.ms", "3600000");
@@ -149,7 +150,7 @@ class WebhookLogIT {
         .isEqualTo("" + (Topics.MAX_RECORD_BYTES + 1));
   }
 
-  /** A broker answers with its new settings a moment after it has confirmed them. */
+  /** A broker applies new settings shortly after it acknowledges them. */
   private void set(String setting, String value) throws Exception {
     admin
         .incrementalAlterConfigs(
@@ -158,13 +159,13 @@ class WebhookLogIT {
                 List.of(
                     new AlterConfigOp(new ConfigEntry(setting, value), AlterConfigOp.OpType.SET))))
         .all()
-        .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+        .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     awaitSetting(setting, value);
   }
 
   private void awaitSetting(String setting, String value) {
     await(setting + " to be " + value)
-        .atMost(LIMIT)
+        .atMost(TIMEOUT)
         .until(() -> topic(Topics.WEBHOOK_EVENTS).get(setting).value(), value::equals);
   }
 
@@ -185,7 +186,7 @@ class WebhookLogIT {
         long time = longAgo.plusSeconds(100L * i).toEpochMilli();
         producer
             .send(new ProducerRecord<>(Topics.WEBHOOK_EVENTS, 0, time, null, new byte[100_000]))
-            .get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+            .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
       }
     }
     assertLag(3, longAgo);
@@ -199,8 +200,8 @@ class WebhookLogIT {
 
   private void assertLag(long records, Instant oldest) {
     await(records + " records that were not read, the oldest of " + oldest)
-        .atMost(LIMIT)
-        .ignoreExceptions() // of a question without an answer in time
+        .atMost(TIMEOUT)
+        .ignoreExceptions() // such as request timeouts
         .untilAsserted(
             () -> {
               WebhookLog.Lag lag = read();
@@ -212,7 +213,7 @@ class WebhookLogIT {
 
   private void assertNoLag() {
     await("no record that was not read")
-        .atMost(LIMIT)
+        .atMost(TIMEOUT)
         .ignoreExceptions()
         .untilAsserted(() -> assertThat(read()).isEqualTo(new WebhookLog.Lag(0, Duration.ZERO)));
   }

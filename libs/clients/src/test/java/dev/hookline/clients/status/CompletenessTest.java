@@ -69,7 +69,7 @@ class CompletenessTest {
     "checkpoint_age_seconds, 60, Data is behind",
     "checkpoint_age_seconds, , Data is behind"
   })
-  void completeDataNeedsAGoodAuditAndAJobThatKeepsUp(String figure, Double value, String title) {
+  void completeDataNeedsAPassedAuditAndAJobThatKeepsUp(String figure, Double value, String title) {
     status.figures().compute(figure, (name, old) -> value);
 
     assertThat(Completeness.of(status).title()).isEqualTo(title);

@@ -34,7 +34,7 @@ class WebhookClientTest {
           new WebhookClient(mute.uri(), Duration.ofSeconds(2)).send(REQUEST).join();
 
       assertThat(answer.isMissing()).isTrue();
-      assertThat(answer.body()).endsWith("no answer within 2000 ms");
+      assertThat(answer.body()).endsWith("no response within 2000 ms");
       mute.awaitHangUp();
     }
   }
