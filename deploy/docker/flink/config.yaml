@@ -23,7 +23,7 @@ rest:
   bind-address: 127.0.0.1
   bind-port: "{{restPort}}"
 web:
-  # answers are cached for as long, in ms
+  # how long REST responses are cached, in ms
   refresh-interval: 200
   # the job is stopped by a SIGTERM
   cancel:
@@ -32,11 +32,11 @@ web:
     enable: false
 metrics:
   fetcher:
-    # how far a source has read is a metric, and at most this old, in ms
+    # the maximum age of metrics such as source offsets, in ms
     update-interval: 1000
 cluster:
   registration:
-    # how soon a TaskManager tries again to reach a JobManager that has started again
+    # the backoff before a TaskManager reconnects to a restarted JobManager
     error-delay: 500 ms
 taskmanager:
   load-balance:
@@ -47,7 +47,7 @@ taskmanager:
   numberOfTaskSlots: {{slots}}
   cpu:
     cores: {{slots}}.0
-  # a TaskManager that finds no JobManager for as long ends
+  # a TaskManager exits if it cannot register within this time
   registration:
     timeout: 7 d
   memory:
@@ -80,7 +80,7 @@ heartbeat:
 pekko:
   ask:
     timeout: 10 s
-# without a limit of attempts: the job waits for a part that is away
+# unlimited restarts: the job waits for a component that is down
 restart-strategy:
   type: exponential-delay
   exponential-delay:
@@ -94,7 +94,7 @@ state:
     type: rocksdb
 execution:
   checkpointing:
-    # their folders are chosen at each start, by start-jobmanager
+    # start-jobmanager sets the checkpoint directories at each start
     incremental: true
     interval: 1 s
     min-pause: 500 ms
@@ -104,5 +104,5 @@ execution:
     # with Flink's default a SIGTERM would delete the checkpoints
     externalized-checkpoint-retention: RETAIN_ON_CANCELLATION
     num-retained: 3
-    # an aborted checkpoint is no reason to start again from an older one
+    # an aborted checkpoint must not restart the job
     tolerable-failed-checkpoints: 100

@@ -1,6 +1,5 @@
 package dev.hookline.chaos.mutants;
 
-import dev.hookline.chaos.stack.Polling;
 import dev.hookline.config.Secret;
 import dev.hookline.config.Settings;
 import dev.hookline.contract.WebhookRecord;
@@ -19,6 +18,7 @@ import dev.hookline.gateway.publish.PublishTimeouts;
 import dev.hookline.gateway.publish.TopicMonitor;
 import dev.hookline.outbox.OutboxConfig;
 import dev.hookline.provider.github.GitHubProvider;
+import dev.hookline.simulator.traffic.Polling;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Clock;

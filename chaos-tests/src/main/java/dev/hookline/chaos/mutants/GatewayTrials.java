@@ -1,7 +1,6 @@
 package dev.hookline.chaos.mutants;
 
 import dev.hookline.chaos.checker.Violation;
-import dev.hookline.chaos.stack.Polling;
 import dev.hookline.clients.kafka.KafkaConfig;
 import dev.hookline.clients.kafka.TopicSetup;
 import dev.hookline.clients.kafka.WebhookLog;
@@ -13,6 +12,7 @@ import dev.hookline.simulator.traffic.DeliverySpec;
 import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
 import dev.hookline.simulator.traffic.History;
 import dev.hookline.simulator.traffic.HistoryLog;
+import dev.hookline.simulator.traffic.Polling;
 import dev.hookline.simulator.traffic.Sender;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.LoopbackPort;

@@ -1,7 +1,7 @@
 package dev.hookline.chaos.nemesis;
 
-import dev.hookline.chaos.stack.Polling;
 import dev.hookline.clients.flink.FlinkResult;
+import dev.hookline.simulator.traffic.Polling;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;

@@ -1,10 +1,10 @@
 package dev.hookline.chaos.nemesis;
 
 import dev.hookline.chaos.stack.ChaosStack;
-import dev.hookline.chaos.stack.Polling;
 import dev.hookline.clients.kafka.OffsetRanges;
 import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.simulator.traffic.HistoryLog;
+import dev.hookline.simulator.traffic.Polling;
 import dev.hookline.standalone.servers.Service;
 import dev.hookline.testsupport.proxy.FaultyProxy;
 import java.net.HttpURLConnection;

@@ -185,7 +185,8 @@ public final class ChaosStack implements AutoCloseable {
             proxy("redis").port());
     gateways.add(
         opened(
-            ServerProcess.startGateway(
+            ServerProcess.start(
+                ServerProcess.Program.GATEWAY,
                 new ServerProcess.Launch(
                     name,
                     plan.dist().resolve("lib/gateway"),

@@ -187,7 +187,8 @@ public final class GatewayBench extends Benchmark {
             stack.redis().url(),
             "HOOKLINE_GITHUB_SECRET",
             SECRET.reveal());
-    return ServerProcess.startGateway(
+    return ServerProcess.start(
+        ServerProcess.Program.GATEWAY,
         new ServerProcess.Launch(
             "gateway",
             DIST.resolve("lib/gateway"),

@@ -10,34 +10,31 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Checks once whether tests can use containers: a Docker engine must answer, and have or pull the
- * images. All checks have a time limit.
+ * Checks once whether tests can use containers: a Docker engine must respond, and have or pull the
+ * images. All checks have a timeout.
  */
 final class Availability {
-  private static final int REASON_LENGTH = 300;
+  private static final int MAX_REASON_LENGTH = 300;
 
   private final Callable<ContainerEngine> connect;
-  private final Duration answerLimit;
-  private final Duration pullLimit;
+  private final Duration responseTimeout;
+  private final Duration pullTimeout;
   private final Map<String, Optional<String>> images = new HashMap<>();
-  private ContainerEngine engine;
-  private String noEngine;
+  private @Nullable ContainerEngine engine;
+  private @Nullable String noEngine;
 
-  /**
-   * @param connect finds an engine that answers
-   * @param answerLimit the limit for an answer of the engine
-   * @param pullLimit the limit for pulling an image
-   */
-  Availability(Callable<ContainerEngine> connect, Duration answerLimit, Duration pullLimit) {
+  /** Creates a check. {@code connect} must return an engine that responds. */
+  Availability(Callable<ContainerEngine> connect, Duration responseTimeout, Duration pullTimeout) {
     this.connect = connect;
-    this.answerLimit = answerLimit;
-    this.pullLimit = pullLimit;
+    this.responseTimeout = responseTimeout;
+    this.pullTimeout = pullTimeout;
   }
 
   /** Why containers of these images cannot run; empty if they can. */
-  synchronized Optional<String> whyNot(List<String> needed) {
+  synchronized Optional<String> unavailableReason(List<String> needed) {
     if (engine == null && noEngine == null) {
       findEngine();
     }
@@ -45,34 +42,34 @@ final class Availability {
       return Optional.of(noEngine);
     }
     return needed.stream()
-        .map(image -> images.computeIfAbsent(image, this::whyMissing))
+        .map(image -> images.computeIfAbsent(image, this::pullIfMissing))
         .flatMap(Optional::stream)
         .findFirst();
   }
 
   private void findEngine() {
     try {
-      engine = within(answerLimit, connect);
+      engine = within(responseTimeout, connect);
     } catch (TimeoutException e) {
-      noEngine = "no Docker engine answers within " + answerLimit.toSeconds() + " s";
+      noEngine = "no Docker engine responds within " + responseTimeout.toSeconds() + " s";
     } catch (ExecutionException e) {
-      noEngine = "no Docker engine answers: " + reason(e);
+      noEngine = "no Docker engine responds: " + reason(e);
     }
   }
 
-  private Optional<String> whyMissing(String image) {
+  private Optional<String> pullIfMissing(String image) {
     String cannot = "image " + image + " cannot be pulled";
     try {
-      if (within(answerLimit, () -> engine.has(image))) {
+      if (within(responseTimeout, () -> engine.has(image))) {
         return Optional.empty();
       }
-      // The longer limit only applies if the engine hangs.
-      if (within(pullLimit.plus(answerLimit), () -> engine.pull(image, pullLimit))) {
+      // The longer timeout only applies if the engine hangs.
+      if (within(pullTimeout.plus(responseTimeout), () -> engine.pull(image, pullTimeout))) {
         return Optional.empty();
       }
-      return Optional.of(cannot + ": not done within " + pullLimit.toSeconds() + " s");
+      return Optional.of(cannot + ": not done within " + pullTimeout.toSeconds() + " s");
     } catch (TimeoutException e) {
-      return Optional.of(cannot + ": the engine does not answer");
+      return Optional.of(cannot + ": the engine does not respond");
     } catch (ExecutionException e) {
       return Optional.of(cannot + ": " + reason(e));
     }
@@ -83,18 +80,18 @@ final class Availability {
     Throwable cause = failed.getCause();
     String text = cause.getMessage() == null ? cause.toString() : cause.getMessage();
     String line = text.strip().replaceAll("\\s+", " ");
-    return line.length() <= REASON_LENGTH ? line : line.substring(0, REASON_LENGTH) + " …";
+    return line.length() <= MAX_REASON_LENGTH ? line : line.substring(0, MAX_REASON_LENGTH) + " …";
   }
 
-  /** Runs it in a thread, and waits up to the limit. */
-  private static <T> T within(Duration limit, Callable<T> work)
+  /** Runs it in a thread, and waits up to the timeout. */
+  private static <T> T within(Duration timeout, Callable<T> work)
       throws TimeoutException, ExecutionException {
     FutureTask<T> task = new FutureTask<>(work);
     Thread thread = new Thread(task, "docker-engine-check");
     thread.setDaemon(true);
     thread.start();
     try {
-      return task.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+      return task.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new ExecutionException(e);

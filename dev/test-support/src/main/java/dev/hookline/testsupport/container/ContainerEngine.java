@@ -5,14 +5,13 @@ import java.time.Duration;
 /** The Docker engine, for {@link Availability}. */
 interface ContainerEngine {
 
-  /** Whether the engine has the image. */
   boolean has(String image);
 
   /**
    * Pulls the image, without retries.
    *
-   * @return whether it was pulled within the limit
+   * @return whether it was pulled within the timeout
    * @throws RuntimeException if the engine cannot pull it
    */
-  boolean pull(String image, Duration limit) throws InterruptedException;
+  boolean pull(String image, Duration timeout) throws InterruptedException;
 }

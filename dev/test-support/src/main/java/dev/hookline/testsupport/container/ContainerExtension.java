@@ -10,7 +10,7 @@ import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Starts a part as a container for a test class, or skips the class and prints the reason:
+ * Starts a component as a container for a test class, or skips the class and prints the reason:
  *
  * <pre>{@code
  * @RegisterExtension
@@ -21,21 +21,21 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * keys and databases. A test that pauses it must resume it.
  */
 public final class ContainerExtension implements ExecutionCondition, BeforeAllCallback {
-  private final ServerType part;
+  private final ServerType type;
 
-  private ContainerExtension(ServerType part) {
-    this.part = part;
+  private ContainerExtension(ServerType type) {
+    this.type = type;
   }
 
   /** An extension for Kafka, Redis or ClickHouse. */
-  public static ContainerExtension of(ServerType part) {
-    ContainerImages.of(part);
-    return new ContainerExtension(part);
+  public static ContainerExtension of(ServerType type) {
+    ContainerImages.of(type);
+    return new ContainerExtension(type);
   }
 
   @Override
   public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
-    Optional<String> reason = Containers.whyNot(part);
+    Optional<String> reason = Containers.unavailableReason(type);
     if (context.getTestMethod().isEmpty()) {
       // Maven only writes the reason into its report files.
       reason.ifPresent(
@@ -43,17 +43,16 @@ public final class ContainerExtension implements ExecutionCondition, BeforeAllCa
     }
     return reason
         .map(ConditionEvaluationResult::disabled)
-        .orElseGet(() -> ConditionEvaluationResult.enabled(ContainerImages.of(part) + " can run"));
+        .orElseGet(() -> ConditionEvaluationResult.enabled(ContainerImages.of(type) + " can run"));
   }
 
   @Override
   public void beforeAll(ExtensionContext context) {
-    Containers.get(part);
+    Containers.get(type);
   }
 
-  /** The container. */
   public Server server() {
-    return Containers.get(part);
+    return Containers.get(type);
   }
 
   /** The container, if the extension is for ClickHouse. */

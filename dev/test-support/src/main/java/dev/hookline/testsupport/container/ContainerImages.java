@@ -14,10 +14,10 @@ final class ContainerImages {
   private ContainerImages() {}
 
   /** The image of Kafka, Redis or ClickHouse. */
-  static String of(ServerType part) {
-    String name = NAMES.getProperty(part.label());
+  static String of(ServerType type) {
+    String name = NAMES.getProperty(type.label());
     if (name == null) {
-      throw new IllegalArgumentException(part + " does not run as a container");
+      throw new IllegalArgumentException(type + " does not run as a container");
     }
     return name;
   }

@@ -9,30 +9,30 @@ import org.testcontainers.containers.wait.strategy.Wait;
 import org.testcontainers.kafka.KafkaContainer;
 import org.testcontainers.utility.DockerImageName;
 
-/** A part in a container. */
+/** A component in a container. */
 class ContainerServer implements Server {
-  private static final Duration START_LIMIT = Duration.ofMinutes(2);
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
   private static final int REDIS_PORT = 6379;
 
-  private final ServerType part;
+  private final ServerType type;
   private final GenericContainer<?> container;
   private final String endpoint;
 
-  ContainerServer(ServerType part, GenericContainer<?> container, String endpoint) {
-    this.part = part;
+  ContainerServer(ServerType type, GenericContainer<?> container, String endpoint) {
+    this.type = type;
     this.container = container;
     this.endpoint = endpoint;
   }
 
-  /** Starts a part and waits until it is ready. */
-  static ContainerServer start(ServerType part) {
-    DockerImageName image = DockerImageName.parse(ContainerImages.of(part));
-    return switch (part) {
+  /** Starts a component and waits until it is ready. */
+  static ContainerServer start(ServerType type) {
+    DockerImageName image = DockerImageName.parse(ContainerImages.of(type));
+    return switch (type) {
       case KAFKA -> kafka(image);
       case REDIS -> redis(image);
       case CLICKHOUSE -> clickHouse(image);
       case POSTGRES, FLINK ->
-          throw new IllegalArgumentException(part + " does not run as a container");
+          throw new IllegalArgumentException(type + " does not run as a container");
     };
   }
 
@@ -40,8 +40,8 @@ class ContainerServer implements Server {
   private static ContainerServer kafka(DockerImageName image) {
     KafkaContainer kafka =
         new KafkaContainer(image)
-            .withEnv(KafkaEnvironment.ofTheEmbeddedBroker())
-            .withStartupTimeout(START_LIMIT);
+            .withEnv(KafkaEnvironment.fromServerProperties())
+            .withStartupTimeout(START_TIMEOUT);
     kafka.start();
     return new ContainerServer(ServerType.KAFKA, kafka, kafka.getBootstrapServers());
   }
@@ -60,7 +60,7 @@ class ContainerServer implements Server {
                 "--maxmemory-policy",
                 "noeviction")
             .waitingFor(Wait.forLogMessage(".*Ready to accept connections.*", 1))
-            .withStartupTimeout(START_LIMIT);
+            .withStartupTimeout(START_TIMEOUT);
     redis.start();
     return new ContainerServer(
         ServerType.REDIS,
@@ -76,14 +76,14 @@ class ContainerServer implements Server {
             .withPassword(ClickHouseContainerServer.PASSWORD)
             .withEnv("CLICKHOUSE_DEFAULT_ACCESS_MANAGEMENT", "1")
             .withEnv("TZ", "UTC")
-            .withStartupTimeout(START_LIMIT);
+            .withStartupTimeout(START_TIMEOUT);
     clickHouse.start();
     return new ClickHouseContainerServer(clickHouse);
   }
 
   @Override
   public String name() {
-    return part.label();
+    return type.label();
   }
 
   @Override

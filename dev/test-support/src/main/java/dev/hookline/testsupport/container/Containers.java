@@ -16,30 +16,30 @@ import org.testcontainers.dockerclient.DockerClientConfigUtils;
  */
 public final class Containers {
   /** More than the 10 s that Testcontainers waits for an address. */
-  private static final Duration ANSWER_LIMIT = Duration.ofSeconds(15);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(15);
 
-  private static final Duration PULL_LIMIT = Duration.ofMinutes(3);
+  private static final Duration PULL_TIMEOUT = Duration.ofMinutes(3);
 
   private static final Availability AVAILABILITY =
-      new Availability(TestcontainersEngine::connect, ANSWER_LIMIT, PULL_LIMIT);
+      new Availability(TestcontainersEngine::connect, RESPONSE_TIMEOUT, PULL_TIMEOUT);
   private static final Map<ServerType, Server> RUNNING = new EnumMap<>(ServerType.class);
 
   private Containers() {}
 
   /**
-   * Why Kafka, Redis or ClickHouse cannot run as a container here: no engine answers within 15 s,
+   * Why Kafka, Redis or ClickHouse cannot run as a container here: no engine responds within 15 s,
    * or an image is missing and cannot be pulled within 3 minutes. Checked once in a JVM.
    *
    * @return empty if it can
    */
-  public static Optional<String> whyNot(ServerType part) {
-    List<String> images = new ArrayList<>(ofTestcontainersItself());
-    images.add(ContainerImages.of(part));
-    return AVAILABILITY.whyNot(images);
+  public static Optional<String> unavailableReason(ServerType type) {
+    List<String> images = new ArrayList<>(helperImages());
+    images.add(ContainerImages.of(type));
+    return AVAILABILITY.unavailableReason(images);
   }
 
   /** Without these Testcontainers waits two minutes for each, and then fails. */
-  private static List<String> ofTestcontainersItself() {
+  private static List<String> helperImages() {
     List<String> images = new ArrayList<>();
     if (!Boolean.parseBoolean(System.getenv("TESTCONTAINERS_RYUK_DISABLED"))) {
       images.add(ContainerImages.reaper());
@@ -57,12 +57,12 @@ public final class Containers {
    * @throws IllegalStateException with the reason if it cannot run here
    * @throws org.testcontainers.containers.ContainerLaunchException if it is not ready in 2 minutes
    */
-  public static synchronized Server get(ServerType part) {
-    whyNot(part)
+  public static synchronized Server get(ServerType type) {
+    unavailableReason(type)
         .ifPresent(
             reason -> {
-              throw new IllegalStateException(part.label() + " as a container: " + reason);
+              throw new IllegalStateException(type.label() + " as a container: " + reason);
             });
-    return RUNNING.computeIfAbsent(part, ContainerServer::start);
+    return RUNNING.computeIfAbsent(type, ContainerServer::start);
   }
 }

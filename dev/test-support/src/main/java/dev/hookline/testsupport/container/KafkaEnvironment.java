@@ -12,8 +12,8 @@ import java.util.TreeMap;
 
 /** The settings of {@code kafka/server.properties} as variables of the official image. */
 final class KafkaEnvironment {
-  /** Settings that the image decides itself: addresses and folders. */
-  private static final Set<String> OF_THE_CONTAINER =
+  /** Settings that the image decides itself: addresses and directories. */
+  private static final Set<String> SET_BY_IMAGE =
       Set.of(
           "process.roles",
           "node.id",
@@ -31,7 +31,7 @@ final class KafkaEnvironment {
 
   private KafkaEnvironment() {}
 
-  static Map<String, String> ofTheEmbeddedBroker() {
+  static Map<String, String> fromServerProperties() {
     Properties settings = new Properties();
     try {
       settings.load(new StringReader(Template.read("kafka/server.properties")));
@@ -40,7 +40,7 @@ final class KafkaEnvironment {
     }
     Map<String, String> environment = new TreeMap<>();
     for (String key : settings.stringPropertyNames()) {
-      if (!OF_THE_CONTAINER.contains(key)) {
+      if (!SET_BY_IMAGE.contains(key)) {
         environment.put(
             "KAFKA_" + key.toUpperCase(Locale.ROOT).replace('.', '_'),
             REPLICAS.getOrDefault(settings.getProperty(key), settings.getProperty(key)));

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.dockerclient.DockerClientProviderStrategy;
 import org.testcontainers.utility.DockerImageName;
@@ -27,7 +28,7 @@ final class TestcontainersEngine implements ContainerEngine {
   /**
    * Finds an engine by the configuration of Testcontainers.
    *
-   * @throws RuntimeException if none answers
+   * @throws RuntimeException if none responds
    */
   static ContainerEngine connect() {
     DockerClient client =
@@ -48,14 +49,14 @@ final class TestcontainersEngine implements ContainerEngine {
   }
 
   @Override
-  public boolean pull(String image, Duration limit) throws InterruptedException {
+  public boolean pull(String image, Duration timeout) throws InterruptedException {
     DockerImageName name = inUse(image);
     try (Pull pulled =
         client
             .pullImageCmd(name.getUnversionedPart())
             .withTag(name.getVersionPart())
             .exec(new Pull())) {
-      return pulled.awaitCompletion(limit.toMillis(), TimeUnit.MILLISECONDS);
+      return pulled.awaitCompletion(timeout.toMillis(), TimeUnit.MILLISECONDS);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -68,11 +69,11 @@ final class TestcontainersEngine implements ContainerEngine {
 
   /** Throws an error to the waiting thread. The library would log it with its stack trace. */
   private static final class Pull extends PullImageResultCallback {
-    private volatile RuntimeException refused;
+    private volatile @Nullable RuntimeException failure;
 
     @Override
     public void onError(Throwable error) {
-      refused =
+      failure =
           error instanceof RuntimeException known
               ? known
               : new DockerClientException("pull", error);
@@ -81,8 +82,8 @@ final class TestcontainersEngine implements ContainerEngine {
 
     @Override
     protected void throwFirstError() {
-      if (refused != null) {
-        throw refused;
+      if (failure != null) {
+        throw failure;
       }
       super.throwFirstError();
     }

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Takes every request, remembers it and answers with the next status of a list, else 202. */
+/** Records every request and responds with the next queued status, or else 202. */
 public final class RecordingGateway implements AutoCloseable {
 
   private final Queue<Integer> statuses = new ConcurrentLinkedQueue<>();
@@ -39,9 +39,9 @@ public final class RecordingGateway implements AutoCloseable {
                   headers,
                   exchange.getRequestBody().readAllBytes()));
           Integer status = statuses.poll();
-          byte[] answer = "{\"outcome\":\"ok\"}".getBytes(StandardCharsets.UTF_8);
-          exchange.sendResponseHeaders(status == null ? 202 : status, answer.length);
-          exchange.getResponseBody().write(answer);
+          byte[] response = "{\"outcome\":\"ok\"}".getBytes(StandardCharsets.UTF_8);
+          exchange.sendResponseHeaders(status == null ? 202 : status, response.length);
+          exchange.getResponseBody().write(response);
           exchange.close();
         });
     server.start();

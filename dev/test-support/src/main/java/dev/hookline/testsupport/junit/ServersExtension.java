@@ -7,30 +7,30 @@ import dev.hookline.standalone.servers.postgres.PostgresServer;
 import dev.hookline.standalone.servers.redis.RedisServer;
 import java.util.EnumSet;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Starts parts for a test class:
+ * Starts components for a test class:
  *
  * <pre>{@code
  * @RegisterExtension
  * static final ServersExtension STACK = ServersExtension.with(ServerType.KAFKA, ServerType.REDIS);
  * }</pre>
  *
- * <p>All test classes of a JVM share the parts, so each class needs its own names for topics, keys
- * and databases. A test that kills or pauses a part must restart it. Logs stay in {@code
- * target/dev-stack-<pid>}.
+ * <p>All test classes of a JVM share the components, so each class needs its own names for topics,
+ * keys and databases. A test that kills or pauses a component must restart it. Logs stay in {@code
+ * target/test-servers-<pid>}.
  */
 public final class ServersExtension implements BeforeAllCallback {
-  private final Set<ServerType> parts;
-  private volatile SharedServers shared;
+  private final Set<ServerType> serverTypes;
+  private volatile @Nullable SharedServers shared;
 
-  private ServersExtension(Set<ServerType> parts) {
-    this.parts = parts;
+  private ServersExtension(Set<ServerType> serverTypes) {
+    this.serverTypes = serverTypes;
   }
 
-  /** An extension that starts these parts. */
   public static ServersExtension with(ServerType first, ServerType... more) {
     return new ServersExtension(EnumSet.of(first, more));
   }
@@ -38,26 +38,22 @@ public final class ServersExtension implements BeforeAllCallback {
   @Override
   public void beforeAll(ExtensionContext context) {
     requireIntegrationTest(context.getRequiredTestClass());
-    shared = SharedServers.ofThisJvm();
-    parts.forEach(shared::get);
+    shared = SharedServers.instance();
+    serverTypes.forEach(shared::get);
   }
 
-  /** The broker. */
   public KafkaBroker kafka() {
     return get(ServerType.KAFKA, KafkaBroker.class);
   }
 
-  /** The PostgreSQL server. */
   public PostgresServer postgres() {
     return get(ServerType.POSTGRES, PostgresServer.class);
   }
 
-  /** The Redis server. */
   public RedisServer redis() {
     return get(ServerType.REDIS, RedisServer.class);
   }
 
-  /** The ClickHouse engine. */
   public EmbeddedClickHouse clickHouse() {
     return get(ServerType.CLICKHOUSE, EmbeddedClickHouse.class);
   }
@@ -71,13 +67,14 @@ public final class ServersExtension implements BeforeAllCallback {
     }
   }
 
-  private <T> T get(ServerType part, Class<T> type) {
-    if (!parts.contains(part)) {
-      throw new IllegalStateException("add ServerType." + part + " to ServersExtension.with(...)");
+  private <T> T get(ServerType serverType, Class<T> type) {
+    if (!serverTypes.contains(serverType)) {
+      throw new IllegalStateException(
+          "add ServerType." + serverType + " to ServersExtension.with(...)");
     }
     if (shared == null) {
       throw new IllegalStateException("register the extension in a static field");
     }
-    return type.cast(shared.get(part));
+    return type.cast(shared.get(serverType));
   }
 }

@@ -15,44 +15,47 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
-/** The parts that the tests of this JVM share. Each is started once. */
+/** The components that the tests of this JVM share. Each is started once. */
 final class SharedServers {
-  private static SharedServers ofThisJvm;
+  private static @Nullable SharedServers instance;
 
-  private final DataDirectory folder =
+  private final DataDirectory directory =
       new DataDirectory(
           Path.of(
-              System.getProperty("java.io.tmpdir"), "dev-stack-" + ProcessHandle.current().pid()));
+              System.getProperty("java.io.tmpdir"),
+              "test-servers-" + ProcessHandle.current().pid()));
   private final Map<ServerType, Service> running = new EnumMap<>(ServerType.class);
 
   /**
    * The instance of this JVM, closed at its end. JUnit's own store does not work here: with several
    * JVMs Maven starts a JUnit run for each class.
    */
-  static synchronized SharedServers ofThisJvm() {
-    if (ofThisJvm == null) {
-      SharedServers parts = new SharedServers();
-      Runtime.getRuntime().addShutdownHook(new Thread(parts::end, "dev-stack-end"));
-      ofThisJvm = parts;
+  static synchronized SharedServers instance() {
+    if (instance == null) {
+      SharedServers servers = new SharedServers();
+      Runtime.getRuntime().addShutdownHook(new Thread(servers::end, "stop-test-servers"));
+      instance = servers;
     }
-    return ofThisJvm;
+    return instance;
   }
 
-  synchronized Service get(ServerType part) {
-    return running.computeIfAbsent(part, this::start);
+  synchronized Service get(ServerType type) {
+    return running.computeIfAbsent(type, this::start);
   }
 
-  private Service start(ServerType part) {
-    deleteData(part); // may exist from a killed JVM with the same pid
-    return switch (part) {
-      case KAFKA -> KafkaBroker.builder(dist().resolve("lib").resolve("kafka"), folder).start();
-      case REDIS -> RedisServer.start(folder);
-      case POSTGRES -> PostgresServer.start(folder, 0, System.err::println);
+  private Service start(ServerType type) {
+    deleteData(type); // may exist from a killed JVM with the same pid
+    return switch (type) {
+      case KAFKA -> KafkaBroker.builder(dist().resolve("lib").resolve("kafka"), directory).start();
+      case REDIS -> RedisServer.start(directory);
+      case POSTGRES -> PostgresServer.start(directory, 0, System.err::println);
       case CLICKHOUSE ->
-          EmbeddedClickHouse.startForTests(folder.data(part.label()), folder.log(part.label()));
+          EmbeddedClickHouse.startForTests(
+              directory.data(type.label()), directory.log(type.label()));
       case FLINK ->
-          throw new IllegalArgumentException(part + " is not shared between test classes");
+          throw new IllegalArgumentException(type + " is not shared between test classes");
     };
   }
 
@@ -65,18 +68,18 @@ final class SharedServers {
     return Path.of(dist);
   }
 
-  /** Stops the parts and deletes their data, but not their logs. */
+  /** Stops the components and deletes their data, but not their logs. */
   private synchronized void end() {
     CloseInReverse.all(running.values());
     running.keySet().forEach(this::deleteData);
     running.clear();
   }
 
-  private void deleteData(ServerType part) {
+  private void deleteData(ServerType type) {
     try {
-      FileTree.delete(folder.data(part.label()));
+      FileTree.delete(directory.data(type.label()));
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot delete the data of " + part.label(), e);
+      throw new UncheckedIOException("cannot delete the data of " + type.label(), e);
     }
   }
 }

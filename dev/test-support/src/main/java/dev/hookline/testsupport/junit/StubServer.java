@@ -9,11 +9,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** An HTTP server with ready answers: path and query to body; anything else is a 404. */
+/** An HTTP server with stubbed response bodies by path and query. Anything else is a 404. */
 public final class StubServer implements AutoCloseable {
 
-  private final Map<String, String> answers = new ConcurrentHashMap<>();
-  private final Map<String, Integer> refusals = new ConcurrentHashMap<>();
+  private final Map<String, String> responses = new ConcurrentHashMap<>();
+  private final Map<String, Integer> pendingFailures = new ConcurrentHashMap<>();
   private final HttpServer server;
 
   public StubServer() throws IOException {
@@ -22,8 +22,8 @@ public final class StubServer implements AutoCloseable {
         "/",
         exchange -> {
           String request = exchange.getRequestURI().toString();
-          String body = answers.get(request);
-          boolean unavailable = refusals.merge(request, -1, Integer::sum) >= 0;
+          String body = responses.get(request);
+          boolean unavailable = pendingFailures.merge(request, -1, Integer::sum) >= 0;
           byte[] bytes =
               (body == null ? "{\"errors\":[\"not found\"]}" : body)
                   .getBytes(StandardCharsets.UTF_8);
@@ -35,13 +35,13 @@ public final class StubServer implements AutoCloseable {
   }
 
   public StubServer stub(String pathAndQuery, String body) {
-    answers.put(pathAndQuery, body);
+    responses.put(pathAndQuery, body);
     return this;
   }
 
-  /** The next requests for this are answered 503. */
+  /** Responds 503 to the next {@code times} requests. */
   public StubServer failNext(String pathAndQuery, int times) {
-    refusals.put(pathAndQuery, times);
+    pendingFailures.put(pathAndQuery, times);
     return this;
   }
 

@@ -1,4 +1,4 @@
-/** The parts for JUnit tests. */
+/** Real and stubbed servers for JUnit tests. */
 @NullMarked
 package dev.hookline.testsupport.junit;
 

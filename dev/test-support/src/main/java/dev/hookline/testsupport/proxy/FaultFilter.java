@@ -3,46 +3,46 @@ package dev.hookline.testsupport.proxy;
 import java.io.ByteArrayOutputStream;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the HTTP/1.1 requests of a connection and applies the faults. A request starts with the
- * first byte after an answer. Pipelining and "100 Continue" are not supported. The threads of both
+ * first byte after a response. Pipelining and "100 Continue" are not supported. The threads of both
  * directions share it.
  */
 final class FaultFilter {
-  private static final String DONE = "HTTP/1.1 200";
+  private static final String STATUS_OK = "HTTP/1.1 200";
 
   /** What to do with a request, by its head. */
-  interface Plans {
+  interface Rules {
     /** Reserves a fault; null if there is none. */
-    OneShotFault fault(String requestHead);
+    @Nullable OneShotFault fault(String requestHead);
 
     /** The hold that applies; null if there is none. */
-    RequestHold hold(String requestHead);
+    @Nullable RequestHold hold(String requestHead);
 
-    /** The watches for its answer. */
-    List<ResponseCounter> watches(String requestHead);
+    /** The counters for its response. */
+    List<ResponseCounter> counters(String requestHead);
   }
 
-  private final Plans plans;
+  private final Rules rules;
   private final HttpHead request = new HttpHead();
-  private final HttpHead answer = new HttpHead();
+  private final HttpHead response = new HttpHead();
 
-  /** The start of an answer, until it is clear whether to drop it. */
+  /** The start of a response, until it is clear whether to drop it. */
   private final ByteArrayOutputStream kept = new ByteArrayOutputStream();
 
-  private boolean answered;
+  private boolean responseStarted;
   private long bodyBytes;
-  private OneShotFault fault;
-  private RequestHold hold;
-  private List<ResponseCounter> watches = List.of();
+  private @Nullable OneShotFault fault;
+  private @Nullable RequestHold hold;
+  private List<ResponseCounter> counters = List.of();
   private boolean waited;
 
-  FaultFilter(Plans plans) {
-    this.plans = plans;
+  FaultFilter(Rules rules) {
+    this.rules = rules;
   }
 
-  /** Whether the current request was held. */
   synchronized boolean isHeld() {
     return hold != null;
   }
@@ -65,7 +65,7 @@ final class FaultFilter {
    * @return the number of bytes to pass on; if less than {@code length}, cut the connection then
    */
   synchronized int request(byte[] bytes, int length) {
-    if (answered) {
+    if (responseStarted) {
       begin();
     }
     int at = 0;
@@ -75,7 +75,7 @@ final class FaultFilter {
         plan(request.text());
       }
     }
-    if (fault == null || fault.swallowsAnswer()) {
+    if (fault == null || fault.dropsResponse()) {
       return length;
     }
     long left = fault.bodyBytes() - bodyBytes;
@@ -83,39 +83,39 @@ final class FaultFilter {
     if (bodyBytes <= fault.bodyBytes()) {
       return length;
     }
-    boolean bitten = fault.bite();
+    boolean applied = fault.markApplied();
     fault = null;
-    return bitten ? at + (int) Math.max(0, left) : length;
+    return applied ? at + (int) Math.max(0, left) : length;
   }
 
   /**
-   * Handles bytes from the server. Only an answer with status 200 can be dropped.
+   * Handles bytes from the server. Only a response with status 200 can be dropped.
    *
    * @return the bytes to pass on, none while the status is not known yet; empty to cut the
    *     connection
    */
-  synchronized Optional<byte[]> answer(byte[] bytes, int length) {
-    answered = true;
+  synchronized Optional<byte[]> response(byte[] bytes, int length) {
+    responseStarted = true;
     if (hold != null) {
-      hold.wasAnswered();
+      hold.markAnswered();
     }
-    if (!answer.isComplete()) {
-      answer.add(bytes, length);
-      if (answer.isComplete()) {
-        watches.forEach(watch -> watch.answered(answer.text()));
+    if (!response.isComplete()) {
+      response.add(bytes, length);
+      if (response.isComplete()) {
+        counters.forEach(counter -> counter.onResponse(response.text()));
       }
     }
     kept.write(bytes, 0, length);
-    if (fault != null && fault.swallowsAnswer()) {
-      if (answer.size() < DONE.length() && !answer.isComplete()) {
+    if (fault != null && fault.dropsResponse()) {
+      if (response.size() < STATUS_OK.length() && !response.isComplete()) {
         return Optional.of(new byte[0]);
       }
-      if (answer.text().startsWith(DONE) && fault.bite()) {
+      if (response.text().startsWith(STATUS_OK) && fault.markApplied()) {
         fault = null;
         return Optional.empty();
       }
       end();
-    } else if (fault != null && answer.isComplete()) {
+    } else if (fault != null && response.isComplete()) {
       end(); // the body was too short for the cut
     }
     byte[] passing = kept.toByteArray();
@@ -126,7 +126,7 @@ final class FaultFilter {
   /** Returns an unused fault, after the end of the request or connection. */
   synchronized void end() {
     if (fault != null) {
-      fault.giveBack();
+      fault.unclaim();
       fault = null;
     }
   }
@@ -134,17 +134,17 @@ final class FaultFilter {
   private void begin() {
     end();
     hold = null;
-    watches = List.of();
+    counters = List.of();
     request.begin();
-    answer.begin();
-    answered = false;
+    response.begin();
+    responseStarted = false;
     bodyBytes = 0;
   }
 
   private void plan(String head) {
-    fault = plans.fault(head);
-    hold = plans.hold(head);
-    watches = plans.watches(head);
+    fault = rules.fault(head);
+    hold = rules.hold(head);
+    counters = rules.counters(head);
     waited = false;
   }
 }

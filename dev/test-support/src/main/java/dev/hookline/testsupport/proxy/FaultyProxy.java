@@ -8,7 +8,6 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,35 +16,36 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import javax.net.ServerSocketFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A TCP proxy on 127.0.0.1 that causes network faults on request: it cuts or delays connections,
- * cuts a request in its body, holds a request, or drops an answer. Thread-safe.
+ * cuts a request in its body, holds a request, or drops a response. Thread-safe.
  */
 public final class FaultyProxy implements AutoCloseable {
-  static final int MOST_CONNECTIONS = 64;
-  private static final Duration LONGEST_DELAY = Duration.ofSeconds(60);
-  private static final Duration LONGEST_HOLD = Duration.ofMinutes(5);
-  private static final int CONNECT_MILLIS = 3000;
+  static final int MAX_CONNECTIONS = 64;
+  private static final Duration MAX_DELAY = Duration.ofSeconds(60);
+  private static final Duration MAX_HOLD = Duration.ofMinutes(5);
+  private static final int CONNECT_TIMEOUT_MILLIS = 3000;
 
   private final ServerSocket listening;
-  private final int target;
-  private final int mostConnections;
+  private final int serverPort;
+  private final int maxConnections;
   private final Set<ProxiedConnection> connections = ConcurrentHashMap.newKeySet();
   private final Queue<OneShotFault> faults = new ConcurrentLinkedQueue<>();
   private final CountDownLatch closed = new CountDownLatch(1);
   private final Queue<RequestHold> holds = new ConcurrentLinkedQueue<>();
-  private final Queue<ResponseCounter> watches = new ConcurrentLinkedQueue<>();
+  private final Queue<ResponseCounter> counters = new ConcurrentLinkedQueue<>();
   private final AtomicLong accepted = new AtomicLong();
   private final AtomicLong cut = new AtomicLong();
   private final AtomicLong delayed = new AtomicLong();
   private volatile boolean cutting;
   private volatile Duration delay = Duration.ZERO;
 
-  private FaultyProxy(ServerSocket listening, int target, int mostConnections) {
+  private FaultyProxy(ServerSocket listening, int serverPort, int maxConnections) {
     this.listening = listening;
-    this.target = target;
-    this.mostConnections = mostConnections;
+    this.serverPort = serverPort;
+    this.maxConnections = maxConnections;
   }
 
   /**
@@ -54,27 +54,27 @@ public final class FaultyProxy implements AutoCloseable {
    * @param port the server's port on 127.0.0.1; the server may start later
    */
   public static FaultyProxy to(int port) {
-    return to(port, MOST_CONNECTIONS);
+    return to(port, MAX_CONNECTIONS);
   }
 
   /**
    * Opens a proxy with a limit for connections; further ones are closed at once.
    *
-   * @param mostConnections at least 1
+   * @param maxConnections at least 1
    */
-  public static FaultyProxy to(int port, int mostConnections) {
-    return open(port, mostConnections, ServerSocketFactory.getDefault());
+  public static FaultyProxy to(int port, int maxConnections) {
+    return open(port, maxConnections, ServerSocketFactory.getDefault());
   }
 
   /** Opens a proxy that listens on a socket of this factory, such as one for TLS. */
   public static FaultyProxy to(int port, ServerSocketFactory sockets) {
-    return open(port, MOST_CONNECTIONS, sockets);
+    return open(port, MAX_CONNECTIONS, sockets);
   }
 
-  private static FaultyProxy open(int port, int mostConnections, ServerSocketFactory sockets) {
+  private static FaultyProxy open(int port, int maxConnections, ServerSocketFactory sockets) {
     try {
       ServerSocket listening = sockets.createServerSocket(0, 50, InetAddress.getLoopbackAddress());
-      FaultyProxy proxy = new FaultyProxy(listening, port, mostConnections);
+      FaultyProxy proxy = new FaultyProxy(listening, port, maxConnections);
       Thread accepting = new Thread(proxy::accept, "faulty-proxy-" + listening.getLocalPort());
       accepting.setDaemon(true);
       accepting.start();
@@ -84,7 +84,6 @@ public final class FaultyProxy implements AutoCloseable {
     }
   }
 
-  /** The port of the proxy. */
   public int port() {
     return listening.getLocalPort();
   }
@@ -104,7 +103,7 @@ public final class FaultyProxy implements AutoCloseable {
     return cut.get();
   }
 
-  /** The number of pieces of data that {@link #delay(Duration)} has delayed. */
+  /** The number of chunks that {@link #delay(Duration)} has delayed. */
   public long chunksDelayed() {
     return delayed.get();
   }
@@ -125,12 +124,12 @@ public final class FaultyProxy implements AutoCloseable {
   }
 
   /**
-   * Delays each piece of data, in both directions.
+   * Delays each chunk, in both directions.
    *
    * @param delay at most 60 s
    */
   public void delay(Duration delay) {
-    if (delay.isNegative() || delay.compareTo(LONGEST_DELAY) > 0) {
+    if (delay.isNegative() || delay.compareTo(MAX_DELAY) > 0) {
       throw new IllegalArgumentException("delay: 0 to 60 s, got " + delay);
     }
     this.delay = delay;
@@ -148,12 +147,12 @@ public final class FaultyProxy implements AutoCloseable {
   }
 
   /**
-   * Drops the next answer with status 200, and cuts the connection.
+   * Drops the next response with status 200, and cuts the connection.
    *
    * @param marker a text in the request's head, such as {@code POST}
    */
   public OneShotFault dropResponse(String marker) {
-    return arm(OneShotFault.swallow(marker));
+    return arm(OneShotFault.dropResponse(marker));
   }
 
   /**
@@ -162,7 +161,7 @@ public final class FaultyProxy implements AutoCloseable {
    * @param marker a text in the request's head
    */
   public RequestHold hold(String marker) {
-    return add(new RequestHold(marker, LONGEST_HOLD, Long.MAX_VALUE));
+    return add(new RequestHold(marker, MAX_HOLD, Long.MAX_VALUE));
   }
 
   /**
@@ -172,18 +171,19 @@ public final class FaultyProxy implements AutoCloseable {
    * @param marker a text in the request's head
    */
   public RequestHold holdOne(String marker) {
-    return add(new RequestHold(marker, LONGEST_HOLD, 1));
+    return add(new RequestHold(marker, MAX_HOLD, 1));
   }
 
   /**
-   * Counts the answers to later requests.
+   * Counts the responses to later requests.
    *
    * @param marker a text in the request's head
-   * @param text a text in the answer's head, in upper or lower case, such as {@code "HTTP/1.1 500"}
+   * @param text a text in the response's head, in upper or lower case, such as {@code "HTTP/1.1
+   *     500"}
    */
   public ResponseCounter watch(String marker, String text) {
     ResponseCounter watch = new ResponseCounter(marker, text);
-    watches.add(watch);
+    counters.add(watch);
     return watch;
   }
 
@@ -198,23 +198,23 @@ public final class FaultyProxy implements AutoCloseable {
   }
 
   /** Finds what applies to a request. */
-  private final class Plans implements FaultFilter.Plans {
+  private final class Rules implements FaultFilter.Rules {
     @Override
-    public OneShotFault fault(String requestHead) {
+    public @Nullable OneShotFault fault(String requestHead) {
       faults.removeIf(OneShotFault::isOver);
       return faults.stream().filter(fault -> fault.claim(requestHead)).findFirst().orElse(null);
     }
 
     @Override
-    public RequestHold hold(String requestHead) {
+    public @Nullable RequestHold hold(String requestHead) {
       holds.removeIf(RequestHold::isReleased);
       return holds.stream().filter(hold -> hold.claim(requestHead)).findFirst().orElse(null);
     }
 
     @Override
-    public List<ResponseCounter> watches(String requestHead) {
-      watches.removeIf(ResponseCounter::isClosed);
-      return watches.stream().filter(watch -> watch.concerns(requestHead)).toList();
+    public List<ResponseCounter> counters(String requestHead) {
+      counters.removeIf(ResponseCounter::isClosed);
+      return counters.stream().filter(watch -> watch.matches(requestHead)).toList();
     }
   }
 
@@ -223,7 +223,7 @@ public final class FaultyProxy implements AutoCloseable {
       try {
         Socket client = listening.accept();
         accepted.incrementAndGet();
-        if (cutting || connections.size() >= mostConnections) {
+        if (cutting || connections.size() >= maxConnections) {
           cut.addAndGet(cutting ? 1 : 0);
           closeQuietly(client);
         } else {
@@ -241,21 +241,18 @@ public final class FaultyProxy implements AutoCloseable {
       client.setTcpNoDelay(true);
       server.setTcpNoDelay(true);
       server.connect(
-          new InetSocketAddress(InetAddress.getLoopbackAddress(), target), CONNECT_MILLIS);
+          new InetSocketAddress(InetAddress.getLoopbackAddress(), serverPort),
+          CONNECT_TIMEOUT_MILLIS);
     } catch (IOException e) {
       closeQuietly(client);
       closeQuietly(server);
       return;
     }
-    ProxiedConnection[] self = new ProxiedConnection[1];
+
     ProxiedConnection connection =
         new ProxiedConnection(
-            client,
-            server,
-            new FaultFilter(new Plans()),
-            this::awaitDelay,
-            () -> connections.remove(self[0]));
-    self[0] = connection;
+            client, server, new FaultFilter(new Rules()), this::awaitDelay, connections::remove);
+
     connections.add(connection);
     connection.begin();
     if (cutting || listening.isClosed()) {
@@ -274,7 +271,6 @@ public final class FaultyProxy implements AutoCloseable {
     }
   }
 
-  /** Closes the proxy and all connections. */
   @Override
   public void close() {
     closed.countDown();
@@ -285,7 +281,7 @@ public final class FaultyProxy implements AutoCloseable {
 
   static void closeQuietly(AutoCloseable socket) {
     try {
-      Objects.requireNonNull(socket, "socket").close();
+      socket.close();
     } catch (Exception e) {
       // it is closed
     }

@@ -3,10 +3,10 @@ package dev.hookline.testsupport.proxy;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 
-/** Collects the head of an HTTP/1.1 request or answer, up to its empty line. */
+/** Collects the head of an HTTP/1.1 request or response, up to its empty line. */
 final class HttpHead {
   /** The rest of a longer head is ignored. */
-  private static final int MOST_BYTES = 64 << 10;
+  private static final int MAX_BYTES = 64 << 10;
 
   /** The last four bytes of a head. */
   private static final int END = ('\r' << 24) | ('\n' << 16) | ('\r' << 8) | '\n';
@@ -15,7 +15,6 @@ final class HttpHead {
   private int lastFour;
   private boolean complete;
 
-  /** Starts a new head. */
   void begin() {
     bytes.reset();
     lastFour = 0;
@@ -23,11 +22,11 @@ final class HttpHead {
   }
 
   /** Adds bytes up to the end of the head, and returns their number. */
-  int add(byte[] piece, int length) {
+  int add(byte[] chunk, int length) {
     int at = 0;
     while (at < length && !complete) {
-      byte next = piece[at++];
-      if (bytes.size() < MOST_BYTES) {
+      byte next = chunk[at++];
+      if (bytes.size() < MAX_BYTES) {
         bytes.write(next);
       }
       lastFour = (lastFour << 8) | (next & 0xff);

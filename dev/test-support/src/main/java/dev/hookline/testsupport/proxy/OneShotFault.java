@@ -9,7 +9,7 @@ public final class OneShotFault {
   private enum State {
     ARMED,
     CLAIMED,
-    BIT,
+    APPLIED,
     DISARMED
   }
 
@@ -29,26 +29,26 @@ public final class OneShotFault {
     return new OneShotFault(marker, bodyBytes);
   }
 
-  static OneShotFault swallow(String marker) {
+  static OneShotFault dropResponse(String marker) {
     return new OneShotFault(marker, Long.MAX_VALUE);
   }
 
   /** Whether the fault was applied. A test must check this, or it may have tested nothing. */
   public boolean wasApplied() {
-    return state.get() == State.BIT;
+    return state.get() == State.APPLIED;
   }
 
   /** Cancels the fault unless it was applied. */
   public void disarm() {
-    state.updateAndGet(now -> now == State.BIT ? State.BIT : State.DISARMED);
+    state.updateAndGet(now -> now == State.APPLIED ? State.APPLIED : State.DISARMED);
   }
 
   /** Whether the fault was applied or cancelled. */
   boolean isOver() {
-    return state.get() == State.BIT || state.get() == State.DISARMED;
+    return state.get() == State.APPLIED || state.get() == State.DISARMED;
   }
 
-  boolean swallowsAnswer() {
+  boolean dropsResponse() {
     return bodyBytes == Long.MAX_VALUE;
   }
 
@@ -63,18 +63,18 @@ public final class OneShotFault {
   }
 
   /** Ends the reservation: the request ended without the fault. */
-  void giveBack() {
+  void unclaim() {
     state.compareAndSet(State.CLAIMED, State.ARMED);
   }
 
   /** Marks the fault as applied; false if it was cancelled since the reservation. */
-  boolean bite() {
-    return state.compareAndSet(State.CLAIMED, State.BIT);
+  boolean markApplied() {
+    return state.compareAndSet(State.CLAIMED, State.APPLIED);
   }
 
   @Override
   public String toString() {
-    String what = swallowsAnswer() ? "swallow the answer" : "cut after " + bodyBytes + " bytes";
+    String what = dropsResponse() ? "drop the response" : "cut after " + bodyBytes + " bytes";
     return what + " of a request with '" + marker + "': " + state.get();
   }
 }

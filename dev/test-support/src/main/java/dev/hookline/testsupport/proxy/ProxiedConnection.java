@@ -5,76 +5,82 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.Socket;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** A client's connection and the one to the server. If one ends, both are closed. */
 final class ProxiedConnection {
-  private static final int PIECE = 16 << 10;
+  private static final int CHUNK_BYTES = 16 << 10;
 
-  /** Delays each piece. */
+  /** Delays each chunk. */
   interface Delay {
     void await() throws InterruptedException;
   }
 
   private final Socket client;
   private final Socket server;
-  private final FaultFilter watch;
+  private final FaultFilter filter;
   private final Delay delay;
-  private final Runnable ended;
+  private final Consumer<ProxiedConnection> ended;
 
-  ProxiedConnection(Socket client, Socket server, FaultFilter watch, Delay delay, Runnable ended) {
+  ProxiedConnection(
+      Socket client,
+      Socket server,
+      FaultFilter filter,
+      Delay delay,
+      Consumer<ProxiedConnection> ended) {
     this.client = client;
     this.server = server;
-    this.watch = watch;
+    this.filter = filter;
     this.delay = delay;
     this.ended = ended;
   }
 
   void begin() {
-    daemon("faulty-proxy-requests", this::requests);
-    daemon("faulty-proxy-answers", this::answers);
+    daemon("faulty-proxy-requests", this::forwardRequests);
+    daemon("faulty-proxy-responses", this::forwardResponses);
   }
 
-  private void requests() {
-    boolean answerIsAwaited = false;
+  private void forwardRequests() {
+    boolean awaitingResponse = false;
     try {
       InputStream in = client.getInputStream();
       OutputStream out = server.getOutputStream();
-      byte[] piece = new byte[PIECE];
+      byte[] chunk = new byte[CHUNK_BYTES];
       int length;
-      while ((length = in.read(piece)) >= 0) {
-        int passed = watch.request(piece, length);
-        watch.awaitHold();
+      while ((length = in.read(chunk)) >= 0) {
+        int passed = filter.request(chunk, length);
+        filter.awaitHold();
         delay.await();
-        out.write(piece, 0, passed);
+        out.write(chunk, 0, passed);
         out.flush();
         if (passed < length) {
           return;
         }
       }
-      if (watch.isHeld()) {
+      if (filter.isHeld()) {
         // The server gets a held request even if the client is gone.
         server.shutdownOutput();
-        answerIsAwaited = true;
+        awaitingResponse = true;
       }
     } catch (IOException e) {
       // one side was closed; the other follows
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
-      if (!answerIsAwaited) {
+      if (!awaitingResponse) {
         cut();
       }
     }
   }
 
-  private void answers() {
+  private void forwardResponses() {
     try {
       InputStream in = server.getInputStream();
       OutputStream out = client.getOutputStream();
-      byte[] piece = new byte[PIECE];
+      byte[] chunk = new byte[CHUNK_BYTES];
       int length;
-      while ((length = in.read(piece)) >= 0) {
-        Optional<byte[]> passing = watch.answer(piece, length);
+      while ((length = in.read(chunk)) >= 0) {
+        Optional<byte[]> passing = filter.response(chunk, length);
         if (passing.isEmpty()) {
           return;
         }
@@ -91,12 +97,11 @@ final class ProxiedConnection {
     }
   }
 
-  /** Closes both sides. */
   void cut() {
-    watch.end();
+    filter.end();
     FaultyProxy.closeQuietly(client);
     FaultyProxy.closeQuietly(server);
-    ended.run();
+    ended.accept(this);
   }
 
   private static void daemon(String name, Runnable work) {

@@ -9,32 +9,29 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Delays requests in a {@link FaultyProxy} until it is released or a time limit passes. The server
- * has not received their whole head. Thread-safe.
+ * Delays requests in a {@link FaultyProxy} until it is released or a timeout passes. The server has
+ * not received their whole head. Thread-safe.
  */
 public final class RequestHold implements AutoCloseable {
   private final String marker;
-  private final Duration bound;
+  private final Duration timeout;
   private final AtomicLong left;
   private final AtomicLong held = new AtomicLong();
   private final CountDownLatch released = new CountDownLatch(1);
 
   /** The start of the wait of each waiting request. */
-  private final Map<Long, Long> standing = new ConcurrentHashMap<>();
+  private final Map<Long, Long> waitingSince = new ConcurrentHashMap<>();
 
   private volatile boolean answered;
 
-  /**
-   * @param bound the longest wait of a request
-   * @param most the number of requests to hold; later ones pass
-   */
-  RequestHold(String marker, Duration bound, long most) {
+  /** Holds the first {@code max} matching requests, each for up to {@code timeout}. */
+  RequestHold(String marker, Duration timeout, long max) {
     this.marker = Objects.requireNonNull(marker, "marker");
-    this.bound = bound;
-    this.left = new AtomicLong(most);
+    this.timeout = timeout;
+    this.left = new AtomicLong(max);
   }
 
-  /** The number of requests held so far, including those that went on. */
+  /** The number of requests held so far, including those that were released. */
   public long held() {
     return held.get();
   }
@@ -42,12 +39,12 @@ public final class RequestHold implements AutoCloseable {
   /**
    * The number of requests that wait now.
    *
-   * @param most ignores requests that wait longer: their client may be gone, which the proxy does
+   * @param max ignores requests that wait longer: their client may be gone, which the proxy does
    *     not notice while it holds them
    */
-  public long waitingCount(Duration most) {
+  public long waitingCount(Duration max) {
     long now = System.nanoTime();
-    return standing.values().stream().filter(since -> now - since <= most.toNanos()).count();
+    return waitingSince.values().stream().filter(since -> now - since <= max.toNanos()).count();
   }
 
   /** Whether the server has answered a held request, even if the client is gone. */
@@ -55,7 +52,7 @@ public final class RequestHold implements AutoCloseable {
     return answered;
   }
 
-  /** Lets all requests go on, now and later. */
+  /** Releases all held requests and holds no more. */
   public void release() {
     released.countDown();
   }
@@ -65,30 +62,28 @@ public final class RequestHold implements AutoCloseable {
     release();
   }
 
-  /** Whether to hold this request. */
   boolean claim(String requestHead) {
     return !isReleased() && requestHead.contains(marker) && left.getAndDecrement() > 0;
   }
 
-  void wasAnswered() {
+  void markAnswered() {
     answered = true;
   }
 
-  /** Whether it was released or its time limit has passed. */
+  /** Whether it was released or its timeout has passed. */
   public boolean isReleased() {
     return released.getCount() == 0;
   }
 
-  /** Blocks the calling thread. */
   void await() throws InterruptedException {
     long number = held.incrementAndGet();
-    standing.put(number, System.nanoTime());
+    waitingSince.put(number, System.nanoTime());
     try {
-      if (!released.await(bound.toMillis(), TimeUnit.MILLISECONDS)) {
+      if (!released.await(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
         release(); // the others have waited about as long
       }
     } finally {
-      standing.remove(number);
+      waitingSince.remove(number);
     }
   }
 }

@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Counts the answers in a {@link FaultyProxy} whose head contains a text, such as a status or an
+ * Counts the responses in a {@link FaultyProxy} whose head contains a text, such as a status or an
  * error code. Thread-safe.
  */
 public final class ResponseCounter implements AutoCloseable {
@@ -18,12 +18,10 @@ public final class ResponseCounter implements AutoCloseable {
     this.text = text.toLowerCase(Locale.ROOT);
   }
 
-  /** The number of such answers so far. */
   public long seen() {
     return seen.get();
   }
 
-  /** Stops counting. */
   @Override
   public void close() {
     closed = true;
@@ -33,13 +31,13 @@ public final class ResponseCounter implements AutoCloseable {
     return closed;
   }
 
-  boolean concerns(String requestHead) {
+  boolean matches(String requestHead) {
     return !closed && requestHead.contains(marker);
   }
 
-  /** Checks an answer; names of headers may be in upper or lower case. */
-  void answered(String answerHead) {
-    if (answerHead.toLowerCase(Locale.ROOT).contains(text)) {
+  /** Checks a response; names of headers may be in upper or lower case. */
+  void onResponse(String responseHead) {
+    if (responseHead.toLowerCase(Locale.ROOT).contains(text)) {
       seen.incrementAndGet();
     }
   }

@@ -29,18 +29,18 @@ public record ServerCertificate(Path keyStore, Path certificate, Path trustStore
 
   private static final String ALIAS = "server";
   private static final String TYPE = "PKCS12";
-  private static final Duration LIMIT = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   /**
    * Creates a certificate with the JDK's keytool.
    *
-   * @param folder for the files, in a new subfolder
+   * @param directory for the files, in a new subdirectory
    * @param alternativeNames in keytool's form, such as {@code dns:kafka,ip:127.0.0.1}
    * @throws StandaloneException if keytool fails
    */
-  public static ServerCertificate make(Path folder, String alternativeNames) {
+  public static ServerCertificate make(Path directory, String alternativeNames) {
     try {
-      Path own = Files.createTempDirectory(folder, "certificate");
+      Path own = Files.createTempDirectory(directory, "certificate");
       Path keyStore = own.resolve("key.p12");
       Path certificate = own.resolve("certificate.pem");
       Path trustStore = own.resolve("trust.p12");
@@ -80,7 +80,7 @@ public record ServerCertificate(Path keyStore, Path certificate, Path trustStore
     }
     command.addAll(List.of("-alias", ALIAS, "-keystore", store.toString()));
     command.addAll(List.of("-storetype", TYPE, "-storepass", PASSWORD));
-    CommandOutput output = CommandOutput.of(store.getParent(), LIMIT, command);
+    CommandOutput output = CommandOutput.of(store.getParent(), TIMEOUT, command);
     if (output.exitCode() != 0) {
       throw new StandaloneException("keytool: " + output.text());
     }

@@ -16,13 +16,13 @@ class AvailabilityTest {
   private static final Duration LONG = Duration.ofSeconds(30);
   private static final Duration SHORT = Duration.ofMillis(50);
 
-  /** Lets what hangs go on, so that no thread stays behind. */
+  /** Releases blocked calls, so that no thread leaks. */
   private final CountDownLatch end = new CountDownLatch(1);
 
   private final List<String> pulled = new ArrayList<>();
 
   @AfterEach
-  void letGo() {
+  void releaseBlockedThreads() {
     end.countDown();
   }
 
@@ -62,9 +62,9 @@ class AvailabilityTest {
   }
 
   @Test
-  void anEngineThatHasTheImagesIsTakenWithoutAPull() {
+  void doesNotPullExistingImages() {
     Engine engine = new Engine(Set.of("redis:7", "ryuk:1"), image -> false);
-    assertThat(of(engine).whyNot(List.of("ryuk:1", "redis:7"))).isEmpty();
+    assertThat(of(engine).unavailableReason(List.of("ryuk:1", "redis:7"))).isEmpty();
     assertThat(pulled).isEmpty();
   }
 
@@ -72,13 +72,13 @@ class AvailabilityTest {
   void whatIsMissingIsPulledOnce() {
     Availability availability = of(new Engine(Set.of("ryuk:1"), image -> true));
     for (int i = 0; i < 2; i++) {
-      assertThat(availability.whyNot(List.of("ryuk:1", "redis:7"))).isEmpty();
+      assertThat(availability.unavailableReason(List.of("ryuk:1", "redis:7"))).isEmpty();
     }
     assertThat(pulled).containsExactly("redis:7");
   }
 
   @Test
-  void aRefusedPullIsSaidInOneLineAndNotTriedAgain() {
+  void aRefusedPullIsReportedInOneLineAndNotRetried() {
     Availability availability =
         of(
             new Engine(
@@ -87,22 +87,22 @@ class AvailabilityTest {
                   throw new IllegalStateException("Status 500:\n  no such host\n");
                 }));
     for (int i = 0; i < 2; i++) {
-      assertThat(availability.whyNot(List.of("redis:7")))
+      assertThat(availability.unavailableReason(List.of("redis:7")))
           .hasValue("image redis:7 cannot be pulled: Status 500: no such host");
     }
     assertThat(pulled).hasSize(1);
   }
 
   @Test
-  void aPullThatTakesTooLongIsGivenUp() {
+  void aPullThatTakesTooLongTimesOut() {
     Availability availability =
         new Availability(() -> new Engine(Set.of(), image -> false), LONG, Duration.ofSeconds(7));
-    assertThat(availability.whyNot(List.of("redis:7")))
+    assertThat(availability.unavailableReason(List.of("redis:7")))
         .hasValue("image redis:7 cannot be pulled: not done within 7 s");
   }
 
   @Test
-  void withoutAnEngineItSaysWhyAndAsksOnce() {
+  void reportsAMissingEngineAndChecksOnce() {
     List<String> asked = new ArrayList<>();
     Availability availability =
         new Availability(
@@ -112,15 +112,15 @@ class AvailabilityTest {
             },
             LONG,
             LONG);
-    Optional<String> first = availability.whyNot(List.of("redis:7"));
+    Optional<String> first = availability.unavailableReason(List.of("redis:7"));
     assertThat(first)
-        .hasValue("no Docker engine answers: nothing at /var/run/docker.sock")
-        .isEqualTo(availability.whyNot(List.of("kafka:4")));
+        .hasValue("no Docker engine responds: nothing at /var/run/docker.sock")
+        .isEqualTo(availability.unavailableReason(List.of("kafka:4")));
     assertThat(asked).hasSize(1);
   }
 
   @Test
-  void anEngineThatNeverAnswersIsGivenUp() {
+  void anEngineThatNeverResponsesTimesOut() {
     Availability never =
         new Availability(
             () -> {
@@ -129,18 +129,19 @@ class AvailabilityTest {
             },
             SHORT,
             SHORT);
-    assertThat(never.whyNot(List.of("redis:7"))).hasValue("no Docker engine answers within 0 s");
+    assertThat(never.unavailableReason(List.of("redis:7")))
+        .hasValue("no Docker engine responds within 0 s");
   }
 
   /**
-   * A pull may take its own limit and that of an answer. Only together are they short here: the
-   * answers before it have time on the busiest machine.
+   * A pull may take its own limit and that of a response. Only together are they short here: the
+   * responses before it have time on the busiest machine.
    */
   @Test
-  void anEngineThatHangsLaterIsGivenUp() {
+  void anEngineThatHangsLaterTimesOut() {
     ContainerEngine hanging = new Engine(Set.of(), image -> hang());
     Availability availability = new Availability(() -> hanging, LONG, SHORT.minus(LONG));
-    assertThat(availability.whyNot(List.of("redis:7")))
-        .hasValue("image redis:7 cannot be pulled: the engine does not answer");
+    assertThat(availability.unavailableReason(List.of("redis:7")))
+        .hasValue("image redis:7 cannot be pulled: the engine does not respond");
   }
 }

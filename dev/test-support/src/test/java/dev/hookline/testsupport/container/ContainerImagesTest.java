@@ -21,7 +21,7 @@ class ContainerImagesTest {
   }
 
   @Test
-  void aPartWithoutAnImageIsNamed() {
+  void aComponentWithoutAnImageIsNamed() {
     assertThatThrownBy(() -> ContainerImages.of(ServerType.FLINK)).hasMessageContaining("FLINK");
   }
 
@@ -41,7 +41,7 @@ class ContainerImagesTest {
 
   @Test
   void theBrokerTakesTheLimitsOfTheEmbeddedOneAndItsOwnAddress() {
-    assertThat(KafkaEnvironment.ofTheEmbeddedBroker())
+    assertThat(KafkaEnvironment.fromServerProperties())
         .containsEntry("KAFKA_MESSAGE_MAX_BYTES", "31457280")
         .containsEntry("KAFKA_AUTO_CREATE_TOPICS_ENABLE", "false")
         .doesNotContainKey("KAFKA_LISTENERS")

@@ -14,7 +14,7 @@ class ServersExtensionIT {
       ServersExtension.with(ServerType.REDIS, ServerType.CLICKHOUSE);
 
   @Test
-  void startsThePartsThatAreNamedAndNoOther() {
+  void startsTheComponentsThatAreNamedAndNoOther() {
     assertThat(STACK.redis().isAlive()).isTrue();
     assertThat(STACK.redis().url()).startsWith("redis://127.0.0.1:");
     assertThat(STACK.clickHouse().isAlive()).isTrue();

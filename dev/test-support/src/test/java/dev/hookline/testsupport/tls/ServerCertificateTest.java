@@ -17,11 +17,11 @@ class ServerCertificateTest {
 
   private static final int DNS = 2;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   @Test
   void theCertificateHasTheGivenNames() throws Exception {
-    ServerCertificate made = ServerCertificate.make(folder, "dns:kafka,dns:redis");
+    ServerCertificate made = ServerCertificate.make(directory, "dns:kafka,dns:redis");
     X509Certificate certificate;
     try (InputStream in = Files.newInputStream(made.certificate())) {
       certificate =
@@ -32,8 +32,8 @@ class ServerCertificateTest {
   }
 
   @Test
-  void whatKeytoolRefusesIsSaid() {
-    assertThatThrownBy(() -> ServerCertificate.make(folder, "nonsense"))
+  void reportsKeytoolErrors() {
+    assertThatThrownBy(() -> ServerCertificate.make(directory, "nonsense"))
         .isInstanceOf(StandaloneException.class)
         .hasMessageContaining("keytool");
   }

@@ -3,7 +3,7 @@ package dev.hookline.standalone.servers;
 import java.nio.file.Path;
 import java.util.Map;
 
-/** The folder for downloads, shared by all checkouts of a user. */
+/** The directory for downloads, shared by all checkouts of a user. */
 public final class CacheDirectory {
   private static final String VARIABLE = "HOOKLINE_CACHE";
 

@@ -27,7 +27,7 @@ public final class CloseInReverse {
           Thread.currentThread().interrupt();
         }
         if (failure == null) {
-          failure = new StandaloneException("cannot stop a part: " + e.getMessage(), e);
+          failure = new StandaloneException("cannot stop a component: " + e.getMessage(), e);
         } else {
           failure.addSuppressed(e);
         }

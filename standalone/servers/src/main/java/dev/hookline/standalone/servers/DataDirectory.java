@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.util.Properties;
 
 /**
- * The folder of a stack: {@code logs/<part>.log}, {@code pids/<part>.pid}, {@code ports.properties}
- * and a folder for the data of each part.
+ * The directory of a stack: {@code logs/<component>.log}, {@code pids/<component>.pid}, {@code
+ * ports.properties} and a directory for the data of each component.
  *
  * @param root absolute; created with the first file
  */
@@ -21,29 +21,28 @@ public record DataDirectory(Path root) {
     root = root.toAbsolutePath().normalize();
   }
 
-  /** The folder for a part's data and configuration. */
-  public Path data(String part) {
-    return root.resolve(part);
+  /** The directory for a component's data and configuration. */
+  public Path data(String component) {
+    return root.resolve(component);
   }
 
-  /** The log file of a part. */
-  public Path log(String part) {
-    return root.resolve("logs").resolve(part + ".log");
+  public Path log(String component) {
+    return root.resolve("logs").resolve(component + ".log");
   }
 
   /** The file for a JVM's stdout and stderr, which only matters if the JVM crashes. */
-  public Path output(String part) {
-    return root.resolve("logs").resolve(part + ".out");
+  public Path output(String component) {
+    return root.resolve("logs").resolve(component + ".out");
   }
 
-  /** The file with the process id of a running part. */
-  public Path pidFile(String part) {
-    return root.resolve("pids").resolve(part + ".pid");
+  /** The file with the process id of a running component. */
+  public Path pidFile(String component) {
+    return root.resolve("pids").resolve(component + ".pid");
   }
 
   /**
-   * Chooses the port of a part. A free port is stored in the folder and used again at the next
-   * start.
+   * Chooses the port of a component. A free port is stored in the directory and used again at the
+   * next start.
    *
    * @param key the name of the port, such as {@code kafka}
    * @param requested the port to use, or 0 for a free one
@@ -65,14 +64,14 @@ public record DataDirectory(Path root) {
           }
         }
         int remembered = Integer.parseInt(ports.getProperty(key, "0"));
-        if (remembered != 0 && LoopbackPort.takeAgain(remembered)) {
+        if (remembered != 0 && LoopbackPort.reclaim(remembered)) {
           return remembered;
         }
         int chosen = LoopbackPort.free();
         ports.setProperty(key, Integer.toString(chosen));
         Files.createDirectories(root);
         try (Writer out = Files.newBufferedWriter(file)) {
-          ports.store(out, "Ports chosen at the first start on this folder");
+          ports.store(out, "Ports chosen at the first start in this directory");
         }
         return chosen;
       } catch (IOException e) {

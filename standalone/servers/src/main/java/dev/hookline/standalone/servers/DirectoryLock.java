@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/** Lets only one stack use a folder. The lock ends with the process. */
+/** Lets only one stack use a directory. The lock ends with the process. */
 public final class DirectoryLock implements AutoCloseable {
   private final FileChannel channel;
 
@@ -19,23 +19,25 @@ public final class DirectoryLock implements AutoCloseable {
   /**
    * Takes the lock.
    *
-   * @param folder created if missing
+   * @param directory created if missing
    * @throws StandaloneException if another stack has the lock
    */
-  public static DirectoryLock take(Path folder) {
+  public static DirectoryLock take(Path directory) {
     try {
-      Files.createDirectories(folder);
+      Files.createDirectories(directory);
       FileChannel channel =
           FileChannel.open(
-              folder.resolve("stack.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+              directory.resolve("stack.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
       if (!isLocked(channel)) {
         channel.close();
         throw new StandaloneException(
-            "another stack runs on " + folder + ": stop it first or choose another data folder");
+            "another stack runs on "
+                + directory
+                + ": stop it first or choose another data directory");
       }
       return new DirectoryLock(channel);
     } catch (IOException e) {
-      throw new StandaloneException("cannot lock " + folder + ": " + e.getMessage(), e);
+      throw new StandaloneException("cannot lock " + directory + ": " + e.getMessage(), e);
     }
   }
 

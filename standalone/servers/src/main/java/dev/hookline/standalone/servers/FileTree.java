@@ -6,11 +6,11 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
-/** A folder with its content. */
+/** A directory with its content. */
 public final class FileTree {
   private FileTree() {}
 
-  /** Deletes the folder if it exists. Links are deleted, not followed. */
+  /** Deletes the directory if it exists. Links are deleted, not followed. */
   public static void delete(Path root) throws IOException {
     if (!Files.exists(root)) {
       return;

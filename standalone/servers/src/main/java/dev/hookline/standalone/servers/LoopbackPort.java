@@ -16,7 +16,7 @@ import java.util.concurrent.ThreadLocalRandom;
  */
 public final class LoopbackPort {
   private static final Path EPHEMERAL_RANGE = Path.of("/proc/sys/net/ipv4/ip_local_port_range");
-  private static final int LOWEST = 12_000;
+  private static final int MIN_PORT = 12_000;
   private static final int DEFAULT_EPHEMERAL_LOW = 32_768;
   private static final int ATTEMPTS = 200;
 
@@ -31,15 +31,19 @@ public final class LoopbackPort {
    * @throws StandaloneException if none was found
    */
   public static int free() {
-    int highest = Math.max(LOWEST + 1_000, ephemeralLow());
+    int highest = Math.max(MIN_PORT + 1_000, ephemeralLow());
     for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
-      int port = ThreadLocalRandom.current().nextInt(LOWEST, highest);
+      int port = ThreadLocalRandom.current().nextInt(MIN_PORT, highest);
       if (CLAIMS.claim(port) && isFree(port)) {
         return port;
       }
     }
     throw new StandaloneException(
-        "no free port on 127.0.0.1 between " + LOWEST + " and " + highest + ": stop some servers");
+        "no free port on 127.0.0.1 between "
+            + MIN_PORT
+            + " and "
+            + highest
+            + ": stop some servers");
   }
 
   /**
@@ -47,7 +51,7 @@ public final class LoopbackPort {
    *
    * @return false if it is in use or belongs to another JVM
    */
-  static boolean takeAgain(int port) {
+  static boolean reclaim(int port) {
     return CLAIMS.hold(port) && isFree(port);
   }
 
@@ -65,15 +69,15 @@ public final class LoopbackPort {
   /**
    * Checks that a port is free.
    *
-   * @throws StandaloneException if it is not; names the port, the part and the setting
+   * @throws StandaloneException if it is not; names the port, the component and the setting
    */
-  public static void requireFree(int port, String part, String setting) {
+  public static void requireFree(int port, String component, String setting) {
     if (!isFree(port)) {
       throw new StandaloneException(
           String.format(
               "%s cannot listen on 127.0.0.1:%d: the port is in use;"
                   + " stop what holds it or set %s to another port (0 = any free one)",
-              part, port, setting));
+              component, port, setting));
     }
   }
 

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.HashSet;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reserves ports for JVMs. A JVM reserves port n by a lock on byte n of a file that all JVMs of a
@@ -16,7 +17,7 @@ import java.util.Set;
 final class PortClaims {
   private final Path file;
   private final Set<Integer> own = new HashSet<>();
-  private FileChannel open;
+  private @Nullable FileChannel open;
   private boolean unlockable;
 
   /**

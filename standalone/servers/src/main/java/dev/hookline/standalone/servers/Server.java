@@ -1,17 +1,17 @@
 package dev.hookline.standalone.servers;
 
-/** A running part, as a process or as a container. */
+/** A running component, as a process or as a container. */
 public interface Server {
 
-  /** The name of the part, such as {@code clickhouse}. */
+  /** The name of the component, such as {@code clickhouse}. */
   String name();
 
   /** The address for clients, such as {@code http://127.0.0.1:8123}. */
   String endpoint();
 
-  /** Pauses the part: connections stay open, but nothing answers. */
+  /** Pauses the component: connections stay open, but nothing responds. */
   void pause();
 
-  /** Continues a paused part. */
+  /** Continues a paused component. */
   void resume();
 }

@@ -3,8 +3,8 @@ package dev.hookline.standalone.servers;
 import java.nio.file.Path;
 
 /**
- * A part that runs as a process. Methods throw {@link StandaloneException} if the process does not
- * react in time. Any thread may call them, one at a time.
+ * A component that runs as a process. Methods throw {@link StandaloneException} if the process does
+ * not react in time. Any thread may call them, one at a time.
  */
 public interface Service extends Server, AutoCloseable {
 
@@ -20,7 +20,7 @@ public interface Service extends Server, AutoCloseable {
   /** Sends SIGKILL and waits for the end of the process. */
   void kill();
 
-  /** Starts the part again with the same data and address; stops a running process first. */
+  /** Starts the component again with the same data and address; stops a running process first. */
   void restart();
 
   /** Sends SIGTERM, then SIGKILL if the process does not end in time. */

@@ -1,7 +1,7 @@
 /**
- * Starts Kafka, Flink, Redis and ClickHouse as real processes on this machine, for a developer's
- * stack and for tests. Everything listens on loopback, keeps its data under one folder and ends
- * with the process that started it.
+ * Runs Kafka, Redis, PostgreSQL and ClickHouse as local processes, for {@code hookline up} and for
+ * tests. Each listens on loopback, keeps its data in one directory and ends with its parent
+ * process.
  */
 @NullMarked
 package dev.hookline.standalone.servers;

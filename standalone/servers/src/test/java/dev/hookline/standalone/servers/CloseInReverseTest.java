@@ -28,7 +28,7 @@ class CloseInReverseTest {
   }
 
   @Test
-  void keepsTheCauseOfTheClosingInFront() {
+  void suppressesCloseFailuresInTheOriginalCause() {
     RuntimeException cause = new IllegalStateException("did not start");
     CloseInReverse.after(cause, List.of((AutoCloseable) () -> failing("only")));
     assertThat(cause.getSuppressed()).hasSize(1);

@@ -17,7 +17,7 @@ class PortClaimsTest {
   @TempDir Path temp;
 
   @Test
-  void aPortIsOneJvmsUntilItEndsHoweverItEnds() {
+  void aPortIsReservedUntilItsJvmEnds() {
     Path file = temp.resolve("ports.lock");
     PortClaims claims = new PortClaims(file);
     try (ChildProcess other = claimer(file)) {

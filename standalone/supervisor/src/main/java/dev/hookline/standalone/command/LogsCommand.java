@@ -18,28 +18,28 @@ import picocli.CommandLine.Parameters;
 /** {@code hookline logs}. */
 @Command(
     name = "logs",
-    description = "Show the end of a part's log.",
+    description = "Show the end of a component's log.",
     mixinStandardHelpOptions = true)
 public final class LogsCommand implements Callable<Integer> {
 
   private final CliContext context;
 
   @Parameters(
-      paramLabel = "PART",
+      paramLabel = "COMPONENT",
       description =
           "gateway, kafka, redis, clickhouse, flink (the same as flink-jobmanager),"
               + " flink-tm-1, flink-tm-2, postgres, worker, console; after 'up --detach' also supervisor.")
-  private String part;
+  private String component;
 
   @Option(
       names = {"-n", "--lines"},
       defaultValue = "50",
-      description = "How many lines; ${DEFAULT-VALUE} unless given.")
+      description = "How many lines; ${DEFAULT-VALUE} by default.")
   private int lines;
 
   @Option(
       names = {"-f", "--follow"},
-      description = "Go on with what is written from now on, until Ctrl-C.")
+      description = "Follow the log until Ctrl-C.")
   private boolean follow;
 
   LogsCommand(CliContext context) {
@@ -52,15 +52,17 @@ public final class LogsCommand implements Callable<Integer> {
       throw HooklineException.error("-n must be 0 or more; got " + lines);
     }
     Map<String, Path> logs = LogFiles.of(new Home(context.home()));
-    Path file = logs.get(part);
+    Path file = logs.get(component);
     if (file == null) {
       throw HooklineException.error(
           "no log of '"
-              + part
+              + component
               + "' in "
               + context.home()
               + (logs.isEmpty() ? ": no stack was started there" : "; there are " + logs.keySet())
-              + (part.equals("supervisor") ? "; a supervisor has one after 'up --detach'" : ""));
+              + (component.equals("supervisor")
+                  ? "; a supervisor has one after 'up --detach'"
+                  : ""));
     }
     List<String> tail = new ArrayList<>(List.of("tail", "-n", Integer.toString(lines)));
     if (follow) {

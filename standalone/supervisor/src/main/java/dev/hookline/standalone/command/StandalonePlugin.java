@@ -11,7 +11,6 @@ import java.util.Optional;
 /** Adds the commands that run Hookline on one machine, and points all others to that machine. */
 public final class StandalonePlugin implements CliPlugin {
 
-  /** Called by {@link java.util.ServiceLoader}. */
   public StandalonePlugin() {}
 
   @Override

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -42,15 +43,15 @@ public final class UpCommand implements Callable<Integer> {
   @Option(
       names = "--config",
       paramLabel = "FILE",
-      description = "The gateway's configuration; conf/demo.yaml unless given.")
-  private Path config;
+      description = "The gateway's configuration; conf/demo.yaml by default.")
+  private @Nullable Path config;
 
   @Option(
       names = "--with",
       split = ",",
-      paramLabel = "PART",
+      paramLabel = "COMPONENT",
       description = "Also start: outbox (PostgreSQL, for alerts and for outages of Kafka).")
-  private List<String> with;
+  private @Nullable List<String> with;
 
   @Option(names = "--json", description = "Print one JSON object: supervisor, endpoints{}.")
   private boolean json;
@@ -70,7 +71,7 @@ public final class UpCommand implements Callable<Integer> {
     Optional<StackState> running =
         home.state().filter(state -> state.supervised() && state.phase() != Phase.STOPPING);
     if (running.isPresent()) {
-      refuseOtherConfig(running.get());
+      requireSameConfig(running.get());
       ProcessHandle supervisor =
           ProcessHandle.of(running.get().supervisor().pid())
               .orElseThrow(
@@ -88,7 +89,7 @@ public final class UpCommand implements Callable<Integer> {
     }
   }
 
-  private void refuseOtherConfig(StackState running) {
+  private void requireSameConfig(StackState running) {
     if (!StackSettings.optionalComponents(context).isEmpty()
         && running.phase() == Phase.READY
         && running.processes().stream().noneMatch(process -> process.name().equals("postgres"))) {
@@ -105,21 +106,21 @@ public final class UpCommand implements Callable<Integer> {
   }
 
   private int report(Terminal terminal, StackState state) {
-    Installation target =
+    Installation installation =
         Installation.load(new Home(context.home()).installationFile(), context.environment());
     terminal.print("up");
     ObjectNode result = JsonNodeFactory.instance.objectNode();
     result.put("message", state.message());
     result.put("supervisor", state.supervisor().pid());
     ObjectNode endpoints = result.putObject("endpoints");
-    target
+    installation
         .console()
         .ifPresent(
             page -> {
               endpoints.put("console", page.toString());
               terminal.print("  web page   " + page);
             });
-    target
+    installation
         .endpoints()
         .forEach(
             (component, address) -> {

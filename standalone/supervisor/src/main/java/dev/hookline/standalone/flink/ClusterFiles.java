@@ -17,30 +17,30 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The folder that the processes of a cluster share, laid out as Flink's own distribution: {@code
+ * The directory that the processes of a cluster share, laid out as Flink's own distribution: {@code
  * conf}, {@code plugins}, {@code usrlib} with the job's jar; and {@code state}.
  */
 final class ClusterFiles {
   private static final String START = "start-jobmanager";
 
   private final Path lib;
-  private final DataDirectory folder;
+  private final DataDirectory directory;
   private final Path home;
   private final FlinkJob job;
 
-  ClusterFiles(Path lib, DataDirectory folder, FlinkJob job) {
+  ClusterFiles(Path lib, DataDirectory directory, FlinkJob job) {
     this.lib = lib;
-    this.folder = folder;
-    this.home = folder.data("flink");
+    this.directory = directory;
+    this.home = directory.data("flink");
     this.job = job;
   }
 
   Path log(String process) {
-    return folder.log(process);
+    return directory.log(process);
   }
 
   /**
-   * Lays the folder out. The job's jar is copied: a process that is started again alone runs the
+   * Lays the directory out. The job's jar is copied: a process that is started again alone runs the
    * code that the others run, even if the jar was built again meanwhile.
    *
    * @param config the values of config.yaml
@@ -68,24 +68,24 @@ final class ClusterFiles {
    * @param settings Flink's, as {@code -D} arguments
    */
   ChildProcess startJobManager(String process, List<String> memory, List<String> settings) {
-    JavaServer part = part(process);
+    JavaServer server = server(process);
     List<String> command = new ArrayList<>();
     command.addAll(List.of("bash", home.resolve("conf").resolve(START).toString()));
     command.add(home.resolve("state").toString());
-    command.addAll(part.jvmOptions(jvm(memory)));
+    command.addAll(server.jvmOptions(jvm(memory)));
     command.addAll(List.of("--", "--job-classname", job.main()));
     command.addAll(settings);
     // Without the dashes Flink would take a job's --config for the start of --configDir.
     command.add("--");
     command.addAll(job.args());
-    return part.run(command, environment());
+    return server.run(command, environment());
   }
 
   /** Starts a TaskManager; the parameters are those of {@link #startJobManager}. */
   ChildProcess startTaskManager(String process, List<String> memory, List<String> settings) {
     List<String> args = new ArrayList<>(List.of("--configDir", home.resolve("conf").toString()));
     args.addAll(settings);
-    return part(process)
+    return server(process)
         .start(
             jvm(memory),
             "org.apache.flink.runtime.taskexecutor.TaskManagerRunner",
@@ -93,9 +93,9 @@ final class ClusterFiles {
             environment());
   }
 
-  /** Flink names the job's jar relative to the working folder: all are equally deep. */
-  private JavaServer part(String process) {
-    return new JavaServer(process, lib, folder, home.resolve("processes").resolve(process));
+  /** Flink names the job's jar relative to the working directory: all are equally deep. */
+  private JavaServer server(String process) {
+    return new JavaServer(process, lib, directory, home.resolve("processes").resolve(process));
   }
 
   private static List<String> jvm(List<String> memory) {
@@ -115,7 +115,7 @@ final class ClusterFiles {
     return variables;
   }
 
-  /** An empty folder for what a process may lose: the leftovers of a killed one are deleted. */
+  /** Empties and returns the temporary directory of a process. */
   Path freshTemp(String process) {
     Path temp = home.resolve("tmp").resolve(process);
     try {

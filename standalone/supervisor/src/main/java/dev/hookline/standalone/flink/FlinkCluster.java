@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 
 /**
  * A JobManager in application mode and its TaskManagers, {@code tm-1}, {@code tm-2} and so on, each
- * a process on loopback. The state of the job outlives all of them: every start goes on from the
+ * a process on loopback. The state of the job outlives all of them: every start continues from the
  * newest checkpoint or savepoint, with the jar, arguments and environment that it is given.
  */
 public final class FlinkCluster extends ProcessGroup {
@@ -31,7 +31,7 @@ public final class FlinkCluster extends ProcessGroup {
   private FlinkCluster(Builder options, int restPort, int rpcPort) {
     String url = "http://127.0.0.1:" + restPort;
     this.rest = new FlinkClient(URI.create(url));
-    this.files = new ClusterFiles(options.lib, options.folder, options.job);
+    this.files = new ClusterFiles(options.lib, options.directory, options.job);
     this.config =
         Map.of(
             "restPort",
@@ -54,23 +54,15 @@ public final class FlinkCluster extends ProcessGroup {
             .toList();
   }
 
-  /**
-   * Begins the description of a cluster.
-   *
-   * @param lib the folder of Flink's jars, {@code <dist>/lib/flink}
-   * @param folder where data and logs go
-   * @param job the job to run
-   */
-  public static Builder builder(Path lib, DataDirectory folder, FlinkJob job) {
-    return new Builder(lib, folder, job);
+  /** Returns a builder. {@code lib} is the directory with Flink's jars. */
+  public static Builder builder(Path lib, DataDirectory directory, FlinkJob job) {
+    return new Builder(lib, directory, job);
   }
 
-  /** A client of its REST API. */
   public FlinkClient rest() {
     return rest;
   }
 
-  /** The JobManager by itself. */
   public Service jobManager() {
     return jobManager;
   }
@@ -95,12 +87,12 @@ public final class FlinkCluster extends ProcessGroup {
 
   /**
    * Stops the job with a savepoint and, once it has stopped, ends the processes. The next start
-   * goes on from the savepoint.
+   * continues from the savepoint.
    *
-   * @param limit for the savepoint
+   * @param timeout for the savepoint
    */
-  public SavepointOutcome stopWithSavepoint(Duration limit) {
-    SavepointOutcome outcome = rest.stopWithSavepoint(limit);
+  public SavepointOutcome stopWithSavepoint(Duration timeout) {
+    SavepointOutcome outcome = rest.stopWithSavepoint(timeout);
     if (outcome.end() == SavepointOutcome.End.STOPPED) {
       close();
     }
@@ -135,14 +127,13 @@ public final class FlinkCluster extends ProcessGroup {
     return all;
   }
 
-  /** What a cluster is started with. */
   public static final class Builder {
     private static final int FRAMEWORK_HEAP_MIB = 64;
     private static final int TASK_HEAP_MIB = 256;
     private static final int SLOTS = 2;
 
     private final Path lib;
-    private final DataDirectory folder;
+    private final DataDirectory directory;
     private final FlinkJob job;
     private int restPort;
     private String portSetting = "the REST port";
@@ -150,9 +141,9 @@ public final class FlinkCluster extends ProcessGroup {
     private Duration heartbeatTimeout = Duration.ofSeconds(5);
     private int taskManagers = 2; // the job can do without one
 
-    private Builder(Path lib, DataDirectory folder, FlinkJob job) {
+    private Builder(Path lib, DataDirectory directory, FlinkJob job) {
       this.lib = Objects.requireNonNull(lib, "lib");
-      this.folder = Objects.requireNonNull(folder, "folder");
+      this.directory = Objects.requireNonNull(directory, "directory");
       this.job = Objects.requireNonNull(job, "job");
     }
 
@@ -167,10 +158,7 @@ public final class FlinkCluster extends ProcessGroup {
       return this;
     }
 
-    /**
-     * How long a process may be silent before it is taken for lost; 5 s without this call. One that
-     * has ended is missed sooner, since nothing takes its messages.
-     */
+    /** Sets Flink's heartbeat timeout; 5 s by default. A process that exits is detected sooner. */
     public Builder heartbeatTimeout(Duration timeout) {
       this.heartbeatTimeout = timeout;
       return this;
@@ -191,8 +179,8 @@ public final class FlinkCluster extends ProcessGroup {
       FlinkCluster cluster =
           new FlinkCluster(
               this,
-              folder.choosePort("flink", restPort, portSetting),
-              folder.choosePort("flink-rpc", 0, ""));
+              directory.choosePort("flink", restPort, portSetting),
+              directory.choosePort("flink-rpc", 0, ""));
       cluster.begin();
       return cluster;
     }

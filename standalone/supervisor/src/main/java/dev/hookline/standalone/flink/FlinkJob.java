@@ -64,17 +64,14 @@ public record FlinkJob(
     }
   }
 
-  /** The same job with these arguments. */
   public FlinkJob withArgs(String... values) {
     return new FlinkJob(jars, main, List.of(values), environment, parallelism);
   }
 
-  /** The same job with this environment. */
   public FlinkJob withEnvironment(Map<String, String> variables) {
     return new FlinkJob(jars, main, args, variables, parallelism);
   }
 
-  /** The same job with another default parallelism. */
   public FlinkJob withParallelism(int value) {
     return new FlinkJob(jars, main, args, environment, value);
   }

@@ -9,7 +9,7 @@ import java.util.List;
 
 /** The JobManager of a cluster in application mode. */
 final class JobManager extends ProcessService {
-  private static final Duration START_LIMIT = Duration.ofMinutes(2);
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
   private final ClusterFiles files;
   private final String url;
@@ -37,10 +37,10 @@ final class JobManager extends ProcessService {
             "-Dio.tmp.dirs=" + temp, "-Dblob.storage.directory=" + temp, "-Dweb.tmpdir=" + temp));
   }
 
-  /** Ready: the job is known, in whatever state; its main has run. */
+  /** Waits until the job is listed, in any state. */
   @Override
   protected void awaitReady(ChildProcess started) {
-    started.awaitReady("the job at " + url, () -> rest.job().value().isPresent(), START_LIMIT);
+    started.awaitReady("the job at " + url, () -> rest.job().value().isPresent(), START_TIMEOUT);
   }
 
   @Override

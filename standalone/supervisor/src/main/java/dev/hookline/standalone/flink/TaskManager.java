@@ -7,10 +7,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
-/** One TaskManager with a resource id that stays the same over its incarnations. */
+/** A TaskManager whose resource id stays the same across restarts. */
 final class TaskManager extends ProcessService {
-  private static final Duration START_LIMIT = Duration.ofMinutes(2);
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
 
   private final ClusterFiles files;
   private final String id;
@@ -18,7 +19,7 @@ final class TaskManager extends ProcessService {
   private final FlinkClient rest;
   private final String url;
   private final BooleanSupplier jobManagerAlive;
-  private volatile Integer formerDataPort;
+  private volatile @Nullable Integer formerDataPort;
 
   /**
    * @param id the resource id
@@ -62,7 +63,9 @@ final class TaskManager extends ProcessService {
             "-Dtaskmanager.log.path=" + log()));
   }
 
-  /** Ready: registered. A former incarnation may still be listed, with its own data port. */
+  /**
+   * Waits for the registration. The previous process may still be listed, with another data port.
+   */
   @Override
   protected void awaitReady(ChildProcess started) {
     started.awaitReady(
@@ -72,10 +75,10 @@ final class TaskManager extends ProcessService {
           return !jobManagerAlive.getAsBoolean()
               || (dataPort != null && !dataPort.equals(formerDataPort));
         },
-        START_LIMIT);
+        START_TIMEOUT);
   }
 
-  private Integer dataPort() {
+  private @Nullable Integer dataPort() {
     return rest.taskManagers().value().map(ports -> ports.get(id)).orElse(null);
   }
 

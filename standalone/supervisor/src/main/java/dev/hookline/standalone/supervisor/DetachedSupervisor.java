@@ -19,10 +19,10 @@ import java.util.concurrent.locks.LockSupport;
 public final class DetachedSupervisor {
 
   /** The first start fetches the ClickHouse engine. */
-  private static final Duration LIMIT = Duration.ofMinutes(30);
+  private static final Duration TIMEOUT = Duration.ofMinutes(30);
 
-  private static final Duration POLL = Duration.ofMillis(200);
-  private static final String OWN_LINE = "hookline: ";
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+  private static final String ERROR_PREFIX = "hookline: ";
 
   private DetachedSupervisor() {}
 
@@ -60,7 +60,7 @@ public final class DetachedSupervisor {
               .redirectErrorStream(true)
               .redirectOutput(home.supervisorLog().toFile());
       builder.environment().putAll(context.environment());
-      builder.environment().put("HOOKLINE_HOME", home.folder().toString());
+      builder.environment().put("HOOKLINE_HOME", home.directory().toString());
       return await(home, builder.start().toHandle(), terminal);
     } catch (IOException e) {
       throw HooklineException.error("cannot start the supervisor: " + e.getMessage(), e);
@@ -75,7 +75,7 @@ public final class DetachedSupervisor {
    * @throws HooklineException when the stack did not start, with the reason
    */
   public static StackState await(Home home, ProcessHandle supervisor, Terminal terminal) {
-    long deadline = System.nanoTime() + LIMIT.toNanos();
+    long deadline = System.nanoTime() + TIMEOUT.toNanos();
     try (Progress progress = terminal.progress("up")) {
       while (System.nanoTime() - deadline < 0 && !Thread.currentThread().isInterrupted()) {
         boolean alive = supervisor.isAlive(); // before the state, which is written before the end
@@ -92,7 +92,7 @@ public final class DetachedSupervisor {
           return state.get();
         }
         state.ifPresent(now -> progress.setStep(now.message()));
-        LockSupport.parkNanos(POLL.toNanos());
+        LockSupport.parkNanos(POLL_INTERVAL.toNanos());
       }
     }
     throw HooklineException.error("the stack is not up yet: see " + home.supervisorLog());
@@ -103,8 +103,8 @@ public final class DetachedSupervisor {
     try {
       String last = Files.readString(log).strip();
       last = last.substring(last.lastIndexOf('\n') + 1);
-      return last.startsWith(OWN_LINE)
-          ? last.substring(OWN_LINE.length())
+      return last.startsWith(ERROR_PREFIX)
+          ? last.substring(ERROR_PREFIX.length())
           : "the supervisor ended before the stack was up: " + last + " (log: " + log + ")";
     } catch (IOException e) {
       return "the supervisor ended before the stack was up, and left no log in " + log;

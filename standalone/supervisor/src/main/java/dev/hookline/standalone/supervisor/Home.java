@@ -12,19 +12,19 @@ import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 
 /**
- * The folder of a local stack: the data of each part, {@code logs/}, {@code state.json} and {@code
- * installation.yaml}.
+ * The directory of a local stack: the data of each component, {@code logs/}, {@code state.json} and
+ * {@code installation.yaml}.
  *
- * @param folder absolute
+ * @param directory absolute
  */
-public record Home(Path folder) {
+public record Home(Path directory) {
 
   private static final ObjectMapper JSON =
       new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
 
-  /** What the parts print; may not exist yet. */
+  /** What the components print; may not exist yet. */
   public Path logs() {
-    return folder.resolve("logs");
+    return directory.resolve("logs");
   }
 
   /** What a detached supervisor prints; may not exist yet. */
@@ -34,11 +34,11 @@ public record Home(Path folder) {
 
   /** The file by which the commands find the stack; may not exist yet. */
   public Path installationFile() {
-    return folder.resolve("installation.yaml");
+    return directory.resolve("installation.yaml");
   }
 
   private Path stateFile() {
-    return folder.resolve("state.json");
+    return directory.resolve("state.json");
   }
 
   /**
@@ -62,9 +62,9 @@ public record Home(Path folder) {
 
   /** Writes the state atomically, so that a reader never sees half of it. */
   void write(StackState state) {
-    Path next = folder.resolve("state.json.next");
+    Path next = directory.resolve("state.json.next");
     try {
-      Files.createDirectories(folder);
+      Files.createDirectories(directory);
       Files.write(next, JSON.writeValueAsBytes(state));
       Files.move(
           next, stateFile(), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);

@@ -1,5 +1,12 @@
 package dev.hookline.standalone.supervisor;
 
+import static dev.hookline.standalone.servers.ServerType.CLICKHOUSE;
+import static dev.hookline.standalone.servers.ServerType.KAFKA;
+import static dev.hookline.standalone.servers.ServerType.REDIS;
+import static dev.hookline.standalone.supervisor.ServerProcess.Program.CONSOLE;
+import static dev.hookline.standalone.supervisor.ServerProcess.Program.GATEWAY;
+import static dev.hookline.standalone.supervisor.ServerProcess.Program.WORKER;
+
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.cli.installation.Migrations;
@@ -7,162 +14,127 @@ import dev.hookline.standalone.flink.FlinkCluster;
 import dev.hookline.standalone.flink.FlinkJob;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.Service;
+import dev.hookline.standalone.supervisor.ServerProcess.Launch;
+import dev.hookline.standalone.supervisor.ServerProcess.Program;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/**
- * All parts of the stack as processes. They are started in the order of their dependencies and
- * stopped in reverse, so no part needs one that was stopped before it.
- *
- * <pre>
- *   kafka, redis, clickhouse ─► migrations ─► flink with the job ─► gateway ─► console ─► worker
- * </pre>
- */
+/** Everything that {@code hookline up} starts. {@link #start} lists the components in order. */
 final class LocalStack implements AutoCloseable {
 
-  /** The name of Flink's JobManager among the processes. */
   static final String JOB_MANAGER = "flink-jobmanager";
 
   private final CliContext context;
   private final StackSettings settings;
-  private final Consumer<String> step;
-  private volatile ServerGroup parts;
-  private volatile ServerProcess gateway;
-  private volatile ServerProcess console;
-  private volatile ServerProcess worker;
+  private final Consumer<String> progress;
 
-  /**
-   * Starts nothing yet, so that what {@link #start} has started can be closed at any moment.
-   *
-   * @param settings with ports
-   * @param step gets what is being started
-   */
-  LocalStack(CliContext context, StackSettings settings, Consumer<String> step) {
+  // Another thread may call close() during start().
+  private final Map<Program, ServerProcess> programs = new ConcurrentSkipListMap<>();
+  private volatile @Nullable ServerGroup servers;
+
+  LocalStack(CliContext context, StackSettings settings, Consumer<String> progress) {
     this.context = context;
     this.settings = settings;
-    this.step = step;
+    this.progress = progress;
   }
 
   /**
-   * Starts all parts and waits until each answers.
-   *
-   * @param target this stack, for the migrations
-   * @throws RuntimeException naming the part that did not start; others are left running until
-   *     {@link #close}
+   * Starts each component and waits until it is ready. If one fails, those before it keep running
+   * until {@link #close}.
    */
-  void start(Installation target) {
-    List<ServerType> servers =
-        new ArrayList<>(List.of(ServerType.KAFKA, ServerType.REDIS, ServerType.CLICKHOUSE));
+  void start(Installation installation) {
+    startServers(KAFKA, REDIS, CLICKHOUSE); // and PostgreSQL with --with outbox
+    migrate(installation);
+    startFlinkWithJob();
+    startProgram(GATEWAY, settings.gatewayConfig(), settings.gateway(), settings.admin());
+    startProgram(CONSOLE, settings.consoleConfig(), settings.console(), settings.console());
+    startProgram(WORKER, settings.workerConfig(), settings.worker(), settings.worker());
+  }
+
+  private void startServers(ServerType... required) {
+    List<ServerType> types = new ArrayList<>(List.of(required));
     if (settings.has(StackSettings.OUTBOX)) {
-      servers.add(ServerType.POSTGRES);
+      types.add(ServerType.POSTGRES);
     }
     ServerGroup.Builder builder =
-        ServerGroup.builder(context.home(), context.dist()).servers(servers).progress(step);
-    for (ServerType part : ServerType.values()) {
-      builder.port(part, settings.port(part.label()));
+        ServerGroup.builder(context.home(), context.dist()).servers(types).progress(progress);
+    for (ServerType type : ServerType.values()) {
+      builder.port(type, settings.port(type.label()));
     }
-    parts = builder.start();
-    step.accept("Migrating ...");
-    Migrations.apply(target);
-    parts.startFlink(
+    servers = builder.start();
+  }
+
+  private void migrate(Installation installation) {
+    progress.accept("Migrating ...");
+    Migrations.apply(installation);
+  }
+
+  private void startFlinkWithJob() {
+    FlinkJob job =
         FlinkJob.of(settings.jobJar())
             .withArgs("--config", settings.jobConfig().toString())
-            .withEnvironment(settings.environment()));
-    step.accept("Starting gateway ...");
-    gateway =
-        ServerProcess.startGateway(
-            new ServerProcess.Launch(
-                "gateway",
-                settings.lib("gateway"),
-                settings.gatewayConfig(),
-                settings.environment(),
-                settings.gateway(),
-                settings.admin(),
-                new Home(context.home()).logs().resolve("gateway.log")));
-    step.accept("Starting console ...");
-    console =
-        ServerProcess.startConsole(
-            new ServerProcess.Launch(
-                "console",
-                settings.lib("console"),
-                settings.consoleConfig(),
-                settings.readerEnvironment(),
-                settings.console(),
-                settings.console(),
-                new Home(context.home()).logs().resolve("console.log")));
-    step.accept("Starting worker ...");
-    worker =
-        ServerProcess.startWorker(
-            new ServerProcess.Launch(
-                "worker",
-                settings.lib("worker"),
-                settings.workerConfig(),
-                settings.readerEnvironment(),
-                settings.worker(),
-                settings.worker(),
-                new Home(context.home()).logs().resolve("worker.log")));
+            .withEnvironment(settings.environment());
+    Objects.requireNonNull(servers).startFlink(job);
   }
 
-  /** ClickHouse, once it was started. */
+  private void startProgram(Program program, Path config, String url, String adminUrl) {
+    String name = program.label();
+    progress.accept("Starting " + name + " ...");
+    Map<String, String> environment =
+        program == GATEWAY ? settings.environment() : settings.readerEnvironment();
+    Path log = new Home(context.home()).logs().resolve(name + ".log");
+    Launch launch = new Launch(name, settings.lib(name), config, environment, url, adminUrl, log);
+    programs.put(program, ServerProcess.start(program, launch));
+  }
+
   Service clickHouse() {
-    return processes().stream()
-        .filter(process -> process.name().equals(ServerType.CLICKHOUSE.label()))
-        .findFirst()
-        .orElseThrow(() -> new IllegalStateException("ClickHouse was not started yet"));
+    return Objects.requireNonNull(servers).clickHouse();
   }
 
-  /** Flink, once it was started. */
   FlinkCluster flink() {
-    return parts.flink();
+    return Objects.requireNonNull(servers).flink();
   }
 
-  /** Every process that was started, in the order of their start; Flink's one by one. */
+  /** Returns the started processes in start order, with each of Flink's processes separately. */
   List<Service> processes() {
     List<Service> processes = new ArrayList<>();
-    if (parts != null) {
-      for (Service service : parts.services()) {
-        if (service instanceof FlinkCluster cluster) {
-          processes.add(cluster.jobManager());
-          processes.addAll(cluster.taskManagers());
-        } else {
-          processes.add(service);
-        }
+    for (Service service : servers == null ? List.<Service>of() : servers.services()) {
+      if (service instanceof FlinkCluster cluster) {
+        processes.add(cluster.jobManager());
+        processes.addAll(cluster.taskManagers());
+      } else {
+        processes.add(service);
       }
     }
-    Stream.of(gateway, console, worker).filter(Objects::nonNull).forEach(processes::add);
+    processes.addAll(programs.values());
     return processes;
   }
 
-  /** Stops all parts in reverse order; a part that fails to stop does not keep the others. */
+  /**
+   * Stops Hookline's programs, then the servers that they need, even if a program fails to stop.
+   */
   @Override
+  @SuppressWarnings("try") // the resource is only there to be closed last
   public void close() {
-    try {
-      // It has no state.
-      Stream.of(console).filter(Objects::nonNull).forEach(ServerProcess::kill);
-      Stream.of(gateway, worker)
-          .filter(Objects::nonNull)
-          .forEach(
-              server -> {
-                step.accept("Stopping " + server.name() + " ...");
-                server.close();
-              });
-    } catch (RuntimeException e) {
-      try {
-        closeParts();
-      } catch (RuntimeException later) {
-        e.addSuppressed(later);
-      }
-      throw e;
+    try (ServerGroup closedLast = servers) {
+      Optional.ofNullable(programs.get(CONSOLE)).ifPresent(ServerProcess::kill); // it has no state
+      stopProgram(GATEWAY);
+      stopProgram(WORKER);
     }
-    closeParts();
   }
 
-  private void closeParts() {
-    if (parts != null) {
-      parts.close();
+  private void stopProgram(Program program) {
+    ServerProcess process = programs.get(program);
+    if (process != null) {
+      progress.accept("Stopping " + process.name() + " ...");
+      process.close();
     }
   }
 }

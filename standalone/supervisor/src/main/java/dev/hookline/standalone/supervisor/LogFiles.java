@@ -14,13 +14,7 @@ public final class LogFiles {
 
   private LogFiles() {}
 
-  /**
-   * Finds them.
-   *
-   * @param home the stack's home
-   * @return the part's name to its log, by name; empty when no stack was started there
-   * @throws IOException when the folder cannot be read
-   */
+  /** Returns the log files by component name; empty if no stack was started in this home. */
   public static Map<String, Path> of(Home home) throws IOException {
     Map<String, Path> logs = new TreeMap<>();
     if (Files.isDirectory(home.logs())) {

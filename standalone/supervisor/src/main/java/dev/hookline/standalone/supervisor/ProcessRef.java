@@ -32,7 +32,6 @@ public record ProcessRef(long pid, long startTicks) {
     }
   }
 
-  /** This process. */
   public static ProcessRef self() {
     return of(ProcessHandle.current().pid())
         .orElseThrow(() -> new IllegalStateException("/proc cannot be read"));

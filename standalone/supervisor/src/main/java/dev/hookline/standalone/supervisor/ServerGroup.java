@@ -30,17 +30,13 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
- * Everything that the product runs on, as processes on loopback, with all data, logs and pid files
- * in one folder. {@link Builder#start()} starts what the job needs to find; the job itself comes
- * with {@link #startFlink(FlinkJob)}, when topics and tables have been created. {@link #close()}
- * stops in reverse order.
- *
- * <p>Only one stack at a time runs on a folder. One that starts again on its folder finds its data,
- * and its ports unless they are configured otherwise.
+ * Runs Kafka, Redis, PostgreSQL, ClickHouse and Flink as processes on loopback, with data, logs and
+ * pid files in one locked directory. Call {@link #startFlink(FlinkJob)} once topics and tables
+ * exist. A restart on the same directory keeps data and ports.
  */
 public final class ServerGroup implements AutoCloseable {
-  /** A start is bound by the processor: on two cores a third one at once gains nothing. */
-  private static final int STARTS_AT_ONCE = 2;
+  /** Starting is CPU-bound: on two cores a third parallel start gains nothing. */
+  private static final int MAX_PARALLEL_STARTS = 2;
 
   private final Builder options;
   private final DirectoryLock lock;
@@ -54,36 +50,30 @@ public final class ServerGroup implements AutoCloseable {
   }
 
   /**
-   * Begins the description of a stack with all parts but PostgreSQL.
+   * Returns a builder for Kafka, Redis and ClickHouse.
    *
-   * @param data the folder for data, logs and pid files
-   * @param dist the folder of the distribution, which holds {@code lib/kafka} and {@code lib/flink}
+   * @param dist the distribution, with {@code lib/kafka} and {@code lib/flink}
    */
   public static Builder builder(Path data, Path dist) {
     return new Builder(data, dist);
   }
 
-  /** Where everything is kept. */
   public DataDirectory directory() {
-    return options.folder;
+    return options.directory;
   }
 
-  /** The broker. */
   public KafkaBroker kafka() {
     return get(ServerType.KAFKA, KafkaBroker.class);
   }
 
-  /** The PostgreSQL server. */
   public PostgresServer postgres() {
     return get(ServerType.POSTGRES, PostgresServer.class);
   }
 
-  /** The Redis server. */
   public RedisServer redis() {
     return get(ServerType.REDIS, RedisServer.class);
   }
 
-  /** ClickHouse. */
   public EmbeddedClickHouse clickHouse() {
     return get(ServerType.CLICKHOUSE, EmbeddedClickHouse.class);
   }
@@ -101,7 +91,7 @@ public final class ServerGroup implements AutoCloseable {
   /**
    * Starts the Flink cluster with its job.
    *
-   * @throws StandaloneException if it does not come up; the other parts go on
+   * @throws StandaloneException if it does not come up; the other components continue
    * @throws IllegalStateException if it was started before
    */
   public FlinkCluster startFlink(FlinkJob job) {
@@ -110,7 +100,7 @@ public final class ServerGroup implements AutoCloseable {
     }
     options.progress.accept("Starting flink ...");
     FlinkCluster.Builder builder =
-        FlinkCluster.builder(options.lib("flink"), options.folder, job)
+        FlinkCluster.builder(options.lib("flink"), options.directory, job)
             .restPort(options.port(ServerType.FLINK), ServerType.FLINK.portSetting());
     FlinkCluster flink;
     try {
@@ -134,7 +124,7 @@ public final class ServerGroup implements AutoCloseable {
   }
 
   /**
-   * Stops all parts, the last started first, and loses no exception.
+   * Stops all components, the last started first, and loses no exception.
    *
    * @throws StandaloneException the first failure, with the others suppressed in it
    */
@@ -153,23 +143,23 @@ public final class ServerGroup implements AutoCloseable {
     CloseInReverse.all(opened);
   }
 
-  private synchronized <T> T get(ServerType part, Class<T> type) {
-    Service service = running.get(part);
+  private synchronized <T> T get(ServerType type, Class<T> serviceClass) {
+    Service service = running.get(type);
     if (service == null) {
-      throw new IllegalStateException(part.label() + " is not running in this stack");
+      throw new IllegalStateException(type.label() + " is not running in this stack");
     }
-    return type.cast(service);
+    return serviceClass.cast(service);
   }
 
   private void startInfrastructure() {
-    ExecutorService starters = Executors.newFixedThreadPool(STARTS_AT_ONCE);
+    ExecutorService starters = Executors.newFixedThreadPool(MAX_PARALLEL_STARTS);
     try {
       Map<ServerType, Future<Service>> starting = new EnumMap<>(ServerType.class);
-      for (ServerType part : options.parts) {
-        starting.put(part, starters.submit(() -> start(part)));
+      for (ServerType type : options.servers) {
+        starting.put(type, starters.submit(() -> start(type)));
       }
       List<RuntimeException> failures = new ArrayList<>();
-      starting.forEach((part, service) -> collect(part, service, failures));
+      starting.forEach((type, service) -> collect(type, service, failures));
       if (!failures.isEmpty()) {
         RuntimeException first = failures.get(0);
         failures.subList(1, failures.size()).forEach(first::addSuppressed);
@@ -180,70 +170,70 @@ public final class ServerGroup implements AutoCloseable {
     }
   }
 
-  private Service start(ServerType part) {
-    options.progress.accept("Starting " + part.label() + " ...");
-    return switch (part) {
+  private Service start(ServerType type) {
+    options.progress.accept("Starting " + type.label() + " ...");
+    return switch (type) {
       case KAFKA ->
           options
               .broker
               .apply(
-                  KafkaBroker.builder(options.lib("kafka"), options.folder)
-                      .port(options.port(part), part.portSetting()))
+                  KafkaBroker.builder(options.lib("kafka"), options.directory)
+                      .port(options.port(type), type.portSetting()))
               .start();
       case REDIS ->
           RedisServer.start(
-              options.folder, options.port(part), part.portSetting(), options.progress);
-      case POSTGRES -> PostgresServer.start(options.folder, options.port(part), options.progress);
+              options.directory, options.port(type), type.portSetting(), options.progress);
+      case POSTGRES ->
+          PostgresServer.start(options.directory, options.port(type), options.progress);
       case CLICKHOUSE ->
-          EmbeddedClickHouse.start(options.folder, options.port(part), part.portSetting());
-      case FLINK -> throw new IllegalArgumentException(part.label() + " is not started here");
+          EmbeddedClickHouse.start(options.directory, options.port(type), type.portSetting());
+      case FLINK -> throw new IllegalArgumentException(type.label() + " is not started here");
     };
   }
 
-  /** Each start is bounded by itself, so that this wait is. */
+  /** Needs no timeout, because each start has one. */
   private synchronized void collect(
-      ServerType part, Future<Service> service, List<RuntimeException> failures) {
+      ServerType type, Future<Service> service, List<RuntimeException> failures) {
     try {
-      running.put(part, service.get());
+      running.put(type, service.get());
     } catch (ExecutionException e) {
       failures.add(
           e.getCause() instanceof RuntimeException known
               ? known
-              : new StandaloneException("cannot start " + part.label(), e.getCause()));
+              : new StandaloneException("cannot start " + type.label(), e.getCause()));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      failures.add(new StandaloneException("interrupted while starting " + part.label(), e));
+      failures.add(new StandaloneException("interrupted while starting " + type.label(), e));
     }
   }
 
-  /** What a stack is started with. */
   public static final class Builder {
-    private final DataDirectory folder;
+    private final DataDirectory directory;
     private final Path dist;
     private final Map<ServerType, Integer> ports = new EnumMap<>(ServerType.class);
-    private Set<ServerType> parts =
+    private Set<ServerType> servers =
         EnumSet.complementOf(EnumSet.of(ServerType.POSTGRES, ServerType.FLINK));
     private Consumer<String> progress = System.err::println;
     private UnaryOperator<KafkaBroker.Builder> broker = UnaryOperator.identity();
 
     private Builder(Path data, Path dist) {
-      this.folder = new DataDirectory(data);
+      this.directory = new DataDirectory(data);
       this.dist = Objects.requireNonNull(dist, "dist").toAbsolutePath();
     }
 
-    /** The parts to start, Flink excepted. */
+    /** The components to start, Flink excepted. */
     public Builder servers(Collection<ServerType> chosen) {
       EnumSet<ServerType> copy = EnumSet.copyOf(chosen);
       if (copy.contains(ServerType.FLINK)) {
-        throw new IllegalArgumentException("parts: Flink is started with its job, by startFlink");
+        throw new IllegalArgumentException("servers: Flink is started with its job, by startFlink");
       }
-      this.parts = copy;
+      this.servers = copy;
       return this;
     }
 
-    /** The port of a part (for Flink: of its REST interface); 0 means any free one. */
-    public Builder port(ServerType part, int port) {
-      ports.put(part, port);
+    /** The port of a component (for Flink: of its REST interface); 0 means any free one. */
+    public Builder port(ServerType type, int port) {
+      ports.put(type, port);
       return this;
     }
 
@@ -253,30 +243,32 @@ public final class ServerGroup implements AutoCloseable {
       return this;
     }
 
-    /** Gets a line when a part starts or stops, and before what takes long; stderr by default. */
+    /**
+     * Gets a line when a component starts or stops, and before what takes long; stderr by default.
+     */
     public Builder progress(Consumer<String> listener) {
       this.progress = listener;
       return this;
     }
 
     /**
-     * Starts the parts and waits until all of them work.
+     * Starts the components and waits until all of them work.
      *
      * @throws StandaloneException if one does not; those that were started are stopped again
      */
     public ServerGroup start() {
-      ServerGroup stack = new ServerGroup(this, DirectoryLock.take(folder.root()));
+      ServerGroup group = new ServerGroup(this, DirectoryLock.take(directory.root()));
       try {
-        stack.startInfrastructure();
+        group.startInfrastructure();
       } catch (RuntimeException e) {
-        CloseInReverse.after(e, List.of(stack));
+        CloseInReverse.after(e, List.of(group));
         throw e;
       }
-      return stack;
+      return group;
     }
 
-    private int port(ServerType part) {
-      return ports.getOrDefault(part, 0);
+    private int port(ServerType type) {
+      return ports.getOrDefault(type, 0);
     }
 
     private Path lib(String name) {

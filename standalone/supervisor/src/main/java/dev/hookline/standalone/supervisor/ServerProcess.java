@@ -7,37 +7,44 @@ import dev.hookline.standalone.servers.process.ProcessService;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 
-/** A program of ours as a process of its own, from the same main and file that a container uses. */
+/** Runs one of Hookline's servers as a process, with the same main class as its container. */
 public final class ServerProcess extends ProcessService {
 
-  private static final Duration START_LIMIT = Duration.ofSeconds(90);
+  private static final Duration START_TIMEOUT = Duration.ofSeconds(90);
 
-  private final Launch launch;
-  private final String healthPath;
-  private final List<String> command;
+  /** The servers, each with its main class, its heap size, and the path that reports its start. */
+  public enum Program {
+    GATEWAY("dev.hookline.gateway.GatewayMain", "512m", "/readyz"),
+    CONSOLE("dev.hookline.console.ConsoleMain", "96m", "/readyz"),
+    // Not /readyz: a failing task, such as one with an expired token, must not fail the start.
+    WORKER("dev.hookline.worker.WorkerMain", "1g", "/healthz");
 
-  private ServerProcess(Launch launch, String main, String heap, String healthPath) {
-    super(launch.name());
-    this.command = new ArrayList<>(Jvm.command(heap, launch.lib(), main));
-    this.healthPath = healthPath;
-    command.addAll(List.of("--config", launch.config().toString()));
-    this.launch = launch;
+    private final String mainClass;
+    private final String heap;
+    private final String healthPath;
+
+    Program(String mainClass, String heap, String healthPath) {
+      this.mainClass = mainClass;
+      this.heap = heap;
+      this.healthPath = healthPath;
+    }
+
+    String label() {
+      return name().toLowerCase(Locale.ROOT);
+    }
   }
 
   /**
-   * What a server is started with.
+   * The options of one process.
    *
-   * @param name among the processes, such as {@code gateway}
-   * @param lib the folder of its jars
-   * @param config its configuration file
-   * @param environment the variables that the file refers to
-   * @param endpoint where it serves, such as {@code http://127.0.0.1:8080}
-   * @param admin where it answers {@code /readyz}
-   * @param log what it prints
+   * @param lib the directory with its jars
+   * @param environment the variables that the configuration file refers to
+   * @param endpoint its URL, such as {@code http://127.0.0.1:8080}
+   * @param admin the URL that serves its health check
    */
   public record Launch(
       String name,
@@ -47,48 +54,32 @@ public final class ServerProcess extends ProcessService {
       String endpoint,
       String admin,
       Path log) {
-
-    /** Copies the map. */
     public Launch {
       environment = Map.copyOf(environment);
     }
   }
 
-  /**
-   * Starts a gateway and waits until it can publish.
-   *
-   * @param launch what to start
-   * @return the running gateway
-   * @throws dev.hookline.standalone.servers.StandaloneException with the log's end when it does not
-   *     come up
-   */
-  public static ServerProcess startGateway(Launch launch) {
-    ServerProcess gateway =
-        new ServerProcess(launch, "dev.hookline.gateway.GatewayMain", "512m", "/readyz");
-    gateway.begin();
-    return gateway;
+  private final Program program;
+  private final Launch launch;
+
+  private ServerProcess(Program program, Launch launch) {
+    super(launch.name());
+    this.program = program;
+    this.launch = launch;
   }
 
-  /** Starts the console and waits until it answers. */
-  static ServerProcess startConsole(Launch launch) {
-    ServerProcess console =
-        new ServerProcess(launch, "dev.hookline.console.ConsoleMain", "96m", "/readyz");
-    console.begin();
-    return console;
-  }
-
-  /**
-   * Starts the worker. A failing task, such as one with an expired token, does not fail the start.
-   */
-  static ServerProcess startWorker(Launch launch) {
-    ServerProcess worker =
-        new ServerProcess(launch, "dev.hookline.worker.WorkerMain", "1g", "/healthz");
-    worker.begin();
-    return worker;
+  /** Starts a server and waits until its health check passes. */
+  public static ServerProcess start(Program program, Launch launch) {
+    ServerProcess server = new ServerProcess(program, launch);
+    server.begin();
+    return server;
   }
 
   @Override
   protected ChildProcess launch() {
+    List<String> command =
+        Jvm.command(
+            program.heap, launch.lib(), program.mainClass, "--config", launch.config().toString());
     return ChildProcess.builder(name(), command)
         .environment(launch.environment())
         .log(log())
@@ -98,9 +89,9 @@ public final class ServerProcess extends ProcessService {
   @Override
   protected void awaitReady(ChildProcess started) {
     started.awaitReady(
-        "a 200 of " + launch.admin() + healthPath,
-        () -> Health.ofHttp(URI.create(launch.admin()), healthPath).isUp(),
-        START_LIMIT);
+        "status 200 from " + launch.admin() + program.healthPath,
+        () -> Health.ofHttp(URI.create(launch.admin()), program.healthPath).isUp(),
+        START_TIMEOUT);
   }
 
   @Override

@@ -19,10 +19,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/**
- * What is decided before the first process of a local stack starts: its files, its ports, and the
- * environment of its processes.
- */
+/** The files, ports and environment variables of a local stack. */
 public final class StackSettings {
 
   /**
@@ -40,13 +37,13 @@ public final class StackSettings {
           "postgres",
           "worker");
 
-  /** The variable with the optional parts to start, separated by commas. */
+  /** The variable with the optional components to start, separated by commas. */
   public static final String WITH = "HOOKLINE_WITH";
 
   /** PostgreSQL, for the outbox and the alerts. */
   public static final String OUTBOX = "outbox";
 
-  private static final List<String> OPTIONAL_PARTS = List.of(OUTBOX);
+  private static final List<String> OPTIONAL_COMPONENTS = List.of(OUTBOX);
   private static final int MAX_PORT = 65_535;
 
   private final CliContext context;
@@ -93,26 +90,26 @@ public final class StackSettings {
   }
 
   /**
-   * The optional parts that are asked for.
+   * The optional components that are asked for.
    *
    * @throws HooklineException if one is unknown
    */
   public static List<String> optionalComponents(CliContext context) {
-    List<String> parts =
+    List<String> components =
         Stream.of(context.environment().getOrDefault(WITH, "").split(","))
-            .filter(part -> !part.isEmpty())
+            .filter(component -> !component.isEmpty())
             .toList();
-    if (!OPTIONAL_PARTS.containsAll(parts)) {
+    if (!OPTIONAL_COMPONENTS.containsAll(components)) {
       throw HooklineException.error(
-          "--with takes " + String.join(" and ", OPTIONAL_PARTS) + "; got " + parts);
+          "--with takes " + String.join(" and ", OPTIONAL_COMPONENTS) + "; got " + components);
     }
-    return parts;
+    return components;
   }
 
   /** An outbox that exists is always started: it may hold accepted events. */
-  boolean has(String optionalPart) {
-    return optionalComponents(context).contains(optionalPart)
-        || (optionalPart.equals(OUTBOX) && Files.exists(context.home().resolve("postgres/data")));
+  boolean has(String component) {
+    return optionalComponents(context).contains(component)
+        || (component.equals(OUTBOX) && Files.exists(context.home().resolve("postgres/data")));
   }
 
   Path workerConfig() {
@@ -135,10 +132,10 @@ public final class StackSettings {
    * @throws dev.hookline.standalone.servers.StandaloneException when a fixed port is in use
    */
   void choosePorts() {
-    DataDirectory folder = new DataDirectory(context.home());
-    for (String part : PORTS) {
-      String variable = portVariable(part);
-      ports.put(part, folder.choosePort(part, fixedPort(variable), variable));
+    DataDirectory directory = new DataDirectory(context.home());
+    for (String component : PORTS) {
+      String variable = portVariable(component);
+      ports.put(component, directory.choosePort(component, fixedPort(variable), variable));
     }
     Map<String, String> environment = new HashMap<>(context.environment());
     environment.putAll(environment());
@@ -160,8 +157,8 @@ public final class StackSettings {
   }
 
   /** The variable that fixes a port. */
-  public static String portVariable(String part) {
-    return "HOOKLINE_" + part.toUpperCase(Locale.ROOT) + "_PORT";
+  public static String portVariable(String component) {
+    return "HOOKLINE_" + component.toUpperCase(Locale.ROOT) + "_PORT";
   }
 
   private int fixedPort(String variable) {
@@ -184,12 +181,12 @@ public final class StackSettings {
             host.equals("0.0.0.0") || host.equals("::") ? "127.0.0.1" : host, address.getPort());
   }
 
-  int port(String part) {
-    return ports.get(part);
+  int port(String component) {
+    return ports.get(component);
   }
 
-  private String address(String part) {
-    return "127.0.0.1:" + ports.get(part);
+  private String address(String component) {
+    return "127.0.0.1:" + ports.get(component);
   }
 
   String gateway() {
@@ -232,8 +229,8 @@ public final class StackSettings {
     return context.dist().resolve("job/flink-jobs.jar");
   }
 
-  Path lib(String part) {
-    return context.dist().resolve("lib").resolve(part);
+  Path lib(String component) {
+    return context.dist().resolve("lib").resolve(component);
   }
 
   /** The variables that conf/demo.yaml and conf/job.yaml refer to. */

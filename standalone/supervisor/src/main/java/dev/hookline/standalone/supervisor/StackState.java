@@ -22,7 +22,6 @@ public record StackState(
     String gatewayConfig,
     List<LocalProcess> processes) {
 
-  /** How far a stack is. */
   public enum Phase {
     STARTING,
     READY,
@@ -30,13 +29,11 @@ public record StackState(
     DOWN,
     FAILED;
 
-    /** In lower case. */
     public String label() {
       return name().toLowerCase(Locale.ROOT);
     }
   }
 
-  /** Copies the list. */
   public StackState {
     processes = List.copyOf(processes);
   }

@@ -14,8 +14,8 @@ import java.util.function.Consumer;
 /** Stops a stack from outside, by ending its supervisor. */
 public final class StackStopper {
 
-  private static final Duration ORDERLY = Duration.ofMinutes(3);
-  private static final Duration FORCED = Duration.ofSeconds(20);
+  private static final Duration TERM_TIMEOUT = Duration.ofMinutes(3);
+  private static final Duration KILL_TIMEOUT = Duration.ofSeconds(20);
 
   private StackStopper() {}
 
@@ -34,11 +34,12 @@ public final class StackStopper {
     }
     step.accept("waiting for the supervisor (pid " + supervisor.get().pid() + ")");
     supervisor.get().destroy();
-    if (!ended(supervisor.get(), ORDERLY)) {
-      step.accept("killing the supervisor, which has not ended in " + ORDERLY.toSeconds() + " s");
+    if (!ended(supervisor.get(), TERM_TIMEOUT)) {
+      step.accept(
+          "killing the supervisor, which has not ended in " + TERM_TIMEOUT.toSeconds() + " s");
       // the kernel kills its processes with it
       supervisor.get().destroyForcibly();
-      if (!ended(supervisor.get(), FORCED)) {
+      if (!ended(supervisor.get(), KILL_TIMEOUT)) {
         throw HooklineException.error("process " + supervisor.get().pid() + " cannot be killed");
       }
     }
@@ -47,9 +48,9 @@ public final class StackStopper {
     return stopped;
   }
 
-  private static boolean ended(ProcessHandle process, Duration limit) {
+  private static boolean ended(ProcessHandle process, Duration timeout) {
     try {
-      process.onExit().get(limit.toMillis(), TimeUnit.MILLISECONDS);
+      process.onExit().get(timeout.toMillis(), TimeUnit.MILLISECONDS);
       return true;
     } catch (TimeoutException e) {
       return false;

@@ -27,6 +27,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,14 +40,14 @@ public final class Supervisor implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
 
-  private static final Duration JOB_LIMIT = Duration.ofMinutes(5);
+  private static final Duration JOB_TIMEOUT = Duration.ofMinutes(5);
 
-  /** Six parts one after the other, each with 20 s for an orderly end. */
-  private static final Duration STOP_LIMIT = Duration.ofMinutes(3);
+  /** Allows for six components in sequence, each with 20 s for a graceful shutdown. */
+  private static final Duration STOP_TIMEOUT = Duration.ofMinutes(3);
 
   private final Home home;
   private final DirectoryLock lock;
-  private final Installation target;
+  private final Installation installation;
   private final LocalStack stack;
   private final FlinkClient flinkRest;
   private final Consumer<String> step;
@@ -54,7 +55,7 @@ public final class Supervisor implements AutoCloseable {
   private final CountDownLatch closed = new CountDownLatch(1);
   private final AtomicBoolean closing = new AtomicBoolean();
   private StackState state;
-  private Watchdog watch;
+  private @Nullable Watchdog watchdog;
   private volatile Optional<String> jobFailure = Optional.empty();
 
   private Supervisor(
@@ -62,23 +63,23 @@ public final class Supervisor implements AutoCloseable {
     this.home = new Home(context.home());
     this.lock = lock;
     this.step = step;
-    this.target = Installation.load(home.installationFile(), context.environment());
+    this.installation = Installation.load(home.installationFile(), context.environment());
     this.stack = new LocalStack(context, settings, this::step);
-    this.flinkRest = new FlinkClient(target.flink());
+    this.flinkRest = new FlinkClient(installation.flink());
     this.state =
         new StackState(
             Phase.STARTING, "", ProcessRef.self(), settings.gatewayConfig().toString(), List.of());
   }
 
   /**
-   * Starts a stack, migrates it, and waits until every part answers and the job runs. It is stopped
-   * by {@link #close}, and when this process is asked to end.
+   * Starts a stack, migrates it, and waits until every component responds and the job runs. It is
+   * stopped by {@link #close}, and when this process is asked to end.
    *
    * @param gatewayConfig the gateway's configuration file
    * @param terminal gets the steps of the start and of the stop
    * @return the running stack; its job may have failed to run, see {@link #jobFailure}
-   * @throws HooklineException when another stack is up in the same home, or a part does not start;
-   *     then what was started is stopped
+   * @throws HooklineException when another stack is up in the same home, or a component does not
+   *     start; then what was started is stopped
    */
   public static Supervisor start(CliContext context, Path gatewayConfig, Terminal terminal) {
     try (Progress progress = terminal.progress("starting")) {
@@ -114,14 +115,17 @@ public final class Supervisor implements AutoCloseable {
     }
   }
 
-  /** A lock of its own: the parts have one too, which is free while ports are chosen. */
+  /**
+   * Takes a separate lock, because {@link ServerGroup} does not hold its lock while ports are
+   * chosen.
+   */
   private static DirectoryLock lock(Home home) {
     try {
-      return DirectoryLock.take(home.folder().resolve("supervisor"));
+      return DirectoryLock.take(home.directory().resolve("supervisor"));
     } catch (StandaloneException e) {
       throw HooklineException.error(
           "a stack is up in "
-              + home.folder()
+              + home.directory()
               + ": stop it with './hookline down', or set HOOKLINE_HOME",
           e);
     }
@@ -137,16 +141,16 @@ public final class Supervisor implements AutoCloseable {
 
   private void run() {
     Runtime.getRuntime().addShutdownHook(exitHook);
-    stack.start(target);
+    stack.start(installation);
     synchronized (this) {
       if (closing.get()) {
         throw HooklineException.error("stopped while starting");
       }
-      watch = new Watchdog(stack.processes(), this::processesChanged);
+      watchdog = new Watchdog(stack.processes(), this::processesChanged);
     }
     processesChanged();
     step("Waiting for the job ...");
-    FlinkResult<FlinkClient.Job> job = FlinkResult.await(JOB_LIMIT, flinkRest::runningJob);
+    FlinkResult<FlinkClient.Job> job = FlinkResult.await(JOB_TIMEOUT, flinkRest::runningJob);
     jobFailure = job.value().isPresent() ? Optional.empty() : Optional.of(job.reason());
     String message = jobFailure.map(text -> "the job does not run: " + text).orElse("");
     update(now -> now.with(Phase.READY, message));
@@ -154,7 +158,7 @@ public final class Supervisor implements AutoCloseable {
 
   /** The stack as the commands see it. */
   public Installation installation() {
-    return target;
+    return installation;
   }
 
   /** A client of Flink's REST API, the same each time. */
@@ -182,16 +186,11 @@ public final class Supervisor implements AutoCloseable {
     return jobFailure;
   }
 
-  /**
-   * Waits until the stack was stopped.
-   *
-   * @throws InterruptedException when interrupted while waiting
-   */
   public void awaitClosed() throws InterruptedException {
     closed.await();
   }
 
-  /** Stops all parts in reverse order. The data stays: the next start continues from it. */
+  /** Stops all components in reverse order. The data stays: the next start continues from it. */
   @Override
   public void close() {
     stop(Phase.DOWN, "", null);
@@ -205,26 +204,26 @@ public final class Supervisor implements AutoCloseable {
     }
   }
 
-  private void stop(Phase end, String message, RuntimeException because) {
+  private void stop(Phase end, String message, @Nullable RuntimeException cause) {
     if (!closing.compareAndSet(false, true)) {
       awaitOtherStop();
       return;
     }
     try {
       update(now -> now.with(Phase.STOPPING, message));
-      Watchdog watching;
+      Watchdog current;
       synchronized (this) {
-        watching = watch;
+        current = watchdog;
       }
-      if (watching != null) {
-        watching.close(); // not under the lock: it waits for restarts, which report themselves
+      if (current != null) {
+        current.close(); // not under the lock: it waits for restarts, which report themselves
       }
       stack.close();
     } catch (RuntimeException e) {
-      if (because == null) {
+      if (cause == null) {
         throw e;
       }
-      because.addSuppressed(e);
+      cause.addSuppressed(e);
     } finally {
       update(now -> now.with(end, message).with(List.of()));
       close(lock);
@@ -236,8 +235,8 @@ public final class Supervisor implements AutoCloseable {
   /** The exit hook and a caller may stop at once: the second one waits for the first. */
   private void awaitOtherStop() {
     try {
-      if (!closed.await(STOP_LIMIT.toSeconds(), TimeUnit.SECONDS)) {
-        LOG.warn("the stack has not stopped within {} s", STOP_LIMIT.toSeconds());
+      if (!closed.await(STOP_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+        LOG.warn("the stack has not stopped within {} s", STOP_TIMEOUT.toSeconds());
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -268,7 +267,7 @@ public final class Supervisor implements AutoCloseable {
                         service ->
                             new LocalProcess(
                                 service.name(),
-                                service.isAlive() && !watch.isRestarting(service.name())
+                                service.isAlive() && !watchdog.isRestarting(service.name())
                                     ? "up"
                                     : "restarting",
                                 service.pid()))

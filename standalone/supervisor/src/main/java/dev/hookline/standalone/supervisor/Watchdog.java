@@ -14,28 +14,23 @@ import org.slf4j.LoggerFactory;
 /**
  * Restarts processes that die unexpectedly. The first restart is immediate. If it fails, it is
  * retried after 1, 2, 4 … 30 seconds, for as long as the stack is up. There is one thread per
- * process: a start waits until the process answers, which may need another process that died too.
+ * process: a start waits until the process responds, which may need another process that died too.
  */
 final class Watchdog implements AutoCloseable {
 
   private static final Logger LOG = LoggerFactory.getLogger(Watchdog.class);
-  private static final Duration LOOK_EVERY = Duration.ofMillis(250);
-  private static final Duration FIRST_BACK_OFF = Duration.ofSeconds(1);
-  private static final Duration LONGEST_BACK_OFF = Duration.ofSeconds(30);
-  private static final long ORDERLY_SECONDS = 5;
-  private static final long FORCED_SECONDS = 30;
+  private static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
+  private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(1);
+  private static final Duration MAX_BACKOFF = Duration.ofSeconds(30);
+  private static final long SHUTDOWN_TIMEOUT_SECONDS = 5;
+  private static final long INTERRUPT_TIMEOUT_SECONDS = 30;
 
   private final Set<String> restarting = ConcurrentHashMap.newKeySet();
   private final Runnable changed;
   private final ScheduledExecutorService threads;
   private volatile boolean stopping;
 
-  /**
-   * Starts to watch.
-   *
-   * @param services the processes
-   * @param changed called when a process has died or is up again
-   */
+  /** Starts to watch. Calls {@code changed} when a process dies or is up again. */
   Watchdog(List<Service> services, Runnable changed) {
     this.changed = changed;
     this.threads =
@@ -47,33 +42,30 @@ final class Watchdog implements AutoCloseable {
               return thread;
             });
     for (Service service : services) {
-      Restarter revival = new Restarter(service);
+      Restarter restarter = new Restarter(service);
       var unused =
           threads.scheduleWithFixedDelay(
-              revival::look, 0, LOOK_EVERY.toMillis(), TimeUnit.MILLISECONDS);
+              restarter::check, 0, CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
   }
 
-  /**
-   * Whether a process is being started again.
-   *
-   * @param name the process
-   * @return true from its death until it answers again
-   */
+  /** True from the death of a process until it is ready again. */
   boolean isRestarting(String name) {
     return restarting.contains(name);
   }
 
-  /** Stops the watch. A restart in progress is abandoned. */
+  /** Stops watching. A restart in progress is abandoned. */
   @Override
   public void close() {
     stopping = true;
     threads.shutdown();
     try {
-      if (!threads.awaitTermination(ORDERLY_SECONDS, TimeUnit.SECONDS)) {
+      if (!threads.awaitTermination(SHUTDOWN_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
         threads.shutdownNow();
-        if (!threads.awaitTermination(FORCED_SECONDS, TimeUnit.SECONDS)) {
-          LOG.warn("a restart has not ended within {} s; stopping without it", FORCED_SECONDS);
+        if (!threads.awaitTermination(INTERRUPT_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+          LOG.warn(
+              "a restart has not ended within {} s; stopping without it",
+              INTERRUPT_TIMEOUT_SECONDS);
         }
       }
     } catch (InterruptedException e) {
@@ -84,7 +76,7 @@ final class Watchdog implements AutoCloseable {
   /** Restarts one process. Used by one thread at a time. */
   private final class Restarter {
     private final Service service;
-    private Duration backOff = Duration.ZERO;
+    private Duration backoff = Duration.ZERO;
     private long notBeforeNanos;
 
     Restarter(Service service) {
@@ -92,7 +84,7 @@ final class Watchdog implements AutoCloseable {
     }
 
     /** Never throws: an exception would end the periodic check. */
-    void look() {
+    void check() {
       if (stopping || service.isAlive()) {
         return;
       }
@@ -100,30 +92,30 @@ final class Watchdog implements AutoCloseable {
         LOG.warn("{} died; restarting it", service.name());
         changed.run();
       }
-      if (!backOff.isZero() && System.nanoTime() - notBeforeNanos < 0) {
+      if (!backoff.isZero() && System.nanoTime() - notBeforeNanos < 0) {
         return;
       }
       try {
         service.restart();
-        backOff = Duration.ZERO;
+        backoff = Duration.ZERO;
         restarting.remove(service.name());
         LOG.warn("{} is up again (pid {})", service.name(), service.pid());
         changed.run();
       } catch (RuntimeException e) {
-        backOff = backOff.isZero() ? FIRST_BACK_OFF : shorter(backOff.multipliedBy(2));
-        notBeforeNanos = System.nanoTime() + backOff.toNanos();
+        backoff = backoff.isZero() ? INITIAL_BACKOFF : capped(backoff.multipliedBy(2));
+        notBeforeNanos = System.nanoTime() + backoff.toNanos();
         if (!stopping) {
           LOG.warn(
               "{} did not start; next attempt in {} s: {}",
               service.name(),
-              backOff.toSeconds(),
+              backoff.toSeconds(),
               e.getMessage());
         }
       }
     }
 
-    private Duration shorter(Duration wanted) {
-      return wanted.compareTo(LONGEST_BACK_OFF) > 0 ? LONGEST_BACK_OFF : wanted;
+    private Duration capped(Duration wanted) {
+      return wanted.compareTo(MAX_BACKOFF) > 0 ? MAX_BACKOFF : wanted;
     }
   }
 }

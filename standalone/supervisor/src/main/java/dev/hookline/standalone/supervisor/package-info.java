@@ -1,7 +1,4 @@
-/**
- * The local stack: its life under one supervisor, its state file, and what can be asked of its
- * running parts.
- */
+/** The supervisor of the local stack. {@code LocalStack} lists what {@code hookline up} starts. */
 @NullMarked
 package dev.hookline.standalone.supervisor;
 

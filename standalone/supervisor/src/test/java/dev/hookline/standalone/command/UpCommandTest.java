@@ -15,7 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Asks for a stack in a home where one is up; this very process plays its supervisor. */
+/** Runs {@code up} while a stack is running. This process acts as its supervisor. */
 class UpCommandTest {
 
   @TempDir private Path home;
@@ -40,7 +40,7 @@ class UpCommandTest {
   }
 
   @Test
-  void anotherConfigurationThanThatOfTheRunningStackIsRefused() {
+  void anotherConfigurationThanThatOfTheRunningStackIsRejected() {
     CommandRun config = CommandRun.of(home, "up", "--config", "conf/demo.yaml", "--json");
     assertThat(config.exitCode()).isEqualTo(2);
     assertThat(config.out()).isEmpty();
@@ -48,7 +48,7 @@ class UpCommandTest {
   }
 
   @Test
-  void aPartThatIsUnknownOrNotRunningIsRefused() {
+  void aComponentThatIsUnknownOrNotRunningIsRejected() {
     assertThat(CommandRun.of(home, "up", "--with=outbox").err()).contains("without the outbox");
     assertThat(CommandRun.of(home, "up", "--with=other").err()).contains("--with takes outbox;");
   }

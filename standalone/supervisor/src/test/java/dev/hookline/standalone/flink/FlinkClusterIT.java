@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class FlinkClusterIT {
   private static final Path LIB = Path.of(System.getProperty("hookline.dist"), "lib", "flink");
-  private static final Duration LIMIT = Duration.ofMinutes(5);
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   /**
    * Nothing is frozen here: a process that is silent for longer than usual is on a busy machine.
@@ -30,13 +30,13 @@ class FlinkClusterIT {
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   Path temp;
 
-  private DataDirectory folder;
+  private DataDirectory directory;
   private Path written;
   private FlinkJob job;
 
   @BeforeEach
   void compileTheJob() throws IOException {
-    folder = new DataDirectory(temp.resolve("data"));
+    directory = new DataDirectory(temp.resolve("data"));
     written = temp.resolve("written.txt");
     Path source = Path.of("src/test/resources/jobs/CountingJob.java");
     job =
@@ -49,20 +49,20 @@ class FlinkClusterIT {
   /**
    * Set-up: a JobManager, two TaskManagers, a job that counts in keyed state. The jar that the
    * cluster was given is spoilt, the TaskManager that stands by is killed and comes back, and the
-   * working one is killed: the job goes on at the other. Then the JobManager is killed, everything
-   * is ended and restarted on the same folder with other arguments: the job goes on from its newest
-   * checkpoint, with those. Proves that state and source position survive both, since the count
-   * always equals the number read; and that a process that comes back runs the code that the
-   * cluster was started with, whatever a build has made of the jar meanwhile.
+   * working one is killed: the job continues at the other. Then the JobManager is killed,
+   * everything is ended and restarted on the same directory with other arguments: the job continues
+   * from its newest checkpoint, with those. Proves that state and source position survive both,
+   * since the count always equals the number read; and that a process that comes back runs the code
+   * that the cluster was started with, whatever a build has made of the jar meanwhile.
    */
   @Test
-  void goesOnFromItsStateAfterATaskManagersDeathAndAfterARestartOfEverything() throws Exception {
+  void resumesFromItsStateAfterATaskManagersDeathAndAfterARestartOfEverything() throws Exception {
     long atKill;
     try (FlinkCluster flink = cluster().start()) {
       awaitCheckpointAfter(flink, 0);
       String working = reply(() -> workingTaskManager(flink));
       byte[] jar = spoilTheJarThatWasGiven();
-      restartWhatStandsBy(flink, working);
+      restartStandby(flink, working);
 
       long atTaskManagerKill = lastNumber();
       flink.taskManager(working).kill();
@@ -79,14 +79,14 @@ class FlinkClusterIT {
     job = job.withArgs("--config", written.toString());
     try (FlinkCluster flink = cluster().withoutStandby().start()) {
       Awaitility.await("what the new arguments name")
-          .atMost(LIMIT)
+          .atMost(TIMEOUT)
           .until(() -> Files.exists(written));
       awaitNumberAbove(atKill);
       assertThat(reply(flink.rest()::restoredFrom)).contains("/chk-");
-      goesOnFromTheSavepointThatItWasStoppedWith(flink);
+      resumesFromTheSavepointThatItWasStoppedWith(flink);
     }
-    assertThat(folder.log("flink-jobmanager")).isNotEmptyFile();
-    assertThat(folder.log("flink-tm-2")).isNotEmptyFile();
+    assertThat(directory.log("flink-jobmanager")).isNotEmptyFile();
+    assertThat(directory.log("flink-tm-2")).isNotEmptyFile();
   }
 
   /** As a build may do while the cluster runs. No job can be loaded from what it leaves. */
@@ -97,7 +97,7 @@ class FlinkClusterIT {
   }
 
   /** So that it has loaded nothing of the job yet when it has to take over. */
-  private static void restartWhatStandsBy(FlinkCluster flink, String working) {
+  private static void restartStandby(FlinkCluster flink, String working) {
     for (Service one : flink.taskManagers()) {
       if (!one.name().equals("flink-" + working)) {
         one.kill();
@@ -109,9 +109,9 @@ class FlinkClusterIT {
   /**
    * Also over a kill of the JobManager that began with the savepoint: it must not go back to it.
    */
-  private void goesOnFromTheSavepointThatItWasStoppedWith(FlinkCluster running) throws Exception {
+  private void resumesFromTheSavepointThatItWasStoppedWith(FlinkCluster running) throws Exception {
     awaitCheckpointAfter(running, 0);
-    SavepointOutcome outcome = running.stopWithSavepoint(LIMIT);
+    SavepointOutcome outcome = running.stopWithSavepoint(TIMEOUT);
     assertThat(outcome.end()).as(outcome.text()).isEqualTo(SavepointOutcome.End.STOPPED);
     assertThat(running.isAlive()).isFalse();
     long atStop = lastNumber();
@@ -131,7 +131,7 @@ class FlinkClusterIT {
   }
 
   private FlinkCluster.Builder cluster() {
-    return FlinkCluster.builder(LIB, folder, job).heartbeatTimeout(PATIENT);
+    return FlinkCluster.builder(LIB, directory, job).heartbeatTimeout(PATIENT);
   }
 
   private long lastNumber() throws IOException {
@@ -142,7 +142,7 @@ class FlinkClusterIT {
   }
 
   private void awaitNumberAbove(long number) {
-    Awaitility.await("a number above " + number).atMost(LIMIT).until(() -> lastNumber() > number);
+    Awaitility.await("a number above " + number).atMost(TIMEOUT).until(() -> lastNumber() > number);
   }
 
   private static void awaitCheckpointAfter(FlinkCluster flink, long number) {
@@ -157,7 +157,7 @@ class FlinkClusterIT {
   }
 
   private static <T> T reply(Supplier<FlinkResult<T>> question) {
-    FlinkResult<T> reply = FlinkResult.await(LIMIT, question);
+    FlinkResult<T> reply = FlinkResult.await(TIMEOUT, question);
     assertThat(reply.value()).as(reply.reason()).isPresent();
     return reply.value().get();
   }

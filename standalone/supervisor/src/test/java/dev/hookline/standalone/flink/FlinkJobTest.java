@@ -16,13 +16,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 class FlinkJobTest {
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private Path jar(Map<String, String> entries) throws IOException {
     Manifest manifest = new Manifest();
     manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
     entries.forEach(manifest.getMainAttributes()::putValue);
-    Path jar = folder.resolve("job.jar");
+    Path jar = directory.resolve("job.jar");
     new JarOutputStream(Files.newOutputStream(jar), manifest).close();
     return jar;
   }
@@ -33,7 +33,7 @@ class FlinkJobTest {
   }
 
   @Test
-  void aJarWithoutAMainIsRefused() throws IOException {
+  void aJarWithoutAMainIsRejected() throws IOException {
     Path jar = jar(Map.of());
     assertThatThrownBy(() -> FlinkJob.of(jar))
         .isInstanceOf(StandaloneException.class)
@@ -43,7 +43,7 @@ class FlinkJobTest {
 
   @Test
   void aJarThatIsNotThereIsToBeBuilt() {
-    Path missing = folder.resolve("missing.jar");
+    Path missing = directory.resolve("missing.jar");
     assertThatThrownBy(() -> FlinkJob.of(missing))
         .isInstanceOf(StandaloneException.class)
         .hasMessageContaining(missing.toString())

@@ -17,7 +17,7 @@ import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
-/** Compiles a job against Flink's lib folder, so that this module does not depend on Flink. */
+/** Compiles a job against Flink's lib directory, so that this module does not depend on Flink. */
 final class JobJar {
   private JobJar() {}
 

@@ -24,7 +24,7 @@ class StartJobManagerTest {
   private static final String NOTES_ITS_CALL = "echo \"$*\" >'%s'";
   private static final int REFUSED = 4;
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
   private Path state;
   private Path call;
   private String named = "";
@@ -33,13 +33,13 @@ class StartJobManagerTest {
 
   @BeforeEach
   void prepare() throws IOException {
-    state = folder.resolve("the state");
-    call = folder.resolve("call");
+    state = directory.resolve("the state");
+    call = directory.resolve("call");
     java(NOTES_ITS_CALL.formatted(call));
   }
 
   private void java(String script) throws IOException {
-    Path java = Files.createDirectories(folder.resolve("bin")).resolve("java");
+    Path java = Files.createDirectories(directory.resolve("bin")).resolve("java");
     Files.writeString(java, "#!/bin/bash%n%s%n".formatted(script));
     Files.setPosixFilePermissions(java, PosixFilePermissions.fromString("rwxr-xr-x"));
   }
@@ -58,7 +58,7 @@ class StartJobManagerTest {
                 "f")
             .redirectErrorStream(true)
             .redirectOutput(output.toFile());
-    builder.environment().put("PATH", folder.resolve("bin") + ":" + System.getenv("PATH"));
+    builder.environment().put("PATH", directory.resolve("bin") + ":" + System.getenv("PATH"));
     builder.environment().put("FLINK_CONF_DIR", "/flink/conf");
     builder.environment().put("HOOKLINE_RESTORE_FROM", named);
     return builder;
@@ -66,7 +66,7 @@ class StartJobManagerTest {
 
   private Run run() throws IOException, InterruptedException {
     Files.deleteIfExists(call);
-    Path output = Files.createTempFile(folder, "output", "");
+    Path output = Files.createTempFile(directory, "output", "");
     Process process = script(output).start();
     assertThat(process.waitFor(300, TimeUnit.SECONDS)).as("the script ends").isTrue();
     return new Run(process.exitValue(), Files.readString(output));
@@ -133,7 +133,7 @@ class StartJobManagerTest {
   }
 
   @Test
-  void aStartGoesOnFromTheNewestCompletedCheckpointInAFolderOfItsOwn() throws Exception {
+  void aStartResumesFromTheNewestCompletedCheckpointInADirectoryOfItsOwn() throws Exception {
     start();
     completeCheckpoint("000001", 9);
     Path newest = completeCheckpoint("000001", 10);
@@ -142,7 +142,7 @@ class StartJobManagerTest {
   }
 
   @Test
-  void aStartGoesOnFromTheSavepointThatTheJobWasStoppedWith() throws Exception {
+  void aStartResumesFromTheSavepointThatTheJobWasStoppedWith() throws Exception {
     start();
     completeCheckpoint("000001", 9);
     Path savepoint = complete(state.resolve("savepoints/000001/savepoint-1"), 10, STOPPED);
@@ -171,7 +171,7 @@ class StartJobManagerTest {
     assertThat(start()).contains(from(checkpoint("000002", "chk-10")));
   }
 
-  /** As after a stop with a savepoint into another folder, which deletes the checkpoints. */
+  /** As after a stop with a savepoint into another directory, which deletes the checkpoints. */
   @Test
   void aJobManagerThatWouldForgetTheStateDoesNotStart() throws Exception {
     start();
@@ -195,7 +195,7 @@ class StartJobManagerTest {
   }
 
   @Test
-  void aNewestCheckpointThatCannotBeReadIsRefusedAndNoOlderOneTaken() throws Exception {
+  void failsOnAnUnreadableCheckpointWithoutFallingBack() throws Exception {
     start();
     completeCheckpoint("000001", 9);
     Path newest = completeCheckpoint("000001", 10);
@@ -207,10 +207,10 @@ class StartJobManagerTest {
   }
 
   @Test
-  void aNamedStateIsGoneBackToOnceAndUntilItsFirstCheckpoint() throws Exception {
+  void anExplicitStateIsRestoredOnlyUntilTheFirstCheckpoint() throws Exception {
     start();
     completeCheckpoint("000001", 9);
-    Path elsewhere = complete(folder.resolve("elsewhere"), 2, "Savepoint");
+    Path elsewhere = complete(directory.resolve("elsewhere"), 2, "Savepoint");
     named = "file:" + elsewhere;
     assertThat(start()).contains(from(elsewhere));
     assertThat(start()).as("no checkpoint since").contains(from(elsewhere));
@@ -219,8 +219,8 @@ class StartJobManagerTest {
   }
 
   @Test
-  void aNamedStateThatIsNotThereIsRefused() throws Exception {
-    named = folder.resolve("missing").toString();
+  void aNamedStateThatIsNotThereIsRejected() throws Exception {
+    named = directory.resolve("missing").toString();
     Run run = run();
     assertThat(run.exitCode()).isEqualTo(REFUSED);
     assertThat(run.output()).contains("cannot start: " + named + " is no complete checkpoint");
@@ -229,7 +229,7 @@ class StartJobManagerTest {
   @Test
   void ofTwoJobManagersWithOneStateTheSecondDoesNotStart() throws Exception {
     java((NOTES_ITS_CALL + "; exec sleep 900").formatted(call));
-    Process first = script(folder.resolve("first")).start();
+    Process first = script(directory.resolve("first")).start();
     try {
       Awaitility.await("the first").atMost(Duration.ofMinutes(5)).until(() -> Files.exists(call));
       Run second = run();

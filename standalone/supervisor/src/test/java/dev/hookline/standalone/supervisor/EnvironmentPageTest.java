@@ -52,8 +52,8 @@ class EnvironmentPageTest {
         variables.add(name.group().replaceAll("_FILE$", ""));
       }
     }
-    for (String part : StackSettings.PORTS) {
-      variables.add(StackSettings.portVariable(part));
+    for (String component : StackSettings.PORTS) {
+      variables.add(StackSettings.portVariable(component));
     }
     return variables;
   }

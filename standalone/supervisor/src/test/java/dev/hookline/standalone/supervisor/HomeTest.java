@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class HomeTest {
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
 
   private StackState state(ProcessRef supervisor) {
     return new StackState(
@@ -25,23 +25,23 @@ class HomeTest {
 
   @Test
   void aStateIsReadAsItWasWrittenAndNoHalfFileIsLeft() throws Exception {
-    Home home = new Home(folder.resolve("home"));
+    Home home = new Home(directory.resolve("home"));
     assertThat(home.state()).isEmpty();
     StackState written = state(ProcessRef.self());
     home.write(written);
     home.write(written);
     assertThat(home.state()).contains(written);
     assertThat(home.state().orElseThrow().supervised()).isTrue();
-    try (var files = Files.list(home.folder())) {
+    try (var files = Files.list(home.directory())) {
       assertThat(files.map(file -> file.getFileName().toString())).containsExactly("state.json");
     }
   }
 
   @Test
   void aStateOfANewerReleaseIsReadWithoutWhatIsUnknown() throws Exception {
-    Home home = new Home(folder);
+    Home home = new Home(directory);
     home.write(state(ProcessRef.self()));
-    Path file = folder.resolve("state.json");
+    Path file = directory.resolve("state.json");
     Files.writeString(file, Files.readString(file).replaceFirst("\\{", "{\"new_field\":1,"));
     assertThat(home.state()).contains(state(ProcessRef.self()));
   }
@@ -57,7 +57,7 @@ class HomeTest {
 
   @Test
   void stoppingAStackWhoseSupervisorIsGoneTouchesNoProcessWithItsId() {
-    Home home = new Home(folder);
+    Home home = new Home(directory);
     ProcessRef self = ProcessRef.self();
     home.write(state(new ProcessRef(self.pid(), self.startTicks() - 1)));
     assertThat(StackStopper.stop(home, step -> {})).isEmpty();

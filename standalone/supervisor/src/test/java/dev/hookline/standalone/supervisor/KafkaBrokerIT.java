@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 class KafkaBrokerIT {
   private static final Path LIB = Path.of(System.getProperty("hookline.dist"), "lib", "kafka");
 
-  private static final Duration LIMIT = Duration.ofMinutes(5);
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   @TempDir static Path temp;
   private static FaultyProxy proxy;
@@ -126,7 +126,7 @@ class KafkaBrokerIT {
 
   /** Waits longer for a slow broker than by default. */
   private static Admin admin(String bootstrapServers) {
-    int limit = (int) LIMIT.toMillis();
+    int limit = (int) TIMEOUT.toMillis();
     return Admin.create(
         Map.of(
             "bootstrap.servers",
@@ -138,7 +138,7 @@ class KafkaBrokerIT {
   }
 
   private static KafkaProducer<String, byte[]> producer(Map<String, Object> more) {
-    int limit = (int) LIMIT.toMillis();
+    int limit = (int) TIMEOUT.toMillis();
     Map<String, Object> settings = new HashMap<>();
     settings.put("max.block.ms", limit);
     settings.put("delivery.timeout.ms", limit);
@@ -168,7 +168,7 @@ class KafkaBrokerIT {
         new KafkaConsumer<>(settings, new StringDeserializer(), new ByteArrayDeserializer())) {
       consumer.assign(List.of(new TopicPartition(topic, 0), new TopicPartition(topic, 1)));
       Awaitility.await("all records of " + topic)
-          .atMost(LIMIT)
+          .atMost(TIMEOUT)
           .until(
               () -> {
                 consumer.poll(Duration.ofMillis(500)).forEach(record -> keys.add(record.key()));

@@ -36,7 +36,7 @@ class ServerGroupIT {
    */
   @Test
   void nothingOutlivesAStarterThatIsKilledAndTheNextOneStartsOnItsData() throws Exception {
-    DataDirectory folder = new DataDirectory(data);
+    DataDirectory directory = new DataDirectory(data);
     Path output = data.resolve("starter.out");
     Process starter =
         new ProcessBuilder(
@@ -55,7 +55,7 @@ class ServerGroupIT {
           .atMost(Duration.ofMinutes(5))
           .until(() -> !starter.isAlive() || Files.readString(output).contains("started"));
       assertThat(starter.isAlive()).as("the starter, see %s", output).isTrue();
-      pids = List.of(pid(folder, "kafka"), pid(folder, "redis"));
+      pids = List.of(pid(directory, "kafka"), pid(directory, "redis"));
       assertThat(pids).allMatch(ProcessStates::runs);
     } finally {
       starter.destroyForcibly().waitFor();
@@ -100,7 +100,7 @@ class ServerGroupIT {
   }
 
   @Test
-  void aFolderWithoutJarsIsNamedWithTheWayOut() {
+  void aDirectoryWithoutJarsIsNamedWithTheRemedy() {
     ServerGroup.Builder builder =
         ServerGroup.builder(data, data.resolve("nothing"))
             .progress(lines::add)
@@ -114,7 +114,7 @@ class ServerGroupIT {
     return ServerGroup.builder(data, DIST).progress(lines::add).servers(parts);
   }
 
-  private static long pid(DataDirectory folder, String part) throws IOException {
-    return Long.parseLong(Files.readString(folder.pidFile(part)).strip());
+  private static long pid(DataDirectory directory, String part) throws IOException {
+    return Long.parseLong(Files.readString(directory.pidFile(part)).strip());
   }
 }

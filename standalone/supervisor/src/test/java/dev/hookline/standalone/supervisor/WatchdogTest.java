@@ -13,9 +13,9 @@ import org.junit.jupiter.api.Test;
 
 class WatchdogTest {
 
-  private static final Duration LIMIT = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-  /** Alive or dead as told; starting again may fail some times first. */
+  /** A fake service whose first restarts may fail. */
   private static final class FakeService implements Service {
     private final String name;
     private final AtomicInteger failures;
@@ -79,44 +79,44 @@ class WatchdogTest {
   }
 
   @Test
-  void aProcessThatDiedIsStartedAgainAndOthersAreLeftAlone() {
+  void aProcessThatDiedIsRestartedAndOthersAreLeftAlone() {
     FakeService one = new FakeService("one", 0);
     FakeService two = new FakeService("two", 0);
     AtomicInteger changes = new AtomicInteger();
     try (Watchdog watch = new Watchdog(List.of(one, two), changes::incrementAndGet)) {
       one.kill();
-      await("one to be alive again").atMost(LIMIT).until(one::isAlive);
-      await("both changes to be told").atMost(LIMIT).until(() -> changes.get() == 2);
+      await("one to be alive again").atMost(TIMEOUT).until(one::isAlive);
+      await("both changes to be told").atMost(TIMEOUT).until(() -> changes.get() == 2);
       assertThat(watch.isRestarting("one")).isFalse();
       assertThat(two.restarts).hasValue(0);
     }
   }
 
   @Test
-  void aStartThatFailsIsTriedAgainAfterAPauseAndShownAsRestarting() {
+  void aStartThatFailsIsRetriedAfterABackoffAndShownAsRestarting() {
     FakeService service = new FakeService("one", Integer.MAX_VALUE);
     try (Watchdog watch = new Watchdog(List.of(service), () -> {})) {
       service.kill();
       await("the death to be shown")
-          .atMost(LIMIT)
+          .atMost(TIMEOUT)
           .pollInterval(Duration.ofMillis(10))
           .until(() -> watch.isRestarting("one"));
       service.failures.set(0);
-      await("it to be alive again").atMost(LIMIT).until(service::isAlive);
-      await("the revival to be shown").atMost(LIMIT).until(() -> !watch.isRestarting("one"));
+      await("it to be alive again").atMost(TIMEOUT).until(service::isAlive);
+      await("the revival to be shown").atMost(TIMEOUT).until(() -> !watch.isRestarting("one"));
       assertThat(service.restarts).hasValue(1);
     }
   }
 
   @Test
-  void nothingIsStartedAgainOnceTheWatchIsClosed() {
+  void nothingIsRestartedOnceTheWatchdogIsClosed() {
     FakeService service = new FakeService("one", 0);
     Watchdog watch = new Watchdog(List.of(service), () -> {});
     watch.close();
     service.kill();
     await()
         .during(Duration.ofMillis(600))
-        .atMost(LIMIT)
+        .atMost(TIMEOUT)
         .untilAsserted(() -> assertThat(service.restarts).hasValue(0));
   }
 }

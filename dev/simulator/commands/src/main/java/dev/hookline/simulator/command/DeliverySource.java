@@ -25,8 +25,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Makes deliveries from files and from GitHub's public examples. */
+/** Creates deliveries from files and from GitHub's public examples. */
 final class DeliverySource {
 
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -38,7 +39,7 @@ final class DeliverySource {
   private final boolean keepTimes;
   private final Clock clock;
   private final SentTimestamps sent;
-  private boolean moved;
+  private boolean shifted;
 
   DeliverySource(
       Provider provider, String org, boolean keepTimes, Clock clock, SentTimestamps sent) {
@@ -49,23 +50,16 @@ final class DeliverySource {
     this.sent = sent;
   }
 
-  /** Whether the times of any body that was made are others than in its file. */
-  boolean hasMovedTimes() {
-    return moved;
+  /** Whether any body had its timestamps shifted. */
+  boolean hasShiftedTimes() {
+    return shifted;
   }
 
-  /**
-   * One file.
-   *
-   * @param file the body
-   * @param event the event type; null to take it from the body
-   * @param deliveryId null for a new one
-   * @return the delivery
-   * @throws IOException when the file cannot be read
-   */
-  OutgoingDelivery file(Path file, String event, String deliveryId) throws IOException {
+  /** Reads one body. A null event type is taken from the body; a null id is generated. */
+  OutgoingDelivery file(Path file, @Nullable String event, @Nullable String deliveryId)
+      throws IOException {
     if (Files.isDirectory(file)) {
-      throw HooklineException.error(file + " is a folder: send its files by --dir " + file);
+      throw HooklineException.error(file + " is a directory: send its files by --dir " + file);
     }
     if (!Files.isRegularFile(file)) {
       throw HooklineException.error("no such file: " + file);
@@ -73,36 +67,24 @@ final class DeliverySource {
     return delivery(Files.readAllBytes(file), event, deliveryId, file.toString());
   }
 
-  /**
-   * Every {@code *.json} of a folder, by name.
-   *
-   * @param folder the folder
-   * @param event as {@link #file}
-   * @return at least one delivery
-   * @throws IOException when a file cannot be read
-   */
-  List<OutgoingDelivery> folder(Path folder, String event) throws IOException {
-    if (!Files.isDirectory(folder)) {
-      throw HooklineException.error("no such folder: " + folder);
+  /** Reads every {@code *.json} in a directory, sorted by name. Fails if there is none. */
+  List<OutgoingDelivery> directory(Path directory, @Nullable String event) throws IOException {
+    if (!Files.isDirectory(directory)) {
+      throw HooklineException.error("no such directory: " + directory);
     }
     List<OutgoingDelivery> deliveries = new ArrayList<>();
-    try (Stream<Path> files = Files.list(folder)) {
+    try (Stream<Path> files = Files.list(directory)) {
       for (Path file : files.filter(f -> f.toString().endsWith(".json")).sorted().toList()) {
         deliveries.add(file(file, event, null));
       }
     }
     if (deliveries.isEmpty()) {
-      throw HooklineException.error("no *.json in " + folder);
+      throw HooklineException.error("no *.json in " + directory);
     }
     return deliveries;
   }
 
-  /**
-   * All of GitHub's public examples, fetched by the npm client when they are not in the cache.
-   *
-   * @return one delivery for each
-   * @throws IOException when they cannot be read
-   */
+  /** Reads GitHub's public examples, and downloads them with npm if they are not cached. */
   List<OutgoingDelivery> examples() throws IOException {
     if (!provider.name().equals(GitHubProvider.NAME)) {
       throw HooklineException.error("--examples are GitHub's: use --source github");
@@ -116,7 +98,8 @@ final class DeliverySource {
     return deliveries;
   }
 
-  private OutgoingDelivery delivery(byte[] body, String event, String deliveryId, String name)
+  private OutgoingDelivery delivery(
+      byte[] body, @Nullable String event, @Nullable String deliveryId, String name)
       throws IOException {
     JsonNode payload = object(body);
     Optional<String> field = provider.eventTypeField();
@@ -124,7 +107,7 @@ final class DeliverySource {
       throw HooklineException.error(
           "--event is missing: "
               + provider.name()
-              + " names the type in no body, and "
+              + " has no event type in the body, so "
               + name
               + " needs one");
     }
@@ -136,18 +119,18 @@ final class DeliverySource {
     String id = deliveryId == null ? UUID.randomUUID().toString() : deliveryId;
     byte[] sentBody = body;
     if (!keepTimes) {
-      Instant target = clock.instant().minus(AGO).truncatedTo(ChronoUnit.SECONDS);
+      Instant eventTime = clock.instant().minus(AGO).truncatedTo(ChronoUnit.SECONDS);
       if (deliveryId != null) {
-        target = sent.of(new EventIdentity(org, provider.name(), id), target);
+        eventTime = sent.of(new EventIdentity(org, provider.name(), id), eventTime);
       }
-      sentBody = moved(body, type, payload, target);
-      moved |= sentBody != body;
+      sentBody = shifted(body, type, payload, eventTime);
+      shifted |= sentBody != body;
     }
     return new OutgoingDelivery(
         provider.name(), org, type, id, HOOK_ID, ContentType.JSON.wireName(), sentBody);
   }
 
-  /** What is no JSON object is sent as it is: a sender must be able to send what is wrong. */
+  /** Returns an empty object for invalid JSON: users must be able to send invalid bodies. */
   private static JsonNode object(byte[] body) {
     try {
       JsonNode read = JSON.readTree(body);
@@ -155,18 +138,18 @@ final class DeliverySource {
         return object;
       }
     } catch (IOException e) {
-      // the gateway's answer will say what is wrong with it
+      // the gateway's response will say what is wrong with it
     }
     return JSON.createObjectNode();
   }
 
-  private static byte[] moved(byte[] body, String type, JsonNode payload, Instant target)
+  private static byte[] shifted(byte[] body, String type, JsonNode payload, Instant eventTime)
       throws IOException {
-    Instant moment = PayloadEventTime.of(type, payload).orElse(null);
-    if (moment == null) {
+    Instant timestamp = PayloadEventTime.of(type, payload).orElse(null);
+    if (timestamp == null) {
       return body;
     }
-    PayloadTimes.shift(payload, Duration.between(moment, target));
+    PayloadTimes.shift(payload, Duration.between(timestamp, eventTime));
     return JSON.writeValueAsBytes(payload);
   }
 }

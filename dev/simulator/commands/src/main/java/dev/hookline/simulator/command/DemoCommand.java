@@ -9,6 +9,7 @@ import dev.hookline.simulator.demo.Demo;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -21,28 +22,28 @@ import picocli.CommandLine.Option;
             + " print how fast the company delivers.",
     footer = {
       "",
-      "With --installation nothing is started and nothing killed: the sender and the checks alone, and"
+      "With --installation it only sends and checks, and starts or kills nothing;"
           + " no other sender may send meanwhile.",
-      "Exit code 0 when the audit and the sender's own history are good and the kill was one in a"
-          + " checkpoint (with --installation the first two), 1 when something is wrong, 2 when it could not be decided."
+      "Exit code 0 when the rows match Kafka and the sender's history, and the kill interrupted a"
+          + " checkpoint (not checked with --installation), 1 when a check failed, 2 when the result is inconclusive."
     },
     mixinStandardHelpOptions = true)
 public final class DemoCommand implements Callable<Integer> {
 
   private final CliContext context;
 
-  @Mixin private InstallationOption target;
+  @Mixin private InstallationOption installationOption;
 
   @Option(
       names = "--events",
       defaultValue = "2000",
-      description = "How many deliveries; ${DEFAULT-VALUE} unless given.")
+      description = "How many deliveries; ${DEFAULT-VALUE} by default.")
   private int events;
 
   @Option(
       names = "--rate",
       defaultValue = "0",
-      description = "Deliveries a second; as fast as they are answered unless given.")
+      description = "Deliveries a second; unthrottled by default.")
   private double rate;
 
   @Option(names = "--exit", description = "Stop everything at the end instead of staying up.")
@@ -50,8 +51,8 @@ public final class DemoCommand implements Callable<Integer> {
 
   @Option(
       names = "--seed",
-      description = "Of the company's history; another one in each run unless given.")
-  private Long seed;
+      description = "The seed of the simulated history; different in each run by default.")
+  private @Nullable Long seed;
 
   @Option(names = "--json", description = "Print one JSON object.")
   private boolean json;
@@ -66,7 +67,8 @@ public final class DemoCommand implements Callable<Integer> {
       throw HooklineException.error(
           "--events must be 1 or more and --rate 0 or more; got " + events + " and " + rate);
     }
-    Optional<Installation> remote = target.given(context).map(file -> target.load(context));
+    Optional<Installation> remote =
+        installationOption.given(context).map(file -> installationOption.load(context));
     return new Demo(context, remote, context.terminal(json), events, rate, seed, exit).run();
   }
 

@@ -46,7 +46,7 @@ import picocli.CommandLine.Option;
 public final class FreshnessCommand implements Callable<Integer> {
   private static final Duration INTERVAL = Duration.ofMillis(700);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
-  private static final Duration LIMIT = Duration.ofMinutes(2);
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final double MEDIAN_GOAL = 1;
   private static final double MAX_GOAL = 2;
   private static final int EVENTS = 86;
@@ -57,7 +57,7 @@ public final class FreshnessCommand implements Callable<Integer> {
 
   private final CliContext context;
 
-  @Mixin private InstallationOption target;
+  @Mixin private InstallationOption installationOption;
 
   @Option(names = "--json", description = "Print one JSON object.")
   private boolean json;
@@ -69,22 +69,19 @@ public final class FreshnessCommand implements Callable<Integer> {
   @Override
   public Integer call() throws InterruptedException {
     Terminal terminal = context.terminal(json);
-    if (target.given(context).isPresent()
+    if (installationOption.given(context).isPresent()
         || new Home(context.home()).state().filter(StackState::supervised).isPresent()) {
-      return measure(terminal, target.load(context));
+      return measure(terminal, installationOption.load(context));
     }
-    try (Supervisor stack = start(terminal)) {
+    try (Supervisor stack =
+        Supervisor.start(context, context.root().resolve("conf/demo.yaml"), terminal)) {
       return measure(terminal, stack.installation());
     }
   }
 
-  private Supervisor start(Terminal terminal) {
-    return Supervisor.start(context, context.root().resolve("conf/demo.yaml"), terminal);
-  }
-
-  private int measure(Terminal terminal, Installation deployment) throws InterruptedException {
+  private int measure(Terminal terminal, Installation installation) throws InterruptedException {
     try (Progress progress = terminal.progress("measuring")) {
-      Run run = new Run(deployment);
+      Run run = new Run(installation);
       progress.setStep("the first event, which is not counted");
       run.send(1);
       progress.setStep(EVENTS + " events");
@@ -115,10 +112,10 @@ public final class FreshnessCommand implements Callable<Integer> {
     /** When the gateway accepted each event without a row, by its id. */
     private final Map<String, Long> waiting = new HashMap<>();
 
-    Run(Installation deployment) {
-      gateway = new WebhookClient(deployment.gateway());
-      clickHouse = deployment.analyst();
-      secret = deployment.webhookSecret(ORG, GitHubProvider.NAME, context.environment());
+    Run(Installation installation) {
+      gateway = new WebhookClient(installation.gateway());
+      clickHouse = installation.analyst();
+      secret = installation.webhookSecret(ORG, GitHubProvider.NAME, context.environment());
     }
 
     /** Returns the seconds of each event from the 2xx to its row. */
@@ -132,8 +129,8 @@ public final class FreshnessCommand implements Callable<Integer> {
           sendOne();
           sent++;
         }
-        if (elapsed > events * INTERVAL.toNanos() + LIMIT.toNanos()) {
-          throw HooklineException.error(waiting.size() + " events have no row after " + LIMIT);
+        if (elapsed > events * INTERVAL.toNanos() + TIMEOUT.toNanos()) {
+          throw HooklineException.error(waiting.size() + " events have no row after " + TIMEOUT);
         }
         for (String id : visible()) {
           seconds.add(Math.round((System.nanoTime() - waiting.remove(id)) / 1e6) / 1e3);
@@ -148,9 +145,9 @@ public final class FreshnessCommand implements Callable<Integer> {
       OutgoingDelivery delivery =
           new OutgoingDelivery(
               GitHubProvider.NAME, ORG, EVENT_TYPE, id, "1", "application/json", BODY);
-      DeliveryResponse answer = gateway.send(delivery.request(secret)).join();
-      if (!ResponseCounts.outcome(answer).equals("accepted")) {
-        throw HooklineException.error("the gateway did not accept an event: " + answer);
+      DeliveryResponse response = gateway.send(delivery.request(secret)).join();
+      if (!ResponseCounts.outcome(response).equals("accepted")) {
+        throw HooklineException.error("the gateway did not accept an event: " + response);
       }
       waiting.put(id, System.nanoTime());
     }

@@ -14,13 +14,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Counts the answers to what was sent. */
+/** Counts the gateway's responses by status. */
 final class ResponseCounts {
 
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final int MAX_FAILURES = 20;
   private static final int ACCEPTED = 202;
-  private static final String NO_ANSWER = "none";
+  private static final String NO_RESPONSE = "none";
 
   private final Map<String, Integer> byStatus = new TreeMap<>();
   private final List<String> failures = new ArrayList<>();
@@ -29,22 +29,22 @@ final class ResponseCounts {
   private int unanswered;
   private int unlisted;
 
-  void add(OutgoingDelivery delivery, DeliveryResponse answer) {
+  void add(OutgoingDelivery delivery, DeliveryResponse response) {
     sent++;
-    if (answer.isMissing()) {
-      byStatus.merge(NO_ANSWER, 1, Integer::sum);
+    if (response.isMissing()) {
+      byStatus.merge(NO_RESPONSE, 1, Integer::sum);
       unanswered++;
-      note(delivery + ": " + reason(answer));
+      addFailure(delivery + ": " + reason(response));
       return;
     }
-    byStatus.merge(Integer.toString(answer.status()), 1, Integer::sum);
-    if (!answer.isAcknowledged()) {
+    byStatus.merge(Integer.toString(response.status()), 1, Integer::sum);
+    if (!response.isAcknowledged()) {
       refused++;
-      note(delivery + ": " + answer.status() + " " + reason(answer));
+      addFailure(delivery + ": " + response.status() + " " + reason(response));
     }
   }
 
-  private void note(String failure) {
+  private void addFailure(String failure) {
     if (failures.size() < MAX_FAILURES) {
       failures.add(failure);
     } else {
@@ -52,16 +52,11 @@ final class ResponseCounts {
     }
   }
 
-  /**
-   * Why an answer is no acknowledgement.
-   *
-   * @param answer of the gateway, or none
-   * @return what the gateway said, of a problem (RFC 9457) its detail; or that it said nothing
-   */
-  static String reason(DeliveryResponse answer) {
-    return answer.isMissing()
-        ? "no answer of " + answer.body()
-        : detail(answer.body()).orElseGet(() -> answer.body().strip());
+  /** Returns the failure reason: the problem detail (RFC 9457), or else the response body. */
+  static String reason(DeliveryResponse response) {
+    return response.isMissing()
+        ? "no response from " + response.body()
+        : detail(response.body()).orElseGet(() -> response.body().strip());
   }
 
   private static Optional<String> detail(String body) {
@@ -72,21 +67,15 @@ final class ResponseCounts {
     }
   }
 
-  /**
-   * What an answer means.
-   *
-   * @param answer of the gateway
-   * @return {@code accepted}, {@code duplicate}, {@code refused}, {@code unavailable} or {@code
-   *     unknown}
-   */
-  static String outcome(DeliveryResponse answer) {
-    if (answer.isMissing()) {
+  /** Classifies a response as accepted, duplicate, refused, unavailable or unknown. */
+  static String outcome(DeliveryResponse response) {
+    if (response.isMissing()) {
       return "unknown";
     }
-    if (answer.isAcknowledged()) {
-      return answer.status() == ACCEPTED ? "accepted" : "duplicate";
+    if (response.isAcknowledged()) {
+      return response.status() == ACCEPTED ? "accepted" : "duplicate";
     }
-    return answer.isPermanentFailure() ? "refused" : "unavailable";
+    return response.isPermanentFailure() ? "refused" : "unavailable";
   }
 
   int sent() {
@@ -106,8 +95,8 @@ final class ResponseCounts {
     return lines;
   }
 
-  /** Whether at least this many were sent and none had an answer. */
-  boolean unansweredFrom(int attempts) {
+  /** Whether at least this many were sent and none had a response. */
+  boolean allFailedAfter(int attempts) {
     return sent >= attempts && unanswered == sent;
   }
 
@@ -119,7 +108,7 @@ final class ResponseCounts {
     failures().forEach(lines::add);
   }
 
-  /** A refusal is a bad result; without an answer there is no result. */
+  /** A rejected delivery is a failed check. A missing response is an error. */
   int exitCode() {
     if (refused > 0) {
       return ExitCode.CHECK_FAILED;

@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -38,19 +39,19 @@ import picocli.CommandLine.Option;
       "The times inside a body are moved so that its event happened a moment ago; --keep-times"
           + " sends the file's bytes as they are. A --delivery that was sent before gets the times"
           + " of its first sending, so that it is the same delivery.",
-      "Exit code 0 when each was acknowledged, 1 when one was refused, 2 when one had no answer."
+      "Exit code 0 when each was acknowledged, 1 when one was rejected, 2 when one got no response."
     },
     mixinStandardHelpOptions = true)
 public final class SendCommand implements Callable<Integer> {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** If none of the first 10 attempts had an answer, no more are sent. */
-  private static final int PATIENCE = 10;
+  /** If none of the first 10 attempts had a response, no more are sent. */
+  private static final int MAX_INITIAL_FAILURES = 10;
 
   private final CliContext context;
 
-  @Mixin private InstallationOption target;
+  @Mixin private InstallationOption installationOption;
 
   @Option(
       names = "--source",
@@ -61,7 +62,7 @@ public final class SendCommand implements Callable<Integer> {
   @Option(
       names = "--org",
       defaultValue = "acme",
-      description = "The organisation; ${DEFAULT-VALUE} unless given.")
+      description = "The organisation; ${DEFAULT-VALUE} by default.")
   private String org;
 
   @ArgGroup(multiplicity = "1")
@@ -70,22 +71,22 @@ public final class SendCommand implements Callable<Integer> {
   /** Exactly one of the three. */
   static final class Bodies {
     @Option(names = "--body", paramLabel = "FILE", description = "Send this file.")
-    private Path file;
+    private @Nullable Path file;
 
     @Option(names = "--examples", description = "Send all of GitHub's public examples.")
     private boolean examples;
 
-    @Option(names = "--dir", paramLabel = "DIR", description = "Send every *.json of a folder.")
-    private Path folder;
+    @Option(names = "--dir", paramLabel = "DIR", description = "Send every *.json of a directory.")
+    private @Nullable Path directory;
   }
 
   @Option(
       names = "--event",
       description = "The event type, such as pull_request. Only GitHub needs it.")
-  private String event;
+  private @Nullable String event;
 
-  @Option(names = "--delivery", description = "The delivery's id; a new UUID unless given.")
-  private String delivery;
+  @Option(names = "--delivery", description = "The delivery's id; a new UUID by default.")
+  private @Nullable String delivery;
 
   @Option(
       names = "--repeat",
@@ -121,31 +122,31 @@ public final class SendCommand implements Callable<Integer> {
     if (repeat < 1) {
       throw HooklineException.error("--repeat must be 1 or more; got " + repeat);
     }
-    Installation deployment = target.load(context);
-    String secret = deployment.webhookSecret(org, source, context.environment());
+    Installation installation = installationOption.load(context);
+    String secret = installation.webhookSecret(org, source, context.environment());
     Clock clock = Clock.systemUTC();
-    DeliverySource made =
+    DeliverySource deliveries =
         new DeliverySource(
             provider,
             org,
             keepTimes,
             clock,
             new SentTimestamps(context.home().resolve("sent"), clock));
-    WebhookClient client = new WebhookClient(deployment.gateway());
-    ResponseCounts tally = new ResponseCounts();
+    WebhookClient client = new WebhookClient(installation.gateway());
+    ResponseCounts counts = new ResponseCounts();
     if (bodies.file != null) {
-      OutgoingDelivery one = made.file(bodies.file, event, delivery);
-      sayMoved(terminal, made);
-      return sendOne(terminal, client, secret, one, tally);
+      OutgoingDelivery outgoing = deliveries.file(bodies.file, event, delivery);
+      logShiftedTimes(terminal, deliveries);
+      return sendOne(terminal, client, secret, outgoing, counts);
     }
     List<OutgoingDelivery> all =
-        bodies.examples ? made.examples() : made.folder(bodies.folder, event);
-    sayMoved(terminal, made);
-    return sendAll(terminal, client, secret, all, tally);
+        bodies.examples ? deliveries.examples() : deliveries.directory(bodies.directory, event);
+    logShiftedTimes(terminal, deliveries);
+    return sendAll(terminal, client, secret, all, counts);
   }
 
-  private static void sayMoved(Terminal terminal, DeliverySource made) {
-    if (made.hasMovedTimes()) {
+  private static void logShiftedTimes(Terminal terminal, DeliverySource deliveries) {
+    if (deliveries.hasShiftedTimes()) {
       terminal.log("times moved to now; --keep-times sends the file as it is");
     }
   }
@@ -154,43 +155,43 @@ public final class SendCommand implements Callable<Integer> {
       Terminal terminal,
       WebhookClient client,
       String secret,
-      OutgoingDelivery one,
-      ResponseCounts tally) {
+      OutgoingDelivery outgoing,
+      ResponseCounts counts) {
     DeliveryResponse first = null;
     DeliveryResponse last = null;
     try (Progress progress = terminal.progress("sending")) {
-      for (int i = 0; i < repeat && !tally.unansweredFrom(PATIENCE); i++) {
+      for (int i = 0; i < repeat && !counts.allFailedAfter(MAX_INITIAL_FAILURES); i++) {
         progress.setStep((i + 1) + " of " + repeat);
-        last = client.send(one.request(secret)).join();
+        last = client.send(outgoing.request(secret)).join();
         first = first == null ? last : first;
-        tally.add(one, last);
+        counts.add(outgoing, last);
       }
     }
     ObjectNode result = JsonNodeFactory.instance.objectNode();
     result.put("status", last.status());
     result.put("outcome", ResponseCounts.outcome(last));
-    result.put("delivery_id", one.deliveryId());
-    result.put("identity", one.identity().toString());
+    result.put("delivery_id", outgoing.deliveryId());
+    result.put("identity", outgoing.identity().toString());
     result.set("body", body(last));
     if (repeat > 1) {
-      tally.into(result);
+      counts.into(result);
     }
-    // With --repeat, the first answer gives the delivery's outcome.
+    // With --repeat, the first response gives the delivery's outcome.
     terminal.print(
         ResponseCounts.outcome(first)
             + (first.isMissing() ? "" : " (" + first.status() + ")")
             + " "
-            + one.identity()
-            + (repeat > 1 ? ", answers " + tally.byStatus() : "")
-            + (repeat == 1 && tally.exitCode() != ExitCode.OK
+            + outgoing.identity()
+            + (repeat > 1 ? ", responses " + counts.byStatus() : "")
+            + (repeat == 1 && counts.exitCode() != ExitCode.OK
                 ? ": " + ResponseCounts.reason(first)
                 : ""));
     if (repeat > 1) {
-      tally.failures().stream().distinct().forEach(terminal::log);
-      leaveOut(terminal, result, repeat - tally.sent());
+      counts.failures().stream().distinct().forEach(terminal::log);
+      reportSkipped(terminal, result, repeat - counts.sent());
     }
     terminal.result(result);
-    return tally.exitCode();
+    return counts.exitCode();
   }
 
   private int sendAll(
@@ -198,42 +199,42 @@ public final class SendCommand implements Callable<Integer> {
       WebhookClient client,
       String secret,
       List<OutgoingDelivery> all,
-      ResponseCounts tally) {
+      ResponseCounts counts) {
     try (Progress progress = terminal.progress("sending")) {
       for (OutgoingDelivery next : all) {
-        for (int i = 0; i < repeat && !tally.unansweredFrom(PATIENCE); i++) {
-          tally.add(next, client.send(next.request(secret)).join());
+        for (int i = 0; i < repeat && !counts.allFailedAfter(MAX_INITIAL_FAILURES); i++) {
+          counts.add(next, client.send(next.request(secret)).join());
         }
-        progress.setStep(tally.sent() + " of " + (long) all.size() * repeat);
+        progress.setStep(counts.sent() + " of " + (long) all.size() * repeat);
       }
     }
-    terminal.print("sent " + tally.sent() + ", answers " + tally.byStatus());
-    tally.failures().forEach(terminal::log);
+    terminal.print("sent " + counts.sent() + ", responses " + counts.byStatus());
+    counts.failures().forEach(terminal::log);
     ObjectNode result = JsonNodeFactory.instance.objectNode();
-    tally.into(result);
-    leaveOut(terminal, result, (long) all.size() * repeat - tally.sent());
+    counts.into(result);
+    reportSkipped(terminal, result, (long) all.size() * repeat - counts.sent());
     terminal.result(result);
-    return tally.exitCode();
+    return counts.exitCode();
   }
 
-  private static void leaveOut(Terminal terminal, ObjectNode result, long attempts) {
+  private static void reportSkipped(Terminal terminal, ObjectNode result, long attempts) {
     result.put("left_out", attempts);
     if (attempts > 0) {
       terminal.log(
           "none of the first "
-              + PATIENCE
-              + " had an answer, the other "
+              + MAX_INITIAL_FAILURES
+              + " got a response, the other "
               + attempts
               + " were not sent: is the gateway up? Run './hookline status'");
     }
   }
 
-  /** The gateway's answer as JSON where it is JSON, else as text. */
-  private static JsonNode body(DeliveryResponse answer) {
+  /** The gateway's response as JSON where it is JSON, else as text. */
+  private static JsonNode body(DeliveryResponse response) {
     try {
-      return JSON.readTree(answer.body());
+      return JSON.readTree(response.body());
     } catch (JsonProcessingException e) {
-      return TextNode.valueOf(answer.body());
+      return TextNode.valueOf(response.body());
     }
   }
 }

@@ -14,49 +14,42 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Remembers to which moment the body of a chosen delivery id was moved, so that sending it again
- * sends the same bytes, as a provider's redelivery does; another moment would make it a conflict.
+ * Stores the event time used for each explicit delivery id. A redelivery then has the same bytes;
+ * otherwise it would be a conflict.
  */
 final class SentTimestamps {
 
-  private static final Duration KEPT = Duration.ofDays(7);
+  private static final Duration RETENTION = Duration.ofDays(7);
 
-  private final Path folder;
+  private final Path directory;
   private final Clock clock;
 
-  SentTimestamps(Path folder, Clock clock) {
-    this.folder = folder;
+  SentTimestamps(Path directory, Clock clock) {
+    this.directory = directory;
     this.clock = clock;
   }
 
-  /**
-   * The moment of a delivery.
-   *
-   * @param identity of the delivery
-   * @param fresh the moment when it was not sent before, or more than seven days ago
-   * @return the remembered moment, else the fresh one, which is remembered
-   * @throws IOException when the folder cannot be read or written
-   */
+  /** Returns the time stored in the last seven days, or else stores and returns {@code fresh}. */
   Instant of(EventIdentity identity, Instant fresh) throws IOException {
     Path file =
-        folder.resolve(ContentHash.of(identity.toString().getBytes(StandardCharsets.UTF_8)));
-    forgetOld();
+        directory.resolve(ContentHash.of(identity.toString().getBytes(StandardCharsets.UTF_8)));
+    deleteExpired();
     try {
       return Instant.parse(Files.readString(file).strip());
     } catch (NoSuchFileException e) {
-      Files.createDirectories(folder);
+      Files.createDirectories(directory);
       Files.writeString(file, fresh.toString());
       return fresh;
     }
   }
 
-  private void forgetOld() throws IOException {
-    if (!Files.isDirectory(folder)) {
+  private void deleteExpired() throws IOException {
+    if (!Files.isDirectory(directory)) {
       return;
     }
-    Instant oldest = clock.instant().minus(KEPT);
+    Instant oldest = clock.instant().minus(RETENTION);
     List<Path> files;
-    try (Stream<Path> all = Files.list(folder)) {
+    try (Stream<Path> all = Files.list(directory)) {
       files = all.toList();
     }
     for (Path file : files) {

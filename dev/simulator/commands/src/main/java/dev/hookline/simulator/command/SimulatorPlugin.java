@@ -6,7 +6,6 @@ import java.util.List;
 /** Adds the commands that send simulated webhooks. */
 public final class SimulatorPlugin implements CliPlugin {
 
-  /** Called by {@link java.util.ServiceLoader}. */
   public SimulatorPlugin() {}
 
   @Override

@@ -12,14 +12,13 @@ import dev.hookline.clients.gateway.WebhookClient;
 import dev.hookline.outbox.OutboxAdmin;
 import dev.hookline.outbox.OutboxDatabase;
 import dev.hookline.provider.github.GitHubProvider;
-import dev.hookline.schema.RefreshableViews;
 import dev.hookline.simulator.organisation.Commit;
 import dev.hookline.simulator.organisation.Organisation;
 import dev.hookline.simulator.organisation.Repository;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.simulator.receiver.Receiver;
+import dev.hookline.simulator.traffic.Polling;
 import dev.hookline.standalone.servers.FileTree;
-import dev.hookline.standalone.servers.process.BoundedWait;
 import dev.hookline.standalone.supervisor.Home;
 import dev.hookline.standalone.supervisor.StackSettings;
 import dev.hookline.standalone.supervisor.Supervisor;
@@ -40,21 +39,20 @@ import java.util.stream.Stream;
 
 /**
  * Fails a deployment, and kills the worker at the worst moment: the receiver has the request, and
- * has not answered.
+ * has not responded.
  */
 public final class AlertsDemo implements AutoCloseable {
-  private static final Duration LIMIT = Duration.ofMinutes(5);
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
   private static final String ORG = "acme";
   private static final String REPOSITORY = "checkout-demo";
 
   private final Receiver receiver;
 
-  /** Starts the receiver. */
   public AlertsDemo() throws IOException {
     receiver = new Receiver();
   }
 
-  /** Runs it on an empty stack of its own, which it stops and removes. Returns the exit code. */
+  /** Runs the demo on a temporary stack and returns the exit code. */
   public static int run(CliContext given) throws IOException, InterruptedException {
     Path home = Files.createTempDirectory(Files.createDirectories(given.home()), "demo-alerts-");
     Files.setPosixFilePermissions(home, Files.getPosixFilePermissions(given.home()));
@@ -91,23 +89,18 @@ public final class AlertsDemo implements AutoCloseable {
   }
 
   /**
-   * Plays it on a running stack.
-   *
-   * @return the result as a sentence
-   * @throws HooklineException unless there is exactly one message
+   * Runs the demo on a running stack and returns the result line. Fails unless exactly one message
+   * arrives.
    */
-  public String play(Installation target, Home home, Terminal terminal) {
+  public String play(Installation installation, Home home, Terminal terminal) {
     CountDownLatch killed = new CountDownLatch(1);
     receiver.respondWith(
-        (request, answer) ->
-            !isOurs(request) || killed.await(LIMIT.toSeconds(), TimeUnit.SECONDS) ? 200 : 503);
+        (request, response) ->
+            !isOurs(request) || killed.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS) ? 200 : 503);
     terminal.print(
         "1. GitHub reports a failed production deployment, and delivers each webhook twice.");
-    failDeployment(target);
-    BoundedWait.until(
-        "the first request",
-        LIMIT,
-        () -> receiver.requests().stream().anyMatch(AlertsDemo::isOurs));
+    failDeployment(installation);
+    Polling.await("the first request", TIMEOUT).until(() -> !ourRequests().isEmpty());
     ProcessHandle worker =
         home.state().orElseThrow().processes().stream()
             .filter(process -> process.name().equals("worker"))
@@ -115,15 +108,15 @@ public final class AlertsDemo implements AutoCloseable {
             .flatMap(process -> ProcessHandle.of(process.pid()))
             .orElseThrow();
     worker.destroyForcibly();
-    BoundedWait.until("the end of the worker", LIMIT, () -> !worker.isAlive());
+    Polling.await("the end of the worker", TIMEOUT).until(() -> !worker.isAlive());
     killed.countDown();
     terminal.print(
-        "2. The receiver has the request. Before it answers: kill -9 "
+        "2. The receiver has the request. Before it responds: kill -9 "
             + worker.pid()
             + ", the worker.");
     terminal.print(
         "3. A new worker runs the rule again, and takes the message over when its lease ends.");
-    awaitSent(target, terminal);
+    awaitSent(installation, terminal);
     List<Receiver.Received> messages =
         receiver.messages().stream().filter(AlertsDemo::isOurs).toList();
     terminal.print("4. The receiver drops a webhook-id that it knows. It shows:");
@@ -133,22 +126,26 @@ public final class AlertsDemo implements AutoCloseable {
           messages.size() + " messages instead of 1; the logs are in " + home.logs());
     }
     return "Exactly one message, from %d requests with the same id."
-        .formatted(receiver.requests().stream().filter(AlertsDemo::isOurs).count());
+        .formatted(ourRequests().size());
+  }
+
+  private List<Receiver.Received> ourRequests() {
+    return receiver.requests().stream().filter(AlertsDemo::isOurs).toList();
   }
 
   private static boolean isOurs(Receiver.Received request) {
     return request.body().contains("The deployment of " + ORG + "/" + REPOSITORY);
   }
 
-  private static void failDeployment(Installation target) {
+  private static void failDeployment(Installation installation) {
     Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
     List<Webhook> webhooks = new ArrayList<>();
     Organisation acme = new Organisation(ORG, 7, webhooks::add);
     Repository repository = acme.repository(REPOSITORY);
     Commit commit = repository.commit(acme.user("ada"), now.minusSeconds(600), "README");
     repository.deploy(now.minusSeconds(60), "production", commit.sha()).status(now, "failure");
-    String secret = target.webhookSecret(ORG, GitHubProvider.NAME, System.getenv());
-    WebhookClient gateway = new WebhookClient(target.gateway());
+    String secret = installation.webhookSecret(ORG, GitHubProvider.NAME, System.getenv());
+    WebhookClient gateway = new WebhookClient(installation.gateway());
     for (Webhook webhook : Stream.concat(webhooks.stream(), webhooks.stream()).toList()) {
       OutgoingDelivery delivery =
           new OutgoingDelivery(
@@ -159,29 +156,24 @@ public final class AlertsDemo implements AutoCloseable {
               "1",
               "application/json",
               webhook.body());
-      BoundedWait.until(
-          "the gateway to accept " + delivery,
-          LIMIT,
-          () -> gateway.send(delivery.request(secret)).join().isAcknowledged());
+      Polling.await("the gateway to accept " + delivery, TIMEOUT)
+          .until(() -> gateway.send(delivery.request(secret)).join().isAcknowledged());
     }
     // The views would get there by themselves within 30 s.
-    ClickHouseClient writer = target.writer().orElseThrow();
+    ClickHouseClient writer = installation.writer().orElseThrow();
     String stored =
         "SELECT 1 FROM deployment_statuses WHERE state = 'failure' AND repo_id IN (SELECT repo_id FROM repositories WHERE name = '%s/%s')"
             .formatted(ORG, REPOSITORY);
-    BoundedWait.until(
-        "the row of the deployment", LIMIT, () -> !writer.text(stored, "TSV").isEmpty());
-    RefreshableViews.refresh(target.clickhouse().database())
-        .forEach(statement -> writer.text(statement, "TSV"));
+    Polling.await("the row of the deployment", TIMEOUT)
+        .until(() -> !writer.text(stored, "TSV").isEmpty());
+    DeliveryFigures.refresh(writer, installation);
   }
 
-  private void awaitSent(Installation target, Terminal terminal) {
-    UUID id =
-        UUID.fromString(
-            receiver.requests().stream().filter(AlertsDemo::isOurs).findFirst().orElseThrow().id());
-    try (OutboxDatabase database = new OutboxDatabase(target.outbox())) {
+  private void awaitSent(Installation installation, Terminal terminal) {
+    UUID id = UUID.fromString(ourRequests().get(0).id());
+    try (OutboxDatabase database = new OutboxDatabase(installation.outbox())) {
       OutboxAdmin outbox = new OutboxAdmin(database);
-      BoundedWait.until("all messages to be sent", LIMIT, () -> outbox.backlogs().isEmpty());
+      Polling.await("all messages to be sent", TIMEOUT).until(() -> outbox.backlogs().isEmpty());
       for (JsonNode attempt :
           outbox.list(new OutboxAdmin.Selection(id, null, null, null), 1).get(0).path("history")) {
         terminal.print(

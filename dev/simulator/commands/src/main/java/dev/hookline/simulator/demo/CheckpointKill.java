@@ -22,20 +22,13 @@ import java.util.function.Supplier;
 public final class CheckpointKill {
 
   private static final Duration HELD = Duration.ofMillis(700);
-  private static final int MOST_KILLS = 3;
-  private static final Duration LIMIT = Duration.ofMinutes(5);
+  private static final int MAX_KILLS = 3;
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   private final FlinkClient flink;
   private final Service clickHouse;
   private final Consumer<String> killTaskManager;
 
-  /**
-   * Nothing is done yet.
-   *
-   * @param flink a client of the cluster
-   * @param clickHouse what the checkpoint shall wait for
-   * @param killTaskManager kills the one of that resource id
-   */
   public CheckpointKill(FlinkClient flink, Service clickHouse, Consumer<String> killTaskManager) {
     this.flink = flink;
     this.clickHouse = clickHouse;
@@ -43,21 +36,16 @@ public final class CheckpointKill {
   }
 
   /**
-   * A kill whose effect is not known yet.
-   *
-   * @param taskManager the resource id of the one that was killed
-   * @param checkpoint the checkpoint that was in progress
-   * @param at just before
+   * A kill during a checkpoint whose outcome is not known yet. The time is taken just before the
+   * kill.
    */
   public record PendingKill(String taskManager, long checkpoint, Instant at) {}
 
   /**
-   * What happened.
+   * The outcome of a kill.
    *
-   * @param taskManager the resource id of the one that was killed
-   * @param checkpoint the checkpoint that was in progress
-   * @param failed whether Flink lists that checkpoint as failed
-   * @param recovery from the kill to the end of the next completed checkpoint
+   * @param failed whether Flink lists the checkpoint as failed
+   * @param recovery the time from the kill to the next completed checkpoint
    */
   public record Kill(String taskManager, long checkpoint, boolean failed, Duration recovery) {}
 
@@ -73,18 +61,18 @@ public final class CheckpointKill {
     List<Kill> kills = new ArrayList<>();
     do {
       kills.add(once());
-    } while (!kills.get(kills.size() - 1).failed() && kills.size() < MOST_KILLS);
+    } while (!kills.get(kills.size() - 1).failed() && kills.size() < MAX_KILLS);
     return kills;
   }
 
   private Kill once() {
-    PendingKill strike = killDuringCheckpoint();
-    Instant recovered = recovered(strike);
+    PendingKill kill = killDuringCheckpoint();
+    Instant recovered = recovered(kill);
     return new Kill(
-        strike.taskManager(),
-        strike.checkpoint(),
-        status(flink, strike.checkpoint()).filter("FAILED"::equals).value().isPresent(),
-        Duration.between(strike.at(), recovered));
+        kill.taskManager(),
+        kill.checkpoint(),
+        status(flink, kill.checkpoint()).filter("FAILED"::equals).value().isPresent(),
+        Duration.between(kill.at(), recovered));
   }
 
   /**
@@ -99,29 +87,23 @@ public final class CheckpointKill {
     long before = await("a completed checkpoint", flink::latestCheckpoint).id();
     // Found before ClickHouse is paused, so that nothing delays the kill once a checkpoint is in
     // progress.
-    String victim = await("a TaskManager at work", flink::workingTaskManager);
+    String taskManagerId = await("a TaskManager at work", flink::workingTaskManager);
     clickHouse.pause();
     try {
       long checkpoint = await("a checkpoint in progress", () -> inProgress(before));
       Instant killed = Instant.now();
-      killTaskManager.accept(victim);
-      return new PendingKill(victim, checkpoint, killed);
+      killTaskManager.accept(taskManagerId);
+      return new PendingKill(taskManagerId, checkpoint, killed);
     } finally {
       clickHouse.resume();
     }
   }
 
-  /**
-   * Waits for the next completed checkpoint that was triggered after a kill.
-   *
-   * @param strike the kill
-   * @return when it was completed
-   * @throws HooklineException when there is none within the limit
-   */
-  public Instant recovered(PendingKill strike) {
+  /** Waits for a checkpoint that was triggered after the kill, and returns its completion time. */
+  public Instant recovered(PendingKill kill) {
     return await(
             "the next completed checkpoint",
-            () -> flink.latestCheckpoint().filter(done -> done.triggeredAt().isAfter(strike.at())))
+            () -> flink.latestCheckpoint().filter(done -> done.triggeredAt().isAfter(kill.at())))
         .completedAt();
   }
 
@@ -144,13 +126,7 @@ public final class CheckpointKill {
     return FlinkResult.none("none is in progress. " + seen.reason());
   }
 
-  /**
-   * Flink's name of a checkpoint's state.
-   *
-   * @param flink a client of the cluster
-   * @param checkpoint its number; Flink remembers the last ten
-   * @return such as {@code FAILED}
-   */
+  /** Returns a checkpoint's status, such as {@code FAILED}. Flink keeps the last ten. */
   public static FlinkResult<String> status(FlinkClient flink, long checkpoint) {
     FlinkResult<FlinkClient.Checkpoints> known = flink.checkpoints();
     return known
@@ -161,13 +137,13 @@ public final class CheckpointKill {
             () -> FlinkResult.none("checkpoint " + checkpoint + " is unknown. " + known.reason()));
   }
 
-  private static <T> T await(String what, Supplier<FlinkResult<T>> question) {
-    FlinkResult<T> last = FlinkResult.await(LIMIT, question);
+  private static <T> T await(String what, Supplier<FlinkResult<T>> query) {
+    FlinkResult<T> last = FlinkResult.await(TIMEOUT, query);
     return last.value()
         .orElseThrow(
             () ->
                 HooklineException.error(
-                    "waited up to %d s in vain for %s: %s"
-                        .formatted(LIMIT.toSeconds(), what, last.reason())));
+                    "timed out after %d s waiting for %s: %s"
+                        .formatted(TIMEOUT.toSeconds(), what, last.reason())));
   }
 }

@@ -26,11 +26,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How an organisation delivers: the DORA metrics by week, and where its changes wait.
+ * An organisation's DORA metrics by week, and the stages of its lead time.
  *
- * @param filter what was asked for
- * @param weeks the panel's answer
- * @param leadTime means over all changes, in seconds; each null without one
+ * @param leadTime the mean of each stage in seconds; JSON null without changes
  */
 record DeliveryFigures(PanelFilter filter, Table weeks, JsonNode leadTime) {
 
@@ -38,14 +36,14 @@ record DeliveryFigures(PanelFilter filter, Table weeks, JsonNode leadTime) {
   private static final ZoneId UTC = ZoneId.of("UTC");
   private static final int FULL_WEEKS = 3;
 
-  /** The parts of the lead time, each with what ends it. */
-  private static final Map<String, String> PARTS = new LinkedHashMap<>();
+  /** The stages of the lead time, each with the event that ends it. */
+  private static final Map<String, String> STAGES = new LinkedHashMap<>();
 
   static {
-    PARTS.put("coding", "it was ready for a review");
-    PARTS.put("pickup", "the first review");
-    PARTS.put("review", "the merge");
-    PARTS.put("deploy", "it was in production");
+    STAGES.put("coding", "it was ready for a review");
+    STAGES.put("pickup", "the first review");
+    STAGES.put("review", "the merge");
+    STAGES.put("deploy", "it was in production");
   }
 
   private static final String LEAD_TIME =
@@ -58,8 +56,8 @@ record DeliveryFigures(PanelFilter filter, Table weeks, JsonNode leadTime) {
       """;
 
   /** Refreshes the views, and reads the current week and the three before it. */
-  static DeliveryFigures read(Installation target, String org) {
-    target.writer().ifPresent(writer -> refresh(writer, target.clickhouse().database()));
+  static DeliveryFigures read(Installation installation, String org) {
+    installation.writer().ifPresent(writer -> refresh(writer, installation));
     Instant now = Instant.now();
     Instant from =
         LocalDate.ofInstant(now, UTC)
@@ -68,15 +66,16 @@ record DeliveryFigures(PanelFilter filter, Table weeks, JsonNode leadTime) {
             .atStartOfDay(UTC)
             .toInstant();
     PanelFilter filter = new PanelFilter(org, "", 0, "", from, now, "week", UTC);
-    ClickHouseClient analyst = target.analyst();
+    ClickHouseClient analyst = installation.analyst();
     return new DeliveryFigures(
         filter,
         new PanelReader(analyst, People.HIDDEN).panel(BY_WEEK, filter),
         analyst.query(LEAD_TIME, filter.parameters()).at("/data/0"));
   }
 
-  private static void refresh(ClickHouseClient writer, String database) {
-    RefreshableViews.refresh(database).forEach(statement -> writer.text(statement, "TSV"));
+  static void refresh(ClickHouseClient writer, Installation installation) {
+    RefreshableViews.refresh(installation.clickhouse().database())
+        .forEach(statement -> writer.text(statement, "TSV"));
   }
 
   void into(ObjectNode json) {
@@ -90,7 +89,6 @@ record DeliveryFigures(PanelFilter filter, Table weeks, JsonNode leadTime) {
     json.set("lead_time_seconds", leadTime);
   }
 
-  /** Prints both for people. */
   void show(Terminal terminal) {
     terminal.print(BY_WEEK.title() + " · " + filter);
     terminal.print(TextTable.of(weeks));
@@ -99,11 +97,11 @@ record DeliveryFigures(PanelFilter filter, Table weeks, JsonNode leadTime) {
     }
     terminal.print("");
     terminal.print("On average a change took " + text("total") + " from its first commit:");
-    PARTS.forEach(
-        (part, end) -> terminal.print("  %s  %11s  until %s".formatted(part, text(part), end)));
+    STAGES.forEach(
+        (stage, end) -> terminal.print("  %s  %11s  until %s".formatted(stage, text(stage), end)));
   }
 
-  private String text(String part) {
-    return Cell.number(leadTime.path(part).asDouble(), Unit.SECONDS);
+  private String text(String stage) {
+    return Cell.number(leadTime.path(stage).asDouble(), Unit.SECONDS);
   }
 }

@@ -37,19 +37,20 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Sends deliveries, kills a TaskManager in a checkpoint, and checks that each is counted once. */
 public final class Demo {
 
   private static final String ORG = "acme";
-  private static final int AT_ONCE = 16;
-  private static final Duration ANSWER_LIMIT = Duration.ofMinutes(5);
-  private static final Duration AUDIT_LIMIT = Duration.ofMinutes(5);
+  private static final int MAX_IN_FLIGHT = 16;
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofMinutes(5);
+  private static final Duration AUDIT_TIMEOUT = Duration.ofMinutes(5);
 
   /** How far the clock of a gateway on another machine may be behind. */
-  private static final Duration CLOCK_DIFFERENCE = Duration.ofMinutes(5);
+  private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(5);
 
-  /** What the gateway must refuse. */
+  /** Requests that the gateway must reject. */
   private static final List<InvalidRequest> INVALID_REQUESTS =
       List.of(
           InvalidRequest.WRONG_SIGNATURE,
@@ -72,13 +73,10 @@ public final class Demo {
   /**
    * Prepares a run.
    *
-   * @param context what the command finds around itself
-   * @param remote the deployment to send to; empty to start the local stack
-   * @param terminal for progress and results
-   * @param events how many deliveries, 1 or more
-   * @param rate deliveries a second, or 0 for as fast as they are answered
-   * @param seed of the deliveries; null for another one in each run
-   * @param exit whether to stop everything at the end
+   * @param remote the installation to send to; empty to start the local stack
+   * @param rate deliveries a second; 0 for unthrottled
+   * @param seed null for a different one in each run
+   * @param exit whether to stop the stack at the end
    */
   public Demo(
       CliContext context,
@@ -86,7 +84,7 @@ public final class Demo {
       Terminal terminal,
       int events,
       double rate,
-      Long seed,
+      @Nullable Long seed,
       boolean exit) {
     this.context = context;
     this.remote = remote;
@@ -97,11 +95,7 @@ public final class Demo {
     this.exit = exit;
   }
 
-  /**
-   * Runs it on a new local stack, or on a target, where nothing is started and nothing killed.
-   *
-   * @return the command's exit code
-   */
+  /** Runs the demo and returns the exit code. On a remote installation it only sends and checks. */
   public int run() throws IOException, InterruptedException {
     if (remote.isPresent()) {
       DemoReport report = sendAndCheck(remote.get(), null, step -> {});
@@ -116,20 +110,20 @@ public final class Demo {
               failure -> {
                 throw HooklineException.error("the job does not run: " + failure);
               });
-      Installation target = stack.installation();
+      Installation installation = stack.installation();
       // The audit first waits and then uses one core, so the figures are prepared beside it.
       CompletableFuture<Void> auditing = new CompletableFuture<>();
       CompletableFuture<Void> settled = new CompletableFuture<>();
       CompletableFuture<DeliveryFigures> reading =
           auditing
-              .thenRunAsync(() -> applyCatalog(target))
-              .thenCombineAsync(settled, (a, b) -> DeliveryFigures.read(target, ORG));
+              .thenRunAsync(() -> applyCatalog(installation))
+              .thenCombineAsync(settled, (a, b) -> DeliveryFigures.read(installation, ORG));
       DemoReport report;
-      try (StackMonitor watch = new StackMonitor(stack, terminal)) {
+      try (StackMonitor monitor = new StackMonitor(stack, terminal)) {
         report =
             sendAndCheck(
-                target,
-                watch,
+                installation,
+                monitor,
                 step -> (step.equals(Audit.RECOUNTING) ? settled : auditing).complete(null));
       }
       DeliveryFigures figures = result(reading);
@@ -138,7 +132,7 @@ public final class Demo {
       figures.show(terminal);
       DemoText.nextCommands(terminal, exit);
       if (!exit) {
-        DemoText.addresses(terminal, target);
+        DemoText.addresses(terminal, installation);
       }
       conclude(report);
       if (!exit) {
@@ -166,8 +160,8 @@ public final class Demo {
   }
 
   /** A webhook about a membership has no time, so only a catalog can give the past its teams. */
-  private void applyCatalog(Installation target) {
-    CatalogTable table = new CatalogTable(target);
+  private void applyCatalog(Installation installation) {
+    CatalogTable table = new CatalogTable(installation);
     CatalogTable.Stored stored = table.read(ORG);
     if (stored.version() == 0) {
       Path file = context.root().resolve("conf/demo-catalog.yaml");
@@ -181,19 +175,18 @@ public final class Demo {
   }
 
   /**
-   * Sends, waits for the audit, and compares the sender's history with the rows.
-   *
-   * @param watch kills and measures the local stack; null on a target
+   * Sends, audits, and compares the history with the rows. The monitor is null for a remote
+   * installation.
    */
   private DemoReport sendAndCheck(
-      Installation target, StackMonitor watch, Consumer<String> auditSteps)
+      Installation installation, @Nullable StackMonitor monitor, Consumer<String> auditSteps)
       throws IOException, InterruptedException {
     terminal.log("seed " + seed);
     Instant start = Instant.now();
-    History history = send(target, watch);
+    History history = send(installation, monitor);
     AuditReport audit =
-        audit(target, remote.isPresent() ? start.minus(CLOCK_DIFFERENCE) : start, auditSteps);
-    HistoryCheck check = HistoryCheck.read(history, target.analyst(), start);
+        audit(installation, remote.isPresent() ? start.minus(MAX_CLOCK_SKEW) : start, auditSteps);
+    HistoryCheck check = HistoryCheck.read(history, installation.analyst(), start);
     ObjectNode json = JsonNodeFactory.instance.objectNode();
     json.put("sent", history.sent().size());
     json.put("acknowledged", history.acknowledged().size());
@@ -202,44 +195,45 @@ public final class Demo {
     check.into(json);
     json.put("physical_duplicates", audit.toJson().path("physical_duplicates").asLong());
     json.put("view_difference", audit.toJson().path("view_difference").asLong());
-    if (watch != null) {
-      watch.into(json);
+    if (monitor != null) {
+      monitor.into(json);
     }
     json.put("seconds", Math.round((System.nanoTime() - startedNanos) / 1e8) / 10.0);
     json.set("audit", audit.toJson());
-    return new DemoReport(json, check, audit.settled(), audit.passed(), watch != null);
+    return new DemoReport(json, check, audit.settled(), audit.passed(), monitor != null);
   }
 
-  private History send(Installation target, StackMonitor watch)
+  private History send(Installation installation, @Nullable StackMonitor monitor)
       throws IOException, InterruptedException {
     Map<String, String> secrets = new HashMap<>();
     for (String source : List.of(GitHubProvider.NAME, JiraProvider.NAME)) {
-      secrets.put(source, target.webhookSecret(ORG, source, context.environment()));
+      secrets.put(source, installation.webhookSecret(ORG, source, context.environment()));
     }
     DemoWorkload workload = new DemoWorkload(ORG, events, seed, Instant.now(), secrets);
     try (HistoryLog log = new HistoryLog(context.home().resolve("demo-history.jsonl"));
-        Sender sender = new Sender(List.of(target.gateway()), log);
-        Traffic traffic = new Traffic(sender, workload, events, rate, AT_ONCE);
+        Sender sender = new Sender(List.of(installation.gateway()), log);
+        Traffic traffic = new Traffic(sender, workload, events, rate, MAX_IN_FLIGHT);
         Progress progress = terminal.progress("sending")) {
-      INVALID_REQUESTS.forEach(invalid -> sendBad(invalid, workload.bad(invalid), sender, log));
-      progress.setStep(events + " deliveries; what has no final answer is sent again");
+      INVALID_REQUESTS.forEach(
+          invalid -> sendInvalid(invalid, workload.invalid(invalid), sender, log));
+      progress.setStep(events + " deliveries; retrying until each has a final response");
       traffic.start();
-      if (watch != null) {
-        watch.killDuring(traffic, events);
+      if (monitor != null) {
+        monitor.killDuring(traffic, events);
       }
-      traffic.awaitResponses(ANSWER_LIMIT);
-      if (watch != null) {
-        progress.setStep("all answered; the job recovers from the kill");
-        watch.awaitRecovery();
+      traffic.awaitResponses(RESPONSE_TIMEOUT);
+      if (monitor != null) {
+        progress.setStep("all sent; waiting for the job to recover from the kill");
+        monitor.awaitRecovery();
       }
       return log.history();
     }
   }
 
-  private static void sendBad(
-      InvalidRequest invalid, ScheduledDelivery bad, Sender sender, HistoryLog log) {
-    sender.deliver(bad.spec(), bad.request()).join();
-    List<Attempt> attempts = log.history().attempts(bad.spec().identity());
+  private static void sendInvalid(
+      InvalidRequest invalid, ScheduledDelivery delivery, Sender sender, HistoryLog log) {
+    sender.deliver(delivery.spec(), delivery.request()).join();
+    List<Attempt> attempts = log.history().attempts(delivery.spec().identity());
     Attempt last = attempts.get(attempts.size() - 1);
     if (invalid == InvalidRequest.WRONG_SIGNATURE
         && last.status() == InvalidRequest.UNKNOWN_ORGANISATION.status()) {
@@ -256,19 +250,19 @@ public final class Demo {
   }
 
   /** Audits only this run, so that an old log does not slow down the demo. */
-  private AuditReport audit(Installation target, Instant since, Consumer<String> steps)
+  private AuditReport audit(Installation installation, Instant since, Consumer<String> steps)
       throws InterruptedException {
     try (Progress progress = terminal.progress("auditing")) {
-      progress.setStep("until what was sent is settled, then Kafka against ClickHouse");
+      progress.setStep("waiting for the job to catch up, then comparing Kafka with ClickHouse");
       AuditReport report =
           new Audit(
-                  target.connections(),
+                  installation.connections(),
                   Optional.of(since.truncatedTo(ChronoUnit.SECONDS)),
-                  AUDIT_LIMIT,
+                  AUDIT_TIMEOUT,
                   false,
                   steps)
               .run();
-      AuditLog.add(target.writer(), report).ifPresent(terminal::log);
+      AuditLog.add(installation.writer(), report).ifPresent(terminal::log);
       return report;
     }
   }

@@ -7,13 +7,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a demo found.
+ * The result of a demo.
  *
- * @param json the fields of {@code demo --json}, the audit's report among them
- * @param check the sender's history against the rows
- * @param settled whether the audit has settled; else it decides nothing
- * @param audited whether the audit found nothing wrong
- * @param withKill whether a worker had to be killed in a checkpoint
+ * @param json the output of {@code demo --json}
+ * @param settled whether the audit caught up; otherwise it is inconclusive
+ * @param audited whether the audit passed
+ * @param withKill whether a TaskManager had to be killed during a checkpoint
  */
 record DemoReport(
     ObjectNode json, HistoryCheck check, boolean settled, boolean audited, boolean withKill) {
@@ -31,56 +30,56 @@ record DemoReport(
           "view_difference");
 
   /**
-   * 0 good, 1 wrong, 2 undecided. Until the audit has settled, a missing row may still arrive, but
-   * a surplus row is already wrong. In the demo's own stack, physical duplicates are wrong too,
-   * because no replay was made.
+   * Returns the exit code. Until the audit has settled, a missing row may still arrive, but a
+   * surplus row already fails. In the demo's own stack physical duplicates fail too, because
+   * nothing was replayed.
    */
   int exitCode() {
-    boolean wrong =
+    boolean problems =
         check.hasTooMany()
             || (settled && !(audited && check.lost().isEmpty()))
             || (withKill && settled && (!killedInCheckpoint() || count("physical_duplicates") != 0))
             || (withKill && settled && count("view_difference") != 0);
-    if (wrong) {
+    if (problems) {
       return ExitCode.CHECK_FAILED;
     }
     return settled ? ExitCode.OK : ExitCode.ERROR;
   }
 
-  /** One line that agrees with the exit code and names what is wrong. */
+  /** Returns a summary line that matches the exit code and names the failed checks. */
   String verdict() {
     return switch (exitCode()) {
       case ExitCode.OK ->
           "demo passed: every acknowledged delivery is counted exactly once"
-              + (withKill ? ", though a worker was killed in a checkpoint" : "");
-      case ExitCode.CHECK_FAILED -> "demo failed: " + String.join(", ", wrong());
+              + (withKill ? ", though a TaskManager was killed in a checkpoint" : "");
+      case ExitCode.CHECK_FAILED -> "demo failed: " + String.join(", ", problems());
       default ->
           "demo inconclusive: the audit did not settle; run 'audit' once the job has read"
               + " everything";
     };
   }
 
-  private List<String> wrong() {
-    List<String> wrong = new ArrayList<>();
-    addNumbers(wrong, "", json);
+  private List<String> problems() {
+    List<String> problems = new ArrayList<>();
+    addNumbers(problems, "", json);
     if (withKill && !killedInCheckpoint()) {
-      wrong.add("checkpoint_in_progress_at_kill is false");
+      problems.add("checkpoint_in_progress_at_kill is false");
     }
     if (!settled) {
-      wrong.add("the audit did not settle");
+      problems.add("the audit did not settle");
     }
-    addNumbers(wrong, "audit.", json.path("audit"));
-    if (wrong.isEmpty()) {
-      wrong.add("the audit");
+    addNumbers(problems, "audit.", json.path("audit"));
+    if (problems.isEmpty()) {
+      problems.add("the audit");
     }
-    return wrong;
+    return problems;
   }
 
-  private static void addNumbers(List<String> wrong, String prefix, JsonNode object) {
+  private static void addNumbers(List<String> problems, String prefix, JsonNode object) {
     for (String name : MUST_BE_ZERO) {
       long count = object.path(name).asLong();
       if (count != 0) {
-        wrong.add(prefix + name + " is " + count);
+        problems.add(prefix + name + " is " + count);
       }
     }
   }

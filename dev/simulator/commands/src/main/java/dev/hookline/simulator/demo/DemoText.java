@@ -1,13 +1,20 @@
 package dev.hookline.simulator.demo;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ExitCode;
+import dev.hookline.config.Secret;
+import dev.hookline.provider.HubSignature;
 import java.util.Locale;
+import java.util.UUID;
 
-/** What a person reads at the end of a demo, beside the figures. Under {@code --json} on stderr. */
+/** Prints the demo's summary. With {@code --json} it goes to stderr. */
 final class DemoText {
+
+  private static final String PING_BODY = "{\"zen\":\"Responsive is better than fast.\"}";
 
   private DemoText() {}
 
@@ -18,8 +25,8 @@ final class DemoText {
     terminal.print(
         String.format(
             Locale.ROOT,
-            "%,d webhooks were acknowledged, and %,d of them were sent again. %,d bad ones were"
-                + " refused.",
+            "%,d webhooks were acknowledged, and %,d of them were sent again. %,d invalid ones were"
+                + " rejected.",
             json.path("acknowledged").asLong(),
             json.path("redelivered").asLong(),
             json.path("refused").asLong()));
@@ -31,7 +38,7 @@ final class DemoText {
             json.path("doubled").asLong()));
     if (json.path("checkpoint_in_progress_at_kill").asBoolean()) {
       terminal.print(
-          "A worker was killed in a checkpoint. The job had recovered after "
+          "A TaskManager was killed in a checkpoint. The job had recovered after "
               + json.path("recovery_seconds").asText()
               + " s.");
     }
@@ -43,14 +50,13 @@ final class DemoText {
     terminal.print("");
   }
 
-  /** Prints what to try next. */
   static void nextCommands(Terminal terminal, boolean stopped) {
     terminal.print("");
     terminal.print(
         stopped
-            ? "./hookline up --detach starts it again and prints the address of the web page. Or ask:"
-            : "Ask more:");
-    terminal.print("  ./hookline panel                                   all numbers there are");
+            ? "./hookline up --detach starts it again and prints the address of the web page. Or try:"
+            : "Try next:");
+    terminal.print("  ./hookline panel                                   list all panels");
     terminal.print(
         "  ./hookline panel slow-changes --from 7d            what took longest last week");
     terminal.print(
@@ -59,13 +65,15 @@ final class DemoText {
   }
 
   /** Prints where a stack that stays up is reached. */
-  static void addresses(Terminal terminal, Installation target) {
-    target.console().ifPresent(page -> terminal.print("web page    " + page + "   <- open this"));
-    terminal.print("gateway     " + target.gateway());
-    terminal.print("metrics     " + target.admin() + "/metrics");
-    terminal.print("flink       " + target.flink());
-    terminal.print("clickhouse  " + target.clickhouse().url());
-    terminal.print("try         " + Curl.ping(target.gateway().toString()));
+  static void addresses(Terminal terminal, Installation installation) {
+    installation
+        .console()
+        .ifPresent(page -> terminal.print("web page    " + page + "   <- open this"));
+    terminal.print("gateway     " + installation.gateway());
+    terminal.print("metrics     " + installation.admin() + "/metrics");
+    terminal.print("flink       " + installation.flink());
+    terminal.print("clickhouse  " + installation.clickhouse().url());
+    terminal.print("try         " + curlPing(installation.gateway().toString()));
     terminal.print("");
   }
 
@@ -80,5 +88,14 @@ final class DemoText {
                     indent + String.format("%-32s %s", field.getKey(), field.getValue()));
               }
             });
+  }
+
+  /** Returns a curl command that sends a ping, signed with the demo's public secret. */
+  private static String curlPing(String gateway) {
+    String signature =
+        HubSignature.sign(PING_BODY.getBytes(UTF_8), new Secret("demo-github-secret"));
+    return ("curl -i %s/webhooks/github/acme -H 'Content-Type: application/json' -H 'X-GitHub-Event: ping'"
+            + " -H 'X-GitHub-Delivery: %s' -H 'X-Hub-Signature-256: %s' -d '%s'")
+        .formatted(gateway, UUID.randomUUID(), signature, PING_BODY);
   }
 }

@@ -20,15 +20,15 @@ import java.util.UUID;
 import java.util.function.Supplier;
 
 /**
- * The last weeks of a simulated organisation as deliveries, in order of time. Half of them are from
- * the last three days. Its size follows from the number of deliveries.
+ * Generates four weeks of a simulated organisation's deliveries in time order. Half are from the
+ * last three days. The organisation grows with the number of deliveries.
  */
 final class DemoWorkload implements Supplier<ScheduledDelivery> {
 
-  /** Of each 1,000 deliveries, one team with one repository. */
-  private static final int DELIVERIES_OF_A_TEAM = 1000;
+  /** Each team has one repository. */
+  private static final int DELIVERIES_PER_TEAM = 1000;
 
-  private static final int PEOPLE_OF_A_TEAM = 4;
+  private static final int PEOPLE_PER_TEAM = 4;
   private static final Duration SPAN = Duration.ofDays(28);
 
   /** A little less than half, because a history has some more deliveries than are sent. */
@@ -42,24 +42,17 @@ final class DemoWorkload implements Supplier<ScheduledDelivery> {
   private final String org;
   private final Map<String, String> secrets;
   private final Iterator<Webhook> webhooks;
-  private int made;
+  private int count;
 
-  /**
-   * A workload.
-   *
-   * @param events how many deliveries it has
-   * @param seed of the history; another one, or another end, gives other ids to everything
-   * @param end no delivery is about a later time
-   * @param secrets the organisation's, by source
-   */
+  /** Creates a workload that ends at {@code end}. The secrets are keyed by source. */
   DemoWorkload(String org, int events, long seed, Instant end, Map<String, String> secrets) {
     this.org = org;
     this.secrets = secrets;
-    int teams = 1 + events / DELIVERIES_OF_A_TEAM;
+    int teams = 1 + events / DELIVERIES_PER_TEAM;
     OrganisationHistory history =
         new OrganisationHistory(seed, end)
             .span(SPAN)
-            .size(PEOPLE_OF_A_TEAM * teams, teams)
+            .size(PEOPLE_PER_TEAM * teams, teams)
             .recentShare(RECENT_SHARE)
             .workflowsSince(end.minus(OrganisationHistory.RECENT));
     long wanted = events;
@@ -77,7 +70,7 @@ final class DemoWorkload implements Supplier<ScheduledDelivery> {
   public ScheduledDelivery get() {
     OutgoingDelivery delivery = next();
     Repeat repeat =
-        switch (made % (2 * REPEAT_EVERY)) {
+        switch (count % (2 * REPEAT_EVERY)) {
           case 0 -> Repeat.AT_ONCE;
           case REPEAT_EVERY -> Repeat.AFTER_RESPONSE;
           default -> Repeat.NEVER;
@@ -88,8 +81,8 @@ final class DemoWorkload implements Supplier<ScheduledDelivery> {
         repeat);
   }
 
-  /** A ping that the gateway must refuse. */
-  ScheduledDelivery bad(InvalidRequest invalid) {
+  /** A ping that the gateway must reject. */
+  ScheduledDelivery invalid(InvalidRequest invalid) {
     OutgoingDelivery ping =
         new OutgoingDelivery(
             GitHubProvider.NAME,
@@ -108,10 +101,10 @@ final class DemoWorkload implements Supplier<ScheduledDelivery> {
 
   /** As GitHub does it for some hooks, some bodies are sent as a form. */
   OutgoingDelivery next() {
-    made++;
+    count++;
     Webhook webhook = webhooks.next();
     boolean github = webhook.source().equals(GitHubProvider.NAME);
-    boolean form = github && made % FORM_EVERY == 0;
+    boolean form = github && count % FORM_EVERY == 0;
     return new OutgoingDelivery(
         webhook.source(),
         org,

@@ -31,11 +31,7 @@ record HistoryCheck(
       GROUP BY identity
       """;
 
-  /**
-   * Reads the rows and compares.
-   *
-   * @param start before the first attempt
-   */
+  /** Compares the history with the rows that were received since {@code start}. */
   static HistoryCheck read(History history, ClickHouseClient analyst, Instant start) {
     Map<String, Long> rows = new HashMap<>();
     long windowed = 0;
@@ -49,11 +45,6 @@ record HistoryCheck(
     return compare(history, rows, windowed, late);
   }
 
-  /**
-   * Compares.
-   *
-   * @param rows identity to the number of its rows
-   */
   static HistoryCheck compare(History history, Map<String, Long> rows, long windowed, long late) {
     List<String> lost = new ArrayList<>(history.acknowledged());
     lost.removeIf(rows::containsKey);

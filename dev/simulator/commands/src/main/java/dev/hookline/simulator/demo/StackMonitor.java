@@ -17,7 +17,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import org.awaitility.Awaitility;
 
 /**
  * Kills the working TaskManager of a local stack in a checkpoint, and measures memory and lag every
@@ -75,15 +75,19 @@ final class StackMonitor implements AutoCloseable {
     return 0;
   }
 
-  /** Starts to kill once a share of the deliveries is answered. */
+  /** Kills the TaskManager once 30% of the deliveries have a response. */
   void killDuring(Traffic traffic, int events) {
     terminal.log("a TaskManager will be killed on purpose");
     killing =
         CompletableFuture.supplyAsync(
             () -> {
-              while (!closed && traffic.finished() < events * KILL_AFTER_SHARE) {
-                LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
-              }
+              Awaitility.await()
+                  .forever()
+                  .pollDelay(Duration.ZERO)
+                  .pollInterval(Duration.ofMillis(20))
+                  .pollInSameThread()
+                  .dontCatchUncaughtExceptions()
+                  .until(() -> closed || traffic.finished() >= events * KILL_AFTER_SHARE);
               return new CheckpointKill(
                       stack.flinkRest(),
                       stack.clickHouse(),
@@ -101,7 +105,6 @@ final class StackMonitor implements AutoCloseable {
     }
   }
 
-  /** Adds what was measured. */
   void into(ObjectNode json) {
     CheckpointKill.Kill last = kills.isEmpty() ? null : kills.get(kills.size() - 1);
     json.put("taskmanager_kills", kills.size());

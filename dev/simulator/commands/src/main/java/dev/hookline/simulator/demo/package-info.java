@@ -1,4 +1,4 @@
-/** The demo: it only starts, sends, kills and reads through public ports. */
+/** The demos. They use only public ports and process signals. */
 @NullMarked
 package dev.hookline.simulator.demo;
 

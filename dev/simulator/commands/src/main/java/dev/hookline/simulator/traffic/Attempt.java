@@ -11,8 +11,8 @@ import dev.hookline.clients.gateway.Outcome;
  * @param startMillis before the first byte was sent, ms since 1970
  * @param endMillis when the outcome was known, ms since 1970
  * @param outcome what the sender knows
- * @param status HTTP status; 0 when there was no answer
- * @param detail the start of an answer that is no 2xx, or the reason why there was none
+ * @param status HTTP status; 0 when there was no response
+ * @param detail the start of a response that is no 2xx, or the reason why there was none
  */
 public record Attempt(
     String identity,

@@ -5,7 +5,7 @@ import dev.hookline.contract.ContentHash;
 import java.util.Map;
 
 /**
- * What a delivery means, as its sender made it. The sender knows it without the product's code.
+ * What a delivery contains and what must become of it, computed without the product's code.
  *
  * @param identity {@code org:source:eventId}
  * @param org the organisation in the URL
@@ -33,7 +33,6 @@ public record DeliverySpec(
     String person,
     Map<String, Long> contributions) {
 
-  /** The required outcome of a delivery. */
   public enum Expectation {
     /** One row of {@code v_events}. */
     ROW,
@@ -43,16 +42,11 @@ public record DeliverySpec(
     REFUSED
   }
 
-  /** Copies the map. */
   public DeliverySpec {
     contributions = Map.copyOf(contributions);
   }
 
-  /**
-   * The intent of a JSON delivery of which nothing else is known: no time and no person.
-   *
-   * @param expectation the required outcome
-   */
+  /** Creates the spec of a JSON delivery without event time and person. */
   public static DeliverySpec of(OutgoingDelivery delivery, Expectation expectation) {
     String hash = ContentHash.of(delivery.body());
     return new DeliverySpec(

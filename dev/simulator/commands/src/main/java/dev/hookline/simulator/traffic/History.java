@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Everything that a sender did and saw. Immutable. */
+/** A sender's deliveries and attempts. Immutable. */
 public final class History {
 
   private final Map<String, DeliverySpec> specs;
@@ -20,36 +20,30 @@ public final class History {
     this.attempts = attempts;
   }
 
-  /**
-   * A history.
-   *
-   * @param specs one for each identity
-   * @param attempts in any order
-   * @throws IllegalArgumentException for two intents of one identity, or an attempt without one
-   */
+  /** Creates a history. Each identity needs exactly one spec. */
   public static History of(List<DeliverySpec> specs, List<Attempt> attempts) {
     Map<String, DeliverySpec> byIdentity = new LinkedHashMap<>();
     for (DeliverySpec spec : specs) {
       if (byIdentity.put(spec.identity(), spec) != null) {
-        throw new IllegalArgumentException("two intents of " + spec.identity());
+        throw new IllegalArgumentException("two specs for " + spec.identity());
       }
     }
     Map<String, List<Attempt>> attemptsOf = new LinkedHashMap<>();
     for (Attempt attempt : attempts) {
       if (!byIdentity.containsKey(attempt.identity())) {
-        throw new IllegalArgumentException("an attempt without intent: " + attempt);
+        throw new IllegalArgumentException("an attempt without a spec: " + attempt);
       }
       attemptsOf.computeIfAbsent(attempt.identity(), any -> new ArrayList<>()).add(attempt);
     }
     return new History(byIdentity, attemptsOf);
   }
 
-  /** The intent of an identity; empty when it was never sent. */
+  /** Empty if the identity was never sent. */
   public Optional<DeliverySpec> spec(String identity) {
     return Optional.ofNullable(specs.get(identity));
   }
 
-  /** All intents, also those without an attempt. */
+  /** Includes specs without an attempt. */
   public List<DeliverySpec> specs() {
     return List.copyOf(specs.values());
   }

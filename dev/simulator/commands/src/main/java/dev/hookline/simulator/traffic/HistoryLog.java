@@ -17,8 +17,8 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * Records what a sender does and sees, in memory and in a file with one JSON object a line. Each
- * line is handed to the operating system before the call returns. Thread-safe.
+ * Records a sender's history in memory and in a JSON Lines file. Each line is flushed before the
+ * call returns. Thread-safe.
  */
 public final class HistoryLog implements AutoCloseable {
 
@@ -33,12 +33,7 @@ public final class HistoryLog implements AutoCloseable {
   /** Attempts in flight: their start, ms since 1970, to their number. */
   private final NavigableMap<Long, Integer> inFlight = new TreeMap<>();
 
-  /**
-   * Starts an empty history.
-   *
-   * @param file is overwritten; its folder is created
-   * @throws UncheckedIOException when it cannot be written
-   */
+  /** Starts an empty history and overwrites the file. */
   public HistoryLog(Path file) {
     this.file = file;
     try {
@@ -49,12 +44,11 @@ public final class HistoryLog implements AutoCloseable {
     }
   }
 
-  /** The file. */
   public Path file() {
     return file;
   }
 
-  /** Records what a delivery means, before its first attempt. A second call changes nothing. */
+  /** Records a delivery before its first attempt. Idempotent. */
   public synchronized void spec(DeliverySpec spec) {
     if (specs.putIfAbsent(spec.identity(), spec) == null) {
       write("intent", mapper.valueToTree(spec));
@@ -77,27 +71,21 @@ public final class HistoryLog implements AutoCloseable {
     inFlight.computeIfPresent(startMillis, (start, count) -> count == 1 ? null : count - 1);
   }
 
-  /** Whether every attempt that started up to this moment has its outcome in the history. */
-  public synchronized boolean isCompleteUpTo(Instant moment) {
-    return inFlight.isEmpty() || inFlight.firstKey() > moment.toEpochMilli();
+  /** Whether every attempt that started up to this time has its outcome in the history. */
+  public synchronized boolean isCompleteUpTo(Instant timestamp) {
+    return inFlight.isEmpty() || inFlight.firstKey() > timestamp.toEpochMilli();
   }
 
-  /** Records an attempt with its outcome. */
   public synchronized void attempt(Attempt attempt) {
     attempts.add(attempt);
     write("attempt", mapper.valueToTree(attempt));
   }
 
-  /**
-   * Records a fault in the file, between the attempts that it met.
-   *
-   * @param fields names to values that JSON knows
-   */
+  /** Writes an injected fault to the file, in time order with the attempts. */
   public synchronized void fault(Map<String, ?> fields) {
     write("fault", mapper.valueToTree(fields));
   }
 
-  /** Everything so far. */
   public synchronized History history() {
     return History.of(List.copyOf(specs.values()), attempts);
   }

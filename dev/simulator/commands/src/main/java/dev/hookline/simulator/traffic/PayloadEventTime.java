@@ -9,17 +9,17 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * When a payload says that its event happened, as a sender sees it. It decides only by how much the
- * times of a body are moved; it is on purpose not the job's table, which the audit and the demo
- * check.
+ * Finds the event time in a payload, to decide how far to shift its timestamps. It deliberately
+ * shares no code with the job, which the audit and the demo check.
  */
 public final class PayloadEventTime {
 
-  /** Times of plans, not of events. */
-  private static final Set<String> PLANS = Set.of("due_on", "effective_date", "next_billing_date");
+  /** Fields with planned dates, which are not event times. */
+  private static final Set<String> PLANNED_DATES =
+      Set.of("due_on", "effective_date", "next_billing_date");
 
   /** JSON pointers by event type or "type/action", the first that holds a time wins. */
-  private static final Map<String, List<String>> PLACES =
+  private static final Map<String, List<String>> POINTERS =
       Map.ofEntries(
           Map.entry("pull_request/opened", List.of("/pull_request/created_at")),
           Map.entry("pull_request/closed", List.of("/pull_request/closed_at")),
@@ -39,18 +39,12 @@ public final class PayloadEventTime {
 
   private PayloadEventTime() {}
 
-  /**
-   * Finds the moment.
-   *
-   * @param eventType the provider's event type
-   * @param payload the JSON object
-   * @return the moment, or empty when the payload holds no time at all
-   */
+  /** Returns the event time; empty if the payload has no timestamp. */
   public static Optional<Instant> of(String eventType, JsonNode payload) {
     String action = payload.path("action").asText("");
     for (String key : List.of(eventType + "/" + action, eventType)) {
-      for (String place : PLACES.getOrDefault(key, List.of())) {
-        Optional<Instant> time = time(payload.at(place));
+      for (String pointer : POINTERS.getOrDefault(key, List.of())) {
+        Optional<Instant> time = time(payload.at(pointer));
         if (time.isPresent()) {
           return time;
         }
@@ -67,13 +61,10 @@ public final class PayloadEventTime {
   }
 
   private static Optional<Instant> latest(String name, JsonNode node) {
-    if (PLANS.contains(name)) {
+    if (PLANNED_DATES.contains(name)) {
       return Optional.empty();
     }
-    Optional<Instant> latest =
-        node.isTextual()
-            ? PayloadTimes.parse(node.textValue()).map(OffsetDateTime::toInstant)
-            : Optional.empty();
+    Optional<Instant> latest = PayloadTimes.parse(node.textValue()).map(OffsetDateTime::toInstant);
     if (node.isObject()) {
       for (Map.Entry<String, JsonNode> field : node.properties()) {
         latest = later(latest, latest(field.getKey(), field.getValue()));

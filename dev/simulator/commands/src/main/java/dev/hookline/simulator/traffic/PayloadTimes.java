@@ -18,11 +18,12 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Moves every time in a payload by one offset. The public examples are years old: sent as they are,
- * each would be late and no window would ever hold one. All times of a payload move together, so
- * that the spans between them stay real.
+ * Shifts every timestamp in a payload by one offset. The public examples are years old: sent as
+ * they are, each would be late and no window would ever hold one. All times of a payload move
+ * together, so that the spans between them stay real.
  */
 public final class PayloadTimes {
 
@@ -41,45 +42,35 @@ public final class PayloadTimes {
   /** Where Jira writes a time as a number, it is this, in milliseconds. */
   private static final Set<String> MILLISECONDS = Set.of("timestamp");
 
-  private static final long LEAST_SECONDS = 946_684_800L;
-  private static final long MOST_SECONDS = 4_102_444_800L;
+  private static final long MIN_EPOCH_SECONDS = 946_684_800L;
+  private static final long MAX_EPOCH_SECONDS = 4_102_444_800L;
 
   private PayloadTimes() {}
 
-  /**
-   * Moves all times in place.
-   *
-   * @param root the payload, changed
-   * @param offset by how much; whole seconds are kept whole
-   */
+  /** Shifts all timestamps in place. */
   public static void shift(JsonNode root, Duration offset) {
     if (root instanceof ObjectNode object) {
       List<String> names = new ArrayList<>();
       object.fieldNames().forEachRemaining(names::add);
       for (String name : names) {
         JsonNode child = object.get(name);
-        moved(name, child, offset).ifPresent(value -> object.set(name, value));
+        shifted(name, child, offset).ifPresent(value -> object.set(name, value));
         shift(child, offset);
       }
     } else if (root instanceof ArrayNode array) {
       for (int i = 0; i < array.size(); i++) {
         JsonNode child = array.get(i);
-        Optional<JsonNode> moved = moved("", child, offset);
-        if (moved.isPresent()) {
-          array.set(i, moved.get());
+        Optional<JsonNode> shifted = shifted("", child, offset);
+        if (shifted.isPresent()) {
+          array.set(i, shifted.get());
         }
         shift(child, offset);
       }
     }
   }
 
-  /**
-   * Reads a time as the providers write it.
-   *
-   * @param text an ISO 8601 date and time with an offset, or GitLab's form with blanks; may be null
-   * @return the time, or empty when the text is none
-   */
-  public static Optional<OffsetDateTime> parse(String text) {
+  /** Parses ISO 8601 with an offset, or GitLab's format with spaces. Empty for any other text. */
+  public static Optional<OffsetDateTime> parse(@Nullable String text) {
     String iso = text == null ? "" : Timestamps.toIso(text);
     if (!ISO.matcher(iso).matches()) {
       return Optional.empty();
@@ -91,26 +82,26 @@ public final class PayloadTimes {
     }
   }
 
-  private static Optional<JsonNode> moved(String name, JsonNode node, Duration offset) {
+  private static Optional<JsonNode> shifted(String name, JsonNode node, Duration offset) {
     if (node.isTextual()) {
       String text = node.textValue();
       return parse(text).map(time -> TextNode.valueOf(write(text, time.plus(offset))));
     }
     if (node.isIntegralNumber()) {
       long value = node.longValue();
-      if (SECONDS.contains(name) && value > LEAST_SECONDS && value < MOST_SECONDS) {
+      if (SECONDS.contains(name) && value > MIN_EPOCH_SECONDS && value < MAX_EPOCH_SECONDS) {
         return Optional.of(LongNode.valueOf(value + offset.toSeconds()));
       }
       if (MILLISECONDS.contains(name)
-          && value > LEAST_SECONDS * 1000
-          && value < MOST_SECONDS * 1000) {
+          && value > MIN_EPOCH_SECONDS * 1000
+          && value < MAX_EPOCH_SECONDS * 1000) {
         return Optional.of(LongNode.valueOf(value + offset.toMillis()));
       }
     }
     return Optional.empty();
   }
 
-  /** Writes a time in the very form that the text had: the same digits after the second. */
+  /** Formats a time like the original text, with as many fractional digits. */
   private static String write(String like, OffsetDateTime time) {
     if (like.contains(" ")) {
       String zone = like.endsWith("UTC") ? "'UTC'" : "xx";

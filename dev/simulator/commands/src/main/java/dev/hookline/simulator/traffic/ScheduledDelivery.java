@@ -4,15 +4,11 @@ import dev.hookline.clients.gateway.Request;
 import java.time.Duration;
 
 /**
- * A delivery and when its provider sends it.
+ * A delivery and its schedule.
  *
- * @param spec what it means
- * @param request what is sent
- * @param start when the first attempt is made
  * @param delay before the first attempt, so that deliveries overtake each other
- * @param repeated what is sent the second time: the same event, perhaps from another hook
- * @param repeat when it is sent the second time
- * @param pause between the first answer and a repeat {@link Repeat#AFTER_RESPONSE}
+ * @param repeated the duplicate: the same event, perhaps from another hook
+ * @param pause between the first response and a duplicate sent {@link Repeat#AFTER_RESPONSE}
  */
 public record ScheduledDelivery(
     DeliverySpec spec,
@@ -23,14 +19,13 @@ public record ScheduledDelivery(
     Repeat repeat,
     Duration pause) {
 
-  /** When the first attempt is made. */
   public enum Start {
     NOW,
     /** When {@link Traffic} ends, after all other deliveries. */
     AT_END
   }
 
-  /** When a delivery is sent a second time, whatever its first answer was. */
+  /** When a delivery is sent a second time, whatever its first response was. */
   public enum Repeat {
     NEVER,
     /** Together with the first. */

@@ -5,7 +5,6 @@ import dev.hookline.clients.gateway.Outcome;
 import dev.hookline.clients.gateway.Request;
 import dev.hookline.clients.gateway.WebhookClient;
 import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
-import dev.hookline.standalone.servers.process.BoundedWait;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
@@ -17,68 +16,59 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Sends deliveries until each has a final answer: 2xx, or 4xx other than 408 and 429. It waits
- * longer before each further attempt, and every attempt goes to the next gateway. The history has
- * each intent before its first attempt, and each attempt with its outcome. No thread waits for an
- * answer. Thread-safe.
+ * Retries each delivery with backoff until it gets a final response: 2xx, or 4xx other than 408 and
+ * 429. Attempts rotate over the gateways and are recorded in the history. Non-blocking and
+ * thread-safe.
  */
 public final class Sender implements AutoCloseable {
 
   /** About 6 minutes. */
-  private static final int MOST_ATTEMPTS = 160;
+  private static final int MAX_ATTEMPTS = 160;
 
-  /** Of a request that must be refused. */
-  private static final int MOST_BAD_ATTEMPTS = 5;
+  /** For requests that the gateway must reject. */
+  private static final int MAX_INVALID_ATTEMPTS = 5;
 
-  private static final long LEAST_PAUSE_MILLIS = 200;
-  private static final long MOST_PAUSE_MILLIS = 3_000;
-  private static final int MOST_DOUBLINGS = 4;
-  private static final int MOST_DETAIL = 120;
+  private static final long MIN_BACKOFF_MILLIS = 200;
+  private static final long MAX_BACKOFF_MILLIS = 3_000;
+  private static final int MAX_DOUBLINGS = 4;
+  private static final int MAX_DETAIL_LENGTH = 120;
 
   /** How long a slow machine may take to record an attempt that has ended. */
   private static final Duration RECORDING = Duration.ofSeconds(50);
 
   private final List<WebhookClient> gateways;
   private final HistoryLog log;
-  private final Duration patience;
+  private final Duration timeout;
   private final Map<String, AtomicInteger> numbers = new ConcurrentHashMap<>();
   private final AtomicInteger open = new AtomicInteger();
   private volatile boolean closed;
 
-  /**
-   * Makes a sender.
-   *
-   * @param gateways their base addresses, one or more
-   * @param log records what is done; closed by its owner, after this
-   */
   public Sender(List<URI> gateways, HistoryLog log) {
     this(gateways, log, WebhookClient.GITHUB_TIMEOUT);
   }
 
   /**
-   * @param patience how long an attempt waits for its answer
+   * @param timeout how long an attempt waits for its response
    */
-  Sender(List<URI> gateways, HistoryLog log, Duration patience) {
+  Sender(List<URI> gateways, HistoryLog log, Duration timeout) {
     if (gateways.isEmpty()) {
       throw new IllegalArgumentException("gateways must name one or more; got none");
     }
-    this.gateways = gateways.stream().map(uri -> new WebhookClient(uri, patience)).toList();
+    this.gateways = gateways.stream().map(uri -> new WebhookClient(uri, timeout)).toList();
     this.log = log;
-    this.patience = patience;
+    this.timeout = timeout;
   }
 
   /**
-   * Sends a delivery until it has a final answer.
-   *
-   * @return whether it has one; false when it was given up after many attempts, or by {@link
-   *     #close}. Fails only when the sender itself has failed
+   * Sends a delivery until it gets a final response. The result is false if the retries ran out or
+   * the sender was closed.
    */
   public CompletableFuture<Boolean> deliver(DeliverySpec spec, Request request) {
     log.spec(spec);
     return attempt(spec, request, 1);
   }
 
-  private CompletableFuture<Boolean> attempt(DeliverySpec spec, Request request, int made) {
+  private CompletableFuture<Boolean> attempt(DeliverySpec spec, Request request, int attempts) {
     if (closed) {
       return CompletableFuture.completedFuture(false);
     }
@@ -91,30 +81,31 @@ public final class Sender implements AutoCloseable {
         .get(gateway)
         .send(request)
         .thenApply(
-            answer -> {
-              log.attempt(attempt(spec, number, gateway, start, answer));
-              return answer;
+            response -> {
+              log.attempt(attempt(spec, number, gateway, start, response));
+              return response;
             })
         .whenComplete(
-            (answer, error) -> {
+            (response, error) -> {
               log.attemptEnded(start);
               open.decrementAndGet();
             })
         .thenCompose(
-            answer -> {
-              boolean last = answer.isAcknowledged() || answer.isPermanentFailure();
-              int most =
-                  spec.expectation() == Expectation.REFUSED ? MOST_BAD_ATTEMPTS : MOST_ATTEMPTS;
-              return last || made == most
+            response -> {
+              boolean last = response.isAcknowledged() || response.isPermanentFailure();
+              int maxAttempts =
+                  spec.expectation() == Expectation.REFUSED ? MAX_INVALID_ATTEMPTS : MAX_ATTEMPTS;
+              return last || attempts == maxAttempts
                   ? CompletableFuture.completedFuture(last)
-                  : after(pause(made)).thenCompose(any -> attempt(spec, request, made + 1));
+                  : after(backoff(attempts))
+                      .thenCompose(any -> attempt(spec, request, attempts + 1));
             });
   }
 
   private static Attempt attempt(
-      DeliverySpec spec, int number, int gateway, long start, DeliveryResponse answer) {
-    Outcome outcome = Outcome.of(answer.status());
-    String body = outcome == Outcome.OK ? "" : answer.body();
+      DeliverySpec spec, int number, int gateway, long start, DeliveryResponse response) {
+    Outcome outcome = Outcome.of(response.status());
+    String body = outcome == Outcome.OK ? "" : response.body();
     return new Attempt(
         spec.identity(),
         number,
@@ -122,28 +113,28 @@ public final class Sender implements AutoCloseable {
         start,
         System.currentTimeMillis(),
         outcome,
-        answer.status(),
-        body.length() > MOST_DETAIL ? body.substring(0, MOST_DETAIL) + "…" : body);
+        response.status(),
+        body.length() > MAX_DETAIL_LENGTH ? body.substring(0, MAX_DETAIL_LENGTH) + "…" : body);
   }
 
-  /** Exponential back-off with jitter: between half of the current maximum and the maximum. */
-  private static Duration pause(int made) {
-    long longest =
-        Math.min(MOST_PAUSE_MILLIS, LEAST_PAUSE_MILLIS << Math.min(made - 1, MOST_DOUBLINGS));
-    return Duration.ofMillis(longest / 2 + ThreadLocalRandom.current().nextLong(longest / 2 + 1));
+  /** Exponential backoff with jitter: between half of the current maximum and the maximum. */
+  private static Duration backoff(int attempts) {
+    long max =
+        Math.min(MAX_BACKOFF_MILLIS, MIN_BACKOFF_MILLIS << Math.min(attempts - 1, MAX_DOUBLINGS));
+    return Duration.ofMillis(max / 2 + ThreadLocalRandom.current().nextLong(max / 2 + 1));
   }
 
-  static CompletableFuture<Void> after(Duration pause) {
+  static CompletableFuture<Void> after(Duration backoff) {
     return CompletableFuture.runAsync(
         () -> {},
-        CompletableFuture.delayedExecutor(pause.toMillis(), TimeUnit.MILLISECONDS, Runnable::run));
+        CompletableFuture.delayedExecutor(
+            backoff.toMillis(), TimeUnit.MILLISECONDS, Runnable::run));
   }
 
   /** Starts no further attempt, and returns when every outcome is in the history. */
   @Override
   public void close() {
     closed = true;
-    BoundedWait.until(
-        "the end of the last attempts", patience.plus(RECORDING), () -> open.get() == 0);
+    Polling.await("the last attempts to end", timeout.plus(RECORDING)).until(() -> open.get() == 0);
   }
 }

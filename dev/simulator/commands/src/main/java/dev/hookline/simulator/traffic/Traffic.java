@@ -16,86 +16,79 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
 /**
- * A stream of deliveries, at a rate or as fast as they are answered. The order of use is {@link
- * #start}, {@link #stop} to end it early, {@link #awaitResponses}, {@link #close}.
+ * A stream of deliveries, at a rate or unthrottled. The order of use is {@link #start}, {@link
+ * #stop} to end it early, {@link #awaitResponses}, {@link #close}.
  */
 public final class Traffic implements AutoCloseable {
 
-  private static final Duration LAST_ATTEMPTS = Duration.ofMinutes(1);
+  private static final Duration DRAIN_TIMEOUT = Duration.ofMinutes(1);
 
   private final Sender sender;
   private final Supplier<ScheduledDelivery> workload;
   private final int deliveries;
   private final double perSecond;
-  private final Semaphore places;
-  private final Thread maker = new Thread(this::make, "traffic");
+  private final Semaphore permits;
+  private final Thread producer = new Thread(this::produce, "traffic");
   private final CountDownLatch stopped = new CountDownLatch(1);
-  private final CompletableFuture<Void> made = new CompletableFuture<>();
+  private final CompletableFuture<Void> produced = new CompletableFuture<>();
   private final AtomicInteger finished = new AtomicInteger();
   private final Queue<CompletableFuture<Boolean>> sent = new ConcurrentLinkedQueue<>();
-  private final Queue<Runnable> forTheEnd = new ConcurrentLinkedQueue<>();
+  private final Queue<Runnable> deferred = new ConcurrentLinkedQueue<>();
 
   /**
-   * Prepares; nothing is sent yet.
+   * Creates the stream. Closing it also closes the sender.
    *
-   * @param sender sends them; closed together with this
-   * @param workload makes them, in one thread
-   * @param deliveries how many at most
-   * @param perSecond how many start in a second; 0 for as fast as they are answered
-   * @param atOnce how many may be without a final answer before the next one waits
+   * @param workload called from one thread
+   * @param perSecond 0 for unthrottled
    */
   public Traffic(
       Sender sender,
       Supplier<ScheduledDelivery> workload,
       int deliveries,
       double perSecond,
-      int atOnce) {
+      int maxInFlight) {
     this.sender = sender;
     this.workload = workload;
     this.deliveries = deliveries;
     this.perSecond = perSecond;
-    this.places = new Semaphore(atOnce);
-    this.maker.setDaemon(true);
+    this.permits = new Semaphore(maxInFlight);
+    this.producer.setDaemon(true);
   }
 
-  /** Starts to send. */
   public void start() {
-    maker.start();
+    producer.start();
   }
 
-  /** How many deliveries have their final answer or were given up. */
+  /** How many deliveries have their final response or were abandoned. */
   public int finished() {
     return finished.get();
   }
 
-  /** Starts no new delivery. Those that were started go on. */
+  /** Starts no new delivery. Those in flight continue. */
   public void stop() {
     stopped.countDown();
   }
 
   /**
-   * Waits for the last delivery to start, sends what was kept for the end, and waits for all final
-   * answers.
+   * Sends the deferred deliveries after all others, and waits for all final responses. After the
+   * timeout it abandons the rest, which takes up to 60 s more.
    *
-   * @param limit how long to wait; deliveries without a final answer are then given up, which takes
-   *     up to 60 s more
-   * @return how many were given up
-   * @throws IllegalStateException when the sender itself has failed
+   * @return the number of abandoned deliveries
    */
-  public int awaitResponses(Duration limit) throws InterruptedException {
-    long end = System.nanoTime() + limit.toNanos();
-    if (!isDone(made, end)) {
+  public int awaitResponses(Duration timeout) throws InterruptedException {
+    long end = System.nanoTime() + timeout.toNanos();
+    if (!isDone(produced, end)) {
       stop();
-      isDone(made, System.nanoTime() + LAST_ATTEMPTS.toNanos());
+      isDone(produced, System.nanoTime() + DRAIN_TIMEOUT.toNanos());
     }
-    forTheEnd.forEach(Runnable::run);
-    forTheEnd.clear();
+    deferred.forEach(Runnable::run);
+    deferred.clear();
     CompletableFuture<Void> all = CompletableFuture.allOf(sent.toArray(CompletableFuture[]::new));
     if (!isDone(all, end)) {
       sender.close();
-      isDone(all, System.nanoTime() + LAST_ATTEMPTS.toNanos());
+      isDone(all, System.nanoTime() + DRAIN_TIMEOUT.toNanos());
     }
-    return (int) sent.stream().filter(one -> !one.getNow(false)).count();
+    return (int) sent.stream().filter(delivery -> !delivery.getNow(false)).count();
   }
 
   private static boolean isDone(CompletableFuture<?> future, long end) throws InterruptedException {
@@ -109,25 +102,25 @@ public final class Traffic implements AutoCloseable {
     }
   }
 
-  private void make() {
+  private void produce() {
     try {
       long start = System.nanoTime();
       for (int i = 0; i < deliveries; i++) {
         long due = perSecond == 0 ? start : start + (long) (i / perSecond * 1e9);
         if (stopped.await(Math.max(0, due - System.nanoTime()), TimeUnit.NANOSECONDS)
-            || !havePlace()) {
+            || !acquirePermit()) {
           break;
         }
         begin(workload.get());
       }
-      made.complete(null);
+      produced.complete(null);
     } catch (InterruptedException | RuntimeException e) {
-      made.completeExceptionally(e);
+      produced.completeExceptionally(e);
     }
   }
 
-  private boolean havePlace() throws InterruptedException {
-    while (!places.tryAcquire(100, TimeUnit.MILLISECONDS)) {
+  private boolean acquirePermit() throws InterruptedException {
+    while (!permits.tryAcquire(100, TimeUnit.MILLISECONDS)) {
       if (stopped.getCount() == 0) {
         return false;
       }
@@ -135,15 +128,15 @@ public final class Traffic implements AutoCloseable {
     return true;
   }
 
-  private void begin(ScheduledDelivery one) {
-    if (one.start() == Start.AT_END) {
-      places.release();
-      forTheEnd.add(() -> add(send(one)));
+  private void begin(ScheduledDelivery delivery) {
+    if (delivery.start() == Start.AT_END) {
+      permits.release();
+      deferred.add(() -> add(send(delivery)));
     } else {
-      add(send(one).whenComplete((any, error) -> places.release()));
+      add(send(delivery).whenComplete((any, error) -> permits.release()));
     }
-    if (one.repeat() == Repeat.AT_END) {
-      forTheEnd.add(() -> sent.add(sender.deliver(one.spec(), one.repeated())));
+    if (delivery.repeat() == Repeat.AT_END) {
+      deferred.add(() -> sent.add(sender.deliver(delivery.spec(), delivery.repeated())));
     }
   }
 
@@ -151,16 +144,17 @@ public final class Traffic implements AutoCloseable {
     sent.add(delivery.whenComplete((any, error) -> finished.incrementAndGet()));
   }
 
-  /** Whether the delivery, and its repeat unless that is for the end, had a final answer. */
-  private CompletableFuture<Boolean> send(ScheduledDelivery one) {
-    CompletableFuture<Boolean> first = send(one.delay(), one.spec(), one.request());
-    return switch (one.repeat()) {
+  /** Whether the delivery, and its repeat unless that is for the end, had a final response. */
+  private CompletableFuture<Boolean> send(ScheduledDelivery delivery) {
+    CompletableFuture<Boolean> first = send(delivery.delay(), delivery.spec(), delivery.request());
+    return switch (delivery.repeat()) {
       case AT_ONCE ->
-          first.thenCombine(send(one.delay(), one.spec(), one.repeated()), Boolean::logicalAnd);
+          first.thenCombine(
+              send(delivery.delay(), delivery.spec(), delivery.repeated()), Boolean::logicalAnd);
       case AFTER_RESPONSE ->
           first.thenCompose(
               answered ->
-                  send(one.pause(), one.spec(), one.repeated())
+                  send(delivery.pause(), delivery.spec(), delivery.repeated())
                       .thenApply(again -> answered && again));
       case NEVER, AT_END -> first;
     };

@@ -1,4 +1,4 @@
-/** Deliveries as a provider would send them: bodies, their times, signatures, and the sending. */
+/** Sends signed deliveries as a provider would, with retries, and records the history. */
 @NullMarked
 package dev.hookline.simulator.traffic;
 

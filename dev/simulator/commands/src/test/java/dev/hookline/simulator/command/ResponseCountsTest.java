@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class ResponseCountsTest {
 
   @Test
-  void theReasonOfAProblemIsItsDetailAndOfAnythingElseWhatWasSaid() {
+  void reasonIsTheProblemDetailOrElseTheBody() {
     assertThat(
             ResponseCounts.reason(
                 new DeliveryResponse(
@@ -21,6 +21,6 @@ class ResponseCountsTest {
     assertThat(ResponseCounts.reason(new DeliveryResponse(500, "{\"error\":1}")))
         .isEqualTo("{\"error\":1}");
     assertThat(ResponseCounts.reason(new DeliveryResponse(0, "http://g: no connection")))
-        .isEqualTo("no answer of http://g: no connection");
+        .isEqualTo("no response from http://g: no connection");
   }
 }

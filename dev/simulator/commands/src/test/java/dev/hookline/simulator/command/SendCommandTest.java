@@ -30,14 +30,14 @@ class SendCommandTest {
   private static final String PULL_REQUEST =
       "{\"action\":\"opened\",\"pull_request\":{\"id\":1,\"created_at\":\"2019-05-15T15:20:33Z\"}}";
 
-  @TempDir private Path folder;
+  @TempDir private Path directory;
   private RecordingGateway gateway;
   private Path body;
 
   @BeforeEach
   void start() throws Exception {
     gateway = new RecordingGateway();
-    body = Files.writeString(folder.resolve("pull_request.json"), PULL_REQUEST);
+    body = Files.writeString(directory.resolve("pull_request.json"), PULL_REQUEST);
   }
 
   @AfterEach
@@ -50,7 +50,7 @@ class SendCommandTest {
     arguments[0] = "send";
     System.arraycopy(more, 0, arguments, 1, more.length);
     return CommandRun.of(
-        folder,
+        directory,
         Map.of(
             "HOOKLINE_GATEWAY",
             gateway.address(),
@@ -91,7 +91,7 @@ class SendCommandTest {
   }
 
   @Test
-  void theTimesInTheBodyAreMovedToAMomentAgo() throws Exception {
+  void theTimesInTheBodyAreMovedToATimeAgo() throws Exception {
     send("--source", "github", "--event", "pull_request", "--body", body.toString());
     String sent =
         new ObjectMapper()
@@ -109,7 +109,7 @@ class SendCommandTest {
     Clock clock = Clock.systemUTC();
     DeliverySource source =
         new DeliverySource(
-            new PagerDutyProvider(), "acme", false, clock, new SentTimestamps(folder, clock));
+            new PagerDutyProvider(), "acme", false, clock, new SentTimestamps(directory, clock));
     assertThat(source.file(body, null, null).eventType()).isEqualTo("incident.triggered");
   }
 
@@ -147,7 +147,7 @@ class SendCommandTest {
   }
 
   @Test
-  void aRepeatedDeliveryIsCountedByStatusAndEndsWithTheLastAnswer() throws Exception {
+  void aRepeatedDeliveryIsCountedByStatusAndEndsWithTheLastResponse() throws Exception {
     gateway.enqueueStatuses(202, 200, 200);
     CommandRun run =
         send(
@@ -167,7 +167,7 @@ class SendCommandTest {
   }
 
   @Test
-  void theFirstWordOfARepeatedDeliveryIsItsFirstAnswer() {
+  void theFirstWordOfARepeatedDeliveryIsItsFirstResponse() {
     gateway.enqueueStatuses(202, 200);
     CommandRun run =
         send("--source", "github", "--event", "x", "--body", body.toString(), "--repeat", "2");
@@ -175,7 +175,7 @@ class SendCommandTest {
   }
 
   @Test
-  void aRefusalIsSaidOnceHoweverOftenItIsRepeated() {
+  void aRejectionIsReportedOnceHoweverOftenItIsRepeated() {
     gateway.enqueueStatuses(401, 401);
     CommandRun run =
         send("--source", "github", "--event", "x", "--body", body.toString(), "--repeat", "2");
@@ -187,7 +187,7 @@ class SendCommandTest {
   }
 
   @Test
-  void aRefusalIsExitCodeOne() throws Exception {
+  void aRejectionIsExitCodeOne() throws Exception {
     gateway.enqueueStatuses(401);
     CommandRun run =
         send("--source", "github", "--event", "x", "--body", body.toString(), "--json");
@@ -196,20 +196,20 @@ class SendCommandTest {
   }
 
   @Test
-  void noAnswerIsExitCodeTwo() throws Exception {
+  void noResponseIsExitCodeTwo() throws Exception {
     String address = gateway.address();
     gateway.close();
     CommandRun run =
         send("--source", "github", "--event", "x", "--body", body.toString(), "--json");
     assertThat(run.exitCode()).isEqualTo(2);
     assertThat(run.json().path("outcome").asText()).isEqualTo("unknown");
-    assertThat(run.err()).contains("no answer of " + address + ": no connection");
+    assertThat(run.err()).contains("no response from " + address + ": no connection");
     assertThat(run.json().path("status").asInt()).isZero();
   }
 
-  /** Each could take its ten seconds, and all would say the same. */
+  /** Each request could take ten seconds, and all would fail the same way. */
   @Test
-  void aGatewayThatAnswersNoneOfTheFirstTenGetsNoMore() throws Exception {
+  void stopsAfterTenRequestsWithoutAResponse() throws Exception {
     gateway.close();
     CommandRun run = send("--source", "github", "--examples", "--repeat", "3", "--json");
     assertThat(run.exitCode()).isEqualTo(2);
@@ -217,11 +217,11 @@ class SendCommandTest {
     assertThat(run.json().path("left_out").asInt()).isEqualTo(329 * 3 - 10);
     assertThat(run.err())
         .contains(
-            "none of the first 10 had an answer, the other 977 were not sent: is the gateway up?");
+            "none of the first 10 got a response, the other 977 were not sent: is the gateway up?");
   }
 
   @Test
-  void neitherDoesOneDeliveryThatIsToBeSentOftener() throws Exception {
+  void stopsRepeatingAfterTenRequestsWithoutAResponse() throws Exception {
     gateway.close();
     CommandRun run =
         send(
@@ -241,10 +241,10 @@ class SendCommandTest {
 
   @Test
   void failuresBeyondTheTwentiethAreCounted() throws Exception {
-    Integer[] answers = new Integer[25];
-    Arrays.fill(answers, 503);
-    gateway.enqueueStatuses(answers);
-    Path jira = Files.createDirectories(folder.resolve("jira"));
+    Integer[] responses = new Integer[25];
+    Arrays.fill(responses, 503);
+    gateway.enqueueStatuses(responses);
+    Path jira = Files.createDirectories(directory.resolve("jira"));
     for (int i = 0; i < 26; i++) {
       Files.writeString(jira.resolve(i + ".json"), "{\"webhookEvent\":\"comment_created\"}");
     }
@@ -257,8 +257,8 @@ class SendCommandTest {
   }
 
   @Test
-  void aFolderIsSentFileByFileWithTheTypesOfItsBodies() throws Exception {
-    Path jira = Files.createDirectories(folder.resolve("jira"));
+  void aDirectoryIsSentFileByFileWithTheTypesOfItsBodies() throws Exception {
+    Path jira = Files.createDirectories(directory.resolve("jira"));
     Files.writeString(
         jira.resolve("a.json"),
         "{\"webhookEvent\":\"jira:issue_created\",\"timestamp\":1500000000000}");
@@ -294,8 +294,8 @@ class SendCommandTest {
     assertThat(send("--source", "github", "--body", body.toString()).err()).contains("--event");
     assertThat(send("--source", "github", "--event", "x", "--body", "no-such-file").err())
         .contains("no-such-file");
-    assertThat(send("--source", "github", "--event", "x", "--body", folder.toString()).err())
-        .contains("is a folder", "--dir");
+    assertThat(send("--source", "github", "--event", "x", "--body", directory.toString()).err())
+        .contains("is a directory", "--dir");
     assertThat(send("--source", "jira", "--examples").err()).contains("--source github");
     assertThat(send("--source", "github").err()).contains("--body");
     assertThat(

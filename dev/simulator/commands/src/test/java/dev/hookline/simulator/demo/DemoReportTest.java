@@ -28,7 +28,7 @@ class DemoReportTest {
   }
 
   @Test
-  void aGoodDemoSaysSo() {
+  void aPassedDemoIsReported() {
     DemoReport good = report(GOOD, true, true, 0);
 
     assertThat(good.exitCode()).isEqualTo(ExitCode.OK);
@@ -36,7 +36,7 @@ class DemoReportTest {
   }
 
   @Test
-  void whatIsWrongIsNamedWithItsNumber() {
+  void aFailedCheckIsReportedWithItsCount() {
     DemoReport wrong = report(LOST, false, true, 3);
 
     assertThat(wrong.exitCode()).isEqualTo(ExitCode.CHECK_FAILED);
@@ -47,14 +47,14 @@ class DemoReportTest {
 
   /** A job that was down while the audit waited has lost nothing. */
   @Test
-  void beforeTheAuditHasSettledAMissingRowDecidesNothingAndARowTooManyDoes() {
+  void beforeTheAuditSettlesOnlyASurplusRowFails() {
     assertThat(report(LOST, true, false, 1).exitCode()).isEqualTo(ExitCode.ERROR);
     assertThat(report(LOST, true, false, 1).verdict()).startsWith("demo inconclusive");
     assertThat(report(check(ONE, ONE), true, false, 1).exitCode()).isEqualTo(ExitCode.CHECK_FAILED);
   }
 
   @Test
-  void aKillThatHitNoCheckpointIsWrong() {
+  void failsIfTheKillMissedACheckpoint() {
     assertThat(report(GOOD, false, true, 0).exitCode()).isEqualTo(ExitCode.CHECK_FAILED);
   }
 }

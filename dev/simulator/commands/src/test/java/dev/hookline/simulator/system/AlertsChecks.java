@@ -23,7 +23,7 @@ import java.util.Optional;
 
 /** The outbox in a whole stack. {@link StackChecks} runs these checks. */
 record AlertsChecks(Path home, AlertsDemo demo) {
-  private static final Duration LIMIT = Duration.ofMinutes(5);
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
   private static final String TEXT = "The deployment of acme/checkout-demo to production failed";
 
   private Installation target() {
@@ -68,7 +68,7 @@ record AlertsChecks(Path home, AlertsDemo demo) {
   void everyShippedRuleRunsAndThePageShowsTheMessage() throws IOException {
     URI console = target().console().orElseThrow();
     await()
-        .atMost(LIMIT)
+        .atMost(TIMEOUT)
         .pollInterval(Duration.ofSeconds(1))
         .untilAsserted(
             () -> {

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Test;
  * {@code import} and {@code reconcile} against the whole stack. {@link DemoIT} runs these tests.
  */
 abstract class CompletenessChecks {
-  private static final Duration LIMIT = Duration.ofMinutes(5);
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   private final Path home;
   private final Installation target;
@@ -59,7 +59,7 @@ abstract class CompletenessChecks {
   }
 
   @Test
-  void anImportThatIsKilledAndStartedAgainHasEachEventOnce() throws IOException {
+  void anImportThatIsKilledAndRestartedHasEachEventOnce() throws IOException {
     issues(97, "imported", api.now().minus(Duration.ofDays(10))).forEach(api::apply);
 
     killAt("/issues/21/events", "import");
@@ -91,7 +91,7 @@ abstract class CompletenessChecks {
 
     awaitEvents("reconciled");
     await()
-        .atMost(LIMIT)
+        .atMost(TIMEOUT)
         .untilAsserted(
             () ->
                 assertThat(CommandRun.of(home, "status", "--all").out())
@@ -108,7 +108,7 @@ abstract class CompletenessChecks {
     return webhooks;
   }
 
-  /** Runs a command as a process, and kills it while it waits for this request's answer. */
+  /** Runs a command as a process, and kills it while it waits for this request's response. */
   private void killAt(String path, String command) {
     CompletableFuture<ChildProcess> started = new CompletableFuture<>();
     api.fault =
@@ -124,7 +124,7 @@ abstract class CompletenessChecks {
             .log(home.resolve(command + ".log"))
             .start()) {
       started.complete(process);
-      assertThat(process.awaitExit(LIMIT)).isTrue();
+      assertThat(process.awaitExit(TIMEOUT)).isTrue();
       assertThat(process.exitCode()).as(process.logTail()).isEqualTo(137);
     }
   }
@@ -135,7 +135,7 @@ abstract class CompletenessChecks {
 
   private void awaitEvents(String repository) {
     await()
-        .atMost(LIMIT)
+        .atMost(TIMEOUT)
         .untilAsserted(
             () ->
                 assertThat(

@@ -111,8 +111,9 @@ class ComposeFileTest {
 
   @Test
   void theSimulatorsImageHasTheExamplesInItsCache() {
-    String folder = NpmPackage.OCTOKIT_WEBHOOKS_EXAMPLES.fetch().getFileName().toString();
-    assertThat(DOCKERFILE).contains("HOOKLINE_CACHE=/opt/hookline/cache\n", "/cache/npm/" + folder);
+    String directory = NpmPackage.OCTOKIT_WEBHOOKS_EXAMPLES.fetch().getFileName().toString();
+    assertThat(DOCKERFILE)
+        .contains("HOOKLINE_CACHE=/opt/hookline/cache\n", "/cache/npm/" + directory);
   }
 
   private static String pinned(String property) {

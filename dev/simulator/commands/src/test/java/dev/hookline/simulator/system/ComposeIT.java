@@ -51,24 +51,24 @@ class ComposeIT {
   @Test
   void whatWasAcknowledgedIsCountedOnceThroughKillsAndANewStartOfAll() throws Exception {
     compose.run(UP, "up", "--detach", "--build");
-    awaitGood();
+    awaitPassed();
     hookline("demo", "--events", "300");
     for (String service : List.of("jobmanager", "taskmanager", "kafka", "clickhouse")) {
       kill(service);
-      awaitGood();
+      awaitPassed();
     }
     hookline("demo", "--events", "300");
     long accepted = hookline("audit").path("accepted").asLong();
     compose.run(UP, "down");
     compose.run(UP, "up", "--detach");
-    awaitGood();
+    awaitPassed();
     assertThat(hookline("audit").path("accepted").asLong())
         .as("events after a new start on the same volumes")
         .isEqualTo(accepted)
         .isEqualTo(600);
   }
 
-  private void awaitGood() {
+  private void awaitPassed() {
     await("every part is up and the job runs")
         .atMost(RECOVERY)
         .pollInterval(Duration.ofSeconds(2))

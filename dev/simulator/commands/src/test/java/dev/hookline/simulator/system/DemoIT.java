@@ -25,11 +25,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestClassOrder;
 
 /**
- * The whole chain over processes. Set-up: an empty home. Timeline: everything is started;
- * deliveries are sent, some twice, some at once, some of them bad; ClickHouse is held still until a
- * checkpoint waits for it; the working TaskManager gets a SIGKILL; the job recovers; all is
- * settled. Proves that what was acknowledged is counted exactly once, in rows, in people's hours
- * and in the view that counts inserts, and lies there once, though a worker died in a checkpoint.
+ * End-to-end test on an empty home. The demo sends valid, duplicate and invalid deliveries and
+ * kills the active TaskManager during a checkpoint. Each acknowledged delivery must be stored once,
+ * and counted once in rows, hourly activity and the insert-counting view.
  */
 @TestClassOrder(ClassOrderer.OrderAnnotation.class)
 class DemoIT {
@@ -96,7 +94,8 @@ class DemoIT {
   }
 
   @Test
-  void everyAcknowledgedDeliveryIsCountedOnceThoughAWorkerDiesInACheckpoint() throws IOException {
+  void everyAcknowledgedDeliveryIsCountedOnceThoughATaskManagerDiesInACheckpoint()
+      throws IOException {
     assertThat(output()).contains("demo passed:", "web page    http://127.0.0.1:");
     JsonNode demo =
         new ObjectMapper()

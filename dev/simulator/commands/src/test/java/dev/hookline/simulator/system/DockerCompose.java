@@ -38,7 +38,7 @@ final class DockerCompose {
    * nowhere.
    *
    * @param environment added to this process's own
-   * @return empty when it can be had in no way, which is told
+   * @return empty if it is unavailable; the reason is logged
    */
   static Optional<DockerCompose> findOrFetch(Map<String, String> environment) {
     return find(environment).or(() -> fetch(environment));
@@ -108,7 +108,9 @@ final class DockerCompose {
   /** What a program printed, on both streams, and its exit code. */
   record Run(int exitCode, String output) {}
 
-  /** Runs it in the folder of docker-compose.yml and returns what it printed; it must succeed. */
+  /**
+   * Runs it in the directory of docker-compose.yml and returns what it printed; it must succeed.
+   */
   String run(Duration limit, String... arguments) throws IOException {
     List<String> command = new ArrayList<>(program);
     command.addAll(List.of(arguments));

@@ -6,12 +6,12 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
-/** Folders that tests over whole stacks begin with. */
+/** Directories that tests over whole stacks begin with. */
 final class Homes {
 
   private Homes() {}
 
-  /** Makes the folder, or removes all that is in it. */
+  /** Makes the directory, or removes all that is in it. */
   static void empty(Path home) throws IOException {
     if (Files.exists(home)) {
       try (Stream<Path> files = Files.walk(home)) {

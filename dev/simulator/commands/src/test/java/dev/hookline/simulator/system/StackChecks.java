@@ -41,9 +41,9 @@ import org.junit.jupiter.api.Test;
  */
 abstract class StackChecks {
 
-  private static final Duration LIMIT = Duration.ofMinutes(5);
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
-  /** A command that a slow machine leaves undecided is run again. All of them are idempotent. */
+  /** A command that a slow machine leaves inconclusive is run again. All of them are idempotent. */
   private static final int MOST_RUNS = 3;
 
   /** GitHub's examples and the pull request. */
@@ -81,12 +81,12 @@ abstract class StackChecks {
    * the demo of alerts; a pull request is sent and sent again; the history of a deployed change is
    * sent while Kafka is paused; the gateway is killed; all public examples are sent; audit; down.
    * Proves that up and down are idempotent, that what was sent is counted once and visible within
-   * seconds, that the change has its lead time, that a dead part is restarted, that data and
+   * seconds, that the change has its lead time, that a dead component is restarted, that data and
    * addresses outlive down, and that nothing is left after either end.
    */
   @Test
-  void aStackStartsCountsOnceRestartsItsPartsKeepsItsDataAndLeavesNothing() throws Exception {
-    await("the killed TaskManager to be up again").atMost(LIMIT).untilAsserted(this::allUp);
+  void aStackStartsCountsOnceRestartsItsComponentsKeepsItsDataAndLeavesNothing() throws Exception {
+    await("the killed TaskManager to be up again").atMost(TIMEOUT).untilAsserted(this::allUp);
     JsonNode endpoints = good("up", "--json").path("endpoints");
     long before = Long.parseLong(query("SELECT count() FROM v_events"));
     ctrlCStopsEverythingInOrder();
@@ -97,7 +97,7 @@ abstract class StackChecks {
     awaitQuery("SELECT count() FROM v_events", Long.toString(before));
     JsonNode again = good("up", "--detach", "--json");
     assertThat(again).isEqualTo(up);
-    await("all parts to be up").atMost(LIMIT).untilAsserted(this::allUp);
+    await("all parts to be up").atMost(TIMEOUT).untilAsserted(this::allUp);
 
     AlertsChecks outbox = new AlertsChecks(home, alerts);
     outbox.theDemoGivesOneMessageWhichTheCommandsShow();
@@ -107,18 +107,18 @@ abstract class StackChecks {
     awaitQuery("SELECT count() FROM v_events WHERE repo_name = 'octo/repo'", "1");
     awaitQuery(
         "SELECT sum(pr_opened) FROM v_employee_metrics_hourly WHERE person_id = '583231'", "1");
-    knowsACopy(body);
+    detectsADuplicate(body);
     List<Webhook> history = deployedChange();
     deliverWhileKafkaIsPaused(history);
 
     kill("gateway");
-    await("the parts to be up again").atMost(LIMIT).untilAsserted(this::allUp);
+    await("the parts to be up again").atMost(TIMEOUT).untilAsserted(this::allUp);
     // Each is sent once: a slow machine may answer a few with 503, and they may be stored or not.
     JsonNode examples = run("send", "--source", "github", "--examples", "--json").json();
     long accepted = examples.at("/by_status/202").asLong();
     assertThat(accepted).as(examples.toString()).isGreaterThan(300);
-    await("an empty outbox").atMost(LIMIT).until(() -> eventsInOutbox() == 0);
-    JsonNode audit = good("audit", "--wait", Long.toString(LIMIT.toSeconds()), "--json");
+    await("an empty outbox").atMost(TIMEOUT).until(() -> eventsInOutbox() == 0);
+    JsonNode audit = good("audit", "--wait", Long.toString(TIMEOUT.toSeconds()), "--json");
     long ofAlertsDemo =
         Long.parseLong(
             query("SELECT count() FROM v_events WHERE repo_name = 'acme/checkout-demo'"));
@@ -127,7 +127,7 @@ abstract class StackChecks {
     assertThat(audit.path("accepted").asLong()).isEqualTo(rows);
     assertThat(audit.path("rejected").asLong()).isZero();
     await("the status to show the deliveries")
-        .atMost(LIMIT)
+        .atMost(TIMEOUT)
         .untilAsserted(
             () ->
                 assertThat(run("status").out())
@@ -175,7 +175,7 @@ abstract class StackChecks {
   private void ctrlCStopsEverythingInOrder() throws Exception {
     List<ProcessHandle> processes = processes();
     new ProcessBuilder("/bin/sh", "-c", "kill -INT -" + demo.pid()).start().waitFor();
-    assertThat(demo.awaitExit(LIMIT)).isTrue();
+    assertThat(demo.awaitExit(TIMEOUT)).isTrue();
     assertThat(processes).noneMatch(ProcessHandle::isAlive);
     assertThat(state().phase()).isEqualTo(Phase.DOWN);
     assertThat(Files.readString(demo.log()))
@@ -214,7 +214,7 @@ abstract class StackChecks {
       "--keep-times"
     };
     await("the delivery to be acknowledged")
-        .atMost(LIMIT)
+        .atMost(TIMEOUT)
         .untilAsserted(
             () -> {
               CommandRun sent = run(send);
@@ -222,11 +222,11 @@ abstract class StackChecks {
             });
   }
 
-  /** The answer to the first attempt that is acknowledged. */
+  /** The response to the first acknowledged attempt. */
   private JsonNode acknowledged(Path body) {
     return await("the delivery to be acknowledged")
-        .atMost(LIMIT)
-        .until(() -> send(body), answer -> answer.path("status").asInt() / 100 == 2);
+        .atMost(TIMEOUT)
+        .until(() -> send(body), response -> response.path("status").asInt() / 100 == 2);
   }
 
   private JsonNode send(Path body) throws IOException {
@@ -248,10 +248,10 @@ abstract class StackChecks {
   }
 
   /**
-   * A gateway to which Redis answers too late takes a copy as it takes a new delivery, and answers
-   * 202. The log holds the record once more then; the job drops it, so the rows are as many.
+   * If Redis times out, the gateway accepts a duplicate with 202. The job drops it, so the row
+   * count stays the same.
    */
-  private void knowsACopy(Path body) throws IOException {
+  private void detectsADuplicate(Path body) throws IOException {
     JsonNode copy = acknowledged(body);
     for (int again = 0; again < 3 && copy.path("status").asInt() == 202; again++) {
       copy = acknowledged(body);
@@ -279,7 +279,7 @@ abstract class StackChecks {
   }
 
   private void awaitQuery(String sql, String expected) {
-    await(sql).atMost(LIMIT).untilAsserted(() -> assertThat(query(sql)).isEqualTo(expected));
+    await(sql).atMost(TIMEOUT).untilAsserted(() -> assertThat(query(sql)).isEqualTo(expected));
   }
 
   private String query(String sql) {
@@ -292,7 +292,7 @@ abstract class StackChecks {
     ProcessHandle process = process(name);
     process.destroyForcibly();
     await(name + " to have another process")
-        .atMost(LIMIT)
+        .atMost(TIMEOUT)
         .ignoreExceptions() // until the state file has it
         .until(() -> process(name).pid() != process.pid());
   }

@@ -11,7 +11,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Answers each request with what a function says: a status, or 0 for a connection that breaks. */
+/** Responds with the status that a function returns; 0 breaks the connection. */
 final class FakeGateway implements AutoCloseable {
 
   private final HttpServer server;
@@ -22,14 +22,14 @@ final class FakeGateway implements AutoCloseable {
     int status(HttpExchange request) throws InterruptedException;
   }
 
-  FakeGateway(Answers answers) {
+  FakeGateway(Answers responses) {
     try {
       server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
     server.setExecutor(threads);
-    server.createContext("/", request -> answer(answers, request));
+    server.createContext("/", request -> response(responses, request));
     server.start();
   }
 
@@ -41,11 +41,11 @@ final class FakeGateway implements AutoCloseable {
     return requests.get();
   }
 
-  private void answer(Answers answers, HttpExchange request) throws IOException {
+  private void response(Answers responses, HttpExchange request) throws IOException {
     requests.incrementAndGet();
     request.getRequestBody().readAllBytes();
     try {
-      int status = answers.status(request);
+      int status = responses.status(request);
       if (status > 0) {
         request.sendResponseHeaders(status, -1);
       }

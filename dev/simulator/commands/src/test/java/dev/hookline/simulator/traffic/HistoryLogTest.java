@@ -27,12 +27,12 @@ class HistoryLogTest {
   private static final Attempt SECOND =
       new Attempt("acme:github:a", 2, 1, 10_300, 10_320, Outcome.OK, 202, "");
 
-  @TempDir Path folder;
+  @TempDir Path directory;
   private Path file;
 
   @BeforeEach
   void name() {
-    file = folder.resolve("deep/history.jsonl");
+    file = directory.resolve("deep/history.jsonl");
   }
 
   private static DeliverySpec spec(String id) {
@@ -66,7 +66,7 @@ class HistoryLogTest {
   }
 
   @Test
-  void theHistoryTellsWhatWasSentAcknowledgedAndPossible() {
+  void listsSentAcknowledgedAndPossibleDeliveries() {
     try (HistoryLog log = new HistoryLog(file)) {
       List.of("a", "unknown", "refused", "unsent").forEach(id -> log.spec(spec(id)));
       log.attempt(FIRST);
@@ -109,8 +109,8 @@ class HistoryLogTest {
   }
 
   @Test
-  void anAttemptWithoutItsIntentIsAnError() {
+  void anAttemptWithoutItsSpecIsAnError() {
     assertThatThrownBy(() -> History.of(List.of(), List.of(FIRST)))
-        .hasMessageContaining("an attempt without intent");
+        .hasMessageContaining("an attempt without a spec");
   }
 }

@@ -36,7 +36,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The product's gateway refuses every flaw with its status. */
+/** The gateway rejects each kind of invalid request with the documented status. */
 class InvalidRequestTest {
 
   private static final Secret SECRET = new Secret("some secret");
@@ -111,9 +111,10 @@ class InvalidRequestTest {
 
   @ParameterizedTest
   @MethodSource("invalidRequests")
-  void theGatewayRefusesEachFlawOfEachSourceAsDocumented(String source, InvalidRequest invalid) {
+  void theGatewayRejectsEachInvalidRequestOfEachSourceAsDocumented(
+      String source, InvalidRequest invalid) {
     Request bad = invalid.in(good(source), SECRET.reveal());
-    // The gateway reads the rest of a large body for 2 s only. A slower sender sees no answer.
+    // The gateway reads the rest of a large body for 2 s only. A slower sender sees no response.
     await(invalid + " of " + source)
         .atMost(Duration.ofSeconds(60))
         .until(() -> status(bad), status -> status != 0 && status == invalid.status());
@@ -122,13 +123,13 @@ class InvalidRequestTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"github", "jira"})
-  void withoutAFlawItIsTaken(String source) {
+  void acceptsAValidRequest(String source) {
     assertThat(status(good(source))).isEqualTo(202);
     assertThat(published).hasSize(1);
   }
 
   @Test
-  void anEventOfJiraWithoutAnIdIsTaken() {
+  void anEventOfJiraWithoutAnIdIsAccepted() {
     assertThat(status(good("jira").without("X-Atlassian-Webhook-Identifier"))).isEqualTo(202);
     assertThat(InvalidRequest.of("jira"))
         .doesNotContain(InvalidRequest.NO_ID, InvalidRequest.BLANK_IN_HOOK_ID);

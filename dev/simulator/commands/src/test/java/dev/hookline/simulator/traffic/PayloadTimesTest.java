@@ -41,7 +41,7 @@ class PayloadTimesTest {
   }
 
   @Test
-  void theMomentOfAnEventIsWhereItsKindHasIt() throws Exception {
+  void readsTheEventTimeFromTheFieldOfItsType() throws Exception {
     assertThat(
             PayloadEventTime.of(
                 "pull_request_review",
@@ -58,7 +58,7 @@ class PayloadTimesTest {
   }
 
   @Test
-  void withoutAPlaceOfItsOwnTheLatestTimeIsTakenButNoPlan() throws Exception {
+  void fallsBackToTheLatestTimeThatIsNotPlanned() throws Exception {
     assertThat(
             PayloadEventTime.of(
                 "milestone",

@@ -11,7 +11,7 @@ import java.net.URI;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-/** Takes connections and answers nothing, or begins an answer and never ends it. */
+/** Takes connections and responds nothing, or begins a response and never ends it. */
 final class SilentServer implements AutoCloseable {
 
   private final ServerSocket server;
@@ -21,7 +21,7 @@ final class SilentServer implements AutoCloseable {
   /**
    * Listens.
    *
-   * @param beginning of the answer to whatever comes; empty for none
+   * @param beginning of the response to whatever comes; empty for none
    */
   SilentServer(String beginning) {
     this.beginning = beginning;

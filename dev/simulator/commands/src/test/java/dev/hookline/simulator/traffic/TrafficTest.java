@@ -27,20 +27,20 @@ import org.junit.jupiter.api.io.TempDir;
 
 class TrafficTest {
 
-  private static final Duration LIMIT = Duration.ofMinutes(4);
+  private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
-  /** Of senders whose attempts are counted: an answer that comes too late costs an attempt. */
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
+  /** For tests that count attempts: a late response would add one. */
+  private static final Duration MAX_INITIAL_FAILURES = Duration.ofMinutes(2);
 
   private static final int AT_ONCE = 16;
 
-  @TempDir Path folder;
+  @TempDir Path directory;
   private final AtomicInteger made = new AtomicInteger();
   private HistoryLog log;
 
   @BeforeEach
   void begin() {
-    log = new HistoryLog(folder.resolve("history.jsonl"));
+    log = new HistoryLog(directory.resolve("history.jsonl"));
   }
 
   @AfterEach
@@ -71,7 +71,7 @@ class TrafficTest {
 
   private Traffic traffic(int deliveries, double perSecond, Repeat repeat, URI... gateways) {
     return new Traffic(
-        new Sender(List.of(gateways), log, PATIENCE),
+        new Sender(List.of(gateways), log, MAX_INITIAL_FAILURES),
         () -> next(Start.NOW, repeat),
         deliveries,
         perSecond,
@@ -85,7 +85,7 @@ class TrafficTest {
       for (Repeat repeat : Repeat.values()) {
         try (Traffic traffic = traffic(50, 0, repeat, one.uri(), two.uri())) {
           traffic.start();
-          assertThat(traffic.awaitResponses(LIMIT)).isZero();
+          assertThat(traffic.awaitResponses(TIMEOUT)).isZero();
           assertThat(traffic.finished()).isEqualTo(50);
         }
       }
@@ -105,7 +105,7 @@ class TrafficTest {
   }
 
   @Test
-  void whatHasNoFinalAnswerIsSentAgainAndWhatIsRefusedIsNot() throws Exception {
+  void retriesTransientFailuresButNotRejections() throws Exception {
     int[] faults = {503, 408, 429, 0, 401};
     Set<String> asked = ConcurrentHashMap.newKeySet();
     Answers faulty =
@@ -116,7 +116,7 @@ class TrafficTest {
     try (FakeGateway gateway = new FakeGateway(faulty);
         Traffic traffic = traffic(50, 0, Repeat.NEVER, gateway.uri())) {
       traffic.start();
-      assertThat(traffic.awaitResponses(LIMIT)).isZero();
+      assertThat(traffic.awaitResponses(TIMEOUT)).isZero();
     }
     History history = log.history();
     assertThat(history.acknowledged()).hasSize(40);
@@ -129,19 +129,19 @@ class TrafficTest {
   }
 
   @Test
-  void whatIsKeptForTheEndIsSentWhenAllAnswersAreAwaited() throws Exception {
+  void deferredDeliveriesAreSentAtTheEnd() throws Exception {
     try (FakeGateway gateway = new FakeGateway(request -> 202);
         Traffic traffic =
             new Traffic(
-                new Sender(List.of(gateway.uri()), log, PATIENCE),
+                new Sender(List.of(gateway.uri()), log, MAX_INITIAL_FAILURES),
                 () -> next(made.get() % 2 == 0 ? Start.AT_END : Start.NOW, Repeat.AT_END),
                 60,
                 0,
                 AT_ONCE)) {
       traffic.start();
-      await("the others").atMost(LIMIT).until(() -> traffic.finished() == 30);
+      await("the others").atMost(TIMEOUT).until(() -> traffic.finished() == 30);
       assertThat(gateway.requests()).isEqualTo(30);
-      assertThat(traffic.awaitResponses(LIMIT)).isZero();
+      assertThat(traffic.awaitResponses(TIMEOUT)).isZero();
       assertThat(gateway.requests()).isEqualTo(120);
     }
   }
@@ -151,19 +151,19 @@ class TrafficTest {
     try (FakeGateway gateway = new FakeGateway(request -> 202);
         Traffic traffic = traffic(1_000_000, 50, Repeat.NEVER, gateway.uri())) {
       traffic.start();
-      await("some requests").atMost(LIMIT).until(() -> gateway.requests() > 5);
+      await("some requests").atMost(TIMEOUT).until(() -> gateway.requests() > 5);
       traffic.stop();
-      assertThat(traffic.awaitResponses(LIMIT)).isZero();
+      assertThat(traffic.awaitResponses(TIMEOUT)).isZero();
       assertThat(gateway.requests()).isEqualTo(made.get()).isLessThan(10_000);
     }
   }
 
   @Test
-  void whatHasNoFinalAnswerWithinTheLimitIsGivenUp() throws Exception {
+  void abandonsDeliveriesAfterTheTimeout() throws Exception {
     try (FakeGateway gateway = new FakeGateway(request -> 503);
         Traffic traffic = traffic(AT_ONCE, 0, Repeat.NEVER, gateway.uri())) {
       traffic.start();
-      await("second attempts").atMost(LIMIT).until(() -> gateway.requests() > AT_ONCE);
+      await("second attempts").atMost(TIMEOUT).until(() -> gateway.requests() > AT_ONCE);
       assertThat(traffic.awaitResponses(Duration.ofMillis(1))).isEqualTo(AT_ONCE);
       assertThat(log.history().attempts()).hasSize(gateway.requests());
     }
@@ -171,7 +171,7 @@ class TrafficTest {
   }
 
   @Test
-  void aGatewayThatAnswersNothingDoesNotHoldUpTheOther() {
+  void aSilentGatewayDoesNotBlockTheOther() {
     try (SilentServer mute = new SilentServer("");
         FakeGateway good = new FakeGateway(request -> 202);
         Traffic traffic =
@@ -183,18 +183,18 @@ class TrafficTest {
                 1_000)) {
       traffic.start();
       await("deliveries at both")
-          .atMost(LIMIT)
+          .atMost(TIMEOUT)
           .until(() -> mute.taken() > 100 && good.requests() > 100);
     }
   }
 
   @Test
-  void aFailureOfTheSenderItselfIsNotTakenForAnAnswer() {
+  void aFailureOfTheSenderItselfIsNotTakenForAResponse() {
     try (FakeGateway gateway = new FakeGateway(request -> 202);
         Traffic traffic = traffic(5, 0, Repeat.NEVER, gateway.uri())) {
       log.close();
       traffic.start();
-      assertThatThrownBy(() -> traffic.awaitResponses(LIMIT))
+      assertThatThrownBy(() -> traffic.awaitResponses(TIMEOUT))
           .isInstanceOf(IllegalStateException.class)
           .hasMessageContaining("the sender failed")
           .hasRootCauseInstanceOf(IOException.class);

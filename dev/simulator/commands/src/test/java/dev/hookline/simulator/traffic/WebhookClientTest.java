@@ -16,36 +16,36 @@ class WebhookClientTest {
       new Request("/webhooks/github/acme", Map.of("X-Test", "1"), new byte[] {1}, 1);
 
   @Test
-  void anAnswerHasItsStatus() {
+  void aResponseHasItsStatus() {
     try (FakeGateway gateway = new FakeGateway(request -> 202)) {
-      DeliveryResponse answer =
+      DeliveryResponse response =
           new WebhookClient(gateway.uri(), Duration.ofMinutes(2)).send(REQUEST).join();
 
-      assertThat(answer).isEqualTo(new DeliveryResponse(202, ""));
-      assertThat(answer.isAcknowledged()).isTrue();
+      assertThat(response).isEqualTo(new DeliveryResponse(202, ""));
+      assertThat(response.isAcknowledged()).isTrue();
     }
   }
 
   @Test
-  void anAnswerThatStartsAndDoesNotEndIsNoneAndTheConnectionIsClosed() throws Exception {
+  void aResponseThatStartsAndDoesNotEndIsNoneAndTheConnectionIsClosed() throws Exception {
     String head = "HTTP/1.1 202 Accepted\r\nContent-Length: 2\r\n\r\n{";
     try (SilentServer mute = new SilentServer(head)) {
-      DeliveryResponse answer =
+      DeliveryResponse response =
           new WebhookClient(mute.uri(), Duration.ofSeconds(2)).send(REQUEST).join();
 
-      assertThat(answer.isMissing()).isTrue();
-      assertThat(answer.body()).endsWith("no response within 2000 ms");
+      assertThat(response.isMissing()).isTrue();
+      assertThat(response.body()).endsWith("no response within 2000 ms");
       mute.awaitHangUp();
     }
   }
 
   @Test
   void whereNobodyListensThereIsNoConnection() {
-    DeliveryResponse answer =
+    DeliveryResponse response =
         new WebhookClient(URI.create("http://127.0.0.1:1")).send(REQUEST).join();
 
-    assertThat(answer.isMissing()).isTrue();
-    assertThat(answer.body()).contains("no connection");
+    assertThat(response.isMissing()).isTrue();
+    assertThat(response.body()).contains("no connection");
   }
 
   @Test

@@ -13,21 +13,10 @@ public final class GitHubExamples {
 
   private GitHubExamples() {}
 
-  /**
-   * One example.
-   *
-   * @param eventType such as {@code pull_request}
-   * @param body the payload
-   */
+  /** An example payload with its event type, such as {@code pull_request}. */
   public record Example(String eventType, ObjectNode body) {}
 
-  /**
-   * Reads all examples.
-   *
-   * @param unpacked the folder that holds the unpacked npm package
-   * @return every example of every event type, in the package's order
-   * @throws IOException when the package's index cannot be read
-   */
+  /** Reads all examples from the unpacked npm package, in its order. */
   public static List<Example> read(Path unpacked) throws IOException {
     Path index = unpacked.resolve("api.github.com").resolve("index.json");
     List<Example> examples = new ArrayList<>();

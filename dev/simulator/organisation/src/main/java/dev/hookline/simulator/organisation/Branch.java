@@ -2,6 +2,7 @@ package dev.hookline.simulator.organisation;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A branch that was pushed. */
 final class Branch {
@@ -15,7 +16,7 @@ final class Branch {
   List<Commit> commits = new ArrayList<>();
 
   /** The last pull request from this branch, or null. */
-  PullRequest pullRequest;
+  @Nullable PullRequest pullRequest;
 
   Branch(String name) {
     this.name = name;

@@ -4,6 +4,7 @@ import dev.hookline.simulator.organisation.PullRequest.MergeMethod;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The life of one change: perhaps a Jira issue, then commits, a pull request, reviews, a merge. */
 final class Change {
@@ -18,7 +19,7 @@ final class Change {
   private final User author;
   private final User reviewBot;
   private String branch;
-  private JiraIssue issue;
+  private @Nullable JiraIssue issue;
   private Instant begunAt;
   private PullRequest pullRequest;
 

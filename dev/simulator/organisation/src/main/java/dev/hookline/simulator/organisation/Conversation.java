@@ -3,6 +3,7 @@ package dev.hookline.simulator.organisation;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** What GitHub's issues and pull requests have in common: a number, a title, labels, comments. */
 public abstract sealed class Conversation permits Issue, PullRequest {
@@ -15,9 +16,9 @@ public abstract sealed class Conversation permits Issue, PullRequest {
   private final long number;
   private final Instant createdAt;
   private final List<Json> labels = new ArrayList<>();
-  private Json assignee;
+  private @Nullable Json assignee;
   private Instant updatedAt;
-  private Instant closedAt;
+  private @Nullable Instant closedAt;
   private int comments;
 
   Conversation(Repository repository, User author, Instant at, String title) {
@@ -30,12 +31,10 @@ public abstract sealed class Conversation permits Issue, PullRequest {
     this.title = title;
   }
 
-  /** The number within the repository. */
   public long number() {
     return number;
   }
 
-  /** The page at GitHub. */
   public abstract String url();
 
   /** Writes a comment: the event {@code issue_comment} for both. */
@@ -57,7 +56,6 @@ public abstract sealed class Conversation permits Issue, PullRequest {
     change(who, at, "closed");
   }
 
-  /** Opens it again. */
   public void reopen(User who, Instant at) {
     if (isOpen()) {
       throw new IllegalStateException(url() + " is open");
@@ -66,14 +64,12 @@ public abstract sealed class Conversation permits Issue, PullRequest {
     change(who, at, "reopened");
   }
 
-  /** Changes the title. */
   public void edit(User who, Instant at, String newTitle) {
     Json changes = Json.of("title", Json.of("from", title));
     title = newTitle;
     change(who, at, "edited", "changes", changes);
   }
 
-  /** Adds a label. */
   public void label(User who, Instant at, String label) {
     change(who, at, "labeled", "label", addLabel(label));
   }
@@ -95,7 +91,7 @@ public abstract sealed class Conversation permits Issue, PullRequest {
     send(who, at, Json.of("action", action).put(fields));
   }
 
-  /** Refuses a history that runs backwards. */
+  /** Rejects a history that runs backwards. */
   final void touch(Instant at) {
     if (at.isBefore(updatedAt)) {
       throw new IllegalArgumentException(

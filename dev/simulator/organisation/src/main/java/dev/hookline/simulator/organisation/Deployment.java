@@ -22,12 +22,10 @@ public final class Deployment {
     send("deployment", at, Json.of("action", "created"));
   }
 
-  /** The numeric id. */
   public long id() {
     return id;
   }
 
-  /** The deployed commit. */
   public String sha() {
     return sha;
   }

@@ -1,13 +1,14 @@
 package dev.hookline.simulator.organisation;
 
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /** An issue at GitHub. */
 public final class Issue extends Conversation {
 
-  private final String type;
+  private final @Nullable String type;
 
-  Issue(Repository repository, User reporter, Instant at, String type, String... labels) {
+  Issue(Repository repository, User reporter, Instant at, @Nullable String type, String... labels) {
     super(
         repository, reporter, at, (type == null ? "Question" : type) + " in " + repository.name());
     this.type = type;
@@ -16,7 +17,6 @@ public final class Issue extends Conversation {
     }
   }
 
-  /** The numeric id. */
   public long id() {
     return issueId;
   }

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** An issue in Jira Cloud. */
 public final class JiraIssue {
@@ -18,8 +19,8 @@ public final class JiraIssue {
   private final String key;
   private final Json fields;
   private JiraStatus status = JiraStatus.TO_DO;
-  private User assignee;
-  private Instant resolvedAt;
+  private @Nullable User assignee;
+  private @Nullable Instant resolvedAt;
 
   /**
    * Creates an issue and sends its first webhook.
@@ -39,7 +40,6 @@ public final class JiraIssue {
     return TIME.format(at);
   }
 
-  /** The numeric id. */
   public long id() {
     return id;
   }
@@ -68,7 +68,6 @@ public final class JiraIssue {
     update(who, at, "issue_reopened", List.of(resolution, moveTo(JiraStatus.TO_DO)));
   }
 
-  /** Assigns a person. */
   public void assign(User who, Instant at, User to) {
     String from = assignee == null ? null : assignee.accountId();
     String fromName = assignee == null ? null : assignee.login();
@@ -77,7 +76,6 @@ public final class JiraIssue {
     update(who, at, "issue_assigned", List.of(change));
   }
 
-  /** Writes a comment. */
   public void comment(User who, Instant at) {
     Json comment =
         Json.of("id", Long.toString(organisation.nextId()), "author", who.jiraJson())
@@ -96,7 +94,12 @@ public final class JiraIssue {
   }
 
   /** A change of one field. Jira calls the label {@code toString}. */
-  private static Json item(String field, String from, String fromName, String to, String toName) {
+  private static Json item(
+      String field,
+      @Nullable String from,
+      @Nullable String fromName,
+      @Nullable String to,
+      @Nullable String toName) {
     return Json.of("field", field, "fieldtype", "jira", "fieldId", field)
         .put("from", from, "fromString", fromName, "to", to, "toString", toName);
   }

@@ -17,7 +17,6 @@ public final class JiraProject {
     this.id = organisation.nextId();
   }
 
-  /** The numeric id. */
   public long id() {
     return id;
   }

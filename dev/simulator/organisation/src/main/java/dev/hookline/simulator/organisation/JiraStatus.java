@@ -2,13 +2,12 @@ package dev.hookline.simulator.organisation;
 
 /** The statuses of the simulated Jira. Three of the four are open, in two categories. */
 public enum JiraStatus {
-  /** Not started. */
   TO_DO("10000", "To Do", "new"),
-  /** Being worked on. */
+
   IN_PROGRESS("10001", "In Progress", "indeterminate"),
-  /** Being reviewed. */
+
   IN_REVIEW("10002", "In Review", "indeterminate"),
-  /** Finished. */
+
   DONE("10003", "Done", "done");
 
   private final String id;

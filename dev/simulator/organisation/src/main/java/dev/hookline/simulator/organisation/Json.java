@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes a JSON object. The methods take names and values in turn, as {@code Map.of} does. Times
@@ -17,11 +18,11 @@ final class Json {
 
   private final StringBuilder text = new StringBuilder(512).append('{');
 
-  static Json of(Object... fields) {
+  static Json of(@Nullable Object... fields) {
     return new Json().put(fields);
   }
 
-  Json put(Object... fields) {
+  Json put(@Nullable Object... fields) {
     for (int i = 0; i < fields.length; i += 2) {
       text.append(text.length() == 1 ? "\"" : ",\"").append(fields[i]).append("\":");
       write(fields[i + 1]);
@@ -30,7 +31,7 @@ final class Json {
   }
 
   /** A copy with more fields. */
-  Json with(Object... fields) {
+  Json with(@Nullable Object... fields) {
     Json copy = new Json();
     copy.text.setLength(0);
     copy.text.append(text);
@@ -41,7 +42,7 @@ final class Json {
     return (text + "}").getBytes(UTF_8);
   }
 
-  private void write(Object value) {
+  private void write(@Nullable Object value) {
     if (value instanceof Json object) {
       text.append(object.text).append('}');
     } else if (value instanceof Collection<?> values) {

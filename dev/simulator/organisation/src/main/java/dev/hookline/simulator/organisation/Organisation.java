@@ -48,7 +48,6 @@ public final class Organisation {
     this.actions = bot("github-actions[bot]");
   }
 
-  /** Adds a person. */
   public User user(String login) {
     return new User(nextId(), login, false);
   }
@@ -68,7 +67,6 @@ public final class Organisation {
     return new Repository(this, repositoryName);
   }
 
-  /** Adds a Jira project. */
   public JiraProject jiraProject(String key) {
     return new JiraProject(this, key);
   }

@@ -15,9 +15,9 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Plays a company at work: changes with their reviews, builds and deployments, incidents, issues in
- * Jira. The same settings give the same webhooks, in order of time. Memory does not grow with the
- * length. By default 12 people with 3 repositories send about 600 webhooks in 30 days.
+ * Simulates a company: changes with their reviews, builds and deployments, incidents, and Jira
+ * issues. The same settings give the same webhooks, in time order, in constant memory. By default
+ * 12 people with 3 repositories send about 600 webhooks in 30 days.
  */
 public final class OrganisationHistory {
 
@@ -37,12 +37,7 @@ public final class OrganisationHistory {
   private double recentShare;
   private Instant workflowsSince = Instant.MIN;
 
-  /**
-   * A history with the default size.
-   *
-   * @param seed another one, or another end, gives other ids to everything
-   * @param end no webhook is later
-   */
+  /** Creates a history that ends at {@code end}. Another seed or end changes all ids. */
   public OrganisationHistory(long seed, Instant end) {
     this.seed = seed;
     this.end = end.truncatedTo(SECONDS);
@@ -82,17 +77,12 @@ public final class OrganisationHistory {
   }
 
   /** Leaves out webhooks about workflows before a moment, as if they had been switched on then. */
-  public OrganisationHistory workflowsSince(Instant moment) {
-    workflowsSince = moment;
+  public OrganisationHistory workflowsSince(Instant timestamp) {
+    workflowsSince = timestamp;
     return this;
   }
 
-  /**
-   * Plays the history.
-   *
-   * @param webhooks gets each webhook, in order of time
-   * @return how many there were, by event type
-   */
+  /** Passes each webhook to the consumer in time order, and returns the counts by event type. */
   public SortedMap<String, Long> play(Consumer<Webhook> webhooks) {
     SortedMap<String, Long> counts = new TreeMap<>();
     webhooks()
@@ -119,7 +109,7 @@ public final class OrganisationHistory {
     return play(early, late);
   }
 
-  /** Plays until the periods have the webhooks that they should have. */
+  /** Repeats the simulation until each period has the requested number of webhooks. */
   private void fit(Period early, Period late) {
     // A share that was asked for is a minimum: the late period gets a little more than it should.
     double surplus = recentShare > 0 ? 0.05 : 0;

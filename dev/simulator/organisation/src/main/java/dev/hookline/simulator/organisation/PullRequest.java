@@ -3,11 +3,11 @@ package dev.hookline.simulator.organisation;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A pull request at GitHub, from a branch of the same repository. */
 public final class PullRequest extends Conversation {
 
-  /** How a pull request is merged. */
   public enum MergeMethod {
     /** The branch's commits and a merge commit. */
     MERGE,
@@ -28,8 +28,8 @@ public final class PullRequest extends Conversation {
   private String baseSha;
   private boolean draft;
   private String mergeCommitSha;
-  private Instant mergedAt;
-  private Json mergedBy;
+  private @Nullable Instant mergedAt;
+  private @Nullable Json mergedBy;
   private int reviewComments;
 
   PullRequest(Repository repository, User author, Instant at, Branch branch, boolean draft) {
@@ -60,19 +60,16 @@ public final class PullRequest extends Conversation {
     return repository.url() + "/pull/" + number();
   }
 
-  /** Ends the draft. */
   public void readyForReview(User who, Instant at) {
     draft = false;
     change(who, at, "ready_for_review");
   }
 
-  /** Makes it a draft again. */
   public void convertToDraft(User who, Instant at) {
     draft = true;
     change(who, at, "converted_to_draft");
   }
 
-  /** Asks somebody for a review. */
   public void requestReview(User who, Instant at, User reviewer) {
     requestedReviewers.add(reviewer.json());
     change(who, at, "review_requested", "requested_reviewer", reviewer.json());

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** A repository at GitHub. */
 public final class Repository {
@@ -28,7 +29,6 @@ public final class Repository {
     branch(DEFAULT_BRANCH).head = organisation.nextSha();
   }
 
-  /** The numeric id. */
   public long id() {
     return id;
   }
@@ -38,7 +38,6 @@ public final class Repository {
     return name;
   }
 
-  /** The page at GitHub. */
   public String url() {
     return "https://github.com/" + organisation.name + "/" + name;
   }
@@ -83,7 +82,6 @@ public final class Repository {
     return open(author, at, branch, false, commits);
   }
 
-  /** The same as a draft. */
   public PullRequest draftPullRequest(User author, Instant at, String branch, Commit... commits) {
     return open(author, at, branch, true, commits);
   }
@@ -93,7 +91,7 @@ public final class Repository {
    *
    * @param type such as Bug; null where the organisation has no issue types
    */
-  public Issue issue(User reporter, Instant at, String type, String... labels) {
+  public Issue issue(User reporter, Instant at, @Nullable String type, String... labels) {
     Issue issue = new Issue(this, reporter, at, type, labels);
     issue.change(reporter, at, "opened");
     return issue;

@@ -15,17 +15,14 @@ public final class Team {
     this.slug = slug;
   }
 
-  /** The numeric id. */
   public long id() {
     return id;
   }
 
-  /** Adds a member. */
   public void add(User member, Instant at) {
     membership("added", member, at);
   }
 
-  /** Removes a member. */
   public void remove(User member, Instant at) {
     membership("removed", member, at);
   }

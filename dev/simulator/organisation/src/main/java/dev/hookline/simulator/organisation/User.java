@@ -15,7 +15,6 @@ public final class User {
     rename(login);
   }
 
-  /** GitHub's numeric id. */
   public long id() {
     return id;
   }
@@ -25,7 +24,6 @@ public final class User {
     return login;
   }
 
-  /** Jira Cloud's id. */
   public String accountId() {
     return "712020:" + id;
   }

@@ -1,6 +1,7 @@
 package dev.hookline.simulator.organisation;
 
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /** A run of a workflow at GitHub Actions. A re-run keeps its id and counts attempts. */
 public final class WorkflowRun {
@@ -32,7 +33,6 @@ public final class WorkflowRun {
     return id;
   }
 
-  /** Starts the attempt. */
   public void start(Instant at) {
     send(at, "in_progress", "in_progress", null);
   }
@@ -46,7 +46,6 @@ public final class WorkflowRun {
     send(at, "completed", "completed", conclusion);
   }
 
-  /** Requests another attempt. */
   public void rerun(Instant at) {
     attempt++;
     request(at);
@@ -62,7 +61,7 @@ public final class WorkflowRun {
     send(at, "requested", "queued", null);
   }
 
-  private void send(Instant at, String action, String status, String conclusion) {
+  private void send(Instant at, String action, String status, @Nullable String conclusion) {
     Json current =
         run.with("run_attempt", attempt, "status", status, "conclusion", conclusion)
             .put("run_started_at", startedAt, "updated_at", at);
@@ -102,7 +101,7 @@ public final class WorkflowRun {
       send(at, "completed", conclusion);
     }
 
-    private void send(Instant at, String status, String conclusion) {
+    private void send(Instant at, String status, @Nullable String conclusion) {
       Json current =
           job.with("status", status, "conclusion", conclusion, "started_at", jobStartedAt)
               .put("completed_at", conclusion == null ? null : at);

@@ -16,26 +16,26 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
 /**
- * Records each request before it answers. It is two receivers at once: one that ignores ids, and
- * one that honours them.
+ * Records each request before it responds. Shows the requests both with and without deduplication
+ * by id.
  */
 public final class Receiver implements AutoCloseable {
   private final List<Received> requests = new CopyOnWriteArrayList<>();
   private final ExecutorService threads = Executors.newFixedThreadPool(32);
   private final HttpServer server =
       HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
-  private volatile Behaviour behaviour = (request, answer) -> 200;
+  private volatile Behaviour behaviour = (request, response) -> 200;
 
   /** A request; its id is the header {@code webhook-id}. */
   public record Received(String id, String path, Headers headers, String body) {}
 
-  /** Decides the answer, and may take its time. */
+  /** Computes the response. May block. */
   public interface Behaviour {
     /** Returns the status. An exception cuts the connection. */
     int respond(Received request, Headers responseHeaders) throws IOException, InterruptedException;
   }
 
-  /** Listens on a free port, and answers 200. */
+  /** Listens on a free port, and responds 200. */
   public Receiver() throws IOException {
     server.createContext("/", this::handle);
     server.setExecutor(threads);
@@ -59,22 +59,21 @@ public final class Receiver implements AutoCloseable {
     }
   }
 
-  /** Changes the answer to later requests. */
+  /** Changes the response to later requests. */
   public void respondWith(Behaviour next) {
     behaviour = next;
   }
 
-  /** Where it listens. */
   public String url() {
     return "http://127.0.0.1:" + server.getAddress().getPort();
   }
 
-  /** What a receiver shows that ignores ids. */
+  /** Returns all requests, including duplicates. */
   public List<Received> requests() {
     return List.copyOf(requests);
   }
 
-  /** What a receiver shows that honours ids. */
+  /** Returns the first request of each id. */
   public List<Received> messages() {
     Set<String> seen = new HashSet<>();
     return requests.stream().filter(request -> seen.add(request.id())).toList();

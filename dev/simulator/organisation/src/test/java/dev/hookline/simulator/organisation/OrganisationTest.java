@@ -110,7 +110,7 @@ class OrganisationTest {
   }
 
   @Test
-  void refusesAHistoryThatRunsBackwards() {
+  void rejectsAHistoryThatRunsBackwards() {
     PullRequest pullRequest = shop.pullRequest(ada, hour(2), "fix", shop.commit(ada, MONDAY, "a"));
 
     assertThatThrownBy(() -> pullRequest.review(bob, hour(1), "approved"))

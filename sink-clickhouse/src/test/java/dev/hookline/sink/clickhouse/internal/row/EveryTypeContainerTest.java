@@ -28,7 +28,7 @@ class EveryTypeContainerTest extends EveryTypeContract {
   static final class RequiresContainer implements SkipExecutionHook {
     @Override
     public SkipResult shouldBeSkipped(LifecycleContext context) {
-      Optional<String> reason = Containers.whyNot(ServerType.CLICKHOUSE);
+      Optional<String> reason = Containers.unavailableReason(ServerType.CLICKHOUSE);
       reason.ifPresent(why -> System.err.println("Skipped: " + context.label() + ": " + why));
       return reason.map(SkipResult::skip).orElseGet(SkipResult::doNotSkip);
     }

@@ -19,27 +19,25 @@ import java.util.stream.Stream;
 
 /**
  * A Debian package, downloaded with the libraries that this machine lacks and unpacked into the
- * cache folder. Nothing is installed.
+ * cache directory. Nothing is installed.
  *
  * @param name the name of the package and of its program
- * @param wayOut what to do if it cannot be downloaded; the end of an error message
+ * @param remedy what to do if it cannot be downloaded; the end of an error message
  */
-public record DebianPackage(String name, String wayOut) {
-  private static final Duration LIMIT = Duration.ofMinutes(5);
+public record DebianPackage(String name, String remedy) {
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   /**
-   * The folder with the package's files, which has the layout of {@code /}. Downloaded if it is
+   * The directory with the package's files, which has the layout of {@code /}. Downloaded if it is
    * missing.
    *
-   * @param cache the cache folder
-   * @param progress gets a line before a long step
    * @throws MissingPrerequisiteException if the package cannot be downloaded
    */
   public Path unpacked(Path cache, Consumer<String> progress) {
     return unpacked(cache, progress, Executables::find);
   }
 
-  /** The same with another search for programs. */
+  /** Takes a custom PATH lookup, for tests. */
   public Path unpacked(
       Path cache, Consumer<String> progress, Function<String, Optional<Path>> onPath) {
     Path root = cache.resolve("debian").resolve(name);
@@ -56,7 +54,7 @@ public record DebianPackage(String name, String wayOut) {
           Path unpacked = Files.createDirectory(work.resolve("unpacked"));
           for (Path deb : download(aptGet, work, progress)) {
             List<String> unpack = List.of(dpkg, "-x", deb.toString(), unpacked.toString());
-            requireSuccess(CommandOutput.of(work, LIMIT, unpack));
+            requireSuccess(CommandOutput.of(work, TIMEOUT, unpack));
           }
           return unpacked;
         });
@@ -65,7 +63,7 @@ public record DebianPackage(String name, String wayOut) {
   /**
    * The value of LD_LIBRARY_PATH for programs of an unpacked package.
    *
-   * @param root the folder with the package's files
+   * @param root the directory with the package's files
    */
   public static String libraryPath(Path root) {
     try (Stream<Path> files = Files.walk(root)) {
@@ -86,7 +84,7 @@ public record DebianPackage(String name, String wayOut) {
         .orElseThrow(
             () ->
                 new MissingPrerequisiteException(
-                    String.format("%s and %s are not on the PATH: %s", name, tool, wayOut)));
+                    String.format("%s and %s are not on the PATH: %s", name, tool, remedy)));
   }
 
   /**
@@ -95,26 +93,26 @@ public record DebianPackage(String name, String wayOut) {
    */
   private List<Path> download(String aptGet, Path work, Consumer<String> progress)
       throws IOException {
-    Path folder = Files.createDirectory(work.resolve("first"));
-    CommandOutput output = download(aptGet, folder);
+    Path directory = Files.createDirectory(work.resolve("first"));
+    CommandOutput output = download(aptGet, directory);
     if (output.exitCode() != 0) {
       progress.accept(output.lastLine() + ": trying again after apt-get update ...");
-      CommandOutput.of(work, LIMIT, List.of(aptGet, "update")); // fails without root
-      folder = Files.createDirectory(work.resolve("second"));
-      output = download(aptGet, folder);
+      CommandOutput.of(work, TIMEOUT, List.of(aptGet, "update")); // fails without root
+      directory = Files.createDirectory(work.resolve("second"));
+      output = download(aptGet, directory);
     }
     requireSuccess(output);
-    try (Stream<Path> files = Files.list(folder)) {
+    try (Stream<Path> files = Files.list(directory)) {
       return files.filter(file -> file.toString().endsWith(".deb")).toList();
     }
   }
 
   /** Asks apt-get which packages an installation would add, and downloads them. */
-  private CommandOutput download(String aptGet, Path folder) {
+  private CommandOutput download(String aptGet, Path directory) {
     CommandOutput simulated =
         CommandOutput.of(
-            folder,
-            LIMIT,
+            directory,
+            TIMEOUT,
             List.of(aptGet, "--simulate", "--no-install-recommends", "install", name));
     if (simulated.exitCode() != 0) {
       return simulated;
@@ -126,7 +124,7 @@ public record DebianPackage(String name, String wayOut) {
         .filter(line -> line.startsWith("Inst "))
         .map(line -> line.split(" ", 3)[1])
         .forEach(download::add);
-    return CommandOutput.of(folder, LIMIT, download);
+    return CommandOutput.of(directory, TIMEOUT, download);
   }
 
   private void requireSuccess(CommandOutput output) {
@@ -134,7 +132,7 @@ public record DebianPackage(String name, String wayOut) {
       throw new MissingPrerequisiteException(
           String.format(
               "%s is not on the PATH and cannot be downloaded (%s): %s",
-              name, output.lastLine(), wayOut));
+              name, output.lastLine(), remedy));
     }
   }
 }

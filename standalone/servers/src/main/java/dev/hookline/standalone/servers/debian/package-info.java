@@ -1,4 +1,4 @@
-/** Debian packages in the cache folder. */
+/** Debian packages in the cache directory. */
 @NullMarked
 package dev.hookline.standalone.servers.debian;
 

@@ -17,22 +17,23 @@ import java.net.Socket;
  */
 final class BrokerProbe {
   private static final int METADATA = 3;
-  private static final int CONNECT_MILLIS = 500;
-  private static final int READ_MILLIS = 2_000;
-  private static final int MAX_ANSWER = 1 << 20;
+  private static final int CONNECT_TIMEOUT_MILLIS = 500;
+  private static final int READ_TIMEOUT_MILLIS = 2_000;
+  private static final int MAX_RESPONSE_BYTES = 1 << 20;
 
   private BrokerProbe() {}
 
   /** Whether the broker on 127.0.0.1 knows an unfenced broker. */
-  static boolean isInService(int port) {
+  static boolean isUnfenced(int port) {
     try (Socket socket = new Socket()) {
-      socket.setSoTimeout(READ_MILLIS);
-      socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), CONNECT_MILLIS);
+      socket.setSoTimeout(READ_TIMEOUT_MILLIS);
+      socket.connect(
+          new InetSocketAddress(InetAddress.getLoopbackAddress(), port), CONNECT_TIMEOUT_MILLIS);
       socket.getOutputStream().write(request());
       socket.getOutputStream().flush();
       DataInputStream in = new DataInputStream(socket.getInputStream());
       int size = in.readInt();
-      if (size < 8 || size > MAX_ANSWER) {
+      if (size < 8 || size > MAX_RESPONSE_BYTES) {
         return false;
       }
       in.readInt(); // correlation id

@@ -23,10 +23,10 @@ import java.util.UUID;
  * of the machine: Kafka does not force them to disk.
  */
 public final class KafkaBroker extends ProcessService {
-  private static final Duration START_LIMIT = Duration.ofMinutes(2);
-  private static final Duration FORMAT_LIMIT = Duration.ofSeconds(60);
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
+  private static final Duration FORMAT_TIMEOUT = Duration.ofSeconds(60);
 
-  private final JavaServer part;
+  private final JavaServer jvm;
   private final int heapMib;
   private final int port;
   private final String clusterId;
@@ -35,18 +35,18 @@ public final class KafkaBroker extends ProcessService {
 
   private KafkaBroker(Builder options) {
     super(options.membership.brokerName());
-    DataDirectory folder = options.folder;
+    DataDirectory directory = options.directory;
     Membership membership = options.membership;
-    this.part = new JavaServer(name(), options.lib, folder, folder.data(name()));
+    this.jvm = new JavaServer(name(), options.lib, directory, directory.data(name()));
     this.heapMib = options.heapMib;
-    this.port = folder.choosePort(name(), options.port, options.portSetting);
-    // Brokers with the same folder are one cluster. An id has 22 characters of Base64.
-    UUID ofFolder = UUID.nameUUIDFromBytes(folder.root().toString().getBytes(UTF_8));
-    this.clusterId = ofFolder.toString().replace("-", "").substring(0, 22);
-    this.logDirs = folder.data(name()).resolve("data");
+    this.port = directory.choosePort(name(), options.port, options.portSetting);
+    // Brokers with the same directory are one cluster. An id has 22 characters of Base64.
+    UUID ofDirectory = UUID.nameUUIDFromBytes(directory.root().toString().getBytes(UTF_8));
+    this.clusterId = ofDirectory.toString().replace("-", "").substring(0, 22);
+    this.logDirs = directory.data(name()).resolve("data");
     Map<Integer, Integer> controllers =
         membership.controllerPorts().isEmpty()
-            ? Map.of(membership.node(), folder.choosePort("kafka-controller", 0, ""))
+            ? Map.of(membership.node(), directory.choosePort("kafka-controller", 0, ""))
             : membership.controllerPorts();
     Map<String, Object> values = new HashMap<>(membership.settings(controllers));
     values.put("listeners", options.listeners(port, options.proxiedPort));
@@ -54,7 +54,7 @@ public final class KafkaBroker extends ProcessService {
     values.put("dataDir", escaped(logDirs));
     this.config =
         Template.write(
-            "kafka/server.properties", values, folder.data(name()).resolve("server.properties"));
+            "kafka/server.properties", values, directory.data(name()).resolve("server.properties"));
   }
 
   /** Escapes a value for a properties file. */
@@ -65,11 +65,10 @@ public final class KafkaBroker extends ProcessService {
   /**
    * Describes a broker.
    *
-   * @param lib the folder with Kafka's jars, {@code <dist>/lib/kafka}
-   * @param folder for data and logs
+   * @param lib the directory with Kafka's jars, {@code <dist>/lib/kafka}
    */
-  public static Builder builder(Path lib, DataDirectory folder) {
-    return new Builder(lib, folder);
+  public static Builder builder(Path lib, DataDirectory directory) {
+    return new Builder(lib, directory);
   }
 
   /** The address for clients, such as {@code 127.0.0.1:9092}. */
@@ -84,13 +83,13 @@ public final class KafkaBroker extends ProcessService {
 
   @Override
   public Path log() {
-    return part.folder().log(name());
+    return jvm.directory().log(name());
   }
 
   @Override
   protected ChildProcess launch() {
     formatIfNew();
-    return part.start(
+    return jvm.start(
         List.of("-Xms" + heapMib + "m", "-Xmx" + heapMib + "m"),
         "kafka.Kafka",
         List.of(config.toString()),
@@ -100,23 +99,23 @@ public final class KafkaBroker extends ProcessService {
   @Override
   protected void awaitReady(ChildProcess started) {
     started.awaitReady(
-        "an answer of the broker on port " + port,
-        () -> BrokerProbe.isInService(port),
-        START_LIMIT);
+        "response from the broker on port " + port,
+        () -> BrokerProbe.isUnfenced(port),
+        START_TIMEOUT);
   }
 
-  /** Prepares an empty data folder. {@link #launch()} does it too. */
+  /** Prepares an empty data directory. {@link #launch()} does it too. */
   void formatIfNew() {
     if (Files.exists(logDirs.resolve("meta.properties"))) {
       return;
     }
     try (ChildProcess format =
-        part.start(
+        jvm.start(
             List.of("-Xmx128m"),
             "kafka.tools.StorageTool",
             List.of("format", "-t", clusterId, "-c", config.toString()),
             Map.of())) {
-      if (!format.awaitExit(FORMAT_LIMIT) || format.exitCode() != 0) {
+      if (!format.awaitExit(FORMAT_TIMEOUT) || format.exitCode() != 0) {
         throw new StandaloneException(
             "kafka: cannot format "
                 + logDirs
@@ -126,10 +125,9 @@ public final class KafkaBroker extends ProcessService {
     }
   }
 
-  /** Options of a broker. */
   public static final class Builder {
     private final Path lib;
-    private final DataDirectory folder;
+    private final DataDirectory directory;
     private int port;
     private String portSetting = "the broker's port";
     private int heapMib = 256;
@@ -137,9 +135,9 @@ public final class KafkaBroker extends ProcessService {
     private int advertisedPort;
     private Membership membership = Membership.alone();
 
-    private Builder(Path lib, DataDirectory folder) {
+    private Builder(Path lib, DataDirectory directory) {
       this.lib = Objects.requireNonNull(lib, "lib");
-      this.folder = Objects.requireNonNull(folder, "folder");
+      this.directory = Objects.requireNonNull(directory, "directory");
     }
 
     /**

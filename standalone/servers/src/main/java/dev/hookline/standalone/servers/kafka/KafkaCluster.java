@@ -24,26 +24,25 @@ public final class KafkaCluster extends ProcessGroup {
   /**
    * Starts the brokers and waits until all are ready.
    *
-   * @param lib the folder with Kafka's jars, {@code <dist>/lib/kafka}
-   * @param folder for data and logs
+   * @param lib the directory with Kafka's jars, {@code <dist>/lib/kafka}
    * @param size the number of brokers, odd
    * @param heapMib the heap of each broker in MiB
    * @throws StandaloneException if a broker does not become ready
    */
-  public static KafkaCluster start(Path lib, DataDirectory folder, int size, int heapMib) {
+  public static KafkaCluster start(Path lib, DataDirectory directory, int size, int heapMib) {
     if (size < 1 || size % 2 == 0) {
       throw new IllegalArgumentException("size: an odd number of brokers, not " + size);
     }
     TreeMap<Integer, Integer> controllers = new TreeMap<>();
     for (int node = 1; node <= size; node++) {
-      controllers.put(node, folder.choosePort("kafka-controller-" + node, 0, ""));
+      controllers.put(node, directory.choosePort("kafka-controller-" + node, 0, ""));
     }
     KafkaCluster cluster =
         new KafkaCluster(
             IntStream.rangeClosed(1, size)
                 .mapToObj(
                     node ->
-                        KafkaBroker.builder(lib, folder)
+                        KafkaBroker.builder(lib, directory)
                             .heapMib(heapMib)
                             .member(new Membership("kafka-" + node, node, controllers))
                             .prepare())

@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 /**
  * A broker's role in its cluster.
  *
- * @param brokerName the name of its process and folder
+ * @param brokerName the name of its process and directory
  * @param node its node id
  * @param controllerPorts the ports of all controllers by node id; empty for a single broker
  */

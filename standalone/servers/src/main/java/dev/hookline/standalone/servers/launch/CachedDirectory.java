@@ -15,55 +15,53 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-/** A folder in the cache that is downloaded once. */
+/** A directory in the cache that is downloaded once. */
 public final class CachedDirectory {
   /** A download takes up to 45 minutes. */
-  private static final Duration LOCK_LIMIT = Duration.ofMinutes(50);
+  private static final Duration LOCK_TIMEOUT = Duration.ofMinutes(50);
 
   private CachedDirectory() {}
 
-  /** Downloads the content of a folder. */
   public interface Download {
     /**
      * Downloads the content.
      *
-     * @param work an empty folder, deleted afterwards
-     * @return the folder with the content, below {@code work}
+     * @param work an empty directory, deleted afterwards
+     * @return the directory with the content, below {@code work}
      */
     Path into(Path work) throws IOException;
   }
 
   /**
-   * Returns the folder, and downloads it if it is missing. A folder that exists is complete. Only
-   * one download of this user runs at a time; other threads and processes wait for it.
+   * Returns the directory, and downloads it if it is missing. A directory that exists is complete.
+   * Only one download of this user runs at a time; other threads and processes wait for it.
    *
-   * @param progress gets a line before a long step
    * @throws StandaloneException if the download fails
    */
-  public static Path get(Path folder, Consumer<String> progress, Download download) {
-    if (Files.isDirectory(folder)) {
-      return folder;
+  public static Path get(Path directory, Consumer<String> progress, Download download) {
+    if (Files.isDirectory(directory)) {
+      return directory;
     }
     // For the threads of this JVM, because a file lock belongs to the JVM.
     synchronized (CachedDirectory.class) {
       Path lock = CacheDirectory.path().resolve("download.lock");
       try {
         Files.createDirectories(lock.getParent());
-        Files.createDirectories(folder.getParent());
+        Files.createDirectories(directory.getParent());
         try (FileChannel channel =
             FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
           if (!isLocked(channel)) {
             progress.accept("Waiting for another download ...");
-            BoundedWait.until("the lock " + lock, LOCK_LIMIT, () -> isLocked(channel));
+            BoundedWait.until("the lock " + lock, LOCK_TIMEOUT, () -> isLocked(channel));
           }
-          if (!Files.isDirectory(folder)) {
-            create(folder, download);
+          if (!Files.isDirectory(directory)) {
+            create(directory, download);
           }
         }
       } catch (IOException e) {
-        throw new StandaloneException("cannot download " + folder + ": " + e, e);
+        throw new StandaloneException("cannot download " + directory + ": " + e, e);
       }
-      return folder;
+      return directory;
     }
   }
 
@@ -76,10 +74,10 @@ public final class CachedDirectory {
     }
   }
 
-  private static void create(Path folder, Download download) throws IOException {
-    Path work = Files.createTempDirectory(folder.getParent(), ".download-");
+  private static void create(Path directory, Download download) throws IOException {
+    Path work = Files.createTempDirectory(directory.getParent(), ".download-");
     try {
-      Files.move(download.into(work), folder, StandardCopyOption.ATOMIC_MOVE);
+      Files.move(download.into(work), directory, StandardCopyOption.ATOMIC_MOVE);
     } finally {
       FileTree.delete(work);
     }

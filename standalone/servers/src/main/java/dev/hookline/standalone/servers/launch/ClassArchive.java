@@ -17,7 +17,7 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * A class data sharing archive for a folder of jars. It halves the CPU time of a JVM's start.
+ * A class data sharing archive for a directory of jars. It halves the CPU time of a JVM's start.
  *
  * <p>The first processes record the classes that they load. One later start makes the archive,
  * which takes some seconds. If that fails, or the archive does not fit, processes start without it.
@@ -27,7 +27,7 @@ final class ClassArchive {
   /** After this time the first processes have loaded most of their classes. */
   private static final Duration RECORDING = Duration.ofSeconds(20);
 
-  private static final Duration DUMP_LIMIT = Duration.ofMinutes(2);
+  private static final Duration DUMP_TIMEOUT = Duration.ofMinutes(2);
 
   private ClassArchive() {}
 
@@ -44,14 +44,15 @@ final class ClassArchive {
   }
 
   static List<String> options(Path lib, Path archives, Instant now) throws IOException {
-    Path folder = Files.createDirectories(archives.resolve(name(lib)));
-    Path started = folder.resolve("started");
+    Path directory = Files.createDirectories(archives.resolve(name(lib)));
+    Path started = directory.resolve("started");
     if (isFirstToCreate(started)
         || now.isBefore(Files.getLastModifiedTime(started).toInstant().plus(RECORDING))) {
-      return List.of("-XX:DumpLoadedClassList=" + folder.resolve(UUID.randomUUID() + ".classes"));
+      return List.of(
+          "-XX:DumpLoadedClassList=" + directory.resolve(UUID.randomUUID() + ".classes"));
     }
-    Path archive = folder.resolve("classes.jsa");
-    Path log = folder.resolve("dump.log");
+    Path archive = directory.resolve("classes.jsa");
+    Path log = directory.resolve("dump.log");
     if (isFirstToCreate(log)) {
       dump(lib, archive, log);
     }
@@ -86,7 +87,7 @@ final class ClassArchive {
             "-cp",
             lib + "/*");
     try (ChildProcess dump = ChildProcess.builder("class-archive", command).log(log).start()) {
-      if (dump.awaitExit(DUMP_LIMIT) && dump.exitCode() == 0) {
+      if (dump.awaitExit(DUMP_TIMEOUT) && dump.exitCode() == 0) {
         Files.move(unfinished, archive, StandardCopyOption.ATOMIC_MOVE);
       }
     }
@@ -96,8 +97,8 @@ final class ClassArchive {
     return file.toFile().createNewFile();
   }
 
-  private static List<Path> files(Path folder, String ending) throws IOException {
-    try (Stream<Path> all = Files.list(folder)) {
+  private static List<Path> files(Path directory, String ending) throws IOException {
+    try (Stream<Path> all = Files.list(directory)) {
       return all.filter(file -> file.toString().endsWith(ending)).sorted().toList();
     }
   }

@@ -19,23 +19,23 @@ public record CommandOutput(int exitCode, String text) {
   /**
    * Runs a command.
    *
-   * @param folder its working folder
-   * @throws StandaloneException if it cannot be started or does not end within the limit
+   * @param directory its working directory
+   * @throws StandaloneException if it cannot be started or does not end within the timeout
    */
-  public static CommandOutput of(Path folder, Duration limit, List<String> command) {
+  public static CommandOutput of(Path directory, Duration timeout, List<String> command) {
     try {
-      Path log = Files.createTempFile(folder, "output-", ".log");
+      Path log = Files.createTempFile(directory, "output-", ".log");
       try (ChildProcess process =
           ChildProcess.builder(command.get(0), command)
               .environment(Map.of("LC_ALL", "C", "DEBIAN_FRONTEND", "noninteractive"))
-              .workingDirectory(folder)
+              .workingDirectory(directory)
               .log(log)
               .start()) {
-        if (!process.awaitExit(limit)) {
+        if (!process.awaitExit(timeout)) {
           throw new StandaloneException(
               String.format(
                   "`%s` still runs after %d minutes%n%s",
-                  String.join(" ", command), limit.toMinutes(), process.logTail()));
+                  String.join(" ", command), timeout.toMinutes(), process.logTail()));
         }
         return new CommandOutput(process.exitCode(), Files.readString(log).strip());
       } finally {

@@ -13,18 +13,18 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * A part that runs in a JVM of its own, from a folder with jars. log4j2.properties limits the size
- * of its log.
+ * A component that runs in a JVM of its own, from a directory with jars. log4j2.properties limits
+ * the size of its log.
  *
  * @param name for its files
- * @param lib the folder with the jars
- * @param folder for its logs
- * @param home the working folder
+ * @param lib the directory with the jars
+ * @param directory for its logs
+ * @param home the working directory
  */
-public record JavaServer(String name, Path lib, DataDirectory folder, Path home) {
+public record JavaServer(String name, Path lib, DataDirectory directory, Path home) {
 
   /**
-   * @throws StandaloneException if the folder holds no jars
+   * @throws StandaloneException if the directory holds no jars
    */
   public JavaServer {
     requireJars(name, lib);
@@ -45,8 +45,6 @@ public record JavaServer(String name, Path lib, DataDirectory folder, Path home)
    * Starts the process without waiting.
    *
    * @param jvmArgs such as heap sizes
-   * @param main the main class
-   * @param args its arguments
    * @param environment added to the inherited environment
    */
   public ChildProcess start(
@@ -58,7 +56,7 @@ public record JavaServer(String name, Path lib, DataDirectory folder, Path home)
     return run(command, environment);
   }
 
-  /** Adds the options that the JVM of every part has, such as its class path and its log. */
+  /** Adds the options that the JVM of every component has, such as its class path and its log. */
   public List<String> jvmOptions(List<String> jvmArgs) {
     Path log4j = Template.write("log4j2.properties", Map.of(), home.resolve("log4j2.properties"));
     List<String> options = new ArrayList<>(jvmArgs);
@@ -67,7 +65,7 @@ public record JavaServer(String name, Path lib, DataDirectory folder, Path home)
     options.addAll(List.of("-cp", lib.toAbsolutePath() + "/*"));
     options.add("-Djava.net.preferIPv4Stack=true");
     options.add("-Dlog4j2.configurationFile=" + log4j.toUri());
-    options.add("-Dhookline.log=" + folder.log(name));
+    options.add("-Dhookline.log=" + directory.log(name));
     return options;
   }
 
@@ -76,9 +74,9 @@ public record JavaServer(String name, Path lib, DataDirectory folder, Path home)
     return ChildProcess.builder(name, command)
         .environment(environment)
         .workingDirectory(home)
-        .log(folder.output(name))
-        .ownLog(folder.log(name))
-        .pidFile(folder.pidFile(name))
+        .log(directory.output(name))
+        .ownLog(directory.log(name))
+        .pidFile(directory.pidFile(name))
         .start();
   }
 }

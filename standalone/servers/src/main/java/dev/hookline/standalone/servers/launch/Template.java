@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 
 /** Configuration files in the resources, with placeholders {@code {{name}}}. */
 public final class Template {
-  private static final Pattern PLACE = Pattern.compile("\\{\\{(\\w+)}}");
+  private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{(\\w+)}}");
   private static final String ROOT = "/dev/hookline/standalone/servers/";
 
   private Template() {}
@@ -41,25 +41,26 @@ public final class Template {
    * @throws IllegalArgumentException if a place has no value
    */
   public static String render(String resource, Map<String, ?> values) {
-    Matcher place = PLACE.matcher(read(resource));
+    Matcher placeholder = PLACEHOLDER.matcher(read(resource));
     StringBuilder out = new StringBuilder();
-    while (place.find()) {
-      Object value = values.get(place.group(1));
+    while (placeholder.find()) {
+      Object value = values.get(placeholder.group(1));
       if (value == null) {
-        throw new IllegalArgumentException("no value for " + place.group(1) + " in " + resource);
+        throw new IllegalArgumentException(
+            "no value for " + placeholder.group(1) + " in " + resource);
       }
-      place.appendReplacement(out, Matcher.quoteReplacement(value.toString()));
+      placeholder.appendReplacement(out, Matcher.quoteReplacement(value.toString()));
     }
-    return place.appendTail(out).toString();
+    return placeholder.appendTail(out).toString();
   }
 
-  /** Renders a resource into a file, creating its folder. */
-  public static Path write(String resource, Map<String, ?> values, Path target) {
+  /** Renders a resource into a file, creating its directory. */
+  public static Path write(String resource, Map<String, ?> values, Path file) {
     try {
-      Files.createDirectories(target.getParent());
-      return Files.writeString(target, render(resource, values));
+      Files.createDirectories(file.getParent());
+      return Files.writeString(file, render(resource, values));
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot write " + target, e);
+      throw new UncheckedIOException("cannot write " + file, e);
     }
   }
 }

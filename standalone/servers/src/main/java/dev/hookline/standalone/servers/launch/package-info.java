@@ -1,4 +1,4 @@
-/** Shared code of this module. */
+/** Helpers that download, configure and launch servers. */
 @NullMarked
 package dev.hookline.standalone.servers.launch;
 

@@ -21,12 +21,12 @@ import java.util.stream.Stream;
 
 /**
  * An npm package with a fixed version and checksum. The npm client downloads it, so the user's
- * registry and proxy settings apply. It stays in the cache folder.
+ * registry and proxy settings apply. It stays in the cache directory.
  *
  * @param name such as {@code @octokit/webhooks-examples}
  * @param version the exact version
  * @param integrity {@code sha512-<base64>}, as in a lock file
- * @param path the only file or folder to unpack; empty for all
+ * @param path the only file or directory to unpack; empty for all
  */
 public record NpmPackage(String name, String version, String integrity, String path) {
 
@@ -45,8 +45,8 @@ public record NpmPackage(String name, String version, String integrity, String p
           "sha512-De6U3XB6O3DtCa7bKgCMzTHdeopqqZ6SNivMYJnK65ierKL1AnNIA0tkRYCRS7lwGT792d+Ps1WbfHlso6MynQ==");
 
   private static final String SHA512 = "sha512-";
-  private static final Duration DOWNLOAD_LIMIT = Duration.ofMinutes(20);
-  private static final Duration UNPACK_LIMIT = Duration.ofMinutes(5);
+  private static final Duration DOWNLOAD_TIMEOUT = Duration.ofMinutes(20);
+  private static final Duration UNPACK_TIMEOUT = Duration.ofMinutes(5);
 
   public NpmPackage {
     if (!integrity.startsWith(SHA512) || checksum(integrity).length != 64) {
@@ -59,43 +59,42 @@ public record NpmPackage(String name, String version, String integrity, String p
     this(name, version, integrity, "");
   }
 
-  /** The package's folder in the user's cache, downloaded if it is missing. */
+  /** The package's directory in the user's cache, downloaded if it is missing. */
   public Path fetch() {
     return fetch(CacheDirectory.path(), System.err::println);
   }
 
   /**
-   * The package's folder, downloaded if it is missing.
+   * The package's directory, downloaded if it is missing.
    *
-   * @param cache the cache folder, created if missing
-   * @param progress gets a line before a long step
+   * @param cache the cache directory, created if missing
    * @throws StandaloneException if npm fails, or the package has another checksum
    * @throws dev.hookline.standalone.servers.MissingPrerequisiteException if npm is needed and
    *     missing
    */
   public Path fetch(Path cache, Consumer<String> progress) {
-    Path folder = folder(cache);
-    return Files.isDirectory(folder)
-        ? folder
+    Path directory = directory(cache);
+    return Files.isDirectory(directory)
+        ? directory
         : fetch(
             cache, Executables.require("npm", "install Node.js; npm downloads " + name), progress);
   }
 
   /** The same with the given npm client. */
   Path fetch(Path cache, Path npm, Consumer<String> progress) {
-    Path folder = folder(cache);
+    Path directory = directory(cache);
     return CachedDirectory.get(
-        folder,
+        directory,
         progress,
         work -> {
-          progress.accept("Downloading " + id() + " with npm (once, into " + folder + ") ...");
+          progress.accept("Downloading " + id() + " with npm (once, into " + directory + ") ...");
           Path tarball = pack(npm, work, progress);
           if (!MessageDigest.isEqual(sha512(tarball), checksum(integrity))) {
             throw new StandaloneException(
                 id() + ": the downloaded package does not have the checksum " + integrity);
           }
           progress.accept("Unpacking " + id() + " ...");
-          run(work, UNPACK_LIMIT, List.of("tar", "-xzf", tarball.toString(), "package/" + path));
+          run(work, UNPACK_TIMEOUT, List.of("tar", "-xzf", tarball.toString(), "package/" + path));
           return work.resolve("package");
         });
   }
@@ -104,10 +103,10 @@ public record NpmPackage(String name, String version, String integrity, String p
   private Path pack(Path npm, Path work, Consumer<String> progress) throws IOException {
     List<String> pack = List.of(npm.toString(), "pack", id(), "--silent", "--ignore-scripts");
     try {
-      run(work, DOWNLOAD_LIMIT, pack);
+      run(work, DOWNLOAD_TIMEOUT, pack);
     } catch (StandaloneException e) {
       progress.accept("npm could not download " + id() + "; trying again ...");
-      run(work, DOWNLOAD_LIMIT, pack);
+      run(work, DOWNLOAD_TIMEOUT, pack);
     }
     try (Stream<Path> files = Files.list(work)) {
       return files
@@ -117,8 +116,8 @@ public record NpmPackage(String name, String version, String integrity, String p
     }
   }
 
-  private static void run(Path work, Duration limit, List<String> command) {
-    CommandOutput output = CommandOutput.of(work, limit, command);
+  private static void run(Path work, Duration timeout, List<String> command) {
+    CommandOutput output = CommandOutput.of(work, timeout, command);
     if (output.exitCode() != 0) {
       throw new StandaloneException(
           String.format(
@@ -145,8 +144,8 @@ public record NpmPackage(String name, String version, String integrity, String p
     return name + "@" + version;
   }
 
-  /** The name contains a part of the checksum, so another package never uses the same folder. */
-  private Path folder(Path cache) {
+  /** The name contains a part of the checksum, so another package never uses the same directory. */
+  private Path directory(Path cache) {
     String plainName = name.replace("@", "").replace('/', '-');
     String shortChecksum = HexFormat.of().formatHex(checksum(integrity), 0, 6);
     return cache.resolve("npm").resolve(plainName + "-" + version + "-" + shortChecksum);

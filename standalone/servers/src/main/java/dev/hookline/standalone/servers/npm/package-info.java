@@ -1,4 +1,4 @@
-/** npm packages in the cache folder. */
+/** npm packages in the cache directory. */
 @NullMarked
 package dev.hookline.standalone.servers.npm;
 

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 /**
  * The programs of PostgreSQL: those that Debian has installed, or else its downloaded package.
  *
- * @param root {@code /}, or the folder of the unpacked package
- * @param bin the folder of the programs
+ * @param root {@code /}, or the directory of the unpacked package
+ * @param bin the directory of the programs
  */
 record PostgresProgram(Path root, Path bin) {
   private static final DebianPackage PACKAGE =
@@ -38,7 +38,7 @@ record PostgresProgram(Path root, Path bin) {
             .orElseThrow(
                 () ->
                     new MissingPrerequisiteException(
-                        "the download has no PostgreSQL server: " + PACKAGE.wayOut()));
+                        "the download has no PostgreSQL server: " + PACKAGE.remedy()));
   }
 
   private static Optional<PostgresProgram> under(Path root) throws IOException {
@@ -46,8 +46,8 @@ record PostgresProgram(Path root, Path bin) {
     if (!Files.isDirectory(versions)) {
       return Optional.empty();
     }
-    try (Stream<Path> folders = Files.list(versions)) {
-      return folders
+    try (Stream<Path> directories = Files.list(versions)) {
+      return directories
           .map(version -> version.resolve("bin"))
           .filter(bin -> Files.exists(bin.resolve("initdb")))
           .max(Comparator.naturalOrder())
@@ -59,10 +59,10 @@ record PostgresProgram(Path root, Path bin) {
     return new UnixSystem().getUid() == 0;
   }
 
-  /** Gives a folder to the user who runs the programs. */
-  static void own(Path folder) throws IOException {
+  /** Gives a directory to the user who runs the programs. */
+  static void own(Path directory) throws IOException {
     if (isRoot()) {
-      Files.setAttribute(folder, "unix:uid", USER);
+      Files.setAttribute(directory, "unix:uid", USER);
     }
   }
 
@@ -99,8 +99,8 @@ record PostgresProgram(Path root, Path bin) {
   }
 
   private static boolean isOpenToAll(Path path) throws IOException {
-    for (Path folder = path.toRealPath(); folder != null; folder = folder.getParent()) {
-      if (!Files.getPosixFilePermissions(folder).contains(PosixFilePermission.OTHERS_EXECUTE)) {
+    for (Path directory = path.toRealPath(); directory != null; directory = directory.getParent()) {
+      if (!Files.getPosixFilePermissions(directory).contains(PosixFilePermission.OTHERS_EXECUTE)) {
         return false;
       }
     }

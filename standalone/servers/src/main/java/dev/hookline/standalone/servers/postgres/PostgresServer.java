@@ -26,9 +26,9 @@ import java.util.stream.Stream;
  * and as no superuser.
  */
 public final class PostgresServer extends ProcessService {
-  private static final Duration START_LIMIT = Duration.ofMinutes(3);
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
 
-  /** The folder gets its name last, so a start that was killed leaves no half database. */
+  /** The directory gets its name last, so a start that was killed leaves no half database. */
   private static final String CREATE =
       """
       rm -rf new && "$0/initdb" -D new -U postgres -A reject -E UTF8 --locale=C --no-sync &&
@@ -37,32 +37,32 @@ public final class PostgresServer extends ProcessService {
       echo 'host hookline hookline 127.0.0.1/32 trust' >new/pg_hba.conf && mv new data
       """;
 
-  private final DataDirectory folder;
+  private final DataDirectory directory;
   private final int port;
   private final Path bin;
   private final List<String> launcher;
 
-  private PostgresServer(DataDirectory folder, int port, PostgresProgram program)
+  private PostgresServer(DataDirectory directory, int port, PostgresProgram program)
       throws IOException {
     super(ServerType.POSTGRES.label());
-    this.folder = folder;
+    this.directory = directory;
     this.port = port;
     bin = program.bin();
-    launcher = program.launcher(Files.createDirectories(folder.root()));
+    launcher = program.launcher(Files.createDirectories(directory.root()));
   }
 
   /**
    * Starts a server and waits until it accepts connections.
    *
    * @param port 0 for a free one, the same at every start
-   * @param progress gets a line before a long step
    */
-  public static PostgresServer start(DataDirectory folder, int port, Consumer<String> progress) {
+  public static PostgresServer start(DataDirectory directory, int port, Consumer<String> progress) {
     int chosen =
-        folder.choosePort(ServerType.POSTGRES.label(), port, ServerType.POSTGRES.portSetting());
+        directory.choosePort(ServerType.POSTGRES.label(), port, ServerType.POSTGRES.portSetting());
     try {
       PostgresServer server =
-          new PostgresServer(folder, chosen, PostgresProgram.find(CacheDirectory.path(), progress));
+          new PostgresServer(
+              directory, chosen, PostgresProgram.find(CacheDirectory.path(), progress));
       server.createDatabase();
       server.begin();
       return server;
@@ -72,11 +72,11 @@ public final class PostgresServer extends ProcessService {
   }
 
   private void createDatabase() throws IOException {
-    Path home = Files.createDirectories(folder.data(name()));
+    Path home = Files.createDirectories(directory.data(name()));
     if (!Files.exists(home.resolve("data"))) {
       PostgresProgram.own(home);
       CommandOutput output =
-          CommandOutput.of(home, START_LIMIT, command("sh", "-c", CREATE, bin.toString()));
+          CommandOutput.of(home, START_TIMEOUT, command("sh", "-c", CREATE, bin.toString()));
       if (output.exitCode() != 0) {
         throw new StandaloneException(
             "cannot create the database in " + home + ": " + output.text());
@@ -100,17 +100,17 @@ public final class PostgresServer extends ProcessService {
 
   @Override
   public Path log() {
-    return folder.log(name());
+    return directory.log(name());
   }
 
   @Override
   protected ChildProcess launch() {
     // The children of a killed server end by themselves. Until then a new server refuses to start.
-    Path data = folder.data(name()).resolve("data");
+    Path data = directory.data(name()).resolve("data");
     String cluster = UUID.nameUUIDFromBytes(data.toString().getBytes(UTF_8)).toString();
     BoundedWait.until(
         "the processes of the last PostgreSQL to end",
-        START_LIMIT,
+        START_TIMEOUT,
         () -> ProcessHandle.allProcesses().noneMatch(process -> belongsTo(process, cluster)));
     try {
       // Its process id may be that of a zombie, or of another program by now.
@@ -130,9 +130,9 @@ public final class PostgresServer extends ProcessService {
                 "--listen_addresses=127.0.0.1",
                 "--unix_socket_directories=",
                 "--dynamic_shared_memory_type=mmap"))
-        .workingDirectory(folder.data(name()))
+        .workingDirectory(directory.data(name()))
         .log(log())
-        .pidFile(folder.pidFile(name()))
+        .pidFile(directory.pidFile(name()))
         .start();
   }
 
@@ -153,12 +153,12 @@ public final class PostgresServer extends ProcessService {
         "'ready' in postmaster.pid",
         () -> {
           try {
-            String status = Files.readString(folder.data(name()).resolve("data/postmaster.pid"));
+            String status = Files.readString(directory.data(name()).resolve("data/postmaster.pid"));
             return status.startsWith(started.pid() + "\n") && status.strip().endsWith("ready");
           } catch (IOException e) {
             return false;
           }
         },
-        START_LIMIT);
+        START_TIMEOUT);
   }
 }

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 
-/** Waits for a condition, up to a limit. */
+/** Waits for a condition, up to a timeout. */
 public final class BoundedWait {
   private static final long STEP_NANOS = Duration.ofMillis(50).toNanos();
 
@@ -15,16 +15,17 @@ public final class BoundedWait {
    * Checks the condition every 50 ms until it holds.
    *
    * @param what the condition in words, such as {@code "the broker to register"}
-   * @throws StandaloneException if the limit passes or the thread is interrupted
+   * @throws StandaloneException if the timeout passes or the thread is interrupted
    */
-  public static void until(String what, Duration limit, BooleanSupplier condition) {
-    long deadline = System.nanoTime() + limit.toNanos();
+  public static void until(String what, Duration timeout, BooleanSupplier condition) {
+    long deadline = System.nanoTime() + timeout.toNanos();
     while (!condition.getAsBoolean()) {
       if (Thread.currentThread().isInterrupted()) {
         throw new StandaloneException("interrupted while waiting for " + what);
       }
       if (System.nanoTime() - deadline >= 0) {
-        throw new StandaloneException("waited " + limit.toMillis() + " ms in vain for " + what);
+        throw new StandaloneException(
+            "timed out after " + timeout.toMillis() + " ms waiting for " + what);
       }
       LockSupport.parkNanos(STEP_NANOS);
     }

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A process that the kernel kills when this JVM ends, however it ends. Its output goes to a log
@@ -22,9 +23,9 @@ import java.util.function.BooleanSupplier;
  * own session: Ctrl-C in a terminal only reaches this JVM, which then stops its processes in order.
  */
 public final class ChildProcess implements AutoCloseable {
-  private static final Duration TERM_LIMIT = Duration.ofSeconds(20);
-  private static final Duration KILL_LIMIT = Duration.ofMinutes(2);
-  private static final Duration POLL = Duration.ofMillis(50);
+  private static final Duration TERM_TIMEOUT = Duration.ofSeconds(20);
+  private static final Duration KILL_TIMEOUT = Duration.ofMinutes(2);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
   /** The signals that this class sends. */
   public enum Signal {
@@ -64,7 +65,6 @@ public final class ChildProcess implements AutoCloseable {
     return process.isAlive();
   }
 
-  /** The file with the output. */
   public Path log() {
     return options.log;
   }
@@ -96,8 +96,8 @@ public final class ChildProcess implements AutoCloseable {
   /** Sends SIGKILL and waits for the end of the process. */
   public void kill() {
     signal(Signal.KILL);
-    if (!awaitExit(KILL_LIMIT)) {
-      throw failed("still exists " + KILL_LIMIT.toSeconds() + " s after SIGKILL");
+    if (!awaitExit(KILL_TIMEOUT)) {
+      throw failed("still exists " + KILL_TIMEOUT.toSeconds() + " s after SIGKILL");
     }
     deletePidFile();
   }
@@ -105,25 +105,25 @@ public final class ChildProcess implements AutoCloseable {
   /**
    * Waits until the process is ready.
    *
-   * @param what the condition in words, such as {@code "an answer on port 8123"}
-   * @throws StandaloneException with the end of the log, if the process ends or the limit passes
+   * @param what the condition in words, such as {@code "a response on port 8123"}
+   * @throws StandaloneException with the end of the log, if the process ends or the timeout passes
    */
-  public void awaitReady(String what, BooleanSupplier condition, Duration limit) {
-    long deadline = System.nanoTime() + limit.toNanos();
+  public void awaitReady(String what, BooleanSupplier condition, Duration timeout) {
+    long deadline = System.nanoTime() + timeout.toNanos();
     while (!condition.getAsBoolean()) {
-      if (awaitExit(POLL)) {
+      if (awaitExit(POLL_INTERVAL)) {
         throw failed("ended with exit code " + process.exitValue() + " before " + what);
       }
       if (System.nanoTime() - deadline >= 0) {
-        throw failed("is not ready after " + limit.toSeconds() + " s: no " + what);
+        throw failed("is not ready after " + timeout.toSeconds() + " s: no " + what);
       }
     }
   }
 
-  /** Waits for the end of the process; false if the limit passes first. */
-  public boolean awaitExit(Duration limit) {
+  /** Waits for the end of the process; false if the timeout passes first. */
+  public boolean awaitExit(Duration timeout) {
     try {
-      return process.waitFor(limit.toNanos(), TimeUnit.NANOSECONDS);
+      return process.waitFor(timeout.toNanos(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new StandaloneException("interrupted while waiting for " + options.name, e);
@@ -142,14 +142,14 @@ public final class ChildProcess implements AutoCloseable {
   /** Sends SIGTERM, waits up to 20 s, then sends SIGKILL. A stopped process is continued. */
   @Override
   public void close() {
-    close(TERM_LIMIT);
+    close(TERM_TIMEOUT);
   }
 
-  /** The same with another limit for the end after SIGTERM. */
-  public void close(Duration termLimit) {
+  /** The same with another timeout for the end after SIGTERM. */
+  public void close(Duration termTimeout) {
     signal(Signal.TERM);
     signal(Signal.CONT);
-    if (!awaitExit(termLimit)) {
+    if (!awaitExit(termTimeout)) {
       kill();
     }
     deletePidFile();
@@ -202,15 +202,14 @@ public final class ChildProcess implements AutoCloseable {
     }
   }
 
-  /** Options of a process. */
   public static final class Builder {
     private final String name;
     private final List<String> command;
     private final Map<String, String> environment = new HashMap<>();
-    private Path workingDirectory;
+    private @Nullable Path workingDirectory;
     private Path log;
-    private Path ownLog;
-    private Path pidFile;
+    private @Nullable Path ownLog;
+    private @Nullable Path pidFile;
 
     private Builder(String name, List<String> command) {
       this.name = name;
@@ -223,9 +222,9 @@ public final class ChildProcess implements AutoCloseable {
       return this;
     }
 
-    /** The working folder, created if missing. */
-    public Builder workingDirectory(Path folder) {
-      this.workingDirectory = folder;
+    /** The working directory, created if missing. */
+    public Builder workingDirectory(Path directory) {
+      this.workingDirectory = directory;
       return this;
     }
 

@@ -18,21 +18,21 @@ public final class Executables {
   /**
    * The program's file.
    *
-   * @param wayOut what to do if it is missing; the end of the error message
+   * @param remedy what to do if it is missing; the end of the error message
    * @throws MissingPrerequisiteException if it is not on the PATH
    */
-  public static Path require(String program, String wayOut) {
+  public static Path require(String program, String remedy) {
     return find(program)
         .orElseThrow(
-            () -> new MissingPrerequisiteException(program + " is not on the PATH: " + wayOut));
+            () -> new MissingPrerequisiteException(program + " is not on the PATH: " + remedy));
   }
 
   static Optional<Path> find(String program, String path) {
-    for (String folder : path.split(File.pathSeparator, -1)) {
-      if (folder.isEmpty()) {
+    for (String directory : path.split(File.pathSeparator, -1)) {
+      if (directory.isEmpty()) {
         continue;
       }
-      Path candidate = Path.of(folder).resolve(program);
+      Path candidate = Path.of(directory).resolve(program);
       if (Files.isRegularFile(candidate) && Files.isExecutable(candidate)) {
         return Optional.of(candidate);
       }

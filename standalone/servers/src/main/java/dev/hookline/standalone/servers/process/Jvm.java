@@ -28,7 +28,7 @@ public final class Jvm {
   }
 
   /**
-   * The command line of a process whose class path is a folder of jars.
+   * The command line of a process whose class path is a directory of jars.
    *
    * @param heap such as {@code 512m}
    */

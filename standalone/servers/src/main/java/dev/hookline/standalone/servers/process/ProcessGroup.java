@@ -27,7 +27,7 @@ public abstract class ProcessGroup implements Service {
         member.launchOnly();
         launched.add(member);
       }
-      members().forEach(ProcessService::awaitReadyOrEnd);
+      members().forEach(ProcessService::awaitReadyOrKill);
     } catch (RuntimeException e) {
       CloseInReverse.after(e, launched);
       throw e;

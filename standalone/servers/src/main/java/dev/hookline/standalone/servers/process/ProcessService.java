@@ -15,22 +15,22 @@ public abstract class ProcessService implements Service {
   /** Starts the process without waiting; called again for a restart. */
   protected abstract ChildProcess launch();
 
-  /** Waits until the process is ready, up to a limit. */
+  /** Waits until the process is ready, up to a timeout. */
   protected abstract void awaitReady(ChildProcess started);
 
   /** Starts the process and waits until it is ready. Kills it if that fails. */
   protected final void begin() {
     launchOnly();
-    awaitReadyOrEnd();
+    awaitReadyOrKill();
   }
 
-  /** Starts the process; {@link #awaitReadyOrEnd()} must follow. */
+  /** Starts the process; {@link #awaitReadyOrKill()} must follow. */
   final void launchOnly() {
     child = launch();
   }
 
   /** Waits until the process is ready. Kills it if that fails. */
-  final void awaitReadyOrEnd() {
+  final void awaitReadyOrKill() {
     ChildProcess started = child;
     try {
       awaitReady(started);

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeoutException;
  * the <em>thread</em> that started it ends.
  */
 final class ProcessStarter {
-  private static final Duration LIMIT = Duration.ofMinutes(3);
+  private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
   private static final ExecutorService STARTER =
       Executors.newSingleThreadExecutor(
@@ -28,11 +28,11 @@ final class ProcessStarter {
 
   static Process start(ProcessBuilder builder) throws IOException {
     try {
-      return STARTER.submit(builder::start).get(LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+      return STARTER.submit(builder::start).get(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     } catch (ExecutionException e) {
       throw new IOException(e.getCause().getMessage(), e.getCause());
     } catch (TimeoutException e) {
-      throw new IOException("the process did not start within " + LIMIT.toSeconds() + " s", e);
+      throw new IOException("the process did not start within " + TIMEOUT.toSeconds() + " s", e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new StandaloneException("interrupted while starting a process", e);

@@ -22,15 +22,13 @@ record RedisProgram(Path executable, Map<String, String> environment) {
   /**
    * Finds the program, and downloads it if it is missing.
    *
-   * @param cache the cache folder
-   * @param progress gets a line before a long step
    * @throws MissingPrerequisiteException if it cannot be downloaded
    */
   static RedisProgram find(Path cache, Consumer<String> progress) {
     return find(cache, progress, Executables::find);
   }
 
-  /** The same with another search for programs. */
+  /** Takes a custom PATH lookup, for tests. */
   static RedisProgram find(
       Path cache, Consumer<String> progress, Function<String, Optional<Path>> onPath) {
     Optional<Path> installed = onPath.apply(PROGRAM);

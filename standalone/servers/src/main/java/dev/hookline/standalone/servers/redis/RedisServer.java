@@ -14,49 +14,47 @@ import java.util.function.Consumer;
 
 /**
  * A Redis server without persistence: {@link #kill()} and {@link #restart()} lose all keys. When
- * its memory is full, it refuses writes and evicts nothing.
+ * its memory is full, it rejects writes and evicts nothing.
  */
 public final class RedisServer extends ProcessService {
-  private static final Duration START_LIMIT = Duration.ofMinutes(3);
+  private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
 
-  private final DataDirectory folder;
+  private final DataDirectory directory;
   private final RedisProgram program;
   private final int port;
   private final Path config;
 
-  private RedisServer(DataDirectory folder, int port, RedisProgram program) {
+  private RedisServer(DataDirectory directory, int port, RedisProgram program) {
     super("redis");
-    this.folder = folder;
+    this.directory = directory;
     this.port = port;
     this.program = program;
     this.config =
         Template.write(
             "redis/redis.conf",
-            Map.of("port", port, "dataDir", folder.data(name())),
-            folder.data(name()).resolve("redis.conf"));
+            Map.of("port", port, "dataDir", directory.data(name())),
+            directory.data(name()).resolve("redis.conf"));
   }
 
   /** Starts a server on a free port. */
-  public static RedisServer start(DataDirectory folder) {
-    return start(folder, 0, "the port of Redis", System.err::println);
+  public static RedisServer start(DataDirectory directory) {
+    return start(directory, 0, "the port of Redis", System.err::println);
   }
 
   /**
-   * Starts a server and waits until it answers.
+   * Starts a server and waits until it responds.
    *
-   * @param folder for data and logs
    * @param port the port on 127.0.0.1; 0 for a free one, the same at every start
    * @param portSetting the setting that chose the port, for the error if it is in use
-   * @param progress gets a line before a long step
    * @throws dev.hookline.standalone.servers.MissingPrerequisiteException if there is no
    *     redis-server and it cannot be downloaded
-   * @throws dev.hookline.standalone.servers.StandaloneException if it does not answer
+   * @throws dev.hookline.standalone.servers.StandaloneException if it does not respond
    */
   public static RedisServer start(
-      DataDirectory folder, int port, String portSetting, Consumer<String> progress) {
-    int chosen = folder.choosePort("redis", port, portSetting);
+      DataDirectory directory, int port, String portSetting, Consumer<String> progress) {
+    int chosen = directory.choosePort("redis", port, portSetting);
     RedisProgram program = RedisProgram.find(CacheDirectory.path(), progress);
-    RedisServer server = new RedisServer(folder, chosen, program);
+    RedisServer server = new RedisServer(directory, chosen, program);
     server.begin();
     return server;
   }
@@ -73,24 +71,24 @@ public final class RedisServer extends ProcessService {
 
   @Override
   public Path log() {
-    return folder.log(name());
+    return directory.log(name());
   }
 
   @Override
   protected ChildProcess launch() {
     return ChildProcess.builder(name(), List.of(program.executable().toString(), config.toString()))
         .environment(program.environment())
-        .workingDirectory(folder.data(name()))
+        .workingDirectory(directory.data(name()))
         .log(log())
-        .pidFile(folder.pidFile(name()))
+        .pidFile(directory.pidFile(name()))
         .start();
   }
 
   @Override
   protected void awaitReady(ChildProcess started) {
     started.awaitReady(
-        "an answer to PING on port " + port,
-        () -> LineProbe.answers(port, "PING\r\n", "+PONG"),
-        START_LIMIT);
+        "response to PING on port " + port,
+        () -> LineProbe.respondsWith(port, "PING\r\n", "+PONG"),
+        START_TIMEOUT);
   }
 }

@@ -77,7 +77,7 @@ class DebianPackageTest {
   }
 
   @Test
-  void aDownloadThatFailsTwiceIsOneLineWithTheWayOut() throws IOException {
+  void aDownloadThatFailsTwiceIsOneLineWithTheRemedy() throws IOException {
     Path apt =
         script(
             """

@@ -49,9 +49,9 @@ class NpmPackageTest {
   /** With the user's cache: only the first run on a machine uses the network. */
   @Test
   void fetchesAPackageWithTheNpmClient() {
-    Path folder = NpmPackage.OCTOKIT_WEBHOOKS_EXAMPLES.fetch();
+    Path directory = NpmPackage.OCTOKIT_WEBHOOKS_EXAMPLES.fetch();
 
-    assertThat(folder.resolve("api.github.com/index.json")).isNotEmptyFile();
+    assertThat(directory.resolve("api.github.com/index.json")).isNotEmptyFile();
   }
 
   @Test
@@ -59,13 +59,13 @@ class NpmPackageTest {
     List<String> progress = new ArrayList<>();
     Path npm = client("echo \"$@\" >" + tools.resolve("arguments") + "\n" + copy);
 
-    Path folder = small.fetch(cache, npm, progress::add);
+    Path directory = small.fetch(cache, npm, progress::add);
 
-    assertThat(folder.resolve("index.js")).hasContent("1");
+    assertThat(directory.resolve("index.js")).hasContent("1");
     assertThat(tools.resolve("arguments")).content().startsWith("pack small@1.0.0 ");
     assertThat(progress).isNotEmpty();
     progress.clear();
-    assertThat(small.fetch(cache, progress::add)).isEqualTo(folder);
+    assertThat(small.fetch(cache, progress::add)).isEqualTo(directory);
     assertThat(progress).as("progress of the second call").isEmpty();
   }
 
@@ -79,8 +79,8 @@ class NpmPackageTest {
       for (int i = 0; i < 3; i++) {
         fetched.add(threads.submit(() -> small.fetch(cache, npm, progress::add)));
       }
-      for (Future<Path> folder : fetched) {
-        assertThat(folder.get(5, TimeUnit.MINUTES).resolve("index.js")).hasContent("1");
+      for (Future<Path> directory : fetched) {
+        assertThat(directory.get(5, TimeUnit.MINUTES).resolve("index.js")).hasContent("1");
       }
     } finally {
       threads.shutdownNow();
@@ -89,7 +89,7 @@ class NpmPackageTest {
   }
 
   @Test
-  void refusesAPackageWithAnotherChecksumAndLeavesNothing() throws IOException {
+  void rejectsAPackageWithAnotherChecksumAndLeavesNothing() throws IOException {
     NpmPackage other = new NpmPackage("small", "1.0.0", NpmPackage.CHDB_LINUX_X64.integrity());
     Path npm = client(copy);
 
@@ -98,7 +98,7 @@ class NpmPackageTest {
         .hasMessageContaining("small@1.0.0")
         .hasMessageContaining("checksum");
 
-    assertThat(folders()).isEmpty();
+    assertThat(directories()).isEmpty();
   }
 
   @Test
@@ -120,11 +120,11 @@ class NpmPackageTest {
         .hasMessageContaining("exit code 1")
         .hasMessageContaining("no route to the registry");
 
-    assertThat(folders()).isEmpty();
+    assertThat(directories()).isEmpty();
   }
 
   @Test
-  void refusesAChecksumOfAnotherKind() {
+  void rejectsAChecksumOfAnotherKind() {
     assertThatThrownBy(() -> new NpmPackage("a", "1.0.0", "sha1-AAAA"))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("sha512");
@@ -137,7 +137,7 @@ class NpmPackageTest {
     return file;
   }
 
-  private List<Path> folders() throws IOException {
+  private List<Path> directories() throws IOException {
     try (Stream<Path> entries = Files.list(cache.resolve("npm"))) {
       return entries.toList();
     }

@@ -15,18 +15,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ChildProcessTest {
-  private static final Duration LIMIT = Duration.ofMinutes(5);
+  private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
-  @TempDir Path folder;
+  @TempDir Path directory;
 
   @Test
-  void outlivesTheThreadThatAskedForIt() throws Exception {
+  void outlivesTheStartingThread() throws Exception {
     ChildProcess[] started = new ChildProcess[1];
     Thread asking = new Thread(() -> started[0] = shell("echo up; exec sleep 900"));
     asking.start();
-    asking.join(LIMIT.toMillis());
+    asking.join(TIMEOUT.toMillis());
     try (ChildProcess child = started[0]) {
-      child.awaitReady("the word up", () -> child.logTail().contains("up"), LIMIT);
+      child.awaitReady("the word up", () -> child.logTail().contains("up"), TIMEOUT);
       assertThat(child.awaitExit(Duration.ofMillis(300))).isFalse();
       assertThat(child.isAlive()).isTrue();
     }
@@ -35,7 +35,7 @@ class ChildProcessTest {
 
   @Test
   void diesWithItsStarterEvenWhenThatIsKilled() throws IOException {
-    Path pidFile = folder.resolve("grandchild.pid");
+    Path pidFile = directory.resolve("grandchild.pid");
     ChildProcess starter =
         ChildProcess.builder(
                 "starter",
@@ -45,34 +45,34 @@ class ChildProcessTest {
                     "-cp",
                     System.getProperty("java.class.path"),
                     StarterMain.class.getName(),
-                    folder.toString(),
+                    directory.toString(),
                     pidFile.toString()))
-            .log(folder.resolve("starter.log"))
+            .log(directory.resolve("starter.log"))
             .start();
-    starter.awaitReady("the grandchild's pid", () -> Files.exists(pidFile), LIMIT);
+    starter.awaitReady("the grandchild's pid", () -> Files.exists(pidFile), TIMEOUT);
     long grandchild = Long.parseLong(Files.readString(pidFile));
     assertThat(ProcessStates.runs(grandchild)).isTrue();
 
     starter.kill();
 
-    await("the end of the grandchild").atMost(LIMIT).until(() -> !ProcessStates.runs(grandchild));
+    await("the end of the grandchild").atMost(TIMEOUT).until(() -> !ProcessStates.runs(grandchild));
   }
 
   @Test
   void stopsAndContinues() {
     try (ChildProcess child = shell("echo up; exec sleep 900")) {
-      child.awaitReady("the word up", () -> child.logTail().contains("up"), LIMIT);
+      child.awaitReady("the word up", () -> child.logTail().contains("up"), TIMEOUT);
       child.signal(ChildProcess.Signal.STOP);
-      await("state T").atMost(LIMIT).until(() -> ProcessStates.of(child.pid()) == 'T');
+      await("state T").atMost(TIMEOUT).until(() -> ProcessStates.of(child.pid()) == 'T');
       child.signal(ChildProcess.Signal.CONT);
-      await("another state").atMost(LIMIT).until(() -> ProcessStates.of(child.pid()) != 'T');
+      await("another state").atMost(TIMEOUT).until(() -> ProcessStates.of(child.pid()) != 'T');
     }
   }
 
   @Test
   void closesAStoppedProcessThatIgnoresTerm() {
     ChildProcess child = shell("trap '' TERM; echo up; while :; do sleep 1; done");
-    child.awaitReady("the word up", () -> child.logTail().contains("up"), LIMIT);
+    child.awaitReady("the word up", () -> child.logTail().contains("up"), TIMEOUT);
     child.signal(ChildProcess.Signal.STOP);
 
     child.close(Duration.ofMillis(200));
@@ -84,7 +84,7 @@ class ChildProcessTest {
   @Test
   void aProcessThatEndsBeforeItIsReadyIsAnErrorWithTheLogsTail() {
     try (ChildProcess child = shell("echo the disk is full; exit 3")) {
-      assertThatThrownBy(() -> child.awaitReady("an answer", () -> false, LIMIT))
+      assertThatThrownBy(() -> child.awaitReady("an answer", () -> false, TIMEOUT))
           .isInstanceOf(StandaloneException.class)
           .hasMessageContaining("exit code 3")
           .hasMessageContaining("the disk is full");
@@ -92,19 +92,19 @@ class ChildProcessTest {
   }
 
   @Test
-  void ofALogThatIsGoneOnWithOnlyTheProcesssOwnLinesAreItsTail() {
+  void theLogTailOmitsLinesOfEarlierProcesses() {
     ChildProcess former = shell("echo former");
-    former.awaitExit(LIMIT);
+    former.awaitExit(TIMEOUT);
     ChildProcess next = shell("echo next");
-    next.awaitExit(LIMIT);
+    next.awaitExit(TIMEOUT);
     assertThat(next.logTail()).isEqualTo("next");
-    assertThat(folder.resolve("child.log")).hasContent("former\nnext");
+    assertThat(directory.resolve("child.log")).hasContent("former\nnext");
   }
 
   @Test
   void aProcessThatIsNotReadyInTimeIsAnErrorWithTheLogsTail() {
     try (ChildProcess child = shell("echo still thinking; exec sleep 900")) {
-      child.awaitReady("a log", () -> child.logTail().contains("still"), LIMIT);
+      child.awaitReady("a log", () -> child.logTail().contains("still"), TIMEOUT);
       assertThatThrownBy(() -> child.awaitReady("an answer", () -> false, Duration.ofMillis(200)))
           .isInstanceOf(StandaloneException.class)
           .hasMessageContaining("an answer")
@@ -117,12 +117,12 @@ class ChildProcessTest {
     assertThatThrownBy(() -> Executables.require("no-such-program", "install it"))
         .isInstanceOf(MissingPrerequisiteException.class)
         .hasMessage("no-such-program is not on the PATH: install it");
-    assertThat(Executables.find("sh", folder.toString())).isEmpty();
+    assertThat(Executables.find("sh", directory.toString())).isEmpty();
   }
 
   private ChildProcess shell(String script) {
     return ChildProcess.builder("child", List.of("/bin/sh", "-c", script))
-        .log(folder.resolve("child.log"))
+        .log(directory.resolve("child.log"))
         .start();
   }
 

@@ -27,8 +27,8 @@ class RedisServerIT {
 
   @Test
   void servesAgainOnTheSamePortAndEmptyAfterAKill() {
-    DataDirectory folder = new DataDirectory(temp);
-    try (RedisServer redis = RedisServer.start(folder)) {
+    DataDirectory directory = new DataDirectory(temp);
+    try (RedisServer redis = RedisServer.start(directory)) {
       try (RedisClient client = client(redis)) {
         assertThat(client.set("claim", "pending")).isEqualTo("OK");
         assertThat(client.get("claim")).isEqualTo("pending");
@@ -43,21 +43,22 @@ class RedisServerIT {
 
       assertThat(redis.url()).isEqualTo(url);
       assertThat(redis.pid()).isNotEqualTo(first);
-      assertThat(folder.pidFile("redis")).hasContent(redis.pid() + "\n");
+      assertThat(directory.pidFile("redis")).hasContent(redis.pid() + "\n");
       try (RedisClient client = client(redis)) {
         assertThat(client.get("claim")).isNull();
       }
     }
-    assertThat(folder.pidFile("redis")).doesNotExist();
-    assertThat(folder.log("redis")).content().contains("Ready to accept connections");
+    assertThat(directory.pidFile("redis")).doesNotExist();
+    assertThat(directory.log("redis")).content().contains("Ready to accept connections");
   }
 
   @Test
   void aPortInUseIsNamedTogetherWithItsSetting() throws IOException {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       int port = taken.getLocalPort();
-      DataDirectory folder = new DataDirectory(temp);
-      assertThatThrownBy(() -> RedisServer.start(folder, port, "HOOKLINE_REDIS_PORT", line -> {}))
+      DataDirectory directory = new DataDirectory(temp);
+      assertThatThrownBy(
+              () -> RedisServer.start(directory, port, "HOOKLINE_REDIS_PORT", line -> {}))
           .isInstanceOf(StandaloneException.class)
           .hasMessageContaining("127.0.0.1:" + port)
           .hasMessageContaining("HOOKLINE_REDIS_PORT")
@@ -79,7 +80,7 @@ class RedisServerIT {
   }
 
   @Test
-  void withoutRedisAndAptTheMessageIsOneLineWithTheWayOut() {
+  void withoutRedisAndAptTheMessageIsOneLineWithTheRemedy() {
     assertThatThrownBy(() -> RedisProgram.find(temp, line -> {}, program -> Optional.empty()))
         .isInstanceOf(MissingPrerequisiteException.class)
         .hasMessageContaining("apt-get")

@@ -1,4 +1,4 @@
-package dev.hookline.chaos.stack;
+package dev.hookline.simulator.traffic;
 
 import java.time.Duration;
 import org.awaitility.Awaitility;
