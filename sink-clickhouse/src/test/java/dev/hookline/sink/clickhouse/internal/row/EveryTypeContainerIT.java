@@ -11,8 +11,8 @@ import net.jqwik.api.lifecycle.LifecycleContext;
 import net.jqwik.api.lifecycle.SkipExecutionHook;
 
 /** Runs the type tests against the official ClickHouse image. */
-@AddLifecycleHook(EveryTypeContainerTest.RequiresContainer.class)
-class EveryTypeContainerTest extends EveryTypeContract {
+@AddLifecycleHook(EveryTypeContainerIT.RequiresContainer.class)
+class EveryTypeContainerIT extends EveryTypeContract {
 
   @BeforeContainer
   static void start() {
