@@ -7,7 +7,6 @@ import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.Service;
 import dev.hookline.standalone.servers.StandaloneException;
-import dev.hookline.standalone.servers.process.ProcessStates;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -56,13 +55,13 @@ class ServerGroupIT {
           .until(() -> !starter.isAlive() || Files.readString(output).contains("started"));
       assertThat(starter.isAlive()).as("the starter, see %s", output).isTrue();
       pids = List.of(pid(directory, "kafka"), pid(directory, "redis"));
-      assertThat(pids).allMatch(ProcessStates::runs);
+      assertThat(pids).allMatch(ServerGroupIT::isRunning);
     } finally {
       starter.destroyForcibly().waitFor();
     }
     Awaitility.await("the end of " + pids)
         .atMost(Duration.ofMinutes(5))
-        .until(() -> pids.stream().noneMatch(ProcessStates::runs));
+        .until(() -> pids.stream().noneMatch(ServerGroupIT::isRunning));
 
     ServerGroup stack = stack(List.of(ServerType.KAFKA, ServerType.REDIS)).start();
     List<Service> services = stack.services();
@@ -77,7 +76,7 @@ class ServerGroupIT {
       stack.close();
     }
     assertThat(lines).containsExactly("Stopping redis ...", "Stopping kafka ...");
-    assertThat(services).noneMatch(service -> ProcessStates.runs(service.pid()));
+    assertThat(services).noneMatch(service -> isRunning(service.pid()));
     assertThat(services).allMatch(service -> Files.exists(service.log()));
     assertThat(data.resolve("pids")).isEmptyDirectory();
   }
@@ -116,5 +115,14 @@ class ServerGroupIT {
 
   private static long pid(DataDirectory directory, String part) throws IOException {
     return Long.parseLong(Files.readString(directory.pidFile(part)).strip());
+  }
+
+  /** Unlike {@link ProcessHandle#isAlive}, this is false for a zombie. */
+  private static boolean isRunning(long pid) {
+    try {
+      return !Files.readString(Path.of("/proc/" + pid + "/stat")).contains(") Z ");
+    } catch (IOException e) {
+      return false;
+    }
   }
 }
