@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Refuses requests from other origins, and requests without the password.
+ * Rejects requests from other origins, and requests without the password.
  *
  * @param password empty if the console is reached on loopback only
  */

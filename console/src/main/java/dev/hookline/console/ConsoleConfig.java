@@ -14,7 +14,7 @@ import java.util.Optional;
  *
  * @param listen address of the web page
  * @param publishedOn in a container, the host's address at which the port is published
- * @param password for Basic authentication with any user name, or as a bearer token
+ * @param password accepted in Basic authentication with any user name, or as a bearer token
  * @param people whether logins and payloads are shown
  * @param clickhouse the server, which is read as the analyst
  * @param admin where the gateway answers {@code /readyz} and {@code /metrics}
@@ -31,7 +31,7 @@ public record ConsoleConfig(
     @Setting(example = "http://127.0.0.1:8082") URI flink,
     @Setting(example = "http://127.0.0.1:8084") Optional<URI> worker) {
 
-  /** Refuses a console that other machines can reach without a password. */
+  /** Rejects a console that other machines can reach without a password. */
   public ConsoleConfig {
     String host = publishedOn.orElse(listen.getHostString());
     if (password.isEmpty() && !AccessCheck.isLoopback(host)) {

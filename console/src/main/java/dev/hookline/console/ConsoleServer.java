@@ -90,10 +90,10 @@ public final class ConsoleServer implements AutoCloseable {
     routes.get(
         "/api/payload",
         request -> send(request, panels.payload(parameters(request)).getBytes(UTF_8)));
-    routes.exception(ParameterException.class, (e, request) -> refuse(request, 400, e));
-    routes.exception(ClickHouseException.class, (e, request) -> refuse(request, 503, e));
+    routes.exception(ParameterException.class, (e, request) -> sendError(request, 400, e));
+    routes.exception(ClickHouseException.class, (e, request) -> sendError(request, 503, e));
     routes.exception(
-        HttpResponseException.class, (e, request) -> refuse(request, e.getStatus(), e));
+        HttpResponseException.class, (e, request) -> sendError(request, e.getStatus(), e));
   }
 
   private void addCached(
@@ -114,7 +114,7 @@ public final class ConsoleServer implements AutoCloseable {
     request.header("Cache-Control", "no-store").contentType("application/json").result(json);
   }
 
-  private static void refuse(Context request, int status, Exception reason) {
+  private static void sendError(Context request, int status, Exception reason) {
     request.status(status).contentType("text/plain; charset=utf-8").result(reason.getMessage());
   }
 

@@ -91,7 +91,7 @@ final class SimulatedDatabase {
             .put("received_at", record.receivedAt().toString())
             .put("person_id", event.credit().personId())
             .put("person_login", event.credit().personLogin())
-            // The view of the hours counts late events itself.
+            // The hourly activity view counts late events itself.
             .put("late", 1)
             .put("payload", new String(webhook.body(), UTF_8));
     event

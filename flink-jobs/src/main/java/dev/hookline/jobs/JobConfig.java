@@ -16,11 +16,11 @@ import java.util.Set;
 /** The job's settings, described in docs/reference/configuration.md. */
 public record JobConfig(Kafka kafka, ClickHouse clickhouse, Dedup dedup, Windows windows) {
 
-  /** An hour must close at least this long before the dedup horizon ends. */
+  /** An hourly window must close at least this long before the dedup horizon ends. */
   private static final Duration LATENESS_MARGIN = Duration.ofHours(1);
 
   /**
-   * Validates that an hour closes while duplicates of its events are still detected.
+   * Validates that an hourly window closes while duplicates of its events are still detected.
    *
    * @throws SettingException naming the setting
    */
@@ -138,8 +138,9 @@ public record JobConfig(Kafka kafka, ClickHouse clickhouse, Dedup dedup, Windows
   /**
    * The hourly windows.
    *
-   * @param lateness how long after its end an hour accepts events, measured by {@code received_at}
-   * @param fireInterval how often changed hours are written
+   * @param lateness how long after its end an hourly window accepts events, measured by {@code
+   *     received_at}
+   * @param fireInterval how often changed hourly windows are written
    */
   public record Windows(
       @Setting(value = "4d", min = "1min") Duration lateness,

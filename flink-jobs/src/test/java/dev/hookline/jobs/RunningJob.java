@@ -107,7 +107,7 @@ final class RunningJob {
   /**
    * One failure.
    *
-   * @param time milliseconds since 1970
+   * @param time epoch millis
    * @param trace the exception with its causes
    */
   record Failure(long time, String trace) {}

@@ -27,7 +27,8 @@ final class FullDiskInjector implements FaultInjector {
   public String inject() throws FaultHadNoEffectException, InterruptedException {
     execute("CREATE TABLE IF NOT EXISTS chaos_probe (n UInt64) ENGINE = MergeTree ORDER BY n");
     long filled = disk.fill();
-    // Any table counts: a rejected insert of hours delays the checkpoint, and so the events.
+    // Any table counts: a rejected insert of hourly activity delays the checkpoint, and so the
+    // events.
     rejectedInserts = stack.proxy("clickhouse").watch("INSERT", NOT_ENOUGH_SPACE);
     String error = Await.value("ClickHouse to reject an insert", this::probeError);
     return "filled " + filled + " bytes, and ClickHouse rejects inserts: " + error;

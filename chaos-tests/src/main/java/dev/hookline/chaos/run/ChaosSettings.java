@@ -9,11 +9,11 @@ import java.util.Optional;
 /**
  * The options of a run. All paths are absolute.
  *
- * @param seed of the first schedule; the following ones count up
+ * @param seed the seed of the first schedule; the following ones count up
  * @param maxDuration no schedule starts after this time
  * @param root the checkout
  * @param dist the built distribution
- * @param directory for the stacks and the failure dumps
+ * @param directory holds the stacks and the failure dumps
  */
 public record ChaosSettings(
     long seed,

@@ -11,7 +11,7 @@ import java.util.Optional;
 /** Waits as the audit does, until the job has read and written all records in Kafka. */
 final class JobCatchUp {
 
-  /** The job may hold back a changed hour for one timer period and one flush interval. */
+  /** The job may hold back a changed hourly window for one timer period and one flush interval. */
   private static final Duration MAX_FLUSH_DELAY = Duration.ofSeconds(8);
 
   private static final String COUNTS =

@@ -7,7 +7,7 @@ import java.nio.file.Path;
  *
  * @param dist the built distribution, with {@code lib/} and {@code job/}
  * @param root the checkout, with {@code conf/}
- * @param directory for data, logs and ports
+ * @param directory holds data, logs and ports
  * @param brokers 1, behind a proxy, or 3, without a proxy
  * @param smallDisk whether ClickHouse's data is on a {@link SmallDisk}
  */

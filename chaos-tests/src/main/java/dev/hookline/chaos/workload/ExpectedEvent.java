@@ -5,7 +5,7 @@ import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
 import java.util.Map;
 
 /**
- * A generated body and what the job must make of it.
+ * A generated body and the result that the job must produce for it.
  *
  * @param timeMillis the event time in the payload; 0 if it has none
  * @param person who is credited; empty for nobody

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
 
-/** Most injectors prove their effect by a wait, so a wait that returns too early proves nothing. */
+/** Fault injectors use Await to verify that a fault took effect, so it must not return early. */
 class AwaitTest {
 
   @Test

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
  * brokers, a full disk and rescaling.
  */
 class ChaosSuiteIT {
-  /** With this seed the insert faults hit the tables of hours and rejects. */
+  /** With this seed the insert faults hit the tables of hourly activity and rejects. */
   static final long SEED = 20_268;
 
   /** Only an inconclusive run is repeated, never one with a violation. */

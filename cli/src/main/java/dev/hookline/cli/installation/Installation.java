@@ -73,7 +73,7 @@ public record Installation(
    * Loads the file.
    *
    * @param file such as {@code conf/compose.yaml}
-   * @param environment for the file's references
+   * @param environment the variables that the file refers to
    * @throws HooklineException with the file, the setting and the fix
    */
   public static Installation load(Path file, Map<String, String> environment) {
@@ -178,7 +178,7 @@ public record Installation(
   /**
    * Returns the secret that signs an organisation's webhooks.
    *
-   * @param environment for the references of the gateway's file
+   * @param environment the variables that the gateway's file refers to
    * @return a placeholder for an unknown organisation, so that the gateway rejects the request
    * @throws HooklineException when the gateway's file is not named or cannot be used
    */

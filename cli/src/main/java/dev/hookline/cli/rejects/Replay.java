@@ -35,7 +35,7 @@ public final class Replay implements AutoCloseable {
    * What happened to one reject.
    *
    * @param replayed false if it was refused and keeps its state
-   * @param text for the user
+   * @param text the message for the user
    */
   public record Result(String id, boolean replayed, String text) {}
 
@@ -69,8 +69,8 @@ public final class Replay implements AutoCloseable {
       try {
         each.accept(new Result(reject.id(), true, replay(reject, counted)));
         done.add(reject);
-      } catch (ReplayPlan.Refusal refusal) {
-        each.accept(new Result(reject.id(), false, "refused: " + refusal.getMessage()));
+      } catch (ReplayPlan.NotReplayableException e) {
+        each.accept(new Result(reject.id(), false, "refused: " + e.getMessage()));
       }
       if (done.size() == MARK_BATCH_SIZE) {
         table.mark(done, RejectTable.REPLAYED);
@@ -81,16 +81,18 @@ public final class Replay implements AutoCloseable {
   }
 
   private String replay(RejectRow reject, Map<String, String> counted)
-      throws ReplayPlan.Refusal, InterruptedException {
+      throws ReplayPlan.NotReplayableException, InterruptedException {
     if (reject.has(RejectReason.WINDOW_EXPIRED)) {
-      throw new ReplayPlan.Refusal("it has a row, and a duplicate cannot change its hour; drop it");
+      throw new ReplayPlan.NotReplayableException(
+          "it has a row, and a duplicate cannot change its hour; drop it");
     }
     // The job forgets an identity after some time. Then a duplicate would become a second row.
     if (reject.contentHash().equals(counted.get(reject.identity()))) {
       return "already has a row; nothing sent";
     }
     if (reject.has(RejectReason.IDENTITY_CONFLICT) || counted.containsKey(reject.identity())) {
-      throw new ReplayPlan.Refusal("another body counts under this identity; drop it");
+      throw new ReplayPlan.NotReplayableException(
+          "another body counts under this identity; drop it");
     }
     Optional<WireRecord> original = records.find(reject);
     WebhookRecord record =

@@ -38,16 +38,16 @@ final class ReplayPlan {
   private ReplayPlan() {}
 
   /** A replay cannot help. The message says why, and what to do. */
-  static final class Refusal extends Exception {
+  static final class NotReplayableException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    Refusal(String message) {
+    NotReplayableException(String message) {
       super(message, null, false, false);
     }
   }
 
   /** Returns the record to send for one that Kafka still has. */
-  static WebhookRecord ofRecord(WireRecord wire, Instant now) throws Refusal {
+  static WebhookRecord ofRecord(WireRecord wire, Instant now) throws NotReplayableException {
     DecodeResult result = RecordCodec.decode(wire);
     if (result instanceof DecodeResult.Rejected rejected) {
       throw unreadable(rejected.detail());
@@ -58,11 +58,12 @@ final class ReplayPlan {
   }
 
   /** Returns the record to send for one that has expired in Kafka. */
-  static WebhookRecord ofRow(RejectRow row, Optional<String> payload, Instant now) throws Refusal {
+  static WebhookRecord ofRow(RejectRow row, Optional<String> payload, Instant now)
+      throws NotReplayableException {
     byte[] body = payload.orElse("").getBytes(UTF_8);
     if (RESTORABLE.stream().noneMatch(row::has)
         || !ContentHash.of(body).equals(row.contentHash())) {
-      throw new Refusal(
+      throw new NotReplayableException(
           "Kafka no longer has the record, and the table has no exact copy"
               + " (it keeps bodies up to 1 MiB); drop it");
     }
@@ -87,14 +88,16 @@ final class ReplayPlan {
   }
 
   /**
-   * The job keeps an hour's state only as long as Kafka keeps its records. So an old event that
-   * counts for a person is received now, like a redelivery, and the view adds it as a late one.
+   * The job keeps an hourly window's state only as long as Kafka keeps its records. So an old event
+   * that counts for a person is received now, like a redelivery, and the view adds it as a late
+   * one.
    */
   private static WebhookRecord validate(WebhookRecord record, boolean old, Instant now)
-      throws Refusal {
+      throws NotReplayableException {
     Instant received = record.receivedAt();
     if (!received.isAfter(Instant.EPOCH) || received.isAfter(now.plus(Duration.ofDays(1)))) {
-      throw new Refusal("its receive time, " + received + ", is impossible; drop it");
+      throw new NotReplayableException(
+          "its receive time, " + received + ", is impossible; drop it");
     }
     NormalizeResult result;
     try {
@@ -119,7 +122,8 @@ final class ReplayPlan {
         record.body());
   }
 
-  private static Refusal unreadable(String detail) {
-    return new Refusal("this version cannot read it (" + detail + "); upgrade, or drop it");
+  private static NotReplayableException unreadable(String detail) {
+    return new NotReplayableException(
+        "this version cannot read it (" + detail + "); upgrade, or drop it");
   }
 }

@@ -32,7 +32,7 @@ public record Cell(JsonNode value, String text) {
    * @param value as in ClickHouse's JSON
    * @param type ClickHouse's name of the column's type
    * @param unit of a number
-   * @param zone for times
+   * @param zone the time zone in which times are shown
    */
   static Cell of(JsonNode value, String type, @Nullable Unit unit, ZoneId zone) {
     return new Cell(value, text(value, type, unit, zone));

@@ -67,7 +67,7 @@ public record KnownNames(ClickHouseClient clickhouse) {
   /**
    * Validates that a name is known.
    *
-   * @param parameter for the message, such as {@code team}
+   * @param parameter the parameter's name in the error message, such as {@code team}
    * @return the name
    * @throws ParameterException with the nearest known name if this one is unknown
    */

@@ -36,7 +36,7 @@ class PanelFilterTest {
     "from=2001-01-01 period=day, period 'day' gives more than 1500 rows",
     "at=2025-01-01, at is outside the chosen time"
   })
-  void aTimeBeyondTheLimitsIsRefused(String given, String message) {
+  void aTimeBeyondTheLimitsIsRejected(String given, String message) {
     assertThatThrownBy(() -> parse(given))
         .isInstanceOf(ParameterException.class)
         .hasMessageStartingWith(message);

@@ -23,7 +23,7 @@ import org.apache.flink.util.OutputTag;
  * <p>A duplicate received within the horizon always finds the state ({@link DedupHorizon}). A later
  * one is also dropped while the state exists. If the state has expired, the duplicate becomes a
  * second row with the same key and a lower version. Query results do not change: FINAL keeps the
- * first row. No window changes either, because an hour closes before the horizon ends, so the
+ * first row. No window changes either, because a window closes before the horizon ends, so the
  * duplicate is late.
  *
  * <p>A different body with the same identity from the same hook is a conflict. The first delivery

@@ -61,7 +61,7 @@ final class BodyReader implements ReadListener {
    * Starts reading. The request must be in asynchronous mode.
    *
    * @param reservation grows with the body; the caller closes it, unless the body is rejected
-   * @param timeout for the whole body
+   * @param timeout how long reading the whole body may take
    */
   static CompletableFuture<BodyReadResult> read(
       HttpServletRequest request,

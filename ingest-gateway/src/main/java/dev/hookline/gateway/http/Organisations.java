@@ -27,7 +27,7 @@ public final class Organisations {
    * A configured secret and its use.
    *
    * @param label its name or position; nothing that is derived from its value
-   * @param lastMatch in milliseconds since 1970; 0: none since the gateway started
+   * @param lastMatch in epoch millis; 0: none since the gateway started
    */
   record SecretUsage(
       String org, String source, String label, WebhookSecret secret, AtomicLong lastMatch) {}

@@ -64,7 +64,7 @@ public sealed interface ClaimOutcome {
   /**
    * The state of the claim is unknown, for example because the store timed out.
    *
-   * @param reason for the log
+   * @param reason the cause, which is logged
    */
   record Unavailable(String reason) implements ClaimOutcome {
     @Override

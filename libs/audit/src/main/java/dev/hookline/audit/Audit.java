@@ -62,7 +62,7 @@ public final class Audit {
   /**
    * Creates an audit.
    *
-   * @param connections what to audit; its analyst may be read-only
+   * @param connections what to audit; a read-only ClickHouse user is enough
    * @param since only the records from this time on, and the numbers that they changed; empty for
    *     all
    * @param timeout how long to wait for the job to settle

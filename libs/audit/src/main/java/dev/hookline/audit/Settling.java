@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Waits until the tables hold everything that the job makes of some records, including the hourly
+ * Waits until the job has written all rows for the given offset ranges, including the hourly
  * windows. After {@link CatchUp} it waits for one firing and flush of the windows, and then for two
  * equal row counts. Not thread-safe.
  */
@@ -32,7 +32,7 @@ public final class Settling {
    * Prepares the wait.
    *
    * @param counts returns a text that changes when the row counts change
-   * @param firingAndFlush how long the job may hold a changed hour before it writes it
+   * @param firingAndFlush how long the job may hold a changed hourly window before it writes it
    * @param progress receives the current step
    */
   public Settling(

@@ -64,7 +64,7 @@ public final class Http {
   /**
    * Sends a GET.
    *
-   * @param timeout for each read from the socket
+   * @param timeout how long each read from the socket may take
    */
   public static Response get(URI uri, Duration timeout) throws IOException {
     return read(send(new HttpGet(uri), timeout));

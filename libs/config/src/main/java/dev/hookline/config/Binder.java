@@ -17,7 +17,7 @@ record Binder(References references) {
   /** A value that is absent or empty. */
   static final String NOT_SET = "";
 
-  /** The default for a component without the annotation. */
+  /** The default for a record component without the annotation. */
   private static final Setting REQUIRED =
       Required.class.getRecordComponents()[0].getAnnotation(Setting.class);
 

@@ -27,6 +27,8 @@ public @interface Setting {
   /** A valid value, shown in error messages. */
   String example() default "";
 
-  /** Whether this value may be written in place of its section. Only for the first component. */
+  /**
+   * Whether this value may be written in place of its section. Only for the first record component.
+   */
   boolean shorthand() default false;
 }

@@ -15,8 +15,8 @@ import java.util.Optional;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 
 /**
- * Loads a YAML file into a record. Each component is a setting, and {@link Setting} declares its
- * default and limits. A component is a {@link ValueType}, another record, or an Optional, List or
+ * Loads a YAML file into a record. Each record component is a setting, and {@link Setting} declares
+ * its default and limits. A setting is a {@link ValueType}, another record, or an Optional, List or
  * string-keyed Map of these.
  *
  * <p>Unknown keys are rejected, because a typo would otherwise silently leave a default in force.

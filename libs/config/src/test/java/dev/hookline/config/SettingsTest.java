@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.FieldSource;
 
 class SettingsTest {
 
-  /** One component of each kind. */
+  /** One setting of each kind. */
   record Example(
       Section section,
       Optional<URI> url,

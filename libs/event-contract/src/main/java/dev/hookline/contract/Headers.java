@@ -24,7 +24,7 @@ public final class Headers {
   /** Content type of the body: {@link ContentType#wireName()}. */
   public static final String CONTENT_TYPE = "hookline-content-type";
 
-  /** When the gateway received the delivery: milliseconds since 1970 UTC, decimal. */
+  /** When the gateway received the delivery: epoch millis, decimal. */
   public static final String RECEIVED_AT = "hookline-received-at";
 
   /** {@link ContentHash} of the body. */

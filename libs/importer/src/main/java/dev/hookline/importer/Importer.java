@@ -15,13 +15,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * Runs the steps of an import. The tables must have every event that the gateway has accepted so
- * far.
+ * Runs the steps of an import. It sends the events that ClickHouse lacks, so the job must first
+ * have written every accepted event.
  *
  * @param org the organisation in Hookline
  * @param clickHouse reads the stored events
- * @param gateway returns when an event is stored
- * @param journalFile the same for the same import
+ * @param gateway sends a delivery, and blocks until the gateway has accepted it
+ * @param journalFile records the finished steps; pass the same file to resume an import
  * @param log receives each skipped step
  * @param progress receives the current step
  */
@@ -39,7 +39,7 @@ public record Importer(
    *
    * @param sent events that were missing
    * @param present events that were already stored
-   * @param until later events were left out
+   * @param until the cutoff time; later events were not imported
    * @param skipped the steps that failed, each with its reason
    */
   public record Result(long sent, long present, Instant until, List<String> skipped) {}

@@ -20,7 +20,7 @@ public final class MissingEvents {
    * Creates a filter that has sent nothing yet.
    *
    * @param until events from this time on are left out
-   * @param gateway returns when the event is stored
+   * @param gateway sends a delivery, and blocks until the gateway has accepted it
    */
   public MissingEvents(
       String org,

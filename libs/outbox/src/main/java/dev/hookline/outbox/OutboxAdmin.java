@@ -67,7 +67,7 @@ public record OutboxAdmin(OutboxDatabase database) {
       GROUP BY destination ORDER BY destination
       """;
 
-  /** Selects the messages that match every non-null component. */
+  /** Selects the messages that match every non-null field. */
   public record Selection(
       @Nullable UUID id,
       @Nullable String org,

@@ -49,7 +49,7 @@ public interface RowWriter {
   /** For DateTime64 and DateTime columns. Digits beyond the column's precision are truncated. */
   RowWriter timestamp(String column, Instant value);
 
-  /** For DateTime64 and DateTime columns, in milliseconds since 1970 UTC. */
+  /** For DateTime64 and DateTime columns, in epoch millis. */
   RowWriter timestampMillis(String column, long epochMillis);
 
   /** For Date and Date32 columns. */

@@ -77,7 +77,7 @@ class KilledServerExperiment {
         }
       }
       System.out.printf(
-          "kills %d, blocks %d, remembered and not there: %d in the table, %d in the view%n",
+          "kills %d, blocks %d, token known but rows missing: %d in the table, %d in the view%n",
           kills, written.get(), missingInTable.get(), missingInView.get());
       assertThat(server.number("SELECT count() FROM $db.killed")).isEqualTo(written.get() * ROWS);
       assertThat(server.number("SELECT sum(c) FROM $db.killed_counts FINAL"))
@@ -126,7 +126,7 @@ class KilledServerExperiment {
         missingInTable.incrementAndGet();
       }
       while (!found) {
-        // The second query decides.
+        // Retry until the inserter confirms that the rows are written.
         found = blocks.insert(block) instanceof Written;
       }
       written.incrementAndGet();

@@ -23,13 +23,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the rules of a directory, and inserts their messages. It may run any number of times, in any
- * number of processes.
+ * Runs the alert rules of a directory, and inserts their messages into the outbox. It may run any
+ * number of times, in any number of processes.
  */
 public final class RuleRunner implements Task {
   private static final Logger LOG = LoggerFactory.getLogger(RuleRunner.class);
 
-  /** How far a provider's clock may be ahead. A later cause waits for its time. */
+  /**
+   * How far a provider's clock may be ahead. An event dated further ahead triggers its message in a
+   * later run.
+   */
   public static final Duration CLOCK_SKEW = Duration.ofMinutes(5);
 
   /**

@@ -14,11 +14,11 @@ import java.util.Optional;
  * A destination's settings; see docs/reference/configuration.md. With neither a URL nor a topic it
  * is off.
  *
- * @param url for POST; may hold <code>{subject}</code>
- * @param topic of Kafka, instead of a URL
+ * @param url receives the POST requests; may hold <code>{subject}</code>
+ * @param topic the Kafka topic to write to, instead of a URL
  * @param template a built-in one, or a JSON file in the directory of the rules
  * @param fields further values for the template
- * @param headers of each request
+ * @param headers HTTP headers added to each request
  * @param secrets each signs the request; an empty entry is skipped
  * @param timeout of one attempt; a lease lasts twice as long
  * @param concurrency concurrent requests per worker

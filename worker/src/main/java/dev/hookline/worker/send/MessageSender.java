@@ -36,7 +36,7 @@ public final class MessageSender implements Task {
   private final RetrySchedule schedule;
   private final DestinationCircuit circuit;
 
-  /** Both hold only what is in flight. */
+  /** This queue and {@link #unrecorded} are bounded by the number of messages in flight. */
   private final BlockingQueue<Completion> completions = new LinkedBlockingQueue<>();
 
   private final List<Completion> unrecorded = new ArrayList<>();

@@ -12,15 +12,15 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Starts components for a test class:
+ * Starts servers for a test class:
  *
  * <pre>{@code
  * @RegisterExtension
  * static final ServersExtension STACK = ServersExtension.with(ServerType.KAFKA, ServerType.REDIS);
  * }</pre>
  *
- * <p>All test classes of a JVM share the components, so each class needs its own names for topics,
- * keys and databases. A test that kills or pauses a component must restart it. Logs stay in {@code
+ * <p>All test classes of a JVM share the servers, so each class needs its own names for topics,
+ * keys and databases. A test that kills or pauses a server must restart it. Logs stay in {@code
  * target/test-servers-<pid>}.
  */
 public final class ServersExtension implements BeforeAllCallback {

@@ -17,7 +17,7 @@ import java.util.EnumMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** The components that the tests of this JVM share. Each is started once. */
+/** The servers that the tests of this JVM share. Each is started once. */
 final class SharedServers {
   private static @Nullable SharedServers instance;
 
@@ -68,7 +68,7 @@ final class SharedServers {
     return Path.of(dist);
   }
 
-  /** Stops the components and deletes their data, but not their logs. */
+  /** Stops the servers and deletes their data, but not their logs. */
   private synchronized void end() {
     CloseInReverse.all(running.values());
     running.keySet().forEach(this::deleteData);

@@ -34,7 +34,7 @@ public record ServerCertificate(Path keyStore, Path certificate, Path trustStore
   /**
    * Creates a certificate with the JDK's keytool.
    *
-   * @param directory for the files, in a new subdirectory
+   * @param directory the files are written to a new subdirectory of it
    * @param alternativeNames in keytool's form, such as {@code dns:kafka,ip:127.0.0.1}
    * @throws StandaloneException if keytool fails
    */

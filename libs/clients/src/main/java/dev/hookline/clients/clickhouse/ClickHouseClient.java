@@ -62,7 +62,7 @@ public final class ClickHouseClient {
    * Creates a client. It holds no connection, so it needs no closing.
    *
    * @param url such as {@code http://127.0.0.1:8123}
-   * @param timeout for one statement
+   * @param timeout how long one statement may take
    */
   public ClickHouseClient(
       URI url, String user, String password, String database, Duration timeout) {

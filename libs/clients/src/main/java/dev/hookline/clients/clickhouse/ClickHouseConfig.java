@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param url of the HTTP interface
  * @param database with Hookline's tables
  * @param writerPassword only for a process that writes
- * @param queryTimeout for one query of the analyst
+ * @param queryTimeout how long one query of the analyst user may take
  */
 public record ClickHouseConfig(
     @Setting(example = "http://127.0.0.1:8123") URI url,

@@ -258,7 +258,7 @@ public final class FlinkClient {
   /**
    * Stops the job with a savepoint, without drain: windows stay open.
    *
-   * @param timeout for the savepoint
+   * @param timeout how long the savepoint may take
    */
   public SavepointOutcome stopWithSavepoint(Duration timeout) {
     FlinkResult<JsonNode> trigger = attempt(() -> send(jobPath() + "/stop", "{\"drain\": false}"));

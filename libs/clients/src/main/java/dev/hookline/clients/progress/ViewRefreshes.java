@@ -23,7 +23,7 @@ public record ViewRefreshes(ClickHouseClient clickHouse, List<String> views) {
       """;
 
   /**
-   * One reading. The times are whole seconds since 1970, on ClickHouse's clock.
+   * One reading. The times are epoch seconds, on ClickHouse's clock.
    *
    * @param oldestStart the start of the oldest last refresh; 0 if a view has had none
    * @param ageSeconds its age; the server's uptime if a view has had none

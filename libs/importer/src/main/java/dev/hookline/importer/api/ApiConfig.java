@@ -10,8 +10,8 @@ import java.util.Optional;
  * Addresses and credentials of the providers' APIs, described in docs/reference/configuration.md.
  *
  * @param org the organisation in Hookline, unless a command names one
- * @param github for import and reconcile
- * @param jira for import
+ * @param github the GitHub API settings, used by import and reconcile
+ * @param jira the Jira API settings, used by import
  */
 public record ApiConfig(Optional<String> org, GitHub github, Jira jira) {
 

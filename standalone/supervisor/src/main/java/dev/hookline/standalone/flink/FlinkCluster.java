@@ -89,7 +89,7 @@ public final class FlinkCluster extends ProcessGroup {
    * Stops the job with a savepoint and, once it has stopped, ends the processes. The next start
    * continues from the savepoint.
    *
-   * @param timeout for the savepoint
+   * @param timeout how long the savepoint may take
    */
   public SavepointOutcome stopWithSavepoint(Duration timeout) {
     SavepointOutcome outcome = rest.stopWithSavepoint(timeout);

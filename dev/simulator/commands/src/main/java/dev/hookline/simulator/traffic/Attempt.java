@@ -8,8 +8,8 @@ import dev.hookline.clients.gateway.Outcome;
  * @param identity of the {@link DeliverySpec}
  * @param number 1 for the first attempt of its identity
  * @param gateway which gateway it was sent to: 1, 2 …
- * @param startMillis before the first byte was sent, ms since 1970
- * @param endMillis when the outcome was known, ms since 1970
+ * @param startMillis before the first byte was sent, epoch millis
+ * @param endMillis when the outcome was known, epoch millis
  * @param outcome what the sender knows
  * @param status HTTP status; 0 when there was no response
  * @param detail the start of a response that is no 2xx, or the reason why there was none

@@ -5,7 +5,7 @@ import dev.hookline.contract.ContentHash;
 import java.util.Map;
 
 /**
- * What a delivery contains and what must become of it, computed without the product's code.
+ * A delivery's content and expected outcome, computed without the product's code.
  *
  * @param identity {@code org:source:eventId}
  * @param org the organisation in the URL
@@ -14,10 +14,9 @@ import java.util.Map;
  * @param bodyHash SHA-256 of the body as sent, lower-case hex
  * @param payloadHash SHA-256 of the JSON in the body (of a form: its payload), lower-case hex
  * @param payloadBytes size of the body as sent, in bytes
- * @param payloadTimeMillis when the payload says that the event happened, ms since 1970; 0 when it
- *     does not
+ * @param payloadTimeMillis the payload's event time in epoch millis; 0 if it has none
  * @param expectation the required outcome
- * @param person the person whose hour it counts in; empty for no person
+ * @param person the person whose hourly activity it counts towards; empty for no person
  * @param contributions metric to amount, by docs/reference/hourly-metrics.md; empty for none
  */
 public record DeliverySpec(

@@ -30,7 +30,7 @@ public final class HistoryLog implements AutoCloseable {
   private final Map<String, DeliverySpec> specs = new LinkedHashMap<>();
   private final List<Attempt> attempts = new ArrayList<>();
 
-  /** Attempts in flight: their start, ms since 1970, to their number. */
+  /** The number of attempts in flight, by start time in epoch millis. */
   private final NavigableMap<Long, Integer> inFlight = new TreeMap<>();
 
   /** Starts an empty history and overwrites the file. */
@@ -58,7 +58,7 @@ public final class HistoryLog implements AutoCloseable {
   /**
    * Counts an attempt as in flight until {@link #attemptEnded}.
    *
-   * @return its start, ms since 1970
+   * @return its start, epoch millis
    */
   synchronized long attemptStarts() {
     long now = System.currentTimeMillis();

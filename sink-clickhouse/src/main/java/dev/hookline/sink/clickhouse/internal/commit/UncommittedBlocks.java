@@ -27,7 +27,7 @@ public final class UncommittedBlocks {
   /**
    * One attempt of one subtask of one sink.
    *
-   * @param sinkId the same in writer and committer
+   * @param sinkId the id that a sink's writer and committer share
    * @param subtasks the parallelism; if it differs, the committer with the same subtask number gets
    *     the blocks of other writers, so the two must not share
    */
@@ -129,7 +129,7 @@ public final class UncommittedBlocks {
     return bytes;
   }
 
-  /** When the oldest block was sealed, in ms since 1970; empty if there is none. */
+  /** When the oldest block was sealed, in epoch millis; empty if there is none. */
   public synchronized OptionalLong oldestSealedAtMillis() {
     Iterator<Entry> entries = blocks.values().iterator();
     return entries.hasNext()

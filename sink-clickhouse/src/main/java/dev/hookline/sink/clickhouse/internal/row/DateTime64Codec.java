@@ -4,7 +4,7 @@ import com.clickhouse.client.api.data_formats.RowBinaryFormatSerializer;
 import java.io.IOException;
 import java.time.Instant;
 
-/** Writes units of 10^-precision seconds since 1970 UTC, in 64 bits. */
+/** Writes units of 10^-precision seconds since the epoch, in 64 bits. */
 final class DateTime64Codec extends ValueCodec {
   private static final Instant FIRST = Instant.parse("1900-01-01T00:00:00Z");
   private static final Instant END = Instant.parse("2300-01-01T00:00:00Z");

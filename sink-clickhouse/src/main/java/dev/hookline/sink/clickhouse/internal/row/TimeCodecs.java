@@ -25,7 +25,7 @@ final class TimeCodecs {
     throw InvalidValueException.wrongType("times (Instant, OffsetDateTime, ZonedDateTime)", value);
   }
 
-  /** Writes days since 1970 in 16 bits. */
+  /** Writes epoch days in 16 bits. */
   static final class DateCodec extends ValueCodec {
     private static final LocalDate LAST = LocalDate.ofEpochDay(0xFFFF);
 
@@ -35,7 +35,7 @@ final class TimeCodecs {
     }
   }
 
-  /** Writes days since 1970 in 32 bits. */
+  /** Writes epoch days in 32 bits. */
   static final class Date32Codec extends ValueCodec {
     private static final LocalDate FIRST = LocalDate.of(1900, 1, 1);
     private static final LocalDate LAST = LocalDate.of(2299, 12, 31);
@@ -46,7 +46,7 @@ final class TimeCodecs {
     }
   }
 
-  /** Writes seconds since 1970 UTC in 32 bits, without fractions. */
+  /** Writes epoch seconds in 32 bits, without fractions. */
   static final class DateTimeCodec extends ValueCodec {
     private static final Instant LAST = Instant.ofEpochSecond(0xFFFF_FFFFL);
 

@@ -11,7 +11,7 @@ import java.util.TreeMap;
  * How to connect to the server.
  *
  * @param endpoint http or https, host and port
- * @param requestTimeout for a whole request: connect, send and response
+ * @param requestTimeout the timeout of a whole request: connect, send and response
  * @param serverSettings sent with every insert, in addition to the reserved ones
  * @param caCertificate path of a PEM file with the only certificate to trust; empty to use the
  *     JVM's trust store

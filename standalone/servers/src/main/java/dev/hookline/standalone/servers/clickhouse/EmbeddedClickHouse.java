@@ -84,7 +84,7 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
    * Starts ClickHouse on a free port for tests and benchmarks, which create databases of their own.
    * The writer has all privileges, and the analyst reads every database.
    *
-   * @param directory for the data and the log; created if missing
+   * @param directory holds the data and the log; created if missing
    */
   public static EmbeddedClickHouse startForTests(Path directory) {
     return startForTests(directory, directory.resolve("clickhouse.log"));

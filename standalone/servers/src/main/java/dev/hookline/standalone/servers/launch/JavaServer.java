@@ -16,9 +16,9 @@ import java.util.stream.Stream;
  * A component that runs in a JVM of its own, from a directory with jars. log4j2.properties limits
  * the size of its log.
  *
- * @param name for its files
+ * @param name used in the names of its files
  * @param lib the directory with the jars
- * @param directory for its logs
+ * @param directory holds its logs
  * @param home the working directory
  */
 public record JavaServer(String name, Path lib, DataDirectory directory, Path home) {

@@ -48,7 +48,7 @@ public final class ChildProcess implements AutoCloseable {
   /**
    * Describes a process.
    *
-   * @param name for errors, such as {@code kafka}
+   * @param name the process's name in error messages, such as {@code kafka}
    * @param command the program and its arguments
    */
   public static Builder builder(String name, List<String> command) {
