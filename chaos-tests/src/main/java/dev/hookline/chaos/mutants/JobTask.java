@@ -20,6 +20,7 @@ import org.apache.flink.streaming.util.KeyedOneInputStreamOperatorTestHarness;
 import org.apache.flink.streaming.util.OneInputStreamOperatorTestHarness;
 import org.apache.flink.util.IOUtils;
 import org.apache.flink.util.OutputTag;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the job from deduplication to sink in Flink's test harnesses. The caller decides when a
@@ -36,7 +37,7 @@ final class JobTask<C> implements AutoCloseable {
       long id,
       OperatorSubtaskState dedup,
       OperatorSubtaskState writer,
-      OperatorSubtaskState committer) {}
+      @Nullable OperatorSubtaskState committer) {}
 
   private final OneInputStreamOperatorTestHarness<NormalizedEvent, NormalizedEvent> dedup;
   private final OneInputStreamOperatorTestHarness<NormalizedEvent, CommittableMessage<C>> writer;
@@ -48,7 +49,7 @@ final class JobTask<C> implements AutoCloseable {
   private JobTask(
       KeyedProcessFunction<String, NormalizedEvent, NormalizedEvent> dropDuplicates,
       Sink<NormalizedEvent> sink,
-      SupportsCommitter<C> commits)
+      @Nullable SupportsCommitter<C> commits)
       throws Exception {
     dedup =
         new KeyedOneInputStreamOperatorTestHarness<>(
@@ -74,7 +75,7 @@ final class JobTask<C> implements AutoCloseable {
   static JobTask<?> start(
       KeyedProcessFunction<String, NormalizedEvent, NormalizedEvent> dropDuplicates,
       Sink<NormalizedEvent> sink,
-      Checkpoint from)
+      @Nullable Checkpoint from)
       throws Exception {
     JobTask<?> task =
         sink instanceof SupportsCommitter<?> commits
@@ -94,7 +95,9 @@ final class JobTask<C> implements AutoCloseable {
   }
 
   private static void open(
-      OneInputStreamOperatorTestHarness<?, ?> operator, Checkpoint from, OperatorSubtaskState state)
+      OneInputStreamOperatorTestHarness<?, ?> operator,
+      @Nullable Checkpoint from,
+      @Nullable OperatorSubtaskState state)
       throws Exception {
     if (from != null) {
       operator.setRestoredCheckpointId(from.id());

@@ -1,6 +1,7 @@
 package dev.hookline.chaos.nemesis;
 
 import dev.hookline.standalone.servers.Service;
+import org.jspecify.annotations.Nullable;
 
 /** Sends SIGKILL to a process, and restarts it to heal. */
 final class KillInjector implements FaultInjector {
@@ -23,7 +24,7 @@ final class KillInjector implements FaultInjector {
     return pid;
   }
 
-  static void restartIfDead(Service service) {
+  static void restartIfDead(@Nullable Service service) {
     if (service != null && !service.isAlive()) {
       service.restart();
     }

@@ -112,16 +112,16 @@ public final class ChaosStack implements AutoCloseable {
         throw new StandaloneException("cannot mount a small disk: " + e.getMessage(), e);
       }
     }
-    List<ServerType> chosen = new ArrayList<>(List.of(ServerType.REDIS, ServerType.CLICKHOUSE));
+    List<ServerType> types = new ArrayList<>(List.of(ServerType.REDIS, ServerType.CLICKHOUSE));
     ServerGroup.Builder builder =
         ServerGroup.builder(plan.directory(), plan.dist()).progress(progress);
     if (plan.brokers() == 1) {
-      chosen.add(ServerType.KAFKA);
+      types.add(ServerType.KAFKA);
       int proxied = LoopbackPort.free();
       FaultyProxy proxy = proxy("kafka", proxied);
       builder.broker(broker -> broker.proxied(proxied, proxy.port()));
     }
-    servers = opened(builder.servers(chosen).start());
+    servers = opened(builder.servers(types).start());
     if (plan.brokers() > 1) {
       progress.accept("Starting " + plan.brokers() + " brokers ...");
       brokers =
@@ -275,7 +275,7 @@ public final class ChaosStack implements AutoCloseable {
         MigrationSettings.DEFAULT_DATABASE);
   }
 
-  /** Returns the file system of ClickHouse's data. The plan must have asked for it. */
+  /** Returns the file system of ClickHouse's data. The plan must include it. */
   public SmallDisk smallDisk() {
     return Objects.requireNonNull(disk, "this stack has no small disk");
   }

@@ -9,7 +9,7 @@ import java.util.List;
  */
 public final class MergeBlocker {
 
-  /** Each insert adds a part for good, so the default limit of 3,000 parts is too low. */
+  /** Each insert adds a permanent part, so the default limit of 3,000 parts is too low. */
   private static final String SETTINGS =
       """
       max_bytes_to_merge_at_max_space_in_pool = 1, max_bytes_to_merge_at_min_space_in_pool = 1,

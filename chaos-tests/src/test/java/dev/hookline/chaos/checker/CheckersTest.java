@@ -30,7 +30,7 @@ class CheckersTest extends HandWrittenHistory {
   @Test
   void aHistoryWithoutAnAcknowledgedEventFails() {
     fixture.attempts.removeIf(
-        one -> one.outcome() == Outcome.OK && !one.identity().equals(UNREADABLE.identity()));
-    assertThat(violations()).anyMatch(one -> one.checker().equals("NotVacuous"));
+        each -> each.outcome() == Outcome.OK && !each.identity().equals(UNREADABLE.identity()));
+    assertThat(violations()).anyMatch(each -> each.checker().equals("NotVacuous"));
   }
 }

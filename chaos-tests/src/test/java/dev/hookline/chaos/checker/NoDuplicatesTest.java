@@ -38,7 +38,8 @@ class NoDuplicatesTest extends HandWrittenHistory {
     fixture.ledger.add(new LedgerRow("block-2", OPENED.identity()));
     assertThat(violations())
         .singleElement()
-        .satisfies(one -> assertThat(one.subject()).isEqualTo(OPENED.identity()))
-        .satisfies(one -> assertThat(one.text()).contains("v_events", "FINAL", "to a view"));
+        .satisfies(violation -> assertThat(violation.subject()).isEqualTo(OPENED.identity()))
+        .satisfies(
+            violation -> assertThat(violation.text()).contains("v_events", "FINAL", "to a view"));
   }
 }

@@ -57,8 +57,8 @@ class RowTimesTest extends HandWrittenHistory {
     receive(LATE, ahead);
     assertThat(violations())
         .singleElement()
-        .satisfies(one -> assertThat(one.checker()).isEqualTo("AggregatesAgree"))
-        .satisfies(one -> assertThat(one.text()).contains("received", "in flight"));
+        .satisfies(violation -> assertThat(violation.checker()).isEqualTo("AggregatesAgree"))
+        .satisfies(violation -> assertThat(violation.text()).contains("received", "in flight"));
   }
 
   @Test

@@ -34,8 +34,9 @@ class ChaosSuiteIT {
   private static final Set<FaultKind> LONG_RUN_ONLY = EnumSet.of(FaultKind.RESCALE);
 
   /**
-   * Faults that would repeat another test. The rolling restart restarts each part. FlinkClusterIT
-   * stops all of Flink and continues from a savepoint. DemoIT kills a TaskManager in a checkpoint.
+   * Faults that would repeat another test. The rolling restart restarts each component.
+   * FlinkClusterIT stops all of Flink and continues from a savepoint. DemoIT kills a TaskManager in
+   * a checkpoint.
    */
   private static final Set<FaultKind> COVERED =
       EnumSet.of(

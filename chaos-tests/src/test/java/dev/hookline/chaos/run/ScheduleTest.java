@@ -42,8 +42,9 @@ class ScheduleTest {
 
     assertThat(faults)
         .filteredOn(
-            one -> one.kind() == FaultKind.CUT_INSERT || one.kind() == FaultKind.DROP_RESPONSE)
-        .extracting(one -> one.choose(4))
+            fault ->
+                fault.kind() == FaultKind.CUT_INSERT || fault.kind() == FaultKind.DROP_RESPONSE)
+        .extracting(fault -> fault.choose(4))
         .as("indexes of hours and rejects in InsertInjector.TABLES")
         .containsExactlyInAnyOrder(2, 3);
   }

@@ -247,7 +247,8 @@ class TablesReaderIT {
     assertThat(check(new ViewsAgree(), tables))
         .singleElement()
         .satisfies(
-            one -> assertThat(one.text()).contains("v_events_by_hour has TypeCount[events=2"));
+            violation ->
+                assertThat(violation.text()).contains("v_events_by_hour has TypeCount[events=2"));
   }
 
   @Test
@@ -323,7 +324,8 @@ class TablesReaderIT {
     assertThat(tables.ledger()).hasSize(1);
     assertThat(duplicates())
         .singleElement()
-        .satisfies(one -> assertThat(one.text()).startsWith("2 rows in normalized_events"));
+        .satisfies(
+            violation -> assertThat(violation.text()).startsWith("2 rows in normalized_events"));
   }
 
   @Test
@@ -334,8 +336,8 @@ class TablesReaderIT {
     assertThat(duplicates())
         .singleElement()
         .satisfies(
-            one ->
-                assertThat(one.text())
+            violation ->
+                assertThat(violation.text())
                     .contains("rows in normalized_events", "2 times passed to a view"));
   }
 

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** The figures of a benchmark, some of them with a goal. */
 public final class Report {
@@ -12,7 +13,7 @@ public final class Report {
 
   /** One figure. Without a goal, {@code goal} and {@code met} are null. */
   @JsonInclude(JsonInclude.Include.NON_NULL)
-  public record Figure(String name, double value, String goal, Boolean met) {}
+  public record Figure(String name, double value, @Nullable String goal, @Nullable Boolean met) {}
 
   /** Adds a figure without a goal. The name ends with the unit. */
   public void add(String name, double value) {
