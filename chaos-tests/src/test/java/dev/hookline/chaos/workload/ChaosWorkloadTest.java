@@ -45,7 +45,7 @@ class ChaosWorkloadTest {
   /** Everything but the bodies, intent times follow the clock. */
   private static List<List<Object>> plans(Clock clock) {
     return generate(7, clock, 300).stream()
-        .map(one -> List.<Object>of(one.start(), one.delay(), one.repeat(), one.pause()))
+        .map(each -> List.<Object>of(each.start(), each.delay(), each.repeat(), each.pause()))
         .toList();
   }
 
@@ -69,8 +69,8 @@ class ChaosWorkloadTest {
   void noTwoDeliveriesOfAnySeedsShareAnIdentity() {
     Set<String> seen = new TreeSet<>();
     for (long seed = -2; seed < 10; seed++) {
-      for (ScheduledDelivery one : generate(seed, CLOCK, 600)) {
-        assertThat(seen.add(one.spec().identity())).as(one.spec().identity()).isTrue();
+      for (ScheduledDelivery each : generate(seed, CLOCK, 600)) {
+        assertThat(seen.add(each.spec().identity())).as(each.spec().identity()).isTrue();
       }
     }
   }
@@ -102,7 +102,7 @@ class ChaosWorkloadTest {
         Pattern.compile("(?m)^\\| `([a-z_]+)` \\| .* \\| .* \\| .* \\|$")
             .matcher(
                 page.substring(page.indexOf("## The metrics"), page.indexOf("## Who is credited")));
-    return line.results().map(one -> one.group(1)).collect(Collectors.toCollection(TreeSet::new));
+    return line.results().map(each -> each.group(1)).collect(Collectors.toCollection(TreeSet::new));
   }
 
   private static Path root() {
@@ -161,11 +161,11 @@ class ChaosWorkloadTest {
     List<ScheduledDelivery> scheduledDeliveries = generate(7, CLOCK, 600);
     assertThat(scheduledDeliveries).extracting(ScheduledDelivery::repeat).contains(Repeat.values());
     assertThat(scheduledDeliveries)
-        .filteredOn(one -> one.repeat() != Repeat.NEVER)
+        .filteredOn(each -> each.repeat() != Repeat.NEVER)
         .anySatisfy(
-            one ->
-                assertThat(one.repeated().headers().get("X-GitHub-Hook-ID"))
-                    .isNotEqualTo(one.request().headers().get("X-GitHub-Hook-ID")));
+            each ->
+                assertThat(each.repeated().headers().get("X-GitHub-Hook-ID"))
+                    .isNotEqualTo(each.request().headers().get("X-GitHub-Hook-ID")));
     assertThat(scheduledDeliveries).extracting(ScheduledDelivery::delay).anyMatch(Duration::isZero);
     assertThat(scheduledDeliveries)
         .extracting(ScheduledDelivery::delay)
@@ -177,12 +177,12 @@ class ChaosWorkloadTest {
     for (long seed = 0; seed < 20; seed++) {
       List<ScheduledDelivery> scheduledDeliveries = generate(seed, CLOCK, 600);
       assertThat(scheduledDeliveries)
-          .filteredOn(one -> one.start() == Start.AT_END)
+          .filteredOn(each -> each.start() == Start.AT_END)
           .hasSizeBetween(3, 30)
           .allSatisfy(
-              one -> assertThat(one.spec().expectation()).isNotEqualTo(Expectation.REFUSED));
+              each -> assertThat(each.spec().expectation()).isNotEqualTo(Expectation.REFUSED));
       assertThat(scheduledDeliveries)
-          .filteredOn(one -> one.request().times() > 25)
+          .filteredOn(each -> each.request().times() > 25)
           .containsExactly(scheduledDeliveries.get(100));
     }
   }
@@ -192,15 +192,15 @@ class ChaosWorkloadTest {
     List<ScheduledDelivery> scheduledDeliveries = generate(7, CLOCK, 600);
     assertThat(
             scheduledDeliveries.stream()
-                .mapToLong(one -> one.request().body().length)
+                .mapToLong(each -> each.request().body().length)
                 .average()
                 .orElseThrow())
         .isLessThan(4_000);
     assertThat(scheduledDeliveries)
-        .filteredOn(one -> one.spec().expectation() == Expectation.ROW)
-        .filteredOn(one -> one.request().headers().get("Content-Type").contains("form"))
+        .filteredOn(each -> each.spec().expectation() == Expectation.ROW)
+        .filteredOn(each -> each.request().headers().get("Content-Type").contains("form"))
         .hasSizeGreaterThan(10)
         .allSatisfy(
-            one -> assertThat(one.spec().payloadHash()).isNotEqualTo(one.spec().bodyHash()));
+            each -> assertThat(each.spec().payloadHash()).isNotEqualTo(each.spec().bodyHash()));
   }
 }

@@ -40,7 +40,9 @@ final class ClientWorkload implements Workload {
       thread.submit(() -> send(trial)).get(2, TimeUnit.MINUTES);
     }
     double rowsPerSecond = TRIAL_ROWS * 1e9 / (System.nanoTime() - start);
-    long needed = (long) (rowsPerSecond * MARGIN * (task.warmupSeconds() + task.seconds()));
+    // A short measurement still lasts until its first window is complete.
+    long seconds = Math.max(task.seconds(), 2 * task.variant().window().toSeconds());
+    long needed = (long) (rowsPerSecond * MARGIN * (task.warmupSeconds() + seconds));
     blocks = new PreparedBlocks(rows, TRIAL_ROWS, TRIAL_ROWS + needed, file);
     sender = thread.submit(() -> send(blocks));
   }
