@@ -18,6 +18,7 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -174,7 +175,7 @@ public final class ChaosMain implements Callable<Integer> {
       throw HooklineException.error(
           "unknown fault '" + label + "'; use one of " + String.join(", ", labels));
     }
-    return FaultKind.values()[labels.indexOf(label)];
+    return FaultKind.valueOf(label.toUpperCase(Locale.ROOT).replace('-', '_'));
   }
 
   /** The labels of all kinds of fault. */
