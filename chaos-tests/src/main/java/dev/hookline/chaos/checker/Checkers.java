@@ -6,26 +6,29 @@ import java.util.stream.Stream;
 /** Lists and runs the checkers. */
 public final class Checkers {
 
+  private static final List<Checker> OF_DATA =
+      List.of(
+          new NotVacuous(),
+          new NoLoss(),
+          new NoDuplicates(),
+          new NothingInvented(),
+          new PayloadIntact(),
+          new ViewsAgree(),
+          new AggregatesAgree(),
+          new ObjectsAgree(),
+          new RejectedComplete());
+
   private Checkers() {}
 
   /** Returns all checkers, in the order of the report. */
   public static List<Checker> all() {
-    return Stream.concat(ofData().stream(), Stream.of(new StateBounded(), new DrainedInTime()))
+    return Stream.concat(OF_DATA.stream(), Stream.of(new StateBounded(), new DrainedInTime()))
         .toList();
   }
 
   /** Returns the checkers that need no measurements. */
   public static List<Checker> ofData() {
-    return List.of(
-        new NotVacuous(),
-        new NoLoss(),
-        new NoDuplicates(),
-        new NothingInvented(),
-        new PayloadIntact(),
-        new ViewsAgree(),
-        new AggregatesAgree(),
-        new ObjectsAgree(),
-        new RejectedComplete());
+    return OF_DATA;
   }
 
   /** Runs checkers and returns all their violations. */
