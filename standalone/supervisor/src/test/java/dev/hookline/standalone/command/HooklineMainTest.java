@@ -1,7 +1,8 @@
-package dev.hookline.cli;
+package dev.hookline.standalone.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hookline.cli.CommandRun;
 import dev.hookline.cli.installation.Installations;
 import java.nio.file.Files;
 import java.nio.file.Path;
