@@ -2,6 +2,7 @@ package dev.hookline.worker;
 
 import dev.hookline.outbox.OutboxAdmin;
 import dev.hookline.outbox.OutboxAdmin.Backlog;
+import dev.hookline.outbox.OutboxException;
 import dev.hookline.worker.rule.RuleRunner;
 import java.util.List;
 import java.util.Map;
@@ -44,8 +45,13 @@ final class OutboxReport {
         outbox.listOfRules(MAX_MESSAGES));
   }
 
+  /** Leaves the backlogs out while PostgreSQL is down. The failing tasks report that. */
   String scrape() {
-    return metrics.scrape(backlogs(), rules.get());
+    try {
+      return metrics.scrape(backlogs(), rules.get());
+    } catch (OutboxException e) {
+      return metrics.scrape(List.of(), rules.get());
+    }
   }
 
   /** Includes empty backlogs, and those of destinations that are no longer configured. */

@@ -1,4 +1,4 @@
-package dev.hookline.standalone.command;
+package dev.hookline.simulator.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
