@@ -5,7 +5,7 @@ import java.io.PrintStream;
 
 /**
  * Writes a command's output. With {@code --json} the result is one object on the last line of
- * stdout and everything else goes to stderr; without it the text for people is on stdout.
+ * stdout and everything else goes to stderr; without it the human-readable text is on stdout.
  */
 public final class Terminal {
 

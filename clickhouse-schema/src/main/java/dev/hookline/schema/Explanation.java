@@ -14,9 +14,9 @@ import java.util.Set;
  * The optional parameter series selects a column or bar of the panel, such as merged. It may be
  * empty.
  *
- * @param metric as in the file name, such as {@code lead-time}
+ * @param metric the name used in the file name, such as {@code lead-time}
  * @param title display name
- * @param unit of the values
+ * @param unit the unit of the values
  * @param total aggregates the counted values into the metric
  * @param value label of a candidate's value, such as failed
  * @param about a description of one or two sentences

@@ -135,7 +135,7 @@ public final class Migrator {
       }
     }
     for (Migration missing : files.values()) {
-      // one that needs users may have been skipped by an earlier run
+      // a migration that needs users may have been skipped by an earlier run
       if (missing.version() < newest && !missing.needsUsers()) {
         throw new MigrationException(
             String.format(

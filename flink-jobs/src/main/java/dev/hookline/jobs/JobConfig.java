@@ -94,9 +94,9 @@ public record JobConfig(Kafka kafka, ClickHouse clickhouse, Dedup dedup, Windows
   /**
    * The ClickHouse server.
    *
-   * @param url of ClickHouse's HTTP interface
+   * @param url the URL of ClickHouse's HTTP interface
    * @param user must be allowed to insert
-   * @param password of the user; empty for none
+   * @param password the user's password; empty for none
    * @param flushInterval the maximum time that hourly rows and rejects are buffered
    * @param retryBudget how long the job retries while the server is unavailable; then it fails and
    *     restarts from its checkpoint

@@ -34,7 +34,10 @@ class ResourceUsageTest {
         .check(new Observations(History.of(List.of(), List.of()), nothing, measurements));
   }
 
-  /** The largest for their number of events among 258 of 20 schedules, and the first ones. */
+  /**
+   * Measured sizes: the first checkpoints, and the largest for their event count among 258
+   * checkpoints of 20 schedules.
+   */
   @ParameterizedTest
   @CsvSource({
     "0, 119201",

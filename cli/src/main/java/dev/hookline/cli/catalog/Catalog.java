@@ -9,7 +9,7 @@ import java.util.Optional;
 /**
  * An organisation's catalog file. docs/guides/catalog.md describes it.
  *
- * @param organisation as in the URL of its webhooks
+ * @param organisation the name used in the URL of its webhooks
  * @param deployments what counts as a deployment; GitHub's deployment statuses if there are none
  * @param production production environments; if there are none, those that the provider marks, and
  *     names such as production, prod-eu and live
@@ -35,8 +35,8 @@ public record Catalog(
    * One kind of deployment.
    *
    * @param by {@code deployment_status}, {@code workflow} or {@code release}
-   * @param name of the workflow
-   * @param environment that it deploys to, if the events do not say
+   * @param name the workflow name
+   * @param environment the environment that it deploys to, if the events do not say
    */
   public record Deployment(
       @Setting(example = "workflow") String by,

@@ -50,7 +50,7 @@ final class FilterOptions {
    * Validates the options. Names must occur in the stored events.
    *
    * @param period such as week
-   * @param parameters of the query; without repo_id or team it does not support that filter
+   * @param parameters the query's parameters; a filter needs its parameter, repo_id or team
    * @throws HooklineException if an option is invalid
    */
   PanelFilter load(ClickHouseClient analyst, String period, Set<String> parameters) {

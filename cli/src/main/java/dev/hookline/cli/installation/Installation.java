@@ -54,12 +54,12 @@ public record Installation(
   /**
    * A ClickHouse server.
    *
-   * @param url of the HTTP interface
-   * @param database with Hookline's tables
-   * @param analystPassword of {@code hookline_analyst}, who reads
-   * @param writerPassword of {@code hookline_writer}, for the commands that write
-   * @param migrationUser who runs the migrations and may create users
-   * @param migrationPassword of that user; the writer's unless set
+   * @param url the URL of the HTTP interface
+   * @param database the database with Hookline's tables
+   * @param analystPassword the password of {@code hookline_analyst}, used for queries
+   * @param writerPassword the password of {@code hookline_writer}, for the commands that write
+   * @param migrationUser the user that runs the migrations and may create users
+   * @param migrationPassword that user's password; defaults to the writer's
    */
   public record ClickHouse(
       @Setting(example = "http://127.0.0.1:8123") URI url,

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A value of a query result, with its formatted text.
  *
- * @param value as in ClickHouse's JSON
+ * @param value the raw value from ClickHouse's JSON
  * @param text formatted for display
  */
 public record Cell(JsonNode value, String text) {
@@ -29,9 +29,9 @@ public record Cell(JsonNode value, String text) {
   /**
    * Formats a value of any type.
    *
-   * @param value as in ClickHouse's JSON
+   * @param value the raw value from ClickHouse's JSON
    * @param type ClickHouse's name of the column's type
-   * @param unit of a number
+   * @param unit the unit of a number
    * @param zone the time zone in which times are shown
    */
   static Cell of(JsonNode value, String type, @Nullable Unit unit, ZoneId zone) {

@@ -12,7 +12,7 @@ import java.util.Map;
 /**
  * The result of an {@link Explanation}: a metric's value and the candidates behind it.
  *
- * @param title of the metric
+ * @param title the metric's title
  * @param about its definition
  * @param filter formatted for display
  * @param total such as {@code 1 d 20 h, the median of 158}

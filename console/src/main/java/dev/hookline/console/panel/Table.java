@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A formatted query result, shared by the web page and the CLI.
  *
- * @param columns from left to right
+ * @param columns the columns from left to right
  * @param rows a cell for each column
  */
 public record Table(List<Column> columns, List<List<Cell>> rows) {
@@ -19,9 +19,9 @@ public record Table(List<Column> columns, List<List<Cell>> rows) {
   /**
    * A column.
    *
-   * @param name as in the query
+   * @param name the column name in the query
    * @param label display name
-   * @param unit of its numbers; null if it has none
+   * @param unit the unit of its numbers; null if it has none
    */
   public record Column(String name, String label, @Nullable Unit unit) {
     static Column text(String name) {

@@ -27,7 +27,7 @@ public record Contribution(
    *
    * @param eventId the last segment of the identity
    * @param receivedAt epoch millis
-   * @param partition of the main topic
+   * @param partition the partition of the main topic
    */
   public record Origin(
       String eventType, String eventId, long receivedAt, int partition, long offset) {}

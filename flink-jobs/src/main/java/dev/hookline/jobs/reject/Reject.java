@@ -22,13 +22,13 @@ import java.util.Objects;
  *
  * @param detail the error message; truncated to {@link DecodeResult.Rejected#MAX_DETAIL_LENGTH}
  *     characters
- * @param topic of the original record
- * @param partition of the original record
- * @param offset of the original record
+ * @param topic the topic of the original record
+ * @param partition the partition of the original record
+ * @param offset the offset of the original record
  * @param metadata the header values that could be read
  * @param wire the original record; its value is empty if the body was no longer available; null if
  *     the event has a row and needs no dead letter
- * @param size of the body as received, in bytes
+ * @param size the size of the body as received, in bytes
  */
 public record Reject(
     RejectReason reason,

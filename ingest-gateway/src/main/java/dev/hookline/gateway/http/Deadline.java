@@ -2,7 +2,7 @@ package dev.hookline.gateway.http;
 
 import java.time.Duration;
 
-/** The deadline of a request, counted from its headers. */
+/** The deadline of a request, measured from the arrival of its headers. */
 final class Deadline {
 
   private final long endNanos;

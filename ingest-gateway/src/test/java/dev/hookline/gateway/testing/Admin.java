@@ -34,7 +34,7 @@ public final class Admin {
     return get("/readyz").statusCode() == 200;
   }
 
-  /** The sum of all series of a metric whose labels contain a text; 0 where there is none. */
+  /** The sum of all series of a metric whose labels contain the given text; 0 if none. */
   public double metric(String name, String labels) {
     return get("/metrics")
         .body()

@@ -29,7 +29,7 @@ public final class AuditComparison {
   private final OffsetRanges offsets;
   private final Map<IdentityHash, IdentityCounts> identities = new HashMap<>();
 
-  /** By partition and {@link #index}; null where an offset has no record. */
+  /** By partition and {@link #index}; null if an offset has no record. */
   private final Map<Integer, List<@Nullable RecordDigest>> digests = new HashMap<>();
 
   private final List<AuditReport.Example> examples = new ArrayList<>();

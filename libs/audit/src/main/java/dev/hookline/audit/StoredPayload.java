@@ -23,7 +23,7 @@ final class StoredPayload {
    * Returns the hash of the stored payload. That is the record's JSON, form-decoded if necessary,
    * with U+FFFD in place of invalid UTF-8.
    *
-   * @return empty where nothing is stored
+   * @return empty if nothing is stored
    */
   static String hashOf(WebhookRecord record) {
     if (record.body().length > MAX_BODY_BYTES) {

@@ -2,7 +2,7 @@ package dev.hookline.clients;
 
 import java.util.Locale;
 
-/** Formats numbers for people. */
+/** Formats numbers for display. */
 public final class Numbers {
 
   private static final long MINUTE = 60;

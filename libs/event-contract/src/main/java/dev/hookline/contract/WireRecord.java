@@ -8,7 +8,7 @@ import java.util.Map;
  * last value counts.
  *
  * @param key null if the record has none
- * @param headers in order; a value may be null
+ * @param headers the headers in order; a value may be null
  * @param value null if the record has none
  */
 public record WireRecord(byte[] key, Map<String, byte[]> headers, byte[] value) {

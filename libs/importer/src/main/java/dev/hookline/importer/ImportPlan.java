@@ -8,10 +8,10 @@ import java.util.function.Consumer;
 /**
  * The steps of an import from one provider.
  *
- * @param keys of its events
+ * @param keys the keys of the provider's events
  * @param now the provider's time when the plan was made
  * @param redeliveryWindow how long after an event its webhook can be sent
- * @param steps in order
+ * @param steps the steps in order
  */
 public record ImportPlan(EventKeys keys, Instant now, Duration redeliveryWindow, List<Step> steps) {
 

@@ -61,8 +61,8 @@ public record DestinationQueue(OutboxDatabase database, String destination) {
    * Marks due messages as sending, and returns them. An abandoned one must not be sent: it keeps
    * its lease, so that a late response can still be recorded.
    *
-   * @param maxBytes of all bodies; the last one may exceed it
-   * @param duration of the lease; after it another worker may take the messages
+   * @param maxBytes the maximum total size of all bodies; the last one may exceed it
+   * @param duration the lease duration; after it another worker may take the messages
    */
   public List<LeasedMessage> lease(int maxCount, long maxBytes, Duration duration) {
     return database.query(

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param orderKey messages with one key are sent one after the other; null for any order
  * @param resolves whether it ends what the earlier messages of its key reported
  * @param text a human-readable summary
- * @param headers of a Kafka record
+ * @param headers the headers of a Kafka record
  * @param causedAt null if unknown
  * @param ttl counted from the insert; null for never
  */

@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param url may have parameters of the JDBC driver, such as {@code ?sslmode=verify-full}; empty:
  *     there is no outbox
  * @param user must be allowed to create tables
- * @param password of that user
+ * @param password that user's password
  */
 public record OutboxConfig(
     @Setting(example = "postgresql://postgres:5432/hookline") Optional<URI> url,

@@ -70,7 +70,7 @@ public final class ClickHouseSinkBuilder<T> {
   /**
    * Trusts only this CA certificate for https; by default the JVM's trust store is used.
    *
-   * @param path of a PEM file on every TaskManager
+   * @param path the path of a PEM file on every TaskManager
    */
   public ClickHouseSinkBuilder<T> caCertificate(String path) {
     this.caCertificate = path;

@@ -142,7 +142,7 @@ class SinkDocIT {
     return value instanceof String text && !text.isEmpty() ? text : "none";
   }
 
-  /** The code block between two marks of the page. */
+  /** The code block between two markers in the page. */
   private static String code(String name) throws IOException {
     List<String> lines = section(name).lines().filter(line -> !line.startsWith("```")).toList();
     return String.join("\n", lines) + "\n";
@@ -173,7 +173,7 @@ class SinkDocIT {
     return section.group(1);
   }
 
-  /** The lines between two marks of {@link ClicksJob}, without indentation. */
+  /** The lines between two markers in {@link ClicksJob}, without indentation. */
   private static String source(String name) throws IOException {
     List<String> lines =
         Files.readAllLines(

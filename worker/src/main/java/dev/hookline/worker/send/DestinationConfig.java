@@ -20,7 +20,7 @@ import java.util.Optional;
  * @param fields further values for the template
  * @param headers HTTP headers added to each request
  * @param secrets each signs the request; an empty entry is skipped
- * @param timeout of one attempt; a lease lasts twice as long
+ * @param timeout the timeout of one attempt; a lease lasts twice as long
  * @param concurrency concurrent requests per worker
  */
 public record DestinationConfig(

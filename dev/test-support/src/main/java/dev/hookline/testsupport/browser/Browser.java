@@ -106,7 +106,7 @@ public final class Browser implements AutoCloseable, WebSocket.Listener {
                     .isTrue());
   }
 
-  /** Waits until an element contains a text. */
+  /** Waits until an element contains the given text. */
   public void awaitText(String selector, String text) {
     awaitTrue(
         "document.querySelector(%s)?.textContent.includes(%s)"

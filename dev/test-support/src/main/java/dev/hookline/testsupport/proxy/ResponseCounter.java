@@ -4,8 +4,8 @@ import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Counts the responses in a {@link FaultyProxy} whose head contains a text, such as a status or an
- * error code. Thread-safe.
+ * Counts the responses in a {@link FaultyProxy} whose head contains the given text, such as a
+ * status or an error code. Thread-safe.
  */
 public final class ResponseCounter implements AutoCloseable {
   private final String marker;

@@ -59,7 +59,7 @@ public record ServerCertificate(Path keyStore, Path certificate, Path trustStore
   /**
    * Opens a proxy that accepts TLS with this certificate.
    *
-   * @param port of a server without TLS on 127.0.0.1
+   * @param port the port of a server without TLS on 127.0.0.1
    */
   public FaultyProxy proxyTo(int port) throws IOException, GeneralSecurityException {
     char[] password = PASSWORD.toCharArray();

@@ -26,7 +26,7 @@ class AvailabilityTest {
     end.countDown();
   }
 
-  /** An engine that has some images, and pulls as it is told. */
+  /** A fake engine with the given local images. The predicate decides whether a pull succeeds. */
   private final class Engine implements ContainerEngine {
     private final Set<String> images;
     private final Predicate<String> registry;
@@ -134,8 +134,8 @@ class AvailabilityTest {
   }
 
   /**
-   * A pull may take its own limit and that of a response. Only together are they short here: the
-   * responses before it have time on the busiest machine.
+   * A pull waits for the sum of the pull and response timeouts. Only that sum is short here, so the
+   * earlier calls do not time out on a busy machine.
    */
   @Test
   void anEngineThatHangsLaterTimesOut() {

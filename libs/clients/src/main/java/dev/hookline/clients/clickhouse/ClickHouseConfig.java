@@ -9,8 +9,8 @@ import java.util.Optional;
 /**
  * How a server process connects to ClickHouse.
  *
- * @param url of the HTTP interface
- * @param database with Hookline's tables
+ * @param url the URL of the HTTP interface
+ * @param database the database with Hookline's tables
  * @param writerPassword only for a process that writes
  * @param queryTimeout how long one query of the analyst user may take
  */

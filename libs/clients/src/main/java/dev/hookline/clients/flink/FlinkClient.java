@@ -53,8 +53,8 @@ public final class FlinkClient {
    * The checkpoints that the current JobManager knows.
    *
    * @param completed how many it has seen completed
-   * @param statuses of the last ten: number to Flink's name, {@code IN_PROGRESS}, {@code COMPLETED}
-   *     or {@code FAILED}
+   * @param statuses the status of the last ten, by checkpoint id: {@code IN_PROGRESS}, {@code
+   *     COMPLETED} or {@code FAILED}
    */
   public record Checkpoints(long completed, Map<Long, String> statuses) {}
 

@@ -9,7 +9,7 @@ import java.util.Map;
 /**
  * An HTTP request to a gateway.
  *
- * @param path of the gateway
+ * @param path the request path
  * @param headers name to value
  * @param body the bytes; not to be changed
  * @param times how often the bytes are repeated in the body, so that a body over the limit needs no

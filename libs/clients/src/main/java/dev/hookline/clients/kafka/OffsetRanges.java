@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 /**
  * The offsets of a topic that an audit compares.
  *
- * @param ranges by partition, in ascending order
+ * @param ranges the ranges by partition, in ascending order
  */
 public record OffsetRanges(Map<Integer, Range> ranges) {
 

@@ -67,7 +67,7 @@ public final class WebhookLog implements AutoCloseable {
    * How far the job is behind, by the offsets of its newest checkpoint.
    *
    * @param records how many records no checkpoint covers
-   * @param age of the oldest of them; zero when there is none
+   * @param age the age of the oldest such record; zero when there is none
    */
   public record Lag(long records, Duration age) {}
 

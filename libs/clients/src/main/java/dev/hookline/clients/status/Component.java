@@ -18,7 +18,7 @@ public enum Component {
   CLICKHOUSE,
   WORKER;
 
-  /** Returns the name for people, JSON and metrics, such as {@code kafka}. */
+  /** Returns the name used in text output, JSON and metrics, such as {@code kafka}. */
   public String label() {
     return name().toLowerCase(Locale.ROOT);
   }

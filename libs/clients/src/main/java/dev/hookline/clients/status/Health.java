@@ -32,7 +32,7 @@ public record Health(State state, String problem) {
     NOT_READY,
     DOWN;
 
-    /** Returns the name for people and JSON, such as {@code not ready}. */
+    /** Returns the name used in text and JSON output, such as {@code not ready}. */
     public String label() {
       return name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }

@@ -18,7 +18,7 @@ public record ApiConfig(Optional<String> org, GitHub github, Jira jira) {
   /**
    * GitHub, with a token or as an App.
    *
-   * @param url of the REST API; for an Enterprise Server {@code https://HOST/api/v3}
+   * @param url the URL of the REST API; for an Enterprise Server {@code https://HOST/api/v3}
    * @param owner the organisation at GitHub; empty: as in Hookline
    * @param token a personal access token
    * @param appId the App's id or client id

@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  * A provider's response to one request.
  *
  * @param status 0 if there was no response
- * @param headers of the response
+ * @param headers the response headers
  * @param body a missing node if it is not JSON
  */
 record ApiResponse(int status, HttpHeaders headers, JsonNode body) {

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /**
  * The import of one repository.
  *
- * @param api of its organisation
+ * @param api the API client for its organisation
  * @param repository as the API shows it now
  * @param since objects that have not changed since then are left out
  * @param events receives its events

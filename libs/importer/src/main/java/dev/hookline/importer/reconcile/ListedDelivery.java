@@ -12,7 +12,7 @@ import java.time.Instant;
  * All attempts of GitHub to deliver one event to one hook.
  *
  * @param guid the event's id
- * @param attemptId of the newest attempt
+ * @param attemptId the id of the newest attempt
  * @param eventType such as {@code push}
  * @param first time of the oldest attempt
  * @param last time of the newest attempt

@@ -5,7 +5,7 @@ import dev.hookline.clients.gateway.Outcome;
 /**
  * One attempt to send a delivery, and its outcome.
  *
- * @param identity of the {@link DeliverySpec}
+ * @param identity the identity of the {@link DeliverySpec}
  * @param number 1 for the first attempt of its identity
  * @param gateway which gateway it was sent to: 1, 2 …
  * @param startMillis before the first byte was sent, epoch millis

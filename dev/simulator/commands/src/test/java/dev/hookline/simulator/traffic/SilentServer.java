@@ -21,7 +21,7 @@ final class SilentServer implements AutoCloseable {
   /**
    * Listens.
    *
-   * @param beginning of the response to whatever comes; empty for none
+   * @param beginning the start of the response to every request; empty for none
    */
   SilentServer(String beginning) {
     this.beginning = beginning;

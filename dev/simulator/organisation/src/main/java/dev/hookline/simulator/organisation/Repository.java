@@ -89,7 +89,7 @@ public final class Repository {
   /**
    * Opens an issue.
    *
-   * @param type such as Bug; null where the organisation has no issue types
+   * @param type such as Bug; null if the organisation has no issue types
    */
   public Issue issue(User reporter, Instant at, @Nullable String type, String... labels) {
     Issue issue = new Issue(this, reporter, at, type, labels);

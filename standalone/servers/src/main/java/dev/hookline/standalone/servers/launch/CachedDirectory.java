@@ -34,7 +34,7 @@ public final class CachedDirectory {
 
   /**
    * Returns the directory, and downloads it if it is missing. A directory that exists is complete.
-   * Only one download of this user runs at a time; other threads and processes wait for it.
+   * Only one download per OS user runs at a time; other threads and processes wait for it.
    *
    * @throws StandaloneException if the download fails
    */
@@ -42,7 +42,7 @@ public final class CachedDirectory {
     if (Files.isDirectory(directory)) {
       return directory;
     }
-    // For the threads of this JVM, because a file lock belongs to the JVM.
+    // A file lock is held by the whole JVM, so it does not exclude other threads.
     synchronized (CachedDirectory.class) {
       Path lock = CacheDirectory.path().resolve("download.lock");
       try {

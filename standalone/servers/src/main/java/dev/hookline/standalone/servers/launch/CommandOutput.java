@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The result of a command that ran to its end.
+ * The result of a command that has exited.
  *
  * @param text what it printed
  */
