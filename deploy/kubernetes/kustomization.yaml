@@ -7,10 +7,10 @@ resources: [gateway.yaml, job.yaml, console.yaml]
 
 # The targets of deploy/docker/Dockerfile. Set newName to the pushed image, and use one tag for all.
 images:
-  - {name: hookline/gateway, newName: hookline/gateway, newTag: 0.1.0-SNAPSHOT}
-  - {name: hookline/job, newName: hookline/job, newTag: 0.1.0-SNAPSHOT}
-  - {name: hookline/console, newName: hookline/console, newTag: 0.1.0-SNAPSHOT}
-  - {name: hookline/cli, newName: hookline/cli, newTag: 0.1.0-SNAPSHOT}
+  - {name: hookline/gateway, newName: hookline/gateway, newTag: local}
+  - {name: hookline/job, newName: hookline/job, newTag: local}
+  - {name: hookline/console, newName: hookline/console, newTag: local}
+  - {name: hookline/cli, newName: hookline/cli, newTag: local}
 
 # A changed file changes its ConfigMap's name, which replaces the pods that use it.
 configMapGenerator:

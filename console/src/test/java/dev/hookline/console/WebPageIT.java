@@ -65,6 +65,7 @@ class WebPageIT {
           .replace("HTML", HTML);
 
   /** A fixed end, so that the page and the test query the same range. */
+  @SuppressWarnings("TimeInStaticInitializer") // the class runs once
   private static final String TO = LocalDate.now(ZoneOffset.UTC).plusDays(2).toString();
 
   @TempDir private static Path directory;

@@ -120,7 +120,7 @@ class AvailabilityTest {
   }
 
   @Test
-  void anEngineThatNeverResponsesTimesOut() {
+  void anEngineThatNeverRespondsTimesOut() {
     Availability never =
         new Availability(
             () -> {

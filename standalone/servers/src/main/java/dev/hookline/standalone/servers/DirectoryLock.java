@@ -28,7 +28,7 @@ public final class DirectoryLock implements AutoCloseable {
       FileChannel channel =
           FileChannel.open(
               directory.resolve("stack.lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-      if (!isLocked(channel)) {
+      if (!tryLock(channel)) {
         channel.close();
         throw new StandaloneException(
             "another stack runs on "
@@ -41,7 +41,7 @@ public final class DirectoryLock implements AutoCloseable {
     }
   }
 
-  private static boolean isLocked(FileChannel channel) throws IOException {
+  private static boolean tryLock(FileChannel channel) throws IOException {
     try {
       FileLock lock = channel.tryLock();
       return lock != null;

@@ -75,7 +75,7 @@ class FlinkClusterIT {
       flink.jobManager().kill();
     }
 
-    written = temp.resolve("written-anew.txt");
+    written = temp.resolve("rewritten.txt");
     job = job.withArgs("--config", written.toString());
     try (FlinkCluster flink = cluster().withoutStandby().start()) {
       Awaitility.await("what the new arguments name")

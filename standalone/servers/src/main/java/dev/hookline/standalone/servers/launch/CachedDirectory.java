@@ -50,9 +50,9 @@ public final class CachedDirectory {
         Files.createDirectories(directory.getParent());
         try (FileChannel channel =
             FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-          if (!isLocked(channel)) {
+          if (!tryLock(channel)) {
             progress.accept("Waiting for another download ...");
-            BoundedWait.until("the lock " + lock, LOCK_TIMEOUT, () -> isLocked(channel));
+            BoundedWait.until("the lock " + lock, LOCK_TIMEOUT, () -> tryLock(channel));
           }
           if (!Files.isDirectory(directory)) {
             create(directory, download);
@@ -65,7 +65,7 @@ public final class CachedDirectory {
     }
   }
 
-  private static boolean isLocked(FileChannel channel) {
+  private static boolean tryLock(FileChannel channel) {
     try {
       FileLock lock = channel.tryLock();
       return lock != null;
