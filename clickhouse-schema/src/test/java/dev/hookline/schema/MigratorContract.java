@@ -164,7 +164,7 @@ abstract class MigratorContract {
         MigrationSettings.of(URI.create("http://127.0.0.1:1"), "w", "p", "q");
     assertThatThrownBy(() -> new Migrator(unreachable).migrate())
         .isInstanceOf(MigrationException.class)
-        .hasMessageContaining("no answer from ClickHouse at http://127.0.0.1:1");
+        .hasMessageContaining("ClickHouse at http://127.0.0.1:1 does not respond");
   }
 
   /** On a busy machine reading the log may time out first, so the migration is retried. */
@@ -200,7 +200,7 @@ abstract class MigratorContract {
             database.settings().endpoint(), MigrationSettings.WRITER, "not-it", "q");
     assertThatThrownBy(() -> new Migrator(wrong).migrate())
         .isInstanceOf(MigrationException.class)
-        .hasMessageContaining("of user hookline_writer")
+        .hasMessageContaining("as user hookline_writer")
         .hasMessageNotContaining("not-it");
   }
 
