@@ -52,7 +52,11 @@ class StatusCommandTest {
 
   @TempDir private Path home;
   @AutoClose private Gateway gateway;
-  @AutoClose private Worker worker;
+
+  @AutoClose
+  @SuppressWarnings("UnusedVariable") // only closed
+  private Worker worker;
+
   @AutoClose private StubServer flink;
   private Path gatewayFile;
   private Map<String, String> environment;
