@@ -35,7 +35,7 @@ class MutantsIT {
     assertThat(new Trial(Mutant.DONE_BEFORE_THE_SEND, List.of(LOSS), List.of(LOSS)).failures())
         .singleElement()
         .asString()
-        .startsWith("the control of done-before-the-send failed:  ");
+        .startsWith("the control of done-before-the-send failed: ");
   }
 
   @Test
