@@ -181,6 +181,8 @@ public final class ClickHouseClient {
     StringBuilder uri =
         new StringBuilder(url + "/?wait_end_of_query=1&http_write_exception_in_output_format=0");
     Map<String, String> arguments = new TreeMap<>(settings);
+    // Otherwise an abandoned query of the analyst would go on filling temporary files.
+    arguments.put("cancel_http_readonly_queries_on_client_close", "1");
     arguments.put("database", database);
     arguments.put("default_format", format);
     arguments.forEach(
