@@ -23,7 +23,7 @@ import org.eclipse.jetty.util.thread.QueuedThreadPool;
 public final class ConsoleServer implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final int THREADS = 32;
-  private static final int MOST_CONNECTIONS = 500;
+  private static final int MAX_CONNECTIONS = 500;
 
   /** ECharts needs inline styles. */
   private static final String POLICY =
@@ -52,7 +52,7 @@ public final class ConsoleServer implements AutoCloseable {
               javalin.jetty.port = config.listen().getPort();
               javalin.jetty.threadPool = new QueuedThreadPool(THREADS, 2);
               javalin.jetty.modifyServer(
-                  jetty -> jetty.addBean(new NetworkConnectionLimit(MOST_CONNECTIONS, jetty)));
+                  jetty -> jetty.addBean(new NetworkConnectionLimit(MAX_CONNECTIONS, jetty)));
               javalin.staticFiles.add("/web", Location.CLASSPATH);
               addRoutes(javalin, config);
             });

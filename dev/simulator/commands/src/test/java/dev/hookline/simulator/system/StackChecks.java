@@ -44,10 +44,10 @@ abstract class StackChecks {
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   /** A command that a slow machine leaves inconclusive is run again. All of them are idempotent. */
-  private static final int MOST_RUNS = 3;
+  private static final int MAX_RUNS = 3;
 
   /** GitHub's examples and the pull request. */
-  private static final long MOST_ROWS = 330;
+  private static final long MAX_ROWS = 330;
 
   private static final List<String> PARTS =
       List.of("gateway", "admin", "kafka", "flink", "clickhouse", "worker");
@@ -123,7 +123,7 @@ abstract class StackChecks {
         Long.parseLong(
             query("SELECT count() FROM v_events WHERE repo_name = 'acme/checkout-demo'"));
     long rows = audit.path("rows").asLong();
-    assertThat(rows - before - ofAlertsDemo - history.size()).isBetween(accepted + 1, MOST_ROWS);
+    assertThat(rows - before - ofAlertsDemo - history.size()).isBetween(accepted + 1, MAX_ROWS);
     assertThat(audit.path("accepted").asLong()).isEqualTo(rows);
     assertThat(audit.path("rejected").asLong()).isZero();
     await("the status to show the deliveries")
@@ -319,7 +319,7 @@ abstract class StackChecks {
 
   private JsonNode good(String... arguments) throws IOException {
     CommandRun run = run(arguments);
-    for (int runs = 1; runs < MOST_RUNS && run.exitCode() == ExitCode.ERROR; runs++) {
+    for (int runs = 1; runs < MAX_RUNS && run.exitCode() == ExitCode.ERROR; runs++) {
       run = run(arguments);
     }
     assertThat(run.exitCode()).as("%s: %s", List.of(arguments), run.err()).isZero();
