@@ -20,6 +20,7 @@
     <module>standalone/kafka-jars</module>
     <module>standalone/flink-jars</module>
     <module>libs/config</module>
+    <module>libs/model</module>
     <module>libs/event-contract</module>
     <module>standalone/servers</module>
     <module>dev/test-support</module>
@@ -106,6 +107,7 @@
       <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>${jackson.version}</version><type>pom</type><scope>import</scope></dependency>
 
       <dependency><groupId>dev.hookline</groupId><artifactId>config</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hookline</groupId><artifactId>model</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>event-contract</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>standalone-servers</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>test-support</artifactId><version>${project.version}</version></dependency>
@@ -434,7 +436,7 @@
                     <RestrictImports>
                       <includeTestCode>false</includeTestCode>
                       <reason>These libraries do no I/O.</reason>
-                      <basePackages><basePackage>dev.hookline.contract.**</basePackage><basePackage>dev.hookline.config.**</basePackage><basePackage>dev.hookline.provider.**</basePackage></basePackages>
+                      <basePackages><basePackage>dev.hookline.contract.**</basePackage><basePackage>dev.hookline.model.**</basePackage><basePackage>dev.hookline.config.**</basePackage><basePackage>dev.hookline.provider.**</basePackage></basePackages>
                       <bannedImports><bannedImport>org.apache.kafka.**</bannedImport><bannedImport>org.apache.flink.**</bannedImport><bannedImport>com.clickhouse.**</bannedImport><bannedImport>io.javalin.**</bannedImport><bannedImport>redis.clients.**</bannedImport><bannedImport>java.net.http.**</bannedImport></bannedImports>
                     </RestrictImports>
                     <RestrictImports>

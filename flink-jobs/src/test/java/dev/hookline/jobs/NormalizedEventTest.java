@@ -16,6 +16,7 @@ import dev.hookline.provider.NormalizedEvent.Receipt;
 import dev.hookline.provider.NormalizedEvent.Subject;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import org.apache.flink.api.common.serialization.SerializerConfigImpl;
 import org.apache.flink.api.common.typeinfo.TypeInformation;
@@ -38,7 +39,8 @@ class NormalizedEventTest {
               EventTimeSource.PAYLOAD,
               false),
           new Credit("9", "ada", Map.of(Metric.PR_MERGED, 1L, Metric.PR_OPENED, 2L)),
-          Payload.of(new byte[] {'{', '}'}, ContentType.JSON));
+          Payload.of(new byte[] {'{', '}'}, ContentType.JSON),
+          List.of());
 
   @Test
   void isSerializedAsAPojoWithoutKryo() {
@@ -62,7 +64,8 @@ class NormalizedEventTest {
             EVENT.subject(),
             EVENT.time(),
             Credit.NOTHING,
-            large);
+            large,
+            List.of());
     assertThat(roundTrip(event)).isEqualTo(event);
     assertThat(roundTrip(event).payload().body()).isNull();
     assertThat(large.size()).isEqualTo(Payload.MAX_STORED_BYTES + 1);

@@ -22,6 +22,7 @@ import dev.hookline.provider.NormalizedEvent.Receipt;
 import dev.hookline.provider.NormalizedEvent.Subject;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 
 /** Builds an event for tests. The default is a pull request that the user ada merged. */
@@ -121,7 +122,8 @@ public record TestEvent(
         new EventTime(
             eventTime, eventTime, EventTimeSource.PAYLOAD, LATENESS.isLate(eventTime, receivedAt)),
         new Credit(personId, personId.isEmpty() ? "" : "ada", contributions),
-        Payload.of(bytes, contentType));
+        Payload.of(bytes, contentType),
+        List.of());
   }
 
   public KafkaRecord kafkaRecord() {

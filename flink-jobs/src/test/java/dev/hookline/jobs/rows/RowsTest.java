@@ -22,6 +22,7 @@ import dev.hookline.sink.clickhouse.TableSchema;
 import java.lang.reflect.Proxy;
 import java.time.Instant;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
@@ -137,7 +138,8 @@ class RowsTest {
             event.subject(),
             event.time(),
             event.credit(),
-            Payload.of(body, ContentType.JSON));
+            Payload.of(body, ContentType.JSON),
+            List.of());
     Map<String, Object> row = written(EventRows.SCHEMA, out -> EventRows.write(with, out));
     assertThat(row).containsEntry("payload_size", (long) body.length);
     return row.get("payload");

@@ -2,10 +2,12 @@ package dev.hookline.provider;
 
 import dev.hookline.contract.ContentType;
 import dev.hookline.contract.EventIdentity;
+import dev.hookline.model.ModelObject;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
@@ -14,6 +16,7 @@ import java.util.Objects;
  * by field. It must not be modified, because it is passed on without copying.
  *
  * @param identity columns org, source and event_id
+ * @param objects the rows of the object tables
  */
 public record NormalizedEvent(
     EventIdentity identity,
@@ -21,7 +24,8 @@ public record NormalizedEvent(
     Subject subject,
     EventTime time,
     Credit credit,
-    Payload payload) {
+    Payload payload,
+    List<ModelObject> objects) {
 
   /**
    * The delivery's metadata: columns event_type, delivery_id, hook_id, received_at, content_hash,
@@ -128,5 +132,6 @@ public record NormalizedEvent(
     Objects.requireNonNull(time, "time");
     Objects.requireNonNull(credit, "credit");
     Objects.requireNonNull(payload, "payload");
+    objects = List.copyOf(objects);
   }
 }

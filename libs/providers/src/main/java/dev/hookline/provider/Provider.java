@@ -2,6 +2,7 @@ package dev.hookline.provider;
 
 import dev.hookline.config.Secret;
 import dev.hookline.contract.ContentType;
+import dev.hookline.model.ModelObject;
 import dev.hookline.provider.json.Fields;
 import dev.hookline.provider.json.PathTree;
 import java.time.Instant;
@@ -57,8 +58,8 @@ public interface Provider {
   Optional<String> eventTypeField();
 
   /**
-   * Returns the fields that {@link #extract} reads. A payload need not contain them, and the event
-   * type may be unknown.
+   * Returns the fields that {@link #extract} and {@link #objects} read. A payload need not contain
+   * them, and the event type may be unknown.
    */
   PathTree requiredFields(String eventType);
 
@@ -78,6 +79,22 @@ public interface Provider {
    * @param fields the values of the {@link #requiredFields}
    */
   ExtractedEvent extract(String eventType, Fields fields);
+
+  /**
+   * Returns the objects that an event is about, with distinct keys. The normalizer adds the
+   * accounts and the repository. A payload that lacks an object's id or time gives no object, and
+   * no error.
+   */
+  default List<ModelObject> objects(ParsedEvent event) {
+    return List.of();
+  }
+
+  /**
+   * Returns the default branch of the event's repository; empty if the payload does not name it.
+   */
+  default String defaultBranch(Fields fields) {
+    return "";
+  }
 
   /**
    * Returns the headers that the provider would send, with the signature and without Content-Type.

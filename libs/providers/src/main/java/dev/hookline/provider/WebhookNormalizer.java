@@ -52,14 +52,18 @@ public final class WebhookNormalizer implements Normalizer {
     }
     ExtractedEvent extracted = provider.extract(eventType, fields);
     EventTime time = timeAssigner.assign(extracted.time(), record.receivedAt());
+    Receipt receipt = receipt(record, partition, offset);
+    ParsedEvent parsed =
+        new ParsedEvent(record.identity(), receipt, extracted.subject(), time, fields);
     return new Normalized(
         new NormalizedEvent(
             record.identity(),
-            receipt(record, partition, offset),
+            receipt,
             extracted.subject(),
             time,
             time.source() == EventTimeSource.PAYLOAD ? extracted.credit() : Credit.NOTHING,
-            Payload.of(record.body(), record.contentType())));
+            Payload.of(record.body(), record.contentType()),
+            EventObjects.of(provider, parsed, extracted.credit())));
   }
 
   /**

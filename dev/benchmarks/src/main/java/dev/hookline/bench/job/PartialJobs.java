@@ -18,6 +18,7 @@ import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.provider.WebhookNormalizer;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import java.util.function.UnaryOperator;
 import org.apache.flink.api.common.eventtime.WatermarkStrategy;
 import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
@@ -78,6 +79,7 @@ public final class PartialJobs {
         new NormalizedEvent.EventTime(
             receipt.receivedAt(), receipt.receivedAt(), EventTimeSource.PAYLOAD, false),
         NormalizedEvent.Credit.NOTHING,
-        NormalizedEvent.Payload.of(record.wire().value(), ContentType.JSON));
+        NormalizedEvent.Payload.of(record.wire().value(), ContentType.JSON),
+        List.of());
   }
 }

@@ -85,6 +85,7 @@ public final class ExampleRows {
             example.time().source(),
             false),
         example.credit(),
-        example.payload());
+        example.payload(),
+        List.of());
   }
 }

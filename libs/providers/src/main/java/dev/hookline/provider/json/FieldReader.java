@@ -91,7 +91,12 @@ public final class FieldReader {
 
   private void value(JsonToken token, PathTree.Node node, Fields into) throws IOException {
     if (node.isSelected()) {
-      into.put(node.path(), valueOf(token));
+      JsonValue value = valueOf(token);
+      int start =
+          token.isStructStart() || value.kind() == JsonValue.Kind.OVERLONG
+              ? (int) parser.currentTokenLocation().getByteOffset()
+              : -1;
+      into.put(node.path(), value, start < 0 ? null : new RawJson(json, start));
     }
     if (token == JsonToken.START_OBJECT && node.hasChildren()) {
       readObject(node, into);

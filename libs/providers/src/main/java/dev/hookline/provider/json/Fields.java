@@ -1,10 +1,16 @@
 package dev.hookline.provider.json;
 
+import dev.hookline.model.Limits;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The values that {@link FieldReader} read from a body, by path. A value of the wrong type is
@@ -14,21 +20,33 @@ import java.util.OptionalLong;
 public final class Fields {
 
   /** The maximum number of elements kept per array. */
-  static final int MAX_ELEMENTS = 256;
+  static final int MAX_ELEMENTS = Limits.MAX_COMMITS;
+
+  /** The maximum size of a {@link #text}, in raw bytes. */
+  static final int MAX_TEXT_BYTES = 256 * 1024;
 
   private static final int MAX_DIGITS = 19;
 
   private final Map<String, JsonValue> values = new HashMap<>();
   private final Map<String, List<Fields>> elements = new HashMap<>();
 
+  private final Map<String, RawJson> large = new HashMap<>();
+  private final Map<String, Integer> counts = new HashMap<>();
+
   Fields() {}
 
-  void put(String path, JsonValue value) {
+  void put(String path, JsonValue value, @Nullable RawJson raw) {
     values.put(path, value);
+    if (raw == null) {
+      large.remove(path);
+    } else {
+      large.put(path, raw);
+    }
   }
 
   void addElement(String array, Fields element) {
     List<Fields> list = elements.computeIfAbsent(array, key -> new ArrayList<>());
+    counts.merge(array, 1, Integer::sum);
     if (list.size() < MAX_ELEMENTS) {
       list.add(element);
     }
@@ -48,6 +66,65 @@ public final class Fields {
   public String string(String path) {
     JsonValue value = value(path);
     return value.kind() == JsonValue.Kind.STRING ? value.text() : "";
+  }
+
+  /**
+   * Returns a string that may be long, such as a title, a ref or a message; at most its first 256
+   * KiB. Returns the empty string for other values.
+   */
+  public String text(String path) {
+    return kind(path) == JsonValue.Kind.OVERLONG ? textOrJson(path) : string(path);
+  }
+
+  /** Like {@link #text}, but returns the JSON of an object or array. */
+  public String textOrJson(String path) {
+    RawJson raw = large.get(path);
+    return raw == null ? string(path) : raw.text(MAX_TEXT_BYTES);
+  }
+
+  /** Passes on every string and number of an array, which may have any length. */
+  public void forEachString(String array, Consumer<String> action) {
+    RawJson raw = large.get(array);
+    if (raw != null && kind(array) == JsonValue.Kind.ARRAY) {
+      raw.forEachString(FieldReader.MAX_VALUE_BYTES, action);
+    }
+  }
+
+  /** Returns the first strings and numbers of an array, as many as an object can store. */
+  public List<String> strings(String array) {
+    List<String> strings = new ArrayList<>();
+    forEachString(
+        array,
+        string -> {
+          if (strings.size() < Limits.MAX_LIST_SIZE) {
+            strings.add(string);
+          }
+        });
+    return strings;
+  }
+
+  /** Returns a time in a format of {@link Timestamps}. A number is in seconds. */
+  public Optional<Instant> time(String path) {
+    return Timestamps.read(this, path, ChronoUnit.SECONDS)
+        .or(() -> Timestamps.parse(Timestamps.toIso(string(path))));
+  }
+
+  /** Returns a time, or the start in UTC of a date such as 2026-03-02. */
+  public Optional<Instant> timeOrDate(String path) {
+    return time(path).or(() -> Timestamps.parse(string(path) + "T00:00:00Z"));
+  }
+
+  /** Returns a {@link #number}, or null. */
+  public @Nullable Long numberOrNull(String path) {
+    OptionalLong number = number(path);
+    return number.isPresent() ? number.getAsLong() : null;
+  }
+
+  /**
+   * Returns how many elements of an array passed its filter, including those that were not kept.
+   */
+  public int count(String array) {
+    return counts.getOrDefault(array, 0);
   }
 
   /** Returns a string or integer id as text; empty for other values. */

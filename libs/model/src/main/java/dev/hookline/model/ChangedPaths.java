@@ -1,0 +1,71 @@
+package dev.hookline.model;
+
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * Collects the files that a commit changed, in bounded space. If they do not fit, the deepest are
+ * replaced by their directories. So every changed file starts with one of the entries.
+ */
+public final class ChangedPaths {
+
+  /** The maximum total length of one commit's paths. */
+  public static final int MAX_COMMIT_LENGTH = 16 * 1024;
+
+  /** The maximum total length of the paths of all commits of a push. */
+  public static final int MAX_PUSH_LENGTH = 1024 * 1024;
+
+  private static final int MAX_DIRECTORY_DEPTH = 12;
+
+  private final int maxLength;
+  private SortedSet<String> paths = new TreeSet<>();
+  private int length;
+  private int depth = Integer.MAX_VALUE;
+
+  /** Creates a collector for one commit of a push with this many commits. */
+  public ChangedPaths(int commits) {
+    this.maxLength = Math.min(MAX_COMMIT_LENGTH, MAX_PUSH_LENGTH / Math.max(1, commits));
+  }
+
+  /** Adds a file. The order of the calls does not affect the result. */
+  public void add(String path) {
+    insert(path);
+    while (length > maxLength && depth > 0) {
+      depth = Math.min(depth - 1, MAX_DIRECTORY_DEPTH);
+      SortedSet<String> deeper = paths;
+      paths = new TreeSet<>();
+      length = 0;
+      deeper.forEach(this::insert);
+    }
+  }
+
+  /** Returns the sorted entries. */
+  public List<String> toList() {
+    return List.copyOf(paths);
+  }
+
+  static List<String> limit(List<String> paths) {
+    ChangedPaths limited = new ChangedPaths(1);
+    paths.forEach(limited::add);
+    return limited.toList();
+  }
+
+  private void insert(String path) {
+    String entry = upToDepth(path);
+    if (paths.add(entry)) {
+      length += entry.length() + 1;
+    }
+  }
+
+  private String upToDepth(String path) {
+    int end = 0;
+    for (int level = 0; level < depth; level++) {
+      end = path.indexOf('/', end) + 1;
+      if (end == 0) {
+        return path;
+      }
+    }
+    return path.substring(0, end);
+  }
+}

@@ -1,0 +1,47 @@
+package dev.hookline.model;
+
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * A commit that a push to a branch lists. It shares its event id with that push.
+ *
+ * @param sha id of the commit
+ * @param position position in the push, from 1 for the oldest
+ * @param branch branch of the push
+ * @param onDefaultBranch whether that is the default branch
+ * @param pushedAt time of the push
+ * @param isNew false if the provider says that it was pushed before
+ * @param authoredAt when it was written; the time of the push if unknown
+ * @param author login of the author, or else the name
+ * @param authorIsBot whether the author is a bot
+ * @param subject first line of the message
+ * @param paths changed files; if there are many, an entry ending in / stands for files below it,
+ *     and an empty entry for any file
+ * @param mentions what its message refers to
+ */
+public record Commit(
+    Origin origin,
+    long repoId,
+    String sha,
+    long position,
+    String branch,
+    boolean onDefaultBranch,
+    Instant pushedAt,
+    boolean isNew,
+    Instant authoredAt,
+    String author,
+    boolean authorIsBot,
+    String subject,
+    List<String> paths,
+    Mentions mentions)
+    implements ModelObject {
+
+  public Commit {
+    sha = Limits.id(sha);
+    branch = Limits.id(branch);
+    author = Limits.text(author);
+    subject = Limits.text(subject);
+    paths = ChangedPaths.limit(paths);
+  }
+}

@@ -1,0 +1,48 @@
+package dev.hookline.model;
+
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * One status of a deployment.
+ *
+ * @param deploymentId the provider's id of the deployment
+ * @param id id of the status; orders statuses with the same time
+ * @param state such as pending, in_progress, success, failure, error or inactive
+ * @param at when the deployment got this status
+ * @param environment environment, as the provider names it
+ * @param isMarkedProduction whether the provider says that the environment is production
+ * @param isMarkedNonProduction whether the provider says that it is not
+ * @param sha deployed commit
+ * @param ref branch, tag or commit that was requested
+ * @param payloadHashes possible commit hashes in the deployment's own data
+ * @param deploymentCreatedAt when the deployment was created
+ * @param url page of the deployment, such as its log
+ */
+public record DeploymentStatus(
+    Origin origin,
+    long repoId,
+    String deploymentId,
+    long id,
+    String state,
+    Instant at,
+    String environment,
+    boolean isMarkedProduction,
+    boolean isMarkedNonProduction,
+    String sha,
+    String ref,
+    List<String> payloadHashes,
+    Instant deploymentCreatedAt,
+    String url)
+    implements ModelObject {
+
+  public DeploymentStatus {
+    deploymentId = Limits.id(deploymentId);
+    state = Limits.text(state);
+    environment = Limits.text(environment);
+    sha = Limits.id(sha);
+    ref = Limits.id(ref);
+    payloadHashes = Limits.list(payloadHashes);
+    url = Limits.url(url);
+  }
+}

@@ -1,0 +1,62 @@
+package dev.hookline.model;
+
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The newest state of an issue.
+ *
+ * @param id the provider's id
+ * @param repoId repository or project
+ * @param issueKey such as #12 or SHOP-12
+ * @param type such as Bug; may be empty
+ * @param isSubtask whether it is a sub-task of another issue
+ * @param priority such as High; may be empty
+ * @param status open, closed, or the name of the status
+ * @param category new, indeterminate (in progress) or done; anything else is unknown
+ * @param closeReason completed, not_planned or duplicate; empty if it has no resolution
+ * @param assigneeId account that it is assigned to; may be empty
+ * @param createdAt when it was created
+ * @param dueAt when it or its milestone is due
+ * @param resolvedAt when it was resolved last, if the provider says so
+ * @param namedDeployment deployment that its text names, as deployment: 123; may be empty
+ * @param deleted whether it was deleted or moved away
+ * @param url its page
+ */
+public record Issue(
+    Origin origin,
+    long id,
+    long repoId,
+    String issueKey,
+    String title,
+    String type,
+    boolean isSubtask,
+    String priority,
+    String status,
+    String category,
+    String closeReason,
+    List<String> labels,
+    String assigneeId,
+    Instant createdAt,
+    @Nullable Instant dueAt,
+    @Nullable Instant resolvedAt,
+    String namedDeployment,
+    boolean deleted,
+    String url)
+    implements ModelObject {
+
+  public Issue {
+    issueKey = Limits.text(issueKey);
+    title = Limits.text(title);
+    type = Limits.text(type);
+    priority = Limits.text(priority);
+    status = Limits.text(status);
+    category = Limits.text(category);
+    closeReason = Limits.text(closeReason);
+    labels = Limits.list(labels);
+    assigneeId = Limits.id(assigneeId);
+    namedDeployment = Limits.id(namedDeployment);
+    url = Limits.url(url);
+  }
+}

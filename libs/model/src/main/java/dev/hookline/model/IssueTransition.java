@@ -1,0 +1,39 @@
+package dev.hookline.model;
+
+import java.time.Instant;
+
+/**
+ * A change of the status or the resolution of an issue.
+ *
+ * @param repoId repository or project
+ * @param issueId issue
+ * @param at when it changed
+ * @param field status or resolution
+ * @param fromId id of the value before
+ * @param toId id of the value after
+ * @param fromName name of the value before
+ * @param toName name of the value after
+ * @param toCategory category of the issue afterwards
+ */
+public record IssueTransition(
+    Origin origin,
+    long repoId,
+    long issueId,
+    Instant at,
+    String field,
+    String fromId,
+    String toId,
+    String fromName,
+    String toName,
+    String toCategory)
+    implements ModelObject {
+
+  public IssueTransition {
+    field = Limits.text(field);
+    fromId = Limits.id(fromId);
+    toId = Limits.id(toId);
+    fromName = Limits.text(fromName);
+    toName = Limits.text(toName);
+    toCategory = Limits.text(toCategory);
+  }
+}

@@ -1,0 +1,69 @@
+package dev.hookline.model;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.List;
+import java.util.UUID;
+
+/**
+ * The size limits of objects. A value over its limit is cut, never rejected. Lengths are in UTF-16
+ * chars. Applying a limit twice changes nothing.
+ */
+public final class Limits {
+
+  /** The maximum length of an id, a commit hash or a ref. */
+  public static final int MAX_ID_LENGTH = 255;
+
+  /** The maximum length of a title or a name. */
+  public static final int MAX_TEXT_LENGTH = 300;
+
+  /** The maximum length of a URL. */
+  public static final int MAX_URL_LENGTH = 2048;
+
+  /** The maximum number of entries of a list, such as labels. */
+  public static final int MAX_LIST_SIZE = 100;
+
+  /** The maximum number of commits of a push. GitHub lists no more than this. */
+  public static final int MAX_COMMITS = 2048;
+
+  /** The maximum number of objects of one event. */
+  public static final int MAX_OBJECTS = MAX_COMMITS + 16;
+
+  private Limits() {}
+
+  /** Limits an id. A cut id ends with a hash of the whole, so that two ids stay different. */
+  public static String id(String id) {
+    if (id.length() <= MAX_ID_LENGTH) {
+      return id;
+    }
+    String hash = "~" + UUID.nameUUIDFromBytes(id.getBytes(UTF_8));
+    return cut(id, MAX_ID_LENGTH - hash.length()) + hash;
+  }
+
+  static String text(String text) {
+    return cut(text, MAX_TEXT_LENGTH);
+  }
+
+  static String url(String url) {
+    return cut(url, MAX_URL_LENGTH);
+  }
+
+  static List<String> list(List<String> list) {
+    return list(list, MAX_LIST_SIZE, MAX_TEXT_LENGTH);
+  }
+
+  static List<String> list(List<String> list, int maxSize, int maxLength) {
+    return list.isEmpty()
+        ? List.of()
+        : list.stream().limit(maxSize).map(entry -> cut(entry, maxLength)).toList();
+  }
+
+  /** Never cuts within a surrogate pair. */
+  private static String cut(String text, int maxLength) {
+    if (text.length() <= maxLength) {
+      return text;
+    }
+    boolean splitsPair = Character.isHighSurrogate(text.charAt(maxLength - 1));
+    return text.substring(0, splitsPair ? maxLength - 1 : maxLength);
+  }
+}

@@ -1,0 +1,119 @@
+package dev.hookline.model;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * What a commit message, or the title and description of a pull request, refers to. The text itself
+ * is not stored. Each list has distinct entries in the order of the text.
+ *
+ * @param cherryPickedFrom commits named by the trailer {@code cherry picked from commit}
+ * @param revertedCommits commits named by {@code This reverts commit}
+ * @param revertedPullRequests pull requests named by {@code Reverts}, as {@code owner/repo#123}
+ * @param revertedTitle the quoted title of a subject {@code Revert "..."}; may be empty
+ * @param pullRequestNumbers each {@code (#123)} of the subject, as {@code 123}
+ * @param issueKeys words that look like an issue key, such as {@code SHOP-12}
+ * @param coAuthors values of the trailer {@code Co-authored-by}
+ * @param hashes words that look like a commit hash
+ */
+public record Mentions(
+    List<String> cherryPickedFrom,
+    List<String> revertedCommits,
+    List<String> revertedPullRequests,
+    String revertedTitle,
+    List<String> pullRequestNumbers,
+    List<String> issueKeys,
+    List<String> coAuthors,
+    List<String> hashes) {
+
+  /** The maximum number of entries of each list. */
+  public static final int MAX_ENTRIES = 16;
+
+  /** A text that refers to nothing. */
+  public static final Mentions NONE =
+      new Mentions(List.of(), List.of(), List.of(), "", List.of(), List.of(), List.of(), List.of());
+
+  private static final int MAX_ENTRY_LENGTH = 160;
+
+  // Every repetition is bounded or anchored, so that matching takes linear time.
+  private static final Pattern CHERRY_PICK =
+      Pattern.compile("cherry picked from commit ([0-9a-f]{7,64})");
+  private static final Pattern REVERTED_COMMIT =
+      Pattern.compile("This reverts commit ([0-9a-f]{7,64})");
+  private static final Pattern REVERTED_PULL_REQUEST =
+      Pattern.compile("Reverts ([\\w./-]{1,140}+#\\d{1,18})");
+  private static final Pattern REVERTED_TITLE = Pattern.compile("^Revert \"(.*)\"");
+  private static final Pattern NUMBER = Pattern.compile("\\(#(\\d{1,18})\\)");
+  private static final Pattern ISSUE_KEY =
+      Pattern.compile("([A-Z](?<![A-Za-z0-9].)[A-Z0-9_]{1,19}+-[1-9]\\d{0,9}+)(?![A-Za-z0-9])");
+  private static final Pattern CO_AUTHOR =
+      Pattern.compile("\n(?i:co-authored-by): {0,8}+([^\r\n]{1,160})");
+  private static final Pattern HASH =
+      Pattern.compile("([0-9a-f](?<![0-9a-f].)[0-9a-f]{6,63}+)(?![0-9a-f])");
+  private static final Pattern DEPLOYMENT =
+      Pattern.compile("(?i)\\bdeployment: ?((?=[\\w.-]{0,254}\\d)\\w(?:[\\w.-]{0,253}\\w)?)");
+
+  public Mentions {
+    cherryPickedFrom = limit(cherryPickedFrom);
+    revertedCommits = limit(revertedCommits);
+    revertedPullRequests = limit(revertedPullRequests);
+    revertedTitle = Limits.text(revertedTitle);
+    pullRequestNumbers = limit(pullRequestNumbers);
+    issueKeys = limit(issueKeys);
+    coAuthors = limit(coAuthors);
+    hashes = limit(hashes);
+  }
+
+  /** Parses a text whose first line is the subject or title. */
+  public static Mentions parse(String message) {
+    String subject = subject(message);
+    return new Mentions(
+        find(CHERRY_PICK, message),
+        find(REVERTED_COMMIT, message),
+        find(REVERTED_PULL_REQUEST, message),
+        first(REVERTED_TITLE, subject),
+        find(NUMBER, subject),
+        find(ISSUE_KEY, message),
+        find(CO_AUTHOR, message),
+        findHashes(message));
+  }
+
+  /** Returns the first line of a message. */
+  public static String subject(String message) {
+    return message.lines().findFirst().orElse("");
+  }
+
+  /** Returns the runs of 7 to 64 hex digits in a text. */
+  public static List<String> findHashes(String text) {
+    return find(HASH, text);
+  }
+
+  /**
+   * Returns the id that a text names as {@code deployment: 123}; empty if there is none. The id
+   * must contain a digit, so that "deployment: failed" names nothing.
+   */
+  public static String findDeployment(String text) {
+    return first(DEPLOYMENT, text);
+  }
+
+  private static String first(Pattern pattern, String text) {
+    Matcher matcher = pattern.matcher(text);
+    return matcher.find() ? matcher.group(1) : "";
+  }
+
+  private static List<String> find(Pattern pattern, String text) {
+    Set<String> found = new LinkedHashSet<>();
+    Matcher matcher = pattern.matcher(text);
+    while (found.size() < MAX_ENTRIES && matcher.find()) {
+      found.add(matcher.group(1).strip());
+    }
+    return List.copyOf(found);
+  }
+
+  private static List<String> limit(List<String> entries) {
+    return Limits.list(entries, MAX_ENTRIES, MAX_ENTRY_LENGTH);
+  }
+}

@@ -1,0 +1,79 @@
+package dev.hookline.model;
+
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A record and the table that stores it. A column has its component's name in snake_case. Nested
+ * records are flattened without a prefix.
+ */
+public record ObjectType(Class<? extends ModelObject> type, String table) {
+
+  /**
+   * A column of an object table.
+   *
+   * @param type String, long, Long, boolean, Instant, or List (of strings)
+   */
+  public record Column(String name, Class<?> type, boolean nullable) {}
+
+  private record Component(Column column, RecordComponent accessor) {}
+
+  private static final ClassValue<List<Component>> COMPONENTS =
+      new ClassValue<>() {
+        @Override
+        protected List<Component> computeValue(Class<?> record) {
+          List<Component> components = new ArrayList<>();
+          for (RecordComponent one : record.getRecordComponents()) {
+            String name = one.getName().replaceAll("[A-Z]", "_$0").toLowerCase(Locale.ROOT);
+            boolean nullable = one.getAnnotatedType().isAnnotationPresent(Nullable.class);
+            components.add(new Component(new Column(name, one.getType(), nullable), one));
+          }
+          return List.copyOf(components);
+        }
+      };
+
+  /** Returns the columns in the order of the components, without {@code ingest_block}. */
+  public List<Column> columns() {
+    List<Column> columns = new ArrayList<>();
+    addColumns(type, columns);
+    return List.copyOf(columns);
+  }
+
+  /** Returns an object's values by column name, in the order of {@link #columns}. */
+  public Map<String, @Nullable Object> row(ModelObject object) {
+    Map<String, @Nullable Object> row = new LinkedHashMap<>();
+    addValues(type.cast(object), row);
+    return row;
+  }
+
+  private static void addColumns(Class<?> record, List<Column> columns) {
+    for (Component component : COMPONENTS.get(record)) {
+      if (component.column().type().isRecord()) {
+        addColumns(component.column().type(), columns);
+      } else {
+        columns.add(component.column());
+      }
+    }
+  }
+
+  private static void addValues(Object record, Map<String, @Nullable Object> row) {
+    for (Component component : COMPONENTS.get(record.getClass())) {
+      Object value;
+      try {
+        value = component.accessor().getAccessor().invoke(record);
+      } catch (ReflectiveOperationException e) {
+        throw new IllegalStateException("cannot read " + component.accessor(), e);
+      }
+      if (value instanceof Record) {
+        addValues(value, row);
+      } else {
+        row.put(component.column().name(), value);
+      }
+    }
+  }
+}

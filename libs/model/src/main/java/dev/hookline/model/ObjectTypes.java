@@ -1,0 +1,47 @@
+package dev.hookline.model;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** The registry of object types. A new type is one record, one line here and one migration. */
+public final class ObjectTypes {
+
+  private static final List<ObjectType> ALL =
+      List.of(
+          new ObjectType(Account.class, "accounts"),
+          new ObjectType(Repository.class, "repositories"),
+          new ObjectType(TeamChange.class, "team_changes"),
+          new ObjectType(PullRequest.class, "pull_requests"),
+          new ObjectType(PullRequestChange.class, "pull_request_changes"),
+          new ObjectType(Review.class, "reviews"),
+          new ObjectType(Push.class, "pushes"),
+          new ObjectType(Commit.class, "commits"),
+          new ObjectType(Tag.class, "tags"),
+          new ObjectType(DeploymentStatus.class, "deployment_statuses"),
+          new ObjectType(Release.class, "releases"),
+          new ObjectType(WorkflowRun.class, "workflow_runs"),
+          new ObjectType(WorkflowJob.class, "workflow_jobs"),
+          new ObjectType(Issue.class, "issues"),
+          new ObjectType(IssueTransition.class, "issue_transitions"),
+          new ObjectType(Incident.class, "service_incidents"));
+
+  private static final Map<Class<?>, ObjectType> BY_CLASS =
+      ALL.stream().collect(Collectors.toUnmodifiableMap(ObjectType::type, type -> type));
+
+  private ObjectTypes() {}
+
+  /** Returns all types, in a fixed order. */
+  public static List<ObjectType> all() {
+    return ALL;
+  }
+
+  /** Returns the type of an object. */
+  public static ObjectType of(ModelObject object) {
+    ObjectType type = BY_CLASS.get(object.getClass());
+    if (type == null) {
+      throw new IllegalArgumentException(object.getClass() + " is not listed in ObjectTypes");
+    }
+    return type;
+  }
+}

@@ -1,0 +1,40 @@
+package dev.hookline.model;
+
+import java.time.Instant;
+
+/**
+ * An event in the life of a pull request, with the state after it.
+ *
+ * @param number number of the pull request
+ * @param pullRequestId the provider's id of the pull request
+ * @param at when it happened
+ * @param action opened, ready_for_review, converted_to_draft, closed, reopened, or updated for
+ *     anything else
+ * @param state open, merged or closed
+ * @param draft whether it is a draft
+ * @param headSha last commit of its branch
+ * @param baseRef branch that it goes into
+ * @param baseSha commit of that branch; empty if unknown
+ */
+public record PullRequestChange(
+    Origin origin,
+    long repoId,
+    long number,
+    long pullRequestId,
+    Instant at,
+    String action,
+    String state,
+    boolean draft,
+    String headSha,
+    String baseRef,
+    String baseSha)
+    implements ModelObject {
+
+  public PullRequestChange {
+    action = Limits.text(action);
+    state = Limits.text(state);
+    headSha = Limits.id(headSha);
+    baseRef = Limits.id(baseRef);
+    baseSha = Limits.id(baseSha);
+  }
+}

@@ -1,0 +1,33 @@
+package dev.hookline.model;
+
+import java.time.Instant;
+
+/**
+ * A published release.
+ *
+ * @param id the provider's id
+ * @param tag tag of the released commit
+ * @param ref branch or commit that the tag was made from
+ * @param isPrerelease whether it is a pre-release
+ * @param createdAt when it was created
+ * @param publishedAt when it was published
+ * @param url its page
+ */
+public record Release(
+    Origin origin,
+    long repoId,
+    long id,
+    String tag,
+    String ref,
+    boolean isPrerelease,
+    Instant createdAt,
+    Instant publishedAt,
+    String url)
+    implements ModelObject {
+
+  public Release {
+    tag = Limits.id(tag);
+    ref = Limits.id(ref);
+    url = Limits.url(url);
+  }
+}

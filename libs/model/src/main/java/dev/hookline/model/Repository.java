@@ -1,0 +1,17 @@
+package dev.hookline.model;
+
+/**
+ * A repository, or a project of an issue tracker.
+ *
+ * @param repoId the provider's id of the repository or project
+ * @param name name in the newest event
+ * @param defaultBranch default branch; empty if the newest event does not name it
+ */
+public record Repository(Origin origin, long repoId, String name, String defaultBranch)
+    implements ModelObject {
+
+  public Repository {
+    name = Limits.text(name);
+    defaultBranch = Limits.id(defaultBranch);
+  }
+}

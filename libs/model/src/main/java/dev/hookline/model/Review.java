@@ -1,0 +1,39 @@
+package dev.hookline.model;
+
+import java.time.Instant;
+
+/**
+ * A review of a pull request, or a comment on it.
+ *
+ * @param number number of the pull request
+ * @param kind review, review_comment (on the code) or comment
+ * @param id the provider's id of the review or comment
+ * @param submittedAt when it was submitted
+ * @param reviewerId account that wrote it; empty if it was deleted
+ * @param reviewerIsBot whether the provider calls that account a bot
+ * @param isByAuthor whether that account opened the pull request
+ * @param isByOutsider whether that account has no association with the repository
+ * @param state approved, changes_requested, commented or dismissed
+ * @param deleted whether it was deleted
+ */
+public record Review(
+    Origin origin,
+    long repoId,
+    long number,
+    String kind,
+    long id,
+    Instant submittedAt,
+    String reviewerId,
+    boolean reviewerIsBot,
+    boolean isByAuthor,
+    boolean isByOutsider,
+    String state,
+    boolean deleted)
+    implements ModelObject {
+
+  public Review {
+    kind = Limits.text(kind);
+    reviewerId = Limits.id(reviewerId);
+    state = Limits.text(state);
+  }
+}

@@ -1,0 +1,58 @@
+package dev.hookline.model;
+
+import java.time.Instant;
+
+/**
+ * Computes versions from an event's data, so that the order of events does not matter.
+ *
+ * <p>A version has 63 bits: 1 for {@link #earliest}, 42 for the time in milliseconds, 2 for the
+ * rank, and 18 of a hash that breaks ties.
+ */
+public final class Versions {
+
+  /** The highest rank. The lowest is 0. */
+  public static final int MAX_RANK = 3;
+
+  private static final long MAX_MILLIS = (1L << 42) - 1;
+  private static final int HASH_BITS = 18;
+  private static final int TIME_SHIFT = HASH_BITS + 2;
+  private static final int SEQUENCE_BITS = 10;
+
+  private Versions() {}
+
+  /**
+   * Returns a version with which the latest state wins.
+   *
+   * @param rank decides between states with the same time, such as opened and closed
+   * @param hash from {@link #hash}
+   */
+  public static long latest(Instant time, int rank, long hash) {
+    if (rank < 0 || rank > MAX_RANK) {
+      throw new IllegalArgumentException("rank must be 0 to " + MAX_RANK + "; got " + rank);
+    }
+    long millis = Math.max(0, Math.min(MAX_MILLIS, time.toEpochMilli()));
+    return (millis << TIME_SHIFT) | ((long) rank << HASH_BITS) | (hash >>> (Long.SIZE - HASH_BITS));
+  }
+
+  /**
+   * Returns a version with which the earliest state wins. It is higher than every version from
+   * {@link #latest}, so it also suits a final state, such as merged.
+   */
+  public static long earliest(Instant time, long hash) {
+    return Long.MAX_VALUE - latest(time, 0, hash);
+  }
+
+  /** Returns a hash with which the higher sequence number, modulo 1,024, wins a tie. */
+  public static long withSequence(long sequence, long hash) {
+    return (sequence << (Long.SIZE - SEQUENCE_BITS)) | (hash >>> SEQUENCE_BITS);
+  }
+
+  /** Returns a non-cryptographic hash of two strings. Stored versions depend on it. */
+  public static long hash(String first, String second) {
+    long hash = (((long) first.hashCode() << 32) ^ Integer.toUnsignedLong(second.hashCode()));
+    // The finalizer of SplitMix64.
+    hash = (hash ^ (hash >>> 30)) * 0xbf58476d1ce4e5b9L;
+    hash = (hash ^ (hash >>> 27)) * 0x94d049bb133111ebL;
+    return hash ^ (hash >>> 31);
+  }
+}

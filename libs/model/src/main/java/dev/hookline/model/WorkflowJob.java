@@ -1,0 +1,38 @@
+package dev.hookline.model;
+
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The newest state of a job of a CI run.
+ *
+ * @param runId run that it belongs to
+ * @param attempt attempt of the run
+ * @param id the provider's id
+ * @param name name of the job
+ * @param status such as queued, in_progress or completed
+ * @param conclusion such as success or failure; empty until it is completed
+ * @param createdAt when it began to wait for a runner
+ * @param startedAt when a runner started it
+ * @param completedAt when it ended
+ */
+public record WorkflowJob(
+    Origin origin,
+    long repoId,
+    long runId,
+    long attempt,
+    long id,
+    String name,
+    String status,
+    String conclusion,
+    Instant createdAt,
+    @Nullable Instant startedAt,
+    @Nullable Instant completedAt)
+    implements ModelObject {
+
+  public WorkflowJob {
+    name = Limits.text(name);
+    status = Limits.text(status);
+    conclusion = Limits.text(conclusion);
+  }
+}

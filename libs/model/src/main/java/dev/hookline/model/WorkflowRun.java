@@ -1,0 +1,48 @@
+package dev.hookline.model;
+
+import java.time.Instant;
+
+/**
+ * The newest state of one attempt of a CI run.
+ *
+ * @param runId run; a re-run keeps the id
+ * @param attempt number of the attempt, from 1
+ * @param workflow name of the workflow
+ * @param runName name of this run
+ * @param event what started it, such as push or pull_request
+ * @param branch branch that it ran for
+ * @param sha commit that it ran for
+ * @param status such as queued, in_progress or completed
+ * @param conclusion such as success, failure or cancelled; empty until it is completed
+ * @param startedAt when the attempt was requested
+ * @param updatedAt last change; for a completed run its end
+ * @param url its page
+ */
+public record WorkflowRun(
+    Origin origin,
+    long repoId,
+    long runId,
+    long attempt,
+    String workflow,
+    String runName,
+    String event,
+    String branch,
+    String sha,
+    String status,
+    String conclusion,
+    Instant startedAt,
+    Instant updatedAt,
+    String url)
+    implements ModelObject {
+
+  public WorkflowRun {
+    workflow = Limits.text(workflow);
+    runName = Limits.text(runName);
+    event = Limits.text(event);
+    branch = Limits.id(branch);
+    sha = Limits.id(sha);
+    status = Limits.text(status);
+    conclusion = Limits.text(conclusion);
+    url = Limits.url(url);
+  }
+}

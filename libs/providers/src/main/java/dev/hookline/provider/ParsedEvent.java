@@ -1,0 +1,67 @@
+package dev.hookline.provider;
+
+import dev.hookline.contract.EventIdentity;
+import dev.hookline.model.Origin;
+import dev.hookline.model.Versions;
+import dev.hookline.provider.NormalizedEvent.EventTime;
+import dev.hookline.provider.NormalizedEvent.Receipt;
+import dev.hookline.provider.NormalizedEvent.Subject;
+import dev.hookline.provider.json.Fields;
+import java.time.Instant;
+
+/**
+ * The input of {@link Provider#objects}. Versions use only values that {@code normalized_events}
+ * stores, so a rebuild computes the same ones.
+ *
+ * @param fields the values of the {@link Provider#requiredFields}
+ */
+public record ParsedEvent(
+    EventIdentity identity, Receipt receipt, Subject subject, EventTime time, Fields fields) {
+
+  /** Returns the event type. */
+  public String type() {
+    return receipt.eventType();
+  }
+
+  /** Returns the action; may be empty. */
+  public String action() {
+    return subject.action();
+  }
+
+  /** Returns the id of the repository or project; 0 if there is none. */
+  public long repoId() {
+    return subject.repoId();
+  }
+
+  /**
+   * Returns an origin with which the latest state of an object wins.
+   *
+   * @param changedAt from the payload; never the time of receipt, which differs between duplicates
+   * @param rank 0 to 3; decides between states with the same time
+   */
+  public Origin latest(Instant changedAt, int rank) {
+    return origin(Versions.latest(changedAt, rank, hash()));
+  }
+
+  /** Like {@link #latest(Instant, int)}, with a sequence number that decides after the rank. */
+  public Origin latest(Instant changedAt, int rank, long sequence) {
+    return origin(Versions.latest(changedAt, rank, Versions.withSequence(sequence, hash())));
+  }
+
+  /**
+   * Returns an origin with which the earliest state wins, also against every {@link #latest}.
+   *
+   * @param at may be the time of receipt
+   */
+  public Origin earliest(Instant at) {
+    return origin(Versions.earliest(at, hash()));
+  }
+
+  private long hash() {
+    return Versions.hash(receipt.contentHash(), identity.eventId());
+  }
+
+  private Origin origin(long version) {
+    return new Origin(identity.org(), identity.source(), identity.eventId(), version);
+  }
+}

@@ -1,0 +1,90 @@
+package dev.hookline.provider.json;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.function.Consumer;
+
+/**
+ * The position of a large value in a body that the parser has validated. The value is decoded on
+ * demand and only in part, whereas the parser would allocate all of it.
+ *
+ * @param start the offset of the opening quote, bracket or brace
+ */
+record RawJson(byte[] json, int start) {
+
+  /** Decodes the start of the string, or returns the start of the JSON of a container. */
+  String text(int maxBytes) {
+    if (json[start] == '"') {
+      return decode(start, maxBytes);
+    }
+    int length = Math.min(endOfValue(start) - start, maxBytes);
+    return Text.clean(new String(json, start, length, UTF_8));
+  }
+
+  /** Passes on the array's strings and non-negative integers, each cut to {@code maxBytes}. */
+  void forEachString(int maxBytes, Consumer<String> action) {
+    int i = start + 1;
+    while (json[i] != ']') {
+      if (json[i] == ',' || json[i] <= ' ') {
+        i++;
+        continue;
+      }
+      int end = endOfValue(i);
+      if (json[i] == '"') {
+        action.accept(decode(i, maxBytes));
+      } else if (json[i] >= '0' && json[i] <= '9') {
+        action.accept(new String(json, i, Math.min(end - i, maxBytes), US_ASCII));
+      }
+      i = end;
+    }
+  }
+
+  private int endOfValue(int from) {
+    int depth = 0;
+    int i = from;
+    do {
+      byte b = json[i++];
+      if (b == '"') {
+        while (json[i] != '"') {
+          i += json[i] == '\\' ? 2 : 1;
+        }
+        i++;
+      } else if (b == '[' || b == '{') {
+        depth++;
+      } else if (b == ']' || b == '}') {
+        depth--;
+      }
+    } while (depth > 0 || !(json[i] == ',' || json[i] == ']' || json[i] == '}' || json[i] <= ' '));
+    return i;
+  }
+
+  private String decode(int quote, int maxBytes) {
+    StringBuilder text = new StringBuilder();
+    int plain = quote + 1;
+    int i = plain;
+    // Does not stop within a UTF-8 sequence.
+    while (json[i] != '"' && (i - quote <= maxBytes || (json[i] & 0xC0) == 0x80)) {
+      if (json[i] == '\\') {
+        text.append(new String(json, plain, i - plain, UTF_8)).append(unescape(i + 1));
+        i += json[i + 1] == 'u' ? 6 : 2;
+        plain = i;
+      } else {
+        i++;
+      }
+    }
+    return Text.clean(text.append(new String(json, plain, i - plain, UTF_8)).toString());
+  }
+
+  private char unescape(int at) {
+    return switch (json[at]) {
+      case 'n' -> '\n';
+      case 'r' -> '\r';
+      case 't' -> '\t';
+      case 'b' -> '\b';
+      case 'f' -> '\f';
+      case 'u' -> (char) Integer.parseInt(new String(json, at + 1, 4, US_ASCII), 16);
+      default -> (char) json[at];
+    };
+  }
+}
