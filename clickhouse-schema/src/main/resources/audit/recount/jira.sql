@@ -30,12 +30,13 @@ FROM
             issue Tuple(fields Tuple(
                 creator Tuple(accountId String, key String, name String, displayName String, accountType String),
                 created String, resolutiondate String)),
-            changelog Tuple(items Array(Tuple(fieldId String, field String, `from` String, `to` String))))') AS p
+            changelog Tuple(items Array(Tuple(fieldId String, field String, fieldtype String, `from` String, `to` String))))') AS p
         FROM (${payloads})
         WHERE source = 'jira' AND readable AND event_type IN ('jira:issue_created', 'jira:issue_updated')
     )
     -- An update resolves the issue if it changes the resolution from nothing to something.
     WHERE created OR arrayExists(
-        item -> if(item.fieldId <> '', item.fieldId, item.field) = 'resolution' AND item.`from` = '' AND item.`to` <> '',
+        item -> multiIf(item.fieldId <> '', item.fieldId, item.fieldtype = 'custom', '', lower(item.field)) = 'resolution'
+            AND item.`from` = '' AND item.`to` <> '',
         p.changelog.items)
 )

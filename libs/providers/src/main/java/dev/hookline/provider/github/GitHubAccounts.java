@@ -9,7 +9,7 @@ import java.util.Locale;
 /** Reads GitHub's account objects: id, login and type. */
 final class GitHubAccounts {
 
-  private static final String BOT_SUFFIX = "[bot]";
+  static final String BOT_SUFFIX = "[bot]";
 
   /**
    * The account that GitHub shows in place of a deleted user; no other account can have the name.

@@ -14,6 +14,8 @@ import java.util.Optional;
 /** Reads GitHub's payloads. For unknown event types it reads only the common fields. */
 final class GitHubPayloads {
 
+  static final String DEFAULT_BRANCH = "repository.default_branch";
+
   private static final String ACTION = "action";
   private static final String SENDER = "sender";
   private static final String REPOSITORY_ID = "repository.id";
@@ -66,7 +68,8 @@ final class GitHubPayloads {
   }
 
   private static PathTree treeOf(String eventType) {
-    List<String> paths = new ArrayList<>(List.of(ACTION, REPOSITORY_ID, REPOSITORY_NAME));
+    List<String> paths =
+        new ArrayList<>(List.of(ACTION, REPOSITORY_ID, REPOSITORY_NAME, DEFAULT_BRANCH));
     paths.addAll(GitHubAccounts.paths(SENDER));
     Optional.ofNullable(MAIN_OBJECTS.get(eventType)).ifPresent(paths::add);
     paths.addAll(GitHubEventTimes.TABLE.paths(eventType));
@@ -74,6 +77,12 @@ final class GitHubPayloads {
     paths.add(GitHubEntities.PULL_REQUEST_OF_ISSUE);
     paths.add(GitHubEntities.RUN_ATTEMPT);
     paths.addAll(GitHubCredits.paths(eventType));
-    return PathTree.of(paths);
+    paths.addAll(GitHubObjects.paths(eventType));
+    PathTree tree = PathTree.of(paths);
+    return switch (eventType) {
+      case "push" -> GitHubPushes.withCommits(tree);
+      case "issues" -> GitHubIssues.withLabels(tree);
+      default -> tree;
+    };
   }
 }

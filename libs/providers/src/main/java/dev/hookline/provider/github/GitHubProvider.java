@@ -2,12 +2,14 @@ package dev.hookline.provider.github;
 
 import dev.hookline.config.Secret;
 import dev.hookline.contract.ContentType;
+import dev.hookline.model.ModelObject;
 import dev.hookline.provider.Delivery;
 import dev.hookline.provider.ExtractedEvent;
 import dev.hookline.provider.HubSignature;
 import dev.hookline.provider.Identification;
 import dev.hookline.provider.Labels;
 import dev.hookline.provider.OutgoingWebhook;
+import dev.hookline.provider.ParsedEvent;
 import dev.hookline.provider.Provider;
 import dev.hookline.provider.RequestHeaders;
 import dev.hookline.provider.json.Fields;
@@ -86,6 +88,16 @@ public final class GitHubProvider implements Provider {
   @Override
   public ExtractedEvent extract(String eventType, Fields fields) {
     return payloads.extract(eventType, fields);
+  }
+
+  @Override
+  public List<ModelObject> objects(ParsedEvent event) {
+    return GitHubObjects.read(event);
+  }
+
+  @Override
+  public String defaultBranch(Fields fields) {
+    return fields.text(GitHubPayloads.DEFAULT_BRANCH);
   }
 
   @Override

@@ -5,7 +5,6 @@ import dev.hookline.provider.Credits;
 import dev.hookline.provider.Metric;
 import dev.hookline.provider.NormalizedEvent.Credit;
 import dev.hookline.provider.json.Fields;
-import dev.hookline.provider.json.PathTree;
 import java.util.List;
 import java.util.Map;
 
@@ -18,23 +17,11 @@ final class JiraCredits {
 
   static final String CREATOR = "issue.fields.creator";
 
-  private static final String ITEMS = "changelog.items";
-  private static final String RESOLUTION = "resolution";
-
   private JiraCredits() {}
-
-  /**
-   * Adds the changelog items that set a resolution. It reads the ids in {@code from} and {@code
-   * to}, not the label in {@code toString}.
-   */
-  static PathTree withResolutions(PathTree tree) {
-    return tree.withElements(
-        ITEMS, List.of("field", "fieldId", "from", "to"), JiraCredits::setsResolution);
-  }
 
   /** Returns whether the change set the resolution of an unresolved issue. */
   static boolean isResolved(String eventType, Fields fields) {
-    return eventType.equals("jira:issue_updated") && !fields.elements(ITEMS).isEmpty();
+    return eventType.equals("jira:issue_updated") && JiraChangelog.setsResolution(fields);
   }
 
   /** Returns the counts of an event. */
@@ -47,13 +34,5 @@ final class JiraCredits {
     return isResolved(eventType, fields)
         ? Credits.to(user, Map.of(Metric.ISSUES_RESOLVED, 1L))
         : Credit.NOTHING;
-  }
-
-  /** Falls back to the field's name, because old Server payloads have no fieldId. */
-  private static boolean setsResolution(Fields item) {
-    String field = item.id("fieldId").isEmpty() ? item.id("field") : item.id("fieldId");
-    return field.equals(RESOLUTION)
-        && !item.value("from").isPresent()
-        && item.value("to").isPresent();
   }
 }

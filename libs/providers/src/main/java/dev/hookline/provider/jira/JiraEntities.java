@@ -21,6 +21,7 @@ public final class JiraEntities {
               entity("jira:issue_created", "issue", "issue.id"),
               entity("jira:issue_updated", "issue", "issue.id"),
               entity("jira:issue_deleted", "issue", "issue.id"),
+              entity(JiraProvider.POST_FUNCTION, "issue", "issue.id"),
               entity("jira:worklog_updated", "issue", "issue.id"),
               entity("comment_created", "issue", "issue.id"),
               entity("comment_updated", "issue", "issue.id"),

@@ -105,6 +105,9 @@ final class JiraPayloads {
     Optional.ofNullable(MAIN_OBJECTS.get(eventType)).ifPresent(paths::add);
     paths.addAll(JiraEventTimes.TABLE.paths(eventType));
     paths.addAll(JiraEntities.TABLE.paths(eventType));
-    return JiraCredits.withResolutions(PathTree.of(paths));
+    if (JiraIssues.hasIssue(eventType)) {
+      paths.addAll(JiraIssues.PATHS);
+    }
+    return JiraChangelog.withItems(PathTree.of(paths));
   }
 }

@@ -2,11 +2,13 @@ package dev.hookline.provider.jira;
 
 import dev.hookline.config.Secret;
 import dev.hookline.contract.ContentType;
+import dev.hookline.model.ModelObject;
 import dev.hookline.provider.Delivery;
 import dev.hookline.provider.ExtractedEvent;
 import dev.hookline.provider.HubSignature;
 import dev.hookline.provider.Identification;
 import dev.hookline.provider.OutgoingWebhook;
+import dev.hookline.provider.ParsedEvent;
 import dev.hookline.provider.Provider;
 import dev.hookline.provider.RequestHeaders;
 import dev.hookline.provider.json.FieldReader;
@@ -31,6 +33,9 @@ public final class JiraProvider implements Provider {
 
   static final String IDENTIFIER = "X-Atlassian-Webhook-Identifier";
   static final String EVENT_FIELD = "webhookEvent";
+
+  /** The event type of a webhook that a workflow's post function sends. Its body names none. */
+  static final String POST_FUNCTION = "post_function";
 
   private static final HubSignature SIGNATURE = new HubSignature("X-Hub-Signature");
 
@@ -75,6 +80,11 @@ public final class JiraProvider implements Provider {
   @Override
   public ExtractedEvent extract(String eventType, Fields fields) {
     return payloads.extract(eventType, fields);
+  }
+
+  @Override
+  public List<ModelObject> objects(ParsedEvent event) {
+    return JiraIssues.read(event);
   }
 
   @Override

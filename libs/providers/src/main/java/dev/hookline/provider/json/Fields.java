@@ -27,13 +27,39 @@ public final class Fields {
 
   private static final int MAX_DIGITS = 19;
 
-  private final Map<String, JsonValue> values = new HashMap<>();
-  private final Map<String, List<Fields>> elements = new HashMap<>();
+  private final Map<String, JsonValue> values;
+  private final Map<String, RawJson> large;
+  private final Map<String, Elements> arrays;
+  private final String prefix;
 
-  private final Map<String, RawJson> large = new HashMap<>();
-  private final Map<String, Integer> counts = new HashMap<>();
+  private static final class Elements {
+    final List<Fields> kept = new ArrayList<>();
+    int count;
+  }
 
-  Fields() {}
+  Fields() {
+    this(new HashMap<>(), new HashMap<>(), new HashMap<>(), "");
+  }
+
+  private Fields(
+      Map<String, JsonValue> values,
+      Map<String, RawJson> large,
+      Map<String, Elements> arrays,
+      String prefix) {
+    this.values = values;
+    this.large = large;
+    this.arrays = arrays;
+    this.prefix = prefix;
+  }
+
+  /** Returns a view whose paths are relative to an object. */
+  public Fields at(String object) {
+    return new Fields(values, large, arrays, prefix + object + ".");
+  }
+
+  private String absolute(String path) {
+    return prefix.isEmpty() ? path : prefix + path;
+  }
 
   void put(String path, JsonValue value, @Nullable RawJson raw) {
     values.put(path, value);
@@ -45,16 +71,15 @@ public final class Fields {
   }
 
   void addElement(String array, Fields element) {
-    List<Fields> list = elements.computeIfAbsent(array, key -> new ArrayList<>());
-    counts.merge(array, 1, Integer::sum);
-    if (list.size() < MAX_ELEMENTS) {
-      list.add(element);
+    Elements elements = arrays.computeIfAbsent(array, key -> new Elements());
+    if (elements.count++ < MAX_ELEMENTS) {
+      elements.kept.add(element);
     }
   }
 
   /** Returns the value at a path, or {@link JsonValue#ABSENT}. */
   public JsonValue value(String path) {
-    return values.getOrDefault(path, JsonValue.ABSENT);
+    return values.getOrDefault(absolute(path), JsonValue.ABSENT);
   }
 
   /** Returns the kind of the value at a path. */
@@ -78,13 +103,13 @@ public final class Fields {
 
   /** Like {@link #text}, but returns the JSON of an object or array. */
   public String textOrJson(String path) {
-    RawJson raw = large.get(path);
+    RawJson raw = large.get(absolute(path));
     return raw == null ? string(path) : raw.text(MAX_TEXT_BYTES);
   }
 
   /** Passes on every string and number of an array, which may have any length. */
   public void forEachString(String array, Consumer<String> action) {
-    RawJson raw = large.get(array);
+    RawJson raw = large.get(absolute(array));
     if (raw != null && kind(array) == JsonValue.Kind.ARRAY) {
       raw.forEachString(FieldReader.MAX_VALUE_BYTES, action);
     }
@@ -124,7 +149,8 @@ public final class Fields {
    * Returns how many elements of an array passed its filter, including those that were not kept.
    */
   public int count(String array) {
-    return counts.getOrDefault(array, 0);
+    Elements elements = arrays.get(absolute(array));
+    return elements == null ? 0 : elements.count;
   }
 
   /** Returns a string or integer id as text; empty for other values. */
@@ -159,6 +185,7 @@ public final class Fields {
    * Returns the array's elements that passed its filter, in order; at most {@link #MAX_ELEMENTS}.
    */
   public List<Fields> elements(String array) {
-    return elements.getOrDefault(array, List.of());
+    Elements elements = arrays.get(absolute(array));
+    return elements == null ? List.of() : elements.kept;
   }
 }

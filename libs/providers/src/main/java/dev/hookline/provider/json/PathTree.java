@@ -1,5 +1,6 @@
 package dev.hookline.provider.json;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -61,6 +62,21 @@ public final class PathTree {
     PathTree tree = new PathTree();
     paths.forEach(path -> tree.node(path).selected = true);
     return tree;
+  }
+
+  /**
+   * Expands lines such as {@code issue: id user.login} to {@code issue.id} and {@code
+   * issue.user.login}.
+   */
+  public static List<String> paths(String lines) {
+    List<String> paths = new ArrayList<>();
+    for (String line : lines.lines().toList()) {
+      String[] words = line.split(":? ", -1);
+      for (int i = 1; i < words.length; i++) {
+        paths.add(words[0] + "." + words[i]);
+      }
+    }
+    return List.copyOf(paths);
   }
 
   /**

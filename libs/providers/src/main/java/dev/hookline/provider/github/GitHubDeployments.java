@@ -1,0 +1,64 @@
+package dev.hookline.provider.github;
+
+import dev.hookline.model.DeploymentStatus;
+import dev.hookline.model.Mentions;
+import dev.hookline.model.ModelObject;
+import dev.hookline.provider.ParsedEvent;
+import dev.hookline.provider.json.Fields;
+import dev.hookline.provider.json.PathTree;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads the status of a deployment. */
+final class GitHubDeployments {
+
+  static final List<String> PATHS =
+      PathTree.paths(
+          """
+    repository: html_url
+    deployment: id sha ref environment production_environment created_at payload
+    deployment_status: id state environment created_at updated_at log_url target_url
+    """);
+
+  private GitHubDeployments() {}
+
+  static List<ModelObject> read(ParsedEvent event) {
+    Fields deployment = event.fields().at("deployment");
+    Fields status = event.fields().at("deployment_status");
+    long id = status.number("id").orElse(0);
+    Optional<Instant> createdAt = deployment.time("created_at");
+    Optional<Instant> at = status.time("created_at");
+    if (event.repoId() == 0
+        || id == 0
+        || deployment.id("id").isEmpty()
+        || createdAt.isEmpty()
+        || at.isEmpty()) {
+      return List.of();
+    }
+    return List.of(
+        new DeploymentStatus(
+            event.latest(status.time("updated_at").orElse(at.get()), 0),
+            event.repoId(),
+            deployment.id("id"),
+            id,
+            status.string("state"),
+            at.get(),
+            orElse(status.text("environment"), deployment.text("environment")),
+            deployment.isTrue("production_environment"),
+            // GitHub sends false by default, so it does not mean that the environment is not
+            // production.
+            /* isMarkedNonProduction= */ false,
+            deployment.string("sha"),
+            deployment.text("ref"),
+            Mentions.findHashes(deployment.textOrJson("payload")),
+            createdAt.get(),
+            orElse(
+                orElse(status.text("log_url"), status.text("target_url")),
+                event.fields().string("repository.html_url") + "/deployments")));
+  }
+
+  private static String orElse(String text, String fallback) {
+    return text.isEmpty() ? fallback : text;
+  }
+}

@@ -1,0 +1,92 @@
+package dev.hookline.provider.github;
+
+import dev.hookline.model.Issue;
+import dev.hookline.model.IssueTransition;
+import dev.hookline.model.Mentions;
+import dev.hookline.model.ModelObject;
+import dev.hookline.provider.ParsedEvent;
+import dev.hookline.provider.json.Fields;
+import dev.hookline.provider.json.PathTree;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads an issue, and the transition if it was closed or reopened. */
+final class GitHubIssues {
+
+  static final List<String> PATHS =
+      PathTree.paths(
+          """
+    issue: id number title body state state_reason html_url created_at updated_at closed_at
+    issue: type.name assignee.id milestone.due_on pull_request.url
+    """);
+
+  private GitHubIssues() {}
+
+  static PathTree withLabels(PathTree tree) {
+    return tree.withElements(
+        "issue.labels", List.of("name"), label -> !label.string("name").isEmpty());
+  }
+
+  static List<ModelObject> read(ParsedEvent event) {
+    Fields fields = event.fields().at("issue");
+    long id = fields.number("id").orElse(0);
+    Optional<Instant> createdAt = fields.time("created_at");
+    Optional<Instant> updatedAt = fields.time("updated_at");
+    if (id == 0
+        || createdAt.isEmpty()
+        || updatedAt.isEmpty()
+        || !fields.string("pull_request.url").isEmpty()) {
+      return List.of();
+    }
+    String action = event.action();
+    boolean closed = fields.string("state").equals("closed");
+    boolean deleted = action.equals("deleted") || action.equals("transferred");
+    int rank = deleted ? 3 : closed ? 2 : action.equals("opened") ? 0 : 1;
+    Issue issue =
+        new Issue(
+            event.latest(updatedAt.get(), rank),
+            id,
+            event.repoId(),
+            "#" + fields.number("number").orElse(0),
+            fields.text("title"),
+            fields.string("type.name"),
+            /* isSubtask= */ false,
+            /* priority= */ "",
+            fields.string("state"),
+            closed ? "done" : "new",
+            closed ? closeReason(fields.string("state_reason")) : "",
+            fields.elements("labels").stream().map(label -> label.string("name")).toList(),
+            fields.id("assignee.id"),
+            createdAt.get(),
+            fields.timeOrDate("milestone.due_on").orElse(null),
+            closed ? fields.time("closed_at").orElse(null) : null,
+            Mentions.findDeployment(fields.text("body")),
+            deleted,
+            fields.text("html_url"));
+    return switch (action) {
+      case "closed" ->
+          List.of(
+              issue,
+              transition(
+                  issue,
+                  fields.time("closed_at").orElse(updatedAt.get()),
+                  "open",
+                  "closed",
+                  "done"));
+      case "reopened" ->
+          List.of(issue, transition(issue, updatedAt.get(), "closed", "open", "new"));
+      default -> List.of(issue);
+    };
+  }
+
+  private static String closeReason(String reason) {
+    return reason.equals("not_planned") || reason.equals("duplicate") ? reason : "completed";
+  }
+
+  private static IssueTransition transition(
+      Issue issue, Instant at, String from, String to, String category) {
+    return new IssueTransition(
+        issue.origin(), issue.repoId(), issue.id(), at, "status", from, to, from, to, category);
+  }
+}

@@ -1,0 +1,41 @@
+package dev.hookline.provider.github;
+
+import dev.hookline.model.ModelObject;
+import dev.hookline.provider.ParsedEvent;
+import java.util.List;
+import java.util.function.Function;
+
+/** Maps each event type to the class that reads its objects. */
+final class GitHubObjects {
+
+  private record Reader(List<String> paths, Function<ParsedEvent, List<ModelObject>> read) {}
+
+  private static final Reader NONE = new Reader(List.of(), event -> List.of());
+
+  private GitHubObjects() {}
+
+  /** Returns the fields that the objects of an event type need. */
+  static List<String> paths(String eventType) {
+    return reader(eventType).paths();
+  }
+
+  static List<ModelObject> read(ParsedEvent event) {
+    return reader(event.type()).read().apply(event);
+  }
+
+  private static Reader reader(String eventType) {
+    return switch (eventType) {
+      case "pull_request" -> new Reader(GitHubPullRequests.PATHS, GitHubPullRequests::read);
+      case "pull_request_review", "pull_request_review_comment", "issue_comment" ->
+          new Reader(GitHubReviews.PATHS, GitHubReviews::read);
+      case "push" -> new Reader(GitHubPushes.PATHS, GitHubPushes::read);
+      case "deployment_status" -> new Reader(GitHubDeployments.PATHS, GitHubDeployments::read);
+      case "release" -> new Reader(GitHubReleases.PATHS, GitHubReleases::read);
+      case "workflow_run" -> new Reader(GitHubWorkflows.RUN_PATHS, GitHubWorkflows::readRun);
+      case "workflow_job" -> new Reader(GitHubWorkflows.JOB_PATHS, GitHubWorkflows::readJob);
+      case "issues" -> new Reader(GitHubIssues.PATHS, GitHubIssues::read);
+      case "membership", "team", "organization" -> new Reader(GitHubTeams.PATHS, GitHubTeams::read);
+      default -> NONE;
+    };
+  }
+}

@@ -1,0 +1,94 @@
+package dev.hookline.provider.github;
+
+import dev.hookline.model.Mentions;
+import dev.hookline.model.ModelObject;
+import dev.hookline.model.PullRequest;
+import dev.hookline.model.PullRequestChange;
+import dev.hookline.provider.Actor;
+import dev.hookline.provider.ActorKind;
+import dev.hookline.provider.EventTimeSource;
+import dev.hookline.provider.ParsedEvent;
+import dev.hookline.provider.json.Fields;
+import dev.hookline.provider.json.PathTree;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Reads a pull request and the change that its event reports. */
+final class GitHubPullRequests {
+
+  static final List<String> PATHS =
+      PathTree.paths(
+          """
+    pull_request: id number title body state draft merged html_url merge_commit_sha
+    pull_request: created_at updated_at merged_at closed_at additions deletions changed_files
+    pull_request: head.ref head.sha head.repo.id base.ref base.sha
+    pull_request: user user.id user.login user.type
+    """);
+
+  private static final Set<String> TRANSITIONS =
+      Set.of("opened", "ready_for_review", "converted_to_draft", "closed", "reopened");
+
+  private GitHubPullRequests() {}
+
+  static List<ModelObject> read(ParsedEvent event) {
+    Fields fields = event.fields().at("pull_request");
+    long id = fields.number("id").orElse(0);
+    Optional<Instant> createdAt = fields.time("created_at");
+    Optional<Instant> updatedAt = fields.time("updated_at");
+    if (event.repoId() == 0 || id == 0 || createdAt.isEmpty() || updatedAt.isEmpty()) {
+      return List.of();
+    }
+    boolean merged = fields.isTrue("merged");
+    boolean closed = fields.string("state").equals("closed");
+    int rank = merged ? 3 : closed ? 2 : event.action().equals("opened") ? 0 : 1;
+    Actor author = GitHubAccounts.read(fields, "user");
+    PullRequest request =
+        new PullRequest(
+            event.latest(updatedAt.get(), rank),
+            event.repoId(),
+            fields.number("number").orElse(0),
+            id,
+            fields.text("title"),
+            author.kind() == ActorKind.GHOST ? "" : author.id(),
+            author.login(),
+            author.kind() == ActorKind.BOT,
+            merged ? "merged" : closed ? "closed" : "open",
+            fields.isTrue("draft"),
+            createdAt.get(),
+            merged ? fields.time("merged_at").orElse(null) : null,
+            closed ? fields.time("closed_at").orElse(null) : null,
+            // An open pull request has one too: a commit that GitHub made to test the merge.
+            merged ? fields.string("merge_commit_sha") : "",
+            fields.number("head.repo.id").orElse(0),
+            fields.text("head.ref"),
+            fields.string("head.sha"),
+            fields.text("base.ref"),
+            fields.string("base.sha"),
+            fields.numberOrNull("additions"),
+            fields.numberOrNull("deletions"),
+            fields.numberOrNull("changed_files"),
+            fields.text("html_url"),
+            Mentions.parse(fields.text("title") + "\n" + fields.text("body")));
+    boolean hasTime = event.time().source() != EventTimeSource.RECEIVED;
+    return List.of(
+        request,
+        change(request, hasTime ? event.time().payloadTime() : updatedAt.get(), event.action()));
+  }
+
+  private static PullRequestChange change(PullRequest request, Instant at, String action) {
+    return new PullRequestChange(
+        request.origin(),
+        request.repoId(),
+        request.number(),
+        request.id(),
+        at,
+        TRANSITIONS.contains(action) ? action : "updated",
+        request.state(),
+        request.draft(),
+        request.headSha(),
+        request.baseRef(),
+        request.baseSha());
+  }
+}

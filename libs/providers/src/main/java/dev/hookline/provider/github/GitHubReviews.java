@@ -1,0 +1,75 @@
+package dev.hookline.provider.github;
+
+import dev.hookline.model.ModelObject;
+import dev.hookline.model.Review;
+import dev.hookline.provider.Actor;
+import dev.hookline.provider.ActorKind;
+import dev.hookline.provider.ParsedEvent;
+import dev.hookline.provider.json.Fields;
+import dev.hookline.provider.json.PathTree;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+
+/** Reads a review of a pull request, a comment on its code, or a comment on the whole. */
+final class GitHubReviews {
+
+  static final List<String> PATHS =
+      PathTree.paths(
+          """
+    pull_request: number updated_at user.id
+    issue: number pull_request.url user.id
+    review: id state submitted_at author_association user user.id user.login user.type
+    comment: id created_at updated_at author_association user user.id user.login user.type
+    """);
+
+  private static final Set<String> OUTSIDERS =
+      Set.of("NONE", "FIRST_TIMER", "FIRST_TIME_CONTRIBUTOR");
+
+  private GitHubReviews() {}
+
+  static List<ModelObject> read(ParsedEvent event) {
+    boolean isReview = event.type().equals("pull_request_review");
+    boolean isComment = event.type().equals("issue_comment");
+    Fields request = event.fields().at(isComment ? "issue" : "pull_request");
+    if (isComment && request.string("pull_request.url").isEmpty()) {
+      return List.of();
+    }
+    Fields fields = event.fields().at(isReview ? "review" : "comment");
+    long number = request.number("number").orElse(0);
+    long id = fields.number("id").orElse(0);
+    Optional<Instant> submittedAt = fields.time(isReview ? "submitted_at" : "created_at");
+    // A review has no time of its last change.
+    Optional<Instant> updatedAt = (isReview ? request : fields).time("updated_at");
+    if (event.repoId() == 0
+        || number == 0
+        || id == 0
+        || submittedAt.isEmpty()
+        || updatedAt.isEmpty()) {
+      return List.of();
+    }
+    int rank =
+        switch (event.action()) {
+          case "deleted", "dismissed" -> 2;
+          case "edited" -> 1;
+          default -> 0;
+        };
+    Actor reviewer = GitHubAccounts.read(fields, "user");
+    return List.of(
+        new Review(
+            event.latest(updatedAt.get(), rank),
+            event.repoId(),
+            number,
+            isReview ? "review" : isComment ? "comment" : "review_comment",
+            id,
+            submittedAt.get(),
+            reviewer.id(),
+            reviewer.kind() == ActorKind.BOT,
+            reviewer.id().equals(request.id("user.id")),
+            OUTSIDERS.contains(fields.string("author_association")),
+            isReview ? fields.string("state").toLowerCase(Locale.ROOT) : "commented",
+            event.action().equals("deleted")));
+  }
+}

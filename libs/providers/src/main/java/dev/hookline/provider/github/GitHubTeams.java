@@ -1,0 +1,46 @@
+package dev.hookline.provider.github;
+
+import dev.hookline.model.ModelObject;
+import dev.hookline.model.TeamChange;
+import dev.hookline.provider.ParsedEvent;
+import dev.hookline.provider.json.Fields;
+import java.time.Instant;
+import java.util.List;
+
+/** Reads who joined or left a team. These events have no time, so the time of receipt counts. */
+final class GitHubTeams {
+
+  static final List<String> PATHS =
+      List.of("team.id", "team.slug", "member.id", "membership.user.id");
+
+  /** The importer's members have been in their teams since before any event. */
+  private static final String IMPORTED = "import:";
+
+  private GitHubTeams() {}
+
+  static List<ModelObject> read(ParsedEvent event) {
+    Fields fields = event.fields();
+    long teamId = fields.number("team.id").orElse(0);
+    String account =
+        fields.id(event.type().equals("organization") ? "membership.user.id" : "member.id");
+    boolean isChange =
+        switch (event.type() + "/" + event.action()) {
+          case "membership/added", "membership/removed" -> teamId > 0 && !account.isEmpty();
+          case "team/deleted" -> teamId > 0;
+          case "organization/member_removed" -> !account.isEmpty();
+          default -> false;
+        };
+    if (!isChange) {
+      return List.of();
+    }
+    Instant receivedAt = event.receipt().receivedAt();
+    return List.of(
+        new TeamChange(
+            event.earliest(receivedAt),
+            event.identity().eventId().startsWith(IMPORTED) ? Instant.EPOCH : receivedAt,
+            teamId,
+            fields.string("team.slug"),
+            account,
+            event.action().equals("added")));
+  }
+}

@@ -1,0 +1,116 @@
+package dev.hookline.provider.jira;
+
+import dev.hookline.model.Issue;
+import dev.hookline.model.IssueTransition;
+import dev.hookline.model.Mentions;
+import dev.hookline.model.ModelObject;
+import dev.hookline.model.Origin;
+import dev.hookline.provider.ParsedEvent;
+import dev.hookline.provider.json.Fields;
+import dev.hookline.provider.json.PathTree;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Reads an issue and its transitions. */
+final class JiraIssues {
+
+  static final List<String> PATHS =
+      PathTree.paths(
+          """
+    changelog: id
+    issue: id key self
+    issue.fields: summary description created updated duedate resolutiondate labels
+    issue.fields: issuetype.name issuetype.subtask priority.name resolution.name
+    issue.fields: status.name status.statusCategory.key
+    issue.fields: assignee assignee.accountId assignee.key assignee.name
+    """);
+
+  private JiraIssues() {}
+
+  /**
+   * Returns whether an event type carries the whole issue. Comment events have only a part of it.
+   */
+  static boolean hasIssue(String eventType) {
+    return eventType.startsWith("jira:issue_") || eventType.equals(JiraProvider.POST_FUNCTION);
+  }
+
+  static List<ModelObject> read(ParsedEvent event) {
+    Fields issue = event.fields().at("issue");
+    Fields fields = issue.at("fields");
+    long id = issue.number("id").orElse(0);
+    Optional<Instant> updatedAt = fields.time("updated");
+    if (!hasIssue(event.type()) || id == 0 || updatedAt.isEmpty()) {
+      return List.of();
+    }
+    String category = fields.string("status.statusCategory.key");
+    boolean deleted = event.type().equals("jira:issue_deleted");
+    int rank =
+        deleted
+            ? 3
+            : category.equals("done") ? 2 : event.type().equals("jira:issue_created") ? 0 : 1;
+    // Of two changes at the same time, the later one has the higher id.
+    Origin origin =
+        event.latest(updatedAt.get(), rank, event.fields().number("changelog.id").orElse(0));
+    List<ModelObject> objects = new ArrayList<>();
+    Optional<Instant> createdAt = fields.time("created");
+    if (createdAt.isPresent()) {
+      objects.add(
+          new Issue(
+              origin,
+              id,
+              event.repoId(),
+              issue.string("key"),
+              fields.text("summary"),
+              fields.string("issuetype.name"),
+              fields.isTrue("issuetype.subtask"),
+              fields.string("priority.name"),
+              fields.string("status.name"),
+              category,
+              closeReason(fields.string("resolution.name")),
+              fields.strings("labels"),
+              JiraAccounts.first(fields, List.of("assignee")).id(),
+              createdAt.get(),
+              fields.timeOrDate("duedate").orElse(null),
+              fields.time("resolutiondate").orElse(null),
+              Mentions.findDeployment(fields.textOrJson("description")),
+              deleted,
+              url(issue)));
+    }
+    JiraChangelog.transitions(event.fields())
+        .forEach(
+            (field, item) ->
+                objects.add(
+                    new IssueTransition(
+                        origin,
+                        event.repoId(),
+                        id,
+                        updatedAt.get(),
+                        field,
+                        item.id("from"),
+                        item.id("to"),
+                        item.string("fromString"),
+                        item.string("toString"),
+                        category)));
+    return objects;
+  }
+
+  private static String closeReason(String resolution) {
+    return switch (resolution.toLowerCase(Locale.ROOT)) {
+      case "" -> "";
+      case "duplicate" -> "duplicate";
+      case "won't do", "won't fix" -> "not_planned";
+      default -> "completed";
+    };
+  }
+
+  /** The body has only the URL of the REST API. */
+  private static String url(Fields issue) {
+    String self = issue.string("self");
+    return self.substring(0, Math.max(0, self.lastIndexOf("/rest/")))
+        + "/browse/"
+        + issue.string("key");
+  }
+}
