@@ -20,6 +20,11 @@ record AtLeastOnceSink<T>(WriterFactory<T> writers) implements ClickHouseSink<T>
   }
 
   @Override
+  public RowValidator<T> validator() {
+    return writers.validator();
+  }
+
+  @Override
   public String toString() {
     return "ClickHouseSink[" + writers.settings() + "]";
   }

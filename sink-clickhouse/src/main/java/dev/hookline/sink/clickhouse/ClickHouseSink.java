@@ -41,4 +41,7 @@ public sealed interface ClickHouseSink<T> extends Sink<T> permits AtLeastOnceSin
    * @throws IllegalStateException if the sink has no such side output
    */
   ProcessFunction<T, T> validation();
+
+  /** Returns a new validator with this sink's schema and limits, for use in any other function. */
+  RowValidator<T> validator();
 }

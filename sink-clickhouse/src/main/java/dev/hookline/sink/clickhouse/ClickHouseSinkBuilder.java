@@ -16,8 +16,8 @@ import java.util.UUID;
 import org.apache.flink.util.OutputTag;
 
 /**
- * Builds a {@link ClickHouseSink}. Endpoint, table, schema, row mapper, partition key and delivery
- * mode are required. Every other option has a default.
+ * Builds a {@link ClickHouseSink}. Endpoint, table, mapping (or schema and row mapper), partition
+ * key and delivery mode are required. Every other option has a default.
  *
  * @param <T> the stream's type
  */
@@ -99,6 +99,15 @@ public final class ClickHouseSinkBuilder<T> {
   public ClickHouseSinkBuilder<T> rowMapper(RowMapper<T> rowMapper) {
     this.rowMapper = rowMapper;
     return this;
+  }
+
+  /**
+   * Sets schema and row mapper from the components of a record.
+   *
+   * @throws IllegalArgumentException if a component has no ClickHouse type
+   */
+  public ClickHouseSinkBuilder<T> mapping(RecordMapping<T> mapping) {
+    return schema(mapping.schema()).rowMapper(mapping.rowMapper());
   }
 
   /**

@@ -61,6 +61,11 @@ record ExactlyOnceSink<T>(WriterFactory<T> writers, UUID id)
   }
 
   @Override
+  public RowValidator<T> validator() {
+    return writers.validator();
+  }
+
+  @Override
   public String toString() {
     return "ClickHouseSink[" + writers.settings() + "]";
   }

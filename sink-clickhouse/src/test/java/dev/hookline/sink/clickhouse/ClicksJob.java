@@ -2,12 +2,15 @@ package dev.hookline.sink.clickhouse;
 
 import static java.time.ZoneOffset.UTC;
 
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.YearMonth;
+import java.util.List;
 import org.apache.flink.streaming.api.datastream.DataStream;
 import org.apache.flink.streaming.api.datastream.SingleOutputStreamOperator;
 import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
 import org.apache.flink.util.OutputTag;
+import org.jspecify.annotations.Nullable;
 
 /** The examples of docs/guides/sink.md, which shows the lines between the markers. */
 final class ClicksJob {
@@ -32,14 +35,24 @@ final class ClicksJob {
             .password(password)
             .database("shop")
             .table("clicks")
-            .schema(
-                TableSchema.of(Column.of("id", "String"), Column.of("at", "DateTime64(3, 'UTC')")))
-            .rowMapper((click, row) -> row.string("id", click.id()).timestamp("at", click.at()))
+            .mapping(RecordMapping.of(Click.class))
             .partitionedBy("toYYYYMM(at)", click -> YearMonth.from(click.at().atZone(UTC)))
             .deliveryMode(DeliveryMode.EXACTLY_ONCE)
             .build();
     clicks.sinkTo(sink).uid("clicks");
     // end of job
+  }
+
+  static RecordMapping<?> mapOrders() {
+    // begin of record
+    record Customer(String customerId, @Nullable String country) {}
+    record Order(long id, Customer customer, BigDecimal total, List<String> tags) {}
+    RecordMapping<Order> mapping =
+        RecordMapping.of(Order.class)
+            .withType(long.class, "UInt64")
+            .withColumnType("total", "Decimal(18, 2)");
+    // end of record
+    return mapping;
   }
 
   static DataStream<InvalidRow<Click>> writeValidRows(

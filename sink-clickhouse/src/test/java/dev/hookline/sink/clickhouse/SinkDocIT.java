@@ -99,6 +99,12 @@ class SinkDocIT {
   void documentsTheTestedJob() throws IOException {
     assertThat(code("job")).isEqualTo(source("job"));
     assertThat(code("invalid")).isEqualTo(source("invalid"));
+    assertThat(code("record")).isEqualTo(source("record"));
+    assertThat(code("columns").lines())
+        .containsExactlyElementsOf(
+            ClicksJob.mapOrders().schema().columns().stream()
+                .map(column -> column.name() + " " + column.type())
+                .toList());
   }
 
   @Test

@@ -40,7 +40,12 @@ public final class BlockAssembler {
 
   /** The largest row that fits into a block. */
   public int maxRowBytes() {
-    return limits.maxBytes() - header.length - OpenBlock.ROW_OVERHEAD;
+    return maxRowBytes(header, limits.maxBytes());
+  }
+
+  /** The largest row that fits into a block with this header and size. */
+  public static int maxRowBytes(byte[] header, int maxBlockBytes) {
+    return maxBlockBytes - header.length - OpenBlock.ROW_OVERHEAD;
   }
 
   /** Whether there is no open block. */

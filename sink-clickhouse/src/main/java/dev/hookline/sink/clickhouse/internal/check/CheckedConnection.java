@@ -1,5 +1,6 @@
 package dev.hookline.sink.clickhouse.internal.check;
 
+import dev.hookline.sink.clickhouse.TableSchema;
 import dev.hookline.sink.clickhouse.TargetValidationException;
 import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
 import dev.hookline.sink.clickhouse.internal.client.BlockInserter;
@@ -20,13 +21,22 @@ import java.io.IOException;
  * block, the check runs again to find the cause.
  */
 public final class CheckedConnection implements InsertAttempt {
+  private final SinkSettings settings;
   private final ServerConnection server;
   private final TargetCheck check;
+  private final TableSchema storedSchema;
   private final VerifyingInserter blocks;
 
-  private CheckedConnection(ServerConnection server, TargetCheck check, VerifyingInserter blocks) {
+  private CheckedConnection(
+      SinkSettings settings,
+      ServerConnection server,
+      TargetCheck check,
+      TableSchema storedSchema,
+      VerifyingInserter blocks) {
+    this.settings = settings;
     this.server = server;
     this.check = check;
+    this.storedSchema = storedSchema;
     this.blocks = blocks;
   }
 
@@ -44,12 +54,14 @@ public final class CheckedConnection implements InsertAttempt {
     try {
       TargetCheck check =
           new TargetCheck(server, settings.target(), settings.deliveryMode(), settings.retries());
-      ServerInfo info = check.run();
-      server.sendDeduplicateInsert(info.hasSetting(ReservedSettings.DEDUPLICATE_INSERT));
+      TargetCheck.Result result = check.run();
+      server.sendDeduplicateInsert(result.server().hasSetting(ReservedSettings.DEDUPLICATE_INSERT));
       passed = true;
       return new CheckedConnection(
+          settings,
           server,
           check,
+          result.storedSchema(),
           new VerifyingInserter(
               server, new ViewRepair(server, settings.target()), unverifiedBeforeMillis));
     } finally {
@@ -59,12 +71,18 @@ public final class CheckedConnection implements InsertAttempt {
     }
   }
 
-  /** Like {@link #open}, but returns an inserter that retries. The inserter owns the connection. */
-  public static BlockInserter openInserter(
-      SinkSettings settings, long unverifiedBeforeMillis, InsertMetrics metrics)
-      throws IOException, InterruptedException {
+  /**
+   * The sink's columns with the table's types, which may differ in LowCardinality. The server
+   * requires these in a block's header.
+   */
+  public TableSchema storedSchema() {
+    return storedSchema;
+  }
+
+  /** Returns an inserter that retries. It owns this connection. */
+  public BlockInserter inserter(InsertMetrics metrics) {
     return new BlockInserter(
-        open(settings, unverifiedBeforeMillis),
+        this,
         settings.target(),
         () -> new RetryBudget(settings.retries()),
         new RejectedBlockStore(settings.rejectedBlocksDirectory()),

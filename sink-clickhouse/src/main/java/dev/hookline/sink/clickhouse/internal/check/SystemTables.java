@@ -77,7 +77,10 @@ final class SystemTables {
 
   /** Formats an expression as the server does; empty stays empty. */
   String normalized(String expression) throws QueryFailedException, InterruptedException {
-    String select = "SELECT " + (expression.isEmpty() ? "tuple()" : expression);
+    if (expression.isEmpty()) {
+      return "";
+    }
+    String select = "SELECT " + expression;
     return partitionKey(
         server
             .query("SELECT formatQuerySingleLine(" + SqlText.literal(select) + ") AS text")

@@ -1,5 +1,7 @@
 package dev.hookline.sink.clickhouse.internal.check;
 
+import static dev.hookline.sink.clickhouse.internal.row.ColumnTypes.withoutLowCardinality;
+
 import dev.hookline.sink.clickhouse.Column;
 import dev.hookline.sink.clickhouse.DeliveryMode;
 import dev.hookline.sink.clickhouse.TableSchema;
@@ -78,7 +80,7 @@ final class TableRules {
     TableInfo.Column found = table.columns().get(name);
     if (found == null) {
       problems.add(missingColumn(name, type));
-    } else if (!found.type().equals(type)) {
+    } else if (!withoutLowCardinality(found.type()).equals(withoutLowCardinality(type))) {
       problems.add(
           ("column '%s' is %s and the sink writes %s: change the sink's schema, or ALTER TABLE"
                   + " %s MODIFY COLUMN `%s` %s")

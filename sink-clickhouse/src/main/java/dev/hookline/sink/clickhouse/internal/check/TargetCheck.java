@@ -1,6 +1,8 @@
 package dev.hookline.sink.clickhouse.internal.check;
 
+import dev.hookline.sink.clickhouse.Column;
 import dev.hookline.sink.clickhouse.DeliveryMode;
+import dev.hookline.sink.clickhouse.TableSchema;
 import dev.hookline.sink.clickhouse.TargetValidationException;
 import dev.hookline.sink.clickhouse.internal.client.InsertOutcome.Failed;
 import dev.hookline.sink.clickhouse.internal.client.QueryFailedException;
@@ -21,6 +23,13 @@ import org.slf4j.LoggerFactory;
 final class TargetCheck {
   private static final Logger LOG = LoggerFactory.getLogger(TargetCheck.class);
 
+  /**
+   * What a passed check has read.
+   *
+   * @param storedSchema the sink's columns with the table's types
+   */
+  record Result(ServerInfo server, TableSchema storedSchema) {}
+
   private final ServerConnection server;
   private final TargetTable target;
   private final DeliveryMode mode;
@@ -40,7 +49,7 @@ final class TargetCheck {
    * @throws TargetValidationException with all validation errors
    * @throws IOException if the server rejects a query, or does not respond within the retry budget
    */
-  ServerInfo run() throws IOException, InterruptedException {
+  Result run() throws IOException, InterruptedException {
     RetryBudget retries = new RetryBudget(retryPolicy);
     while (true) {
       try {
@@ -81,7 +90,7 @@ final class TargetCheck {
     return rejected;
   }
 
-  private ServerInfo runOnce()
+  private Result runOnce()
       throws TargetValidationException, QueryFailedException, InterruptedException {
     ServerInfo info = ServerInfo.read(server);
     SystemTables systemTables = new SystemTables(server);
@@ -97,6 +106,11 @@ final class TargetCheck {
     if (!problems.isEmpty()) {
       throw new TargetValidationException(target.toString(), problems);
     }
-    return info;
+    return new Result(
+        info,
+        new TableSchema(
+            target.schema().columns().stream()
+                .map(column -> Column.of(column.name(), table.columns().get(column.name()).type()))
+                .toList()));
   }
 }

@@ -60,7 +60,7 @@ public final class BlockCommitter implements Committer<SealedBlock> {
     long unverifiedBeforeMillis = restored ? restoredAtMillis + MAX_CLOCK_SKEW_MILLIS : 0;
     return new BlockCommitter(
         new ParallelInserter(
-            () -> CheckedConnection.openInserter(settings, unverifiedBeforeMillis, metrics),
+            () -> CheckedConnection.open(settings, unverifiedBeforeMillis).inserter(metrics),
             settings.parallelInserts()),
         metrics,
         UncommittedBlocks.ofCommitter(UncommittedBlocks.Key.of(sinkId, context)),

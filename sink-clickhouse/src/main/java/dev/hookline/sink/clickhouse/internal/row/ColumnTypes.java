@@ -43,6 +43,22 @@ public final class ColumnTypes {
     return canonical;
   }
 
+  /** Returns a type without LowCardinality, which changes the storage but not the values. */
+  public static String withoutLowCardinality(String type) {
+    if (!type.contains("LowCardinality(")) {
+      return type;
+    }
+    ParsedType parsed = ParsedType.parse(type);
+    return switch (parsed.name()) {
+      case "LowCardinality" -> parsed.arguments().get(0);
+      case "Array", "Map" ->
+          parsed.arguments().stream()
+              .map(ColumnTypes::withoutLowCardinality)
+              .collect(Collectors.joining(", ", parsed.name() + "(", ")"));
+      default -> type;
+    };
+  }
+
   /** Whether a column has the type JSON or contains it. */
   public static boolean containsJson(TableSchema schema) {
     return schema.columns().stream().anyMatch(column -> containsJson(column.type()));

@@ -24,6 +24,8 @@ final class TextCodecs {
         }
       } else if (value instanceof byte[] bytes) {
         out.writeString(bytes);
+      } else if (value instanceof Enum<?> constant) {
+        write(out, constant.name());
       } else {
         throw InvalidValueException.wrongType("text or bytes", value);
       }

@@ -42,6 +42,15 @@ public record BlockLimits(int maxRows, int maxBytes, int maxOpenPartitions, long
     return new BlockLimits(maxRows, maxBytes, MAX_OPEN_PARTITIONS, 2L * maxBytes);
   }
 
+  /** Returns limits for slightly larger blocks. */
+  public BlockLimits plusBytes(int extra) {
+    return new BlockLimits(
+        maxRows,
+        Math.min(SERVER_MAX_BYTES, maxBytes + extra),
+        maxOpenPartitions,
+        maxOpenBytes + extra);
+  }
+
   private static void requireBetween(String name, long value, long min, long max) {
     if (value < min || value > max) {
       throw new IllegalArgumentException(

@@ -3,6 +3,7 @@ package dev.hookline.sink.clickhouse.internal.writer;
 import dev.hookline.sink.clickhouse.InvalidRow;
 import dev.hookline.sink.clickhouse.PartitionKey;
 import dev.hookline.sink.clickhouse.RowMapper;
+import dev.hookline.sink.clickhouse.RowValidator;
 import dev.hookline.sink.clickhouse.TableSchema;
 import dev.hookline.sink.clickhouse.internal.block.BlockAssembler;
 import dev.hookline.sink.clickhouse.internal.block.BlockToken;
@@ -47,9 +48,10 @@ public record WriterFactory<T>(
   public SinkWriter<T> createInsertingWriter(WriterInitContext context) throws IOException {
     InsertMetrics inserts = new InsertMetrics(context.metricGroup());
     context.metricGroup().setCurrentSendTimeGauge(inserts::lastLatencyMillis);
+    CheckedConnection connection = wrapInterrupt(() -> CheckedConnection.open(settings, 0));
     return new InsertingWriter<>(
-        rowBatcher(),
-        wrapInterrupt(() -> CheckedConnection.openInserter(settings, 0, inserts)),
+        rowBatcher(connection.storedSchema()),
+        connection.inserter(inserts),
         new WriterMetrics(context.metricGroup()),
         context.getProcessingTimeService(),
         settings.flushInterval());
@@ -63,13 +65,14 @@ public record WriterFactory<T>(
    */
   public CommittingSinkWriter<T, SealedBlock> createSealingWriter(
       UUID sinkId, WriterInitContext context) throws IOException {
-    wrapInterrupt(() -> CheckedConnection.open(settings, 0)).close();
+    CheckedConnection connection = wrapInterrupt(() -> CheckedConnection.open(settings, 0));
+    connection.close();
     WriterMetrics metrics = new WriterMetrics(context.metricGroup());
     UncommittedBlocks uncommitted =
         UncommittedBlocks.ofWriter(UncommittedBlocks.Key.of(sinkId, context));
     WriterMetrics.register(uncommitted, context.metricGroup());
     return new SealingWriter<>(
-        rowBatcher(),
+        rowBatcher(connection.storedSchema()),
         uncommitted,
         new Throttle(settings.maxUncommittedBytes(), TimeSource.SYSTEM, metrics::backPressure),
         metrics);
@@ -85,22 +88,25 @@ public record WriterFactory<T>(
       throw new IllegalStateException(
           "validation() needs a side output: call invalidRowOutput(tag) on the builder");
     }
-    return new RowValidation<>(
-        settings.target().schema(), rowMapper, assembler().maxRowBytes(), invalidRows);
+    return new RowValidation<>(validator(), invalidRows);
   }
 
-  private RowBatcher<T> rowBatcher() {
+  /** Creates a validator for the sink's rows. */
+  public RowValidator<T> validator() {
+    return RowValidator.of(settings.target().schema(), rowMapper, settings.blocks().maxBytes());
+  }
+
+  private RowBatcher<T> rowBatcher(TableSchema stored) {
+    TableSchema declared = settings.target().schema();
+    byte[] header = BlockHeader.of(stored);
+    // A row that a validator accepts must fit, even if the table's types make the header longer.
+    int extra = Math.max(0, header.length - BlockHeader.of(declared).length);
     return new RowBatcher<>(
-        new RowEncoder<>(settings.target().schema(), rowMapper),
+        new RowEncoder<>(declared, rowMapper),
         partitionKey,
-        assembler(),
+        new BlockAssembler(
+            header, settings.blocks().plusBytes(extra), BlockToken.source(), Clock.systemUTC()),
         invalidRows != null);
-  }
-
-  private BlockAssembler assembler() {
-    TableSchema schema = settings.target().schema();
-    return new BlockAssembler(
-        BlockHeader.of(schema), settings.blocks(), BlockToken.source(), Clock.systemUTC());
   }
 
   private interface Opener<C> {

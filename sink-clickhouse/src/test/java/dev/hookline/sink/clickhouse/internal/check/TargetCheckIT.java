@@ -327,7 +327,7 @@ class TargetCheckIT {
         new RetryPolicy(retryBudget, Duration.ofMillis(20), Duration.ofMillis(50));
     TargetTable target = server.target(table, schema, partition);
     try (ServerConnection open = new ServerConnection(connection, target)) {
-      return new TargetCheck(open, target, DeliveryMode.AT_LEAST_ONCE, retries).run();
+      return new TargetCheck(open, target, DeliveryMode.AT_LEAST_ONCE, retries).run().server();
     }
   }
 

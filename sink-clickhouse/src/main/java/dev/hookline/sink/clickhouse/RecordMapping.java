@@ -1,0 +1,98 @@
+package dev.hookline.sink.clickhouse;
+
+import dev.hookline.sink.clickhouse.internal.row.JavaTypes;
+import dev.hookline.sink.clickhouse.internal.row.RecordFields;
+import dev.hookline.sink.clickhouse.internal.settings.BlockLimits;
+import java.io.Serializable;
+import java.lang.reflect.RecordComponent;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Derives the schema and the row mapper from the components of a Java record. Immutable.
+ *
+ * <p>Each component is a column, named in snake_case. The components of a nested record are columns
+ * too, without a prefix. JSpecify's {@code @Nullable} makes a column Nullable. docs/guides/sink.md
+ * lists the default types.
+ *
+ * @param <R> the record
+ */
+public final class RecordMapping<R> implements Serializable {
+  private static final long serialVersionUID = 1L;
+
+  private final Class<R> type;
+  private final Map<Class<?>, String> byJavaType;
+  private final Map<String, String> byColumn;
+
+  private RecordMapping(
+      Class<R> type, Map<Class<?>, String> byJavaType, Map<String, String> byColumn) {
+    this.type = type;
+    this.byJavaType = Map.copyOf(byJavaType);
+    this.byColumn = Map.copyOf(byColumn);
+  }
+
+  /** Creates a mapping with the default types. */
+  public static <R extends Record> RecordMapping<R> of(Class<R> type) {
+    return new RecordMapping<>(type, Map.of(), Map.of());
+  }
+
+  /**
+   * Returns a mapping that uses a ClickHouse type for all values of a Java type, also in lists and
+   * maps. A primitive and its wrapper are one type.
+   */
+  public RecordMapping<R> withType(Class<?> javaType, String clickHouseType) {
+    Map<Class<?>, String> types = new HashMap<>(byJavaType);
+    types.put(JavaTypes.boxed(javaType), clickHouseType);
+    return new RecordMapping<>(type, types, byColumn);
+  }
+
+  /**
+   * Returns a mapping with another type for one column.
+   *
+   * @param clickHouseType the whole type, including any {@code Nullable} or {@code Array}
+   * @throws IllegalArgumentException if the record has no such column
+   */
+  public RecordMapping<R> withColumnType(String column, String clickHouseType) {
+    List<String> names = RecordFields.columns(type).stream().map(RecordFields::name).toList();
+    if (!names.contains(column)) {
+      throw new IllegalArgumentException(
+          "record %s has no column '%s', only %s".formatted(type.getName(), column, names));
+    }
+    Map<String, String> types = new HashMap<>(byColumn);
+    types.put(column, clickHouseType);
+    return new RecordMapping<>(type, byJavaType, types);
+  }
+
+  /**
+   * Returns the columns in the order of the components.
+   *
+   * @throws IllegalArgumentException if a component has no ClickHouse type, or two have one name
+   */
+  public TableSchema schema() {
+    try {
+      return new TableSchema(RecordFields.columns(type).stream().map(this::column).toList());
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException("record " + type.getName() + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** Returns the mapper for {@link #schema()}. */
+  public RowMapper<R> rowMapper() {
+    return new RecordFields<>(type);
+  }
+
+  /**
+   * Returns a new validator for a sink with the default {@code maxBlockBytes}. For other sinks use
+   * {@link ClickHouseSink#validator()}.
+   */
+  public RowValidator<R> validator() {
+    return RowValidator.of(schema(), rowMapper(), BlockLimits.DEFAULT.maxBytes());
+  }
+
+  private Column column(RecordComponent component) {
+    String name = RecordFields.name(component);
+    String chosen = byColumn.get(name);
+    return Column.of(name, chosen != null ? chosen : new JavaTypes(byJavaType).of(component));
+  }
+}

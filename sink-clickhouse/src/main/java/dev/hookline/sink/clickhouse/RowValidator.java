@@ -1,0 +1,49 @@
+package dev.hookline.sink.clickhouse;
+
+import dev.hookline.sink.clickhouse.internal.block.BlockAssembler;
+import dev.hookline.sink.clickhouse.internal.row.BlockHeader;
+import dev.hookline.sink.clickhouse.internal.row.RowEncoder;
+import java.io.Serializable;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks that a value fits its columns and a block, without a server. It uses the sink's encoder,
+ * so both agree on what is valid. Not thread-safe.
+ *
+ * @param <T> the stream's type
+ */
+public final class RowValidator<T> implements Serializable {
+  private static final long serialVersionUID = 1L;
+
+  private final TableSchema schema;
+  private final RowMapper<T> mapper;
+  private final int maxRowBytes;
+  private transient @Nullable RowEncoder<T> encoder;
+
+  private RowValidator(TableSchema schema, RowMapper<T> mapper, int maxRowBytes) {
+    this.schema = schema;
+    this.mapper = mapper;
+    this.maxRowBytes = maxRowBytes;
+  }
+
+  /** Creates a validator for a sink with these settings. */
+  public static <T> RowValidator<T> of(TableSchema schema, RowMapper<T> mapper, int maxBlockBytes) {
+    return new RowValidator<>(
+        schema, mapper, BlockAssembler.maxRowBytes(BlockHeader.of(schema), maxBlockBytes));
+  }
+
+  /**
+   * Encodes a value and discards the row.
+   *
+   * @throws InvalidRowException if a column cannot hold its value, or the row is too large
+   */
+  public void validate(T value) {
+    if (encoder == null) {
+      encoder = new RowEncoder<>(schema, mapper);
+    }
+    int bytes = encoder.encode(value).size();
+    if (bytes > maxRowBytes) {
+      throw new InvalidRowException(bytes, maxRowBytes, value);
+    }
+  }
+}
