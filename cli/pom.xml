@@ -28,6 +28,7 @@
     <dependency><groupId>com.clickhouse</groupId><artifactId>clickhouse-jdbc</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>
     <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-slf4j2-impl</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>providers</artifactId><scope>test</scope><type>test-jar</type></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>audit</artifactId><scope>test</scope><type>test-jar</type></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>importer</artifactId><scope>test</scope><type>test-jar</type></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>simulator-organisation</artifactId><scope>test</scope></dependency>

@@ -23,6 +23,7 @@
     <dependency><groupId>org.apache.httpcomponents.client5</groupId><artifactId>httpclient5</artifactId></dependency>
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId></dependency>
     <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-slf4j2-impl</artifactId><scope>runtime</scope></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>providers</artifactId><scope>test</scope><type>test-jar</type></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>outbox</artifactId><scope>test</scope><type>test-jar</type></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>importer</artifactId><scope>test</scope><type>test-jar</type></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>simulator-organisation</artifactId><scope>test</scope></dependency>

@@ -13,7 +13,7 @@ FROM v_deployments
 -- A workflow that deploys reports no status of its own.
 LEFT JOIN
 (
-    SELECT source, 'workflow' AS method, run_id AS deployment_id, max(finished_at) AS run_failed_at
+    SELECT source, 'workflow' AS method, toString(run_id) AS deployment_id, max(finished_at) AS run_failed_at
     FROM v_workflow_runs
     WHERE org = {org:String} AND conclusion IN ('failure', 'timed_out')
     GROUP BY source, run_id

@@ -15,9 +15,9 @@ FROM v_incidents
 WHERE org = {org:String}
     AND at >= {from:DateTime64(3, 'UTC')} AND at < {to:DateTime64(3, 'UTC')}
     AND ({repo_id:UInt64} = 0
-        OR (source, incident_id) IN (SELECT source, id FROM v_issues WHERE org = {org:String} AND repo_id = {repo_id:UInt64})
-        OR (deployment_source, ifNull(deployment_id, 0)) IN (
+        OR (source, incident_id) IN (SELECT source, toString(id) FROM v_issues WHERE org = {org:String} AND repo_id = {repo_id:UInt64})
+        OR (deployment_source, ifNull(deployment_id, '')) IN (
             SELECT source, deployment_id FROM v_deployments WHERE org = {org:String} AND repo_id = {repo_id:UInt64}))
-    AND ({team:String} = '' OR (deployment_source, ifNull(deployment_id, 0)) IN (
+    AND ({team:String} = '' OR (deployment_source, ifNull(deployment_id, '')) IN (
         SELECT source, assumeNotNull(deployment_id) FROM v_pull_requests
         WHERE org = {org:String} AND counted AND has(teams, {team:String})))

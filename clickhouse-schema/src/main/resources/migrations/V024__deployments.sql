@@ -7,6 +7,23 @@
 --   * LowCardinality columns become String before a window: sorting them is several times slower.
 --   * query_plan_join_swap_table is off. The server overestimates grouped rows, and would hash the wide side of a join.
 
+-- Each commit with its first push to the default branch, and with its first push to another branch.
+CREATE VIEW IF NOT EXISTS ${database}.first_pushed_commits AS
+SELECT
+    org, source, repo_id, on_default_branch, sha, push.1 AS pushed_at, push.3 AS branch, push.4 AS authored_at,
+    push.5 AS paths,
+    -- The place on the branch grows with the time of the push, then with the position within it.
+    toUInt64(toUnixTimestamp64Milli(pushed_at)) * 4096 + push.2 AS place
+FROM
+(
+    SELECT org, source, repo_id, on_default_branch, sha,
+        argMin((pushed_at, position, branch, authored_at, paths), (pushed_at, event_id, position)) AS push
+    FROM ${database}.commits FINAL
+    -- On other branches a merge brings many commits that are not new.
+    WHERE on_default_branch OR is_new
+    GROUP BY org, source, repo_id, on_default_branch, sha
+);
+
 -- Deployments of all kinds, each with its service and its place on the default branch. The views below read it.
 CREATE MATERIALIZED VIEW IF NOT EXISTS ${database}.deployments REFRESH EVERY 30 SECOND
 (
@@ -16,7 +33,7 @@ CREATE MATERIALIZED VIEW IF NOT EXISTS ${database}.deployments REFRESH EVERY 30 
     repo_name         String COMMENT 'newest name of the repository',
     service           String COMMENT 'service, as in the catalog; otherwise the name of the repository',
     path              String COMMENT 'folder of the service; empty: the whole repository',
-    deployment_id     UInt64 COMMENT 'the provider''s id of the deployment, workflow run or release',
+    deployment_id     String COMMENT 'the provider''s id of the deployment, workflow run or release',
     method            LowCardinality(String) COMMENT 'what it was found by: deployment_status, workflow or release',
     environment       LowCardinality(String) COMMENT 'environment, as the provider names it',
     is_production     Bool COMMENT 'whether that is a production environment',
@@ -58,7 +75,7 @@ WITH
         GROUP BY org, source, repo_id, deployment_id
         UNION ALL
         SELECT
-            org, source, repo_id, run_id, 'workflow', any(run.workflow),
+            org, source, repo_id, toString(run_id), 'workflow', any(run.workflow),
             '', true, any(run.sha), min(started_at),
             argMax(if(run.status = 'completed', run.conclusion, run.status), attempt),
             minIf(toNullable(updated_at), run.conclusion = 'success') AS first_success,
@@ -73,7 +90,7 @@ WITH
         GROUP BY org, source, repo_id, run_id
         UNION ALL
         SELECT
-            org, source, repo_id, id, 'release', '', '', NOT is_prerelease, '', published_at, 'success', published_at,
+            org, source, repo_id, toString(id), 'release', '', '', NOT is_prerelease, '', published_at, 'success', published_at,
             published_at, NULL, url
         FROM (SELECT * FROM ${database}.releases FINAL)
     ),
@@ -121,14 +138,14 @@ WITH
         LEFT JOIN
         (
             SELECT cityHash64(org, source, repo_id, sha) AS commit_hash, pushed_at, place AS branch_place
-            FROM ${database}.commits FINAL WHERE on_default_branch
+            FROM ${database}.first_pushed_commits WHERE on_default_branch
         ) AS commit ON cityHash64(org, source, repo_id, sha) = commit_hash
     ),
     ordered AS
     (
         WITH
             groupArray(cityHash64(sha)) OVER (
-                PARTITION BY series ORDER BY succeeded_at, deployment_id
+                PARTITION BY series ORDER BY succeeded_at, length(deployment_id), deployment_id
                 ROWS BETWEEN 10 PRECEDING AND 1 PRECEDING) AS recent_commits,
             -- Without a place, a commit is the older one if it was live before the current one.
             if(place > 0,
@@ -141,7 +158,7 @@ WITH
             is_delivery AND is_older AND created_at >= ifNull(anyLast(succeeded_at) OVER earlier, created_at) AS is_rollback
         FROM placed
         WINDOW earlier AS (
-            PARTITION BY series ORDER BY succeeded_at, deployment_id
+            PARTITION BY series ORDER BY succeeded_at, length(deployment_id), deployment_id
             ROWS BETWEEN UNBOUNDED PRECEDING AND 1 PRECEDING)
     )
 SELECT
@@ -152,6 +169,6 @@ SELECT
     url
 FROM ordered
 WINDOW later AS (
-    PARTITION BY series ORDER BY succeeded_at, deployment_id
+    PARTITION BY series ORDER BY succeeded_at, length(deployment_id), deployment_id
     ROWS BETWEEN CURRENT ROW AND 1 FOLLOWING)
 SETTINGS query_plan_join_swap_table = 'false';

@@ -77,7 +77,7 @@ REFRESH EVERY 30 SECOND DEPENDS ON ${database}.v_issue_transitions
     reopened     UInt64 COMMENT 'how often it was reopened',
     lead_seconds Nullable(Int64) COMMENT 'from its creation to its last resolution',
     assignee_id  Nullable(String) COMMENT 'account that it is assigned to; NULL if there is none',
-    named_deployment Nullable(UInt64) COMMENT 'deployment that its text names, as deployment: 123',
+    named_deployment Nullable(String) COMMENT 'deployment that its text names, as deployment: 123',
     url          String COMMENT 'its page'
 )
 ENGINE = MergeTree ORDER BY (org, created_at, id) EMPTY AS
@@ -88,7 +88,7 @@ SELECT
     coalesce(issue.resolved_at, if(category = 'done', done_at, NULL)) AS resolved_at,
     reopened,
     dateDiff('second', created_at, resolved_at) AS lead_seconds,
-    nullIf(issue.assignee_id, '') AS assignee_id, nullIf(issue.named_deployment, 0) AS named_deployment, url
+    nullIf(issue.assignee_id, '') AS assignee_id, nullIf(issue.named_deployment, '') AS named_deployment, url
 FROM (SELECT * FROM ${database}.issues FINAL WHERE NOT deleted) AS issue
 LEFT JOIN
 (

@@ -1,34 +1,17 @@
--- Incidents that an on-call tool reports for a service. They are not issues: they would distort the issues' lead time.
-CREATE TABLE IF NOT EXISTS ${database}.service_incidents
-(
-    org         LowCardinality(String) COMMENT 'organisation, from the URL of the webhook',
-    source      LowCardinality(String) COMMENT 'provider, such as pagerduty',
-    id          UInt64 COMMENT 'the provider''s number of the incident',
-    service     String COMMENT 'service, as the provider names it',
-    title       String COMMENT 'title',
-    created_at  DateTime64(3, 'UTC') COMMENT 'when it was triggered',
-    resolved_at Nullable(DateTime64(3, 'UTC')) COMMENT 'when it was resolved last; NULL while it is open',
-    url         String COMMENT 'its page',
-    version     UInt64 COMMENT 'the row with the highest version wins'
-)
-ENGINE = ReplacingMergeTree(version)
-ORDER BY (org, source, id)
-SETTINGS non_replicated_deduplication_window = 0, min_free_disk_bytes_to_perform_insert = 268435456;
-
--- Incidents: those above, and issues with a label or type that the catalog names. An incident belongs to the last
+-- Incidents: those of service_incidents, and issues with a label or type that the catalog names. An incident belongs to the last
 -- production deployment of its service that succeeded before it, unless its text names one.
 CREATE MATERIALIZED VIEW IF NOT EXISTS ${database}.v_incidents
 REFRESH EVERY 30 SECOND DEPENDS ON ${database}.v_issues, ${database}.deployments
 (
     org           LowCardinality(String) COMMENT 'organisation',
     source        LowCardinality(String) COMMENT 'provider, such as github or jira',
-    incident_id   UInt64 COMMENT 'the provider''s id of the issue, or its number of the incident',
+    incident_id   String COMMENT 'the provider''s id of the issue or incident',
     issue_key     String COMMENT 'such as acme/shop#12 or SHOP-12',
     title         String COMMENT 'title',
     services      Array(String) COMMENT 'services that it may be about: those of its repository, Jira project or PagerDuty service',
     opened_at     DateTime64(3, 'UTC') COMMENT 'when it was opened',
     resolved_at   Nullable(DateTime64(3, 'UTC')) COMMENT 'when it was resolved; NULL while it is open',
-    deployment_id Nullable(UInt64) COMMENT 'production deployment that caused it; NULL if there is none',
+    deployment_id Nullable(String) COMMENT 'production deployment that caused it; NULL if there is none',
     deployment_source LowCardinality(String) COMMENT 'provider of that deployment, as two may use the same id; empty if there is none',
     link_method   LowCardinality(Nullable(String)) COMMENT 'how that was found: named (in its text) or time; NULL if there is none',
     counted       Bool COMMENT 'whether it counts as the failure of a deployment',
@@ -55,7 +38,8 @@ WITH
     incidents AS
     (
         SELECT
-            org, source, id, issue_key, title, created_at, resolved_at, named_deployment, url, 'issue:' AS entity,
+            org, source, toString(issue.id) AS id, issue_key, title, created_at, resolved_at, named_deployment, url,
+            concat('issue:', id) AS entity_id,
             arrayDistinct(arrayConcat(
                 if(source <> 'jira', [project], []),
                 arrayFilter(
@@ -68,7 +52,8 @@ WITH
         UNION ALL
         -- The name is that of a service in the catalog, or else of a repository with or without its owner.
         SELECT
-            org, source, id, concat(service, '#', toString(id)), title, created_at, resolved_at, NULL, url, 'incident:',
+            org, source, id, concat(service, '#', toString(number)), title, created_at, resolved_at, NULL, url,
+            concat('incident:', toString(number)),
             arraySort(arrayDistinct(if(
                 notEmpty(arrayFilter((name, known) -> lower(known.name) = lower_name, deployed_as, known_services) AS listed),
                 listed,
@@ -85,17 +70,17 @@ WITH
     notEmpty(named) AS is_named
 SELECT
     org, source, id AS incident_id, issue_key, title, services, created_at AS opened_at, resolved_at,
-    if(is_named, named_deployment, nullIf(last_deployment.1, 0)) AS deployment_id,
+    if(is_named, named_deployment, nullIf(last_deployment.2, '')) AS deployment_id,
     -- If two providers have the named id, the deployment of the incident's service wins.
-    if(is_named, arraySort(one -> (NOT has(services, one.2), one.1), named)[1].1, last_deployment.2) AS deployment_source,
-    multiIf(is_named, 'named', last_deployment.1 > 0, 'time', NULL) AS link_method,
+    if(is_named, arraySort(one -> (NOT has(services, one.2), one.1), named)[1].1, last_deployment.3) AS deployment_source,
+    multiIf(is_named, 'named', last_deployment.2 <> '', 'time', NULL) AS link_method,
     link_method IS NOT NULL AS counted,
     multiIf(
         counted, NULL,
         notEmpty(services), 'no production deployment before it',
-        entity = 'issue:', 'project has no service',
+        startsWith(entity_id, 'issue:'), 'project has no service',
         'no deployed service of this name') AS why_not,
-    url, concat(entity, toString(id)) AS entity_id
+    url, entity_id
 FROM incidents
 LEFT JOIN
 (
@@ -110,7 +95,7 @@ LEFT JOIN
     ASOF INNER JOIN
     (
         -- Of several that succeeded at once, ASOF JOIN would take any.
-        SELECT org, service, succeeded_at, max((deployment_id, provider)) AS newest
+        SELECT org, service, succeeded_at, max((length(deployment_id), deployment_id, provider)) AS newest
         FROM deliveries GROUP BY org, service, succeeded_at
     ) AS delivery
         ON incident.org = delivery.org AND incident.service = delivery.service

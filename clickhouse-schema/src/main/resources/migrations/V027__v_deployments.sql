@@ -7,7 +7,7 @@ REFRESH EVERY 30 SECOND DEPENDS ON ${database}.v_incidents, ${database}.deployme
     repo_id       UInt64 COMMENT 'repository',
     repo_name     String COMMENT 'newest name of the repository',
     service       String COMMENT 'service, as in the catalog; otherwise the name of the repository',
-    deployment_id UInt64 COMMENT 'the provider''s id of the deployment, workflow run or release',
+    deployment_id String COMMENT 'the provider''s id of the deployment, workflow run or release',
     method        LowCardinality(String) COMMENT 'what it was found by: deployment_status, workflow or release',
     environment   LowCardinality(String) COMMENT 'environment, as the provider names it',
     is_production Bool COMMENT 'whether that is a production environment',
@@ -55,9 +55,9 @@ SELECT
         'not successful yet') AS why_not,
     url,
     multiIf(
-        method = 'workflow', concat('workflow_run:', toString(deployment_id), '/1'),
-        method = 'release', concat('release:', toString(deployment_id)),
-        concat('deployment:', toString(deployment_id))) AS entity_id
+        method = 'workflow', concat('workflow_run:', deployment_id, '/1'),
+        method = 'release', concat('release:', deployment_id),
+        concat('deployment:', deployment_id)) AS entity_id
 FROM (SELECT * FROM ${database}.deployments) AS deployment
 LEFT JOIN
 (

@@ -28,7 +28,7 @@ REFRESH EVERY 30 SECOND DEPENDS ON ${database}.deployments, ${database}.v_teams
     merged_at       Nullable(DateTime64(3, 'UTC')) COMMENT 'when it was merged',
     closed_at       Nullable(DateTime64(3, 'UTC')) COMMENT 'when it was merged or closed',
     deployed_at     Nullable(DateTime64(3, 'UTC')) COMMENT 'first successful production deployment that contains it',
-    deployment_id   Nullable(UInt64) COMMENT 'that deployment',
+    deployment_id   Nullable(String) COMMENT 'that deployment',
     link_method     LowCardinality(Nullable(String)) COMMENT 'how it was found: by commit, or by time if a commit is unknown',
     additions       Nullable(UInt64) COMMENT 'lines added; NULL if unknown',
     deletions       Nullable(UInt64) COMMENT 'lines deleted; NULL if unknown',
@@ -92,12 +92,12 @@ WITH
     branch_commits AS
     (
         SELECT request.pull_request AS pull_request, commit.repository AS repository, commit.authored_at AS authored_at,
-            commit.folders AS folders
+            commit.paths AS paths
         FROM
         (
             SELECT cityHash64(org, source, repo_id, branch) AS branch, cityHash64(org, source, repo_id) AS repository,
-                pushed_at, authored_at, folders
-            FROM ${database}.commits FINAL WHERE NOT on_default_branch
+                pushed_at, authored_at, paths
+            FROM ${database}.first_pushed_commits WHERE NOT on_default_branch
                 -- GitLab also lists the commits that a merge or rebase brings from the default branch.
                 AND (source <> 'gitlab' OR cityHash64(org, repo_id, sha) NOT IN (
                     SELECT cityHash64(org, repo_id, sha) AS pushed FROM ${database}.commits WHERE source = 'gitlab'
@@ -137,25 +137,25 @@ WITH
         INNER JOIN services USING (repository)
         LEFT JOIN
         (
-            SELECT cityHash64(org, source, repo_id, sha) AS commit, place, folders
-            FROM ${database}.commits FINAL WHERE on_default_branch
+            SELECT cityHash64(org, source, repo_id, sha) AS commit, place, paths
+            FROM ${database}.first_pushed_commits WHERE on_default_branch
         ) AS merge_commit USING (commit)
         LEFT JOIN
         (
-            SELECT pull_request, groupUniqArrayArray(folders) AS branch_folders
+            SELECT pull_request, groupUniqArrayArray(paths) AS branch_paths
             FROM branch_commits WHERE repository IN (SELECT repository FROM services WHERE path <> '')
             GROUP BY pull_request
         ) AS changed USING (pull_request)
         -- A service with a folder gets only what changes that folder.
-        WHERE path = '' OR empty(arrayConcat(folders, branch_folders) AS all_folders)
-            OR arrayExists(folder -> startsWith(folder, path), all_folders)
+        WHERE path = '' OR empty(arrayConcat(paths, branch_paths) AS all_paths)
+            OR arrayExists(entry -> startsWith(entry, path) OR (match(entry, '(^|/)$') AND startsWith(path, entry)), all_paths)
     ),
     deliveries AS
     (
         SELECT
             deployment_id, succeeded_at,
-            -- One number that sorts like (succeeded_at, deployment_id).
-            bitShiftLeft(toUInt128(toUnixTimestamp64Milli(assumeNotNull(succeeded_at))), 64) + deployment_id AS rank,
+            -- With the length first, ids of digits sort like numbers.
+            (assumeNotNull(succeeded_at), length(deployment_id), deployment_id) AS rank,
             arrayJoin([
                 if(place > 0, ('commit', place), ('unknown commit', created_ms)),
                 ('any commit', created_ms)]) AS point,

@@ -11,7 +11,7 @@ REFRESH EVERY 30 SECOND DEPENDS ON ${database}.v_deployments, ${database}.v_pull
 (
     org              LowCardinality(String) COMMENT 'organisation',
     fact             LowCardinality(String) COMMENT 'deployment or change (a deployed pull request)',
-    id               UInt64 COMMENT 'the provider''s id of the deployment or pull request',
+    id               String COMMENT 'the provider''s id of the deployment or pull request',
     at               DateTime64(3, 'UTC') COMMENT 'when it was deployed',
     repo_id          UInt64 COMMENT 'repository',
     teams            Array(String) COMMENT 'teams of the pull request, or of those that the deployment contains',
@@ -31,7 +31,7 @@ LEFT JOIN
 ) AS delivered USING (org, source, deployment_id)
 WHERE counted
 UNION ALL
-SELECT org, 'change', id, assumeNotNull(deployed_at), repo_id, teams, lead_seconds, false, NULL, false
+SELECT org, 'change', toString(id), assumeNotNull(deployed_at), repo_id, teams, lead_seconds, false, NULL, false
 FROM ${database}.v_pull_requests WHERE counted;
 
 -- Those of an organisation, repository or team, and rows for each day.

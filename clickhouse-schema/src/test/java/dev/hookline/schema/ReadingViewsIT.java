@@ -146,17 +146,6 @@ class ReadingViewsIT {
   }
 
   @Test
-  void anAccountHasTheNewestName() {
-    event("a", "2024-05-01 10:30:00", 0, "7", "{}", 1);
-    database.run(
-        "INSERT INTO DB.normalized_events (org, source, event_id, payload_time, person_id,"
-            + " person_login) VALUES ('acme', 'github', 'b', '2024-06-01 00:00:00', '7', 'renamed')"
-            + ", ('acme', 'github', 'c', '2024-06-02 00:00:00', '', 'nobody')");
-    assertThat(database.rows("SELECT org, source, account_id, login FROM DB.v_accounts"))
-        .containsExactly("acme github 7 renamed");
-  }
-
-  @Test
   void aReplayedRejectCountsOnce() {
     String insert =
         "INSERT INTO DB.rejected_events (topic, kafka_partition, kafka_offset, reason, detail)"

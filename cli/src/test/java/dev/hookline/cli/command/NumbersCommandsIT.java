@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.cli.CommandRun;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.contract.EventIdentity;
+import dev.hookline.provider.EventRows;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
 import dev.hookline.standalone.servers.ServerType;
@@ -13,6 +15,8 @@ import dev.hookline.testsupport.junit.ServersExtension;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -46,14 +50,19 @@ class NumbersCommandsIT {
         .migrate();
     writer =
         new ClickHouseClient(url, EmbeddedClickHouse.WRITER, server.writerPassword(), DATABASE);
-    writer.text(
+    byte[] push =
         """
-        INSERT INTO normalized_events
-        (org, source, event_type, event_id, repo_id, repo_name, actor_id, actor_login, actor_kind, event_time)
-        SELECT org, 'github', 'push', toString(number), 1, 'acme/shop', '7', 'ada', 'human', now64(3)
-        FROM numbers(3) ARRAY JOIN ['acme', 'umbrella'] AS org
-        """,
-        "TSV");
+        {"repository": {"id": 1, "full_name": "acme/shop"}, "sender": {"id": 7, "login": "ada"}}
+        """
+            .getBytes(UTF_8);
+    EventRows rows = new EventRows();
+    for (String org : List.of("acme", "umbrella")) {
+      for (String id : List.of("0", "1", "2")) {
+        rows.add(
+            EventRows.normalize(new EventIdentity(org, "github", id), "push", push, Instant.now()));
+      }
+    }
+    rows.flush(sql -> writer.text(sql, "TSV"));
     writer.text("SYSTEM REFRESH VIEW v_event_counts", "TSV");
     writer.text("SYSTEM WAIT VIEW v_event_counts", "TSV");
     Files.writeString(

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.provider.Bodies;
 import dev.hookline.provider.NormalizeResult;
+import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A view that throws would refuse the insert, and stop the pipeline. */
+/** Objects with unexpected values must fit their tables, and must not break the views. */
 class BrokenPayloadsIT {
 
   @RegisterExtension
@@ -66,7 +67,7 @@ class BrokenPayloadsIT {
   private static EventDatabase database;
 
   private final Random random = new Random(15);
-  private final List<String> rows = new ArrayList<>();
+  private final List<NormalizedEvent> events = new ArrayList<>();
   private int accepted;
 
   @BeforeAll
@@ -117,12 +118,12 @@ class BrokenPayloadsIT {
       NormalizeResult result = GoldenHistory.normalize(org, webhook, NOW);
       result.match(
           event -> {
-            rows.add(EventDatabase.row(event.event()));
+            events.add(event.event());
             accepted++;
             return true;
           },
           unreadable -> false);
-      if (rows.size() == ROWS_AT_ONCE) {
+      if (events.size() == ROWS_AT_ONCE) {
         flush();
       }
     }
@@ -147,7 +148,7 @@ class BrokenPayloadsIT {
   }
 
   private void flush() {
-    database.insert("normalized_events", rows);
-    rows.clear();
+    database.insert(events);
+    events.clear();
   }
 }

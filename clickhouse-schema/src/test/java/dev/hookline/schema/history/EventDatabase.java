@@ -3,8 +3,7 @@ package dev.hookline.schema.history;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.provider.EventRows;
 import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
@@ -18,14 +17,11 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
 /** A migrated database with events that no job wrote. */
 public final class EventDatabase {
-
-  private static final ObjectMapper JSON = new ObjectMapper();
 
   private final HttpClient http = HttpClient.newHttpClient();
   private final EmbeddedClickHouse server;
@@ -45,31 +41,11 @@ public final class EventDatabase {
         .migrate();
   }
 
-  /** The row of an event as JSON, with the columns that views read. */
-  public static String row(NormalizedEvent event) {
-    NormalizedEvent.Subject subject = event.subject();
-    ObjectNode row = JSON.createObjectNode();
-    row.put("org", event.identity().org())
-        .put("source", event.identity().source())
-        .put("event_type", event.receipt().eventType())
-        .put("action", subject.action())
-        .put("event_id", event.identity().eventId())
-        .put("repo_id", subject.repoId())
-        .put("repo_name", subject.repoName())
-        .put("actor_id", subject.actor().id())
-        .put("actor_login", subject.actor().login())
-        .put("actor_kind", subject.actor().kind().wireName())
-        .put("entity_id", subject.entityId())
-        .put("payload_time", time(event.time().payloadTime()))
-        .put("event_time", time(event.time().eventTime()))
-        .put("received_at", time(event.receipt().receivedAt()))
-        .put("person_id", event.credit().personId())
-        .put("person_login", event.credit().personLogin())
-        .put("payload", new String(event.payload().body(), UTF_8))
-        .put("version", Long.MAX_VALUE - event.receipt().receivedAt().toEpochMilli() + 1);
-    ObjectNode contributions = row.putObject("contributions");
-    event.credit().contributions().forEach((metric, n) -> contributions.put(metric.column(), n));
-    return row.toString();
+  /** Inserts events and their objects, as one block for each table. */
+  public void insert(List<NormalizedEvent> events) {
+    EventRows rows = new EventRows();
+    events.forEach(rows::add);
+    rows.flush(sql -> ask(EmbeddedClickHouse.WRITER, server.writerPassword(), "", sql));
   }
 
   /** Inserts rows of JSON into a table, as one block. */
@@ -106,10 +82,6 @@ public final class EventDatabase {
         .lines()
         .map(line -> List.of(line.split("\t", -1)))
         .toList();
-  }
-
-  private static String time(Instant time) {
-    return time.toString().replace("T", " ").replace("Z", "");
   }
 
   private String ask(String sql, String data) {

@@ -3,8 +3,7 @@ package dev.hookline.schema.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.hookline.schema.ObjectQueries;
-import dev.hookline.schema.ObjectTable;
+import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.util.ArrayList;
@@ -17,7 +16,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -43,26 +41,25 @@ class MetricsOfHistoriesIT {
   @BeforeAll
   static void insertAll() {
     database = new EventDatabase(STACK.clickHouse(), "histories");
-    List<String> events = new ArrayList<>();
+    List<NormalizedEvent> events = new ArrayList<>();
     List<String> catalogs = new ArrayList<>();
     for (GoldenHistory history : HISTORIES.values()) {
-      history.events(history.org()).forEach(event -> events.add(EventDatabase.row(event)));
+      events.addAll(history.events(history.org()));
       catalogs.add(catalog(history, history.org()));
     }
-    database.insert("normalized_events", events);
+    database.insert(events);
     for (int copy : COPIES) {
       Random random = new Random(copy);
-      List<String> shuffled = new ArrayList<>();
+      List<NormalizedEvent> shuffled = new ArrayList<>();
       for (GoldenHistory history : HISTORIES.values()) {
         String org = history.org() + "-" + copy;
-        history.lateEvents(org, random).forEach(event -> shuffled.add(EventDatabase.row(event)));
+        shuffled.addAll(history.lateEvents(org, random));
         catalogs.add(catalog(history, org));
       }
       Collections.shuffle(shuffled, random);
       int size = shuffled.size() / BLOCKS + 1;
       for (int from = 0; from < shuffled.size(); from += size) {
-        database.insert(
-            "normalized_events", shuffled.subList(from, Math.min(from + size, shuffled.size())));
+        database.insert(shuffled.subList(from, Math.min(from + size, shuffled.size())));
       }
     }
     database.insert("catalogs", catalogs);
@@ -88,23 +85,9 @@ class MetricsOfHistoriesIT {
             "SELECT name, if(engine = 'ReplacingMergeTree', 'FINAL', '') FROM system.tables"
                 + " WHERE database = currentDatabase() AND name IN"
                 + " (SELECT table FROM system.columns WHERE database = currentDatabase() AND name = 'org')"
-                + " AND NOT match(name, '^fill_|^routed_|^[.]inner|event|employee|hook_checks|missed|completeness')")
+                + " AND NOT match(name, '^fill_|^[.]inner|event|employee|hook_checks|missed|completeness')")
         .stream()
         .map(table -> DynamicTest.dynamicTest(table, () -> compare(table)));
-  }
-
-  /** The audit bypasses the routes, so this also fails if a route drops an event of a view. */
-  @Test
-  void auditAndRefillCoverEveryTableOfObjects() {
-    ObjectQueries queries = new ObjectQueries("histories");
-    assertThat(database.read(queries.tables() + " FORMAT TSVRaw", Map.of()))
-        .map(row -> new ObjectTable(row.get(0), row.get(1), row.get(2), row.get(3), row.get(4)))
-        .hasSize(14)
-        .allSatisfy(
-            table -> {
-              assertThat(database.run(queries.comparison(table)).get(0)).endsWith(" 0 []");
-              database.run(queries.refill(table, 202603));
-            });
   }
 
   private static void check(GoldenHistory history) {

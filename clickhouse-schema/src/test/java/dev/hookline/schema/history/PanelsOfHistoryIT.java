@@ -55,7 +55,6 @@ class PanelsOfHistoryIT {
   static void insertHistory() {
     database = new EventDatabase(STACK.clickHouse(), "panels");
     database.insert(
-        "normalized_events",
         new OrganisationHistory(1, Instant.parse("2026-02-26T12:00:00Z"))
             .span(Duration.ofDays(60))
             .events(2_500, 1)
@@ -63,7 +62,6 @@ class PanelsOfHistoryIT {
             .webhooks()
             .map(webhook -> GoldenHistory.normalize("acme", webhook, webhook.at()))
             .map(Bodies::event)
-            .map(EventDatabase::row)
             .toList());
     database.refreshFacts();
   }

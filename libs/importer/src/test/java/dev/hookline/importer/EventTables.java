@@ -1,19 +1,10 @@
 package dev.hookline.importer;
 
-import static dev.hookline.importer.Payloads.object;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.gateway.OutgoingDelivery;
-import dev.hookline.contract.ContentHash;
-import dev.hookline.contract.ContentType;
-import dev.hookline.contract.WebhookRecord;
-import dev.hookline.provider.Lateness;
-import dev.hookline.provider.NormalizeResult;
+import dev.hookline.provider.EventRows;
 import dev.hookline.provider.NormalizedEvent;
-import dev.hookline.provider.Normalizer;
-import dev.hookline.provider.WebhookNormalizer;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
 import dev.hookline.simulator.organisation.Webhook;
@@ -21,22 +12,19 @@ import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Real tables, filled by the job's normalizer. Nothing drops duplicates on the way. */
 public final class EventTables implements AutoCloseable {
-  private static final Normalizer NORMALIZER =
-      new WebhookNormalizer(new Lateness(Duration.ofDays(4)));
 
   public final ClickHouseClient writer;
 
   private final String database;
-  private final StringBuilder rows = new StringBuilder();
+  private final EventRows rows = new EventRows();
 
   public EventTables(
       EmbeddedClickHouse server, String database, Function<MigrationSettings, Migrator> migrator) {
@@ -68,56 +56,16 @@ public final class EventTables implements AutoCloseable {
 
   /** Adds an event, which is a row after {@link #flush}. */
   public void add(OutgoingDelivery delivery, Instant receivedAt) {
-    WebhookRecord record =
-        new WebhookRecord(
-            delivery.identity(),
-            delivery.hookId(),
-            delivery.deliveryId(),
-            delivery.eventType(),
-            ContentType.JSON,
-            receivedAt.truncatedTo(ChronoUnit.MILLIS),
-            ContentHash.of(delivery.body()),
-            delivery.body());
     NormalizedEvent event =
-        ((NormalizeResult.Normalized) NORMALIZER.normalize(record, 0, 0)).event();
-    NormalizedEvent.Subject subject = event.subject();
-    ObjectNode row =
-        object("org", delivery.org(), "source", delivery.source())
-            .put("event_type", delivery.eventType())
-            .put("event_id", delivery.deliveryId())
-            .put("action", subject.action())
-            .put("repo_id", subject.repoId())
-            .put("repo_name", subject.repoName())
-            .put("entity_id", subject.entityId())
-            .put("actor_id", subject.actor().id())
-            .put("actor_login", subject.actor().login())
-            .put("actor_kind", subject.actor().kind().wireName())
-            .put("payload_time", event.time().payloadTime().toString())
-            .put("event_time", event.time().eventTime().toString())
-            .put("received_at", record.receivedAt().toString())
-            .put("person_id", event.credit().personId())
-            .put("person_login", event.credit().personLogin())
-            // The view of the hours counts late events itself.
-            .put("late", 1)
-            .put("payload", new String(delivery.body(), UTF_8));
-    event
-        .credit()
-        .contributions()
-        .forEach(
-            (metric, count) -> row.withObjectProperty("contributions").put(metric.column(), count));
-    if (rows.append(row).length() > 30_000_000) {
+        EventRows.normalize(delivery.identity(), delivery.eventType(), delivery.body(), receivedAt);
+    // The view of the hours counts late events itself.
+    if (rows.add(event, Map.of("late", 1)).length() > 30_000_000) {
       flush();
     }
   }
 
   public void flush() {
-    if (!rows.isEmpty()) {
-      writer.text(
-          "INSERT INTO normalized_events SETTINGS async_insert = 0, date_time_input_format = 'best_effort' FORMAT JSONEachRow\n"
-              + rows,
-          "TSV");
-      rows.setLength(0);
-    }
+    rows.flush(sql -> writer.text(sql, "TSV"));
   }
 
   /** Imports into these tables. The listener sees each event after it is stored. */

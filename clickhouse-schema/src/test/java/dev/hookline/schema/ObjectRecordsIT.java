@@ -1,0 +1,63 @@
+package dev.hookline.schema;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hookline.model.ObjectType;
+import dev.hookline.model.ObjectTypes;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.testsupport.junit.ServersExtension;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Compares each record of the model with its table. */
+class ObjectRecordsIT {
+
+  @RegisterExtension
+  static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
+
+  private static final Map<Class<?>, String> TYPES =
+      Map.of(
+          String.class,
+          "String",
+          long.class,
+          "UInt64",
+          Long.class,
+          "UInt64",
+          boolean.class,
+          "Bool",
+          Instant.class,
+          "DateTime64(3, 'UTC')",
+          List.class,
+          "Array(String)");
+
+  @Test
+  void eachTableHasTheColumnsOfItsRecord() {
+    try (TestDatabase database = TestDatabase.migrated(STACK.clickHouse())) {
+      for (ObjectType type : ObjectTypes.all()) {
+        List<String> expected = new ArrayList<>(List.of("ingest_block UUID"));
+        for (ObjectType.Column column : type.columns()) {
+          String name = TYPES.get(column.type());
+          expected.add(column.name() + " " + (column.nullable() ? "Nullable(" + name + ")" : name));
+        }
+        assertThat(
+                database.rows(
+                    "SELECT name, replaceOne(type, 'LowCardinality(String)', 'String') FROM system.columns WHERE database = 'DB' AND table = '%s'"
+                        .formatted(type.table())))
+            .as(type.table())
+            .containsExactlyInAnyOrderElementsOf(expected);
+        assertThat(
+                database
+                    .rows(
+                        "SELECT engine_full FROM system.tables WHERE database = 'DB' AND name = '%s'"
+                            .formatted(type.table()))
+                    .get(0))
+            .startsWith("ReplacingMergeTree(version) ORDER BY (org, source, ")
+            .contains("non_replicated_deduplication_window = 0");
+      }
+    }
+  }
+}

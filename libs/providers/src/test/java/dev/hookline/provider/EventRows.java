@@ -1,0 +1,126 @@
+package dev.hookline.provider;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hookline.contract.ContentHash;
+import dev.hookline.contract.ContentType;
+import dev.hookline.contract.EventIdentity;
+import dev.hookline.contract.WebhookRecord;
+import dev.hookline.model.ModelObject;
+import dev.hookline.model.ObjectType;
+import dev.hookline.model.ObjectTypes;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * Loads events and their objects into ClickHouse, as the job would. Tests of many modules use it.
+ */
+public final class EventRows {
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  private final Map<String, StringBuilder> tables = new LinkedHashMap<>();
+  private long length;
+
+  /** Normalizes a JSON body, and fails if it is rejected. */
+  public static NormalizedEvent normalize(
+      EventIdentity identity, String eventType, byte[] body, Instant receivedAt) {
+    return Bodies.event(
+        Bodies.NORMALIZER.normalize(
+            new WebhookRecord(
+                identity,
+                "h1",
+                identity.eventId(),
+                eventType,
+                ContentType.JSON,
+                receivedAt.truncatedTo(ChronoUnit.MILLIS),
+                ContentHash.of(body),
+                body),
+            0,
+            0));
+  }
+
+  /** Adds the rows of an event. */
+  public EventRows add(NormalizedEvent event) {
+    return add(event, Map.of());
+  }
+
+  /**
+   * Adds the rows of an event.
+   *
+   * @param overrides values for columns of {@code normalized_events}
+   */
+  public EventRows add(NormalizedEvent event, Map<String, ?> overrides) {
+    Map<String, Object> row = eventRow(event);
+    row.putAll(overrides);
+    append("normalized_events", row);
+    for (ModelObject object : event.objects()) {
+      ObjectType type = ObjectTypes.of(object);
+      append(type.table(), type.row(object));
+    }
+    return this;
+  }
+
+  /** Returns the length of the rows that wait for {@link #flush}. */
+  public long length() {
+    return length;
+  }
+
+  /** Runs one INSERT for each table that has rows. The statements name no database. */
+  public void flush(Consumer<String> statement) {
+    tables.forEach(
+        (table, rows) ->
+            statement.accept(
+                "INSERT INTO "
+                    + table
+                    + " SETTINGS async_insert = 0, date_time_input_format = 'best_effort', input_format_skip_unknown_fields = 0 FORMAT JSONEachRow\n"
+                    + rows));
+    tables.clear();
+    length = 0;
+  }
+
+  private void append(String table, Map<String, Object> row) {
+    row.replaceAll((column, value) -> value instanceof Instant ? value.toString() : value);
+    String json = JSON.valueToTree(row).toString();
+    tables.computeIfAbsent(table, name -> new StringBuilder()).append(json).append('\n');
+    length += json.length();
+  }
+
+  private static Map<String, Object> eventRow(NormalizedEvent event) {
+    NormalizedEvent.Subject subject = event.subject();
+    NormalizedEvent.Receipt receipt = event.receipt();
+    Map<String, Long> contributions = new LinkedHashMap<>();
+    event.credit().contributions().forEach((metric, n) -> contributions.put(metric.column(), n));
+    byte[] body = event.payload().body();
+    Map<String, Object> row = new LinkedHashMap<>();
+    row.put("org", event.identity().org());
+    row.put("source", event.identity().source());
+    row.put("event_id", event.identity().eventId());
+    row.put("event_type", receipt.eventType());
+    row.put("delivery_id", receipt.deliveryId());
+    row.put("hook_id", receipt.hookId());
+    row.put("received_at", receipt.receivedAt());
+    row.put("content_hash", receipt.contentHash());
+    row.put("action", subject.action());
+    row.put("repo_id", subject.repoId());
+    row.put("repo_name", subject.repoName());
+    row.put("actor_id", subject.actor().id());
+    row.put("actor_login", subject.actor().login());
+    row.put("actor_kind", subject.actor().kind().wireName());
+    row.put("entity_id", subject.entityId());
+    row.put("payload_time", event.time().payloadTime());
+    row.put("event_time", event.time().eventTime());
+    row.put("event_time_source", event.time().source().wireName());
+    row.put("person_id", event.credit().personId());
+    row.put("person_login", event.credit().personLogin());
+    row.put("contributions", contributions);
+    row.put("payload", body == null ? null : new String(body, UTF_8));
+    row.put("payload_size", event.payload().size());
+    row.put("version", Long.MAX_VALUE - receipt.receivedAt().toEpochMilli() + 1);
+    return row;
+  }
+}
