@@ -16,6 +16,19 @@ final class PayloadHistories {
   static void addTo(Histories histories) {
     addAccounts(histories);
     addBodies(histories);
+    addTags(histories);
+  }
+
+  private static void addTags(Histories histories) {
+    histories.add(
+        "a tag that was moved has its newest commit",
+        h -> {
+          String push =
+              "{'ref':'refs/tags/v1','after':'tagobject','head_commit':{'id':'%s'},'repository':{'id':9,'pushed_at':'%s'}}";
+          h.receive("github", "push", "2 09:00", push.formatted("old", at("2 09:00")));
+          h.receive("github", "push", "2 10:00", push.formatted("new", at("2 10:00")));
+          h.expect("SELECT name, sha FROM tags FINAL", "v1 new");
+        });
   }
 
   private static void addAccounts(Histories histories) {

@@ -2,6 +2,7 @@ package dev.hookline.provider.jira;
 
 import dev.hookline.config.Secret;
 import dev.hookline.contract.ContentType;
+import dev.hookline.contract.MalformedBodyException;
 import dev.hookline.model.ModelObject;
 import dev.hookline.provider.Delivery;
 import dev.hookline.provider.ExtractedEvent;
@@ -13,6 +14,7 @@ import dev.hookline.provider.Provider;
 import dev.hookline.provider.RequestHeaders;
 import dev.hookline.provider.json.FieldReader;
 import dev.hookline.provider.json.Fields;
+import dev.hookline.provider.json.JsonValue;
 import dev.hookline.provider.json.PathTree;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -37,6 +39,7 @@ public final class JiraProvider implements Provider {
   /** The event type of a webhook that a workflow's post function sends. Its body names none. */
   static final String POST_FUNCTION = "post_function";
 
+  private static final PathTree TRANSITION = PathTree.of(List.of("transition"));
   private static final HubSignature SIGNATURE = new HubSignature("X-Hub-Signature");
 
   private final JiraPayloads payloads = new JiraPayloads();
@@ -58,8 +61,21 @@ public final class JiraProvider implements Provider {
 
   @Override
   public Identification identify(Delivery delivery, ContentType contentType) {
-    Optional<String> event = FieldReader.readFirst(contentType, delivery.body(), EVENT_FIELD);
+    Optional<String> event =
+        FieldReader.readFirst(contentType, delivery.body(), EVENT_FIELD)
+            .or(() -> postFunction(contentType, delivery.body()));
     return Identification.byHeaderOrContent(delivery, IDENTIFIER, EVENT_FIELD, event);
+  }
+
+  private static Optional<String> postFunction(ContentType contentType, byte[] body) {
+    try {
+      Fields fields = FieldReader.read(contentType, body, TRANSITION);
+      return fields.kind("transition") == JsonValue.Kind.OBJECT
+          ? Optional.of(POST_FUNCTION)
+          : Optional.empty();
+    } catch (MalformedBodyException e) {
+      throw new IllegalArgumentException("the body was not validated", e);
+    }
   }
 
   @Override
