@@ -5,6 +5,9 @@ import java.io.IOException;
 /**
  * Thrown if the server rejects a block or the retry budget is exhausted. The job fails, and no row
  * is lost.
+ *
+ * <p>The message is one line, and the exception is the root cause of the job's failure. The
+ * client's exception is attached as a suppressed one.
  */
 public final class BlockNotWrittenException extends IOException {
   private static final long serialVersionUID = 1L;
@@ -17,8 +20,9 @@ public final class BlockNotWrittenException extends IOException {
    * @param message names the block, the table, the last failure and the fix
    * @param code the server's error code; 0 if there is none
    */
-  public BlockNotWrittenException(String message, int code, Throwable cause) {
-    super(message, cause);
+  public BlockNotWrittenException(String message, int code, Throwable failure) {
+    super(message.replaceAll("\\s+", " "));
+    addSuppressed(failure);
     this.code = code;
   }
 

@@ -148,7 +148,8 @@ public final class ClickHouseSinkBuilder<T> {
   }
 
   /**
-   * Saves blocks whose data the server rejects in this directory; by default they are not saved.
+   * Saves blocks that the server rejects in this directory; by default they are not saved. An
+   * operator needs it to skip such a block.
    *
    * @param directory path or URI of a file system that Flink supports
    */
@@ -165,8 +166,8 @@ public final class ClickHouseSinkBuilder<T> {
 
   /**
    * Sets the maximum uncompressed size of a block, and so of a row; default 8,000,000. All open
-   * blocks of a subtask together may hold twice as much. A block is also sealed at 8,000,000
-   * compressed bytes.
+   * blocks of a subtask together may hold twice as much after compression. A block is also sealed
+   * at 8,000,000 compressed bytes.
    */
   public ClickHouseSinkBuilder<T> maxBlockBytes(int maxBlockBytes) {
     this.maxBlockBytes = maxBlockBytes;

@@ -74,6 +74,31 @@ class ExactlyOnceIT {
   }
 
   @Test
+  void aRestoreDoesNotReadTheWholeTableForEachBlock() throws Exception {
+    int oldRows = 1_000_000;
+    String selectedRows = "SELECT sum(value) FROM system.events WHERE event = 'SelectedRows'";
+    table.run(
+        "INSERT INTO $t (n, ingest_block) SELECT 1000000000 + number, toUUID('00000000-0000-7000-8000-000000000000') FROM numbers("
+            + oldRows
+            + ")");
+    Checkpoint checkpoint;
+    try (SinkHarness sink = SinkHarness.start(sink())) {
+      sink.write(0, 2100);
+      sink.barrier(1);
+      sink.complete(1);
+      sink.write(2100, 3000);
+      checkpoint = sink.barrier(2);
+    }
+    long before = table.number(selectedRows);
+
+    SinkHarness.restore(sink(), checkpoint).close();
+
+    // One scan, and not one for each of the 9 blocks.
+    assertThat(table.number(selectedRows) - before).isLessThan(2L * oldRows);
+    assertThat(table.rows()).isEqualTo(oldRows + 3000);
+  }
+
+  @Test
   void newTokensWhenTheTaskCrashesBeforeTheCheckpointCompletes() throws Exception {
     Checkpoint completed;
     List<String> lost;

@@ -110,7 +110,7 @@ class KilledServerExperiment {
       VerifyingInserter blocks =
           new VerifyingInserter(
               connection,
-              (seen, rows) -> {
+              seen -> {
                 if (server.number(
                         "SELECT count() FROM $db.killed_counts WHERE ingest_block = '"
                             + seen.token()
@@ -118,7 +118,7 @@ class KilledServerExperiment {
                     == 0) {
                   missingInView.incrementAndGet();
                 }
-                views.repair(seen, rows);
+                views.repair(seen);
               },
               block.sealedAtMillis() + 1);
       boolean found = blocks.insert(block) instanceof Written;

@@ -13,15 +13,21 @@ import java.util.function.Supplier;
  * Collects rows into blocks of one partition each. ClickHouse writes an insert atomically, and
  * deduplicates it exactly, only if all its rows belong to one partition.
  *
+ * <p>An open block needs memory in proportion to its rows. So thousands can be open, and rows of
+ * any mix of partitions make one block per partition.
+ *
  * <p>Not thread-safe.
  */
 public final class BlockAssembler {
+  /** If the buffers of all open blocks exceed this size, their rows are compressed early. */
+  static final int MAX_BUFFER_BYTES = 8 << 20;
+
   private final byte[] header;
   private final BlockLimits limits;
   private final Supplier<BlockToken> tokens;
   private final Clock clock;
   private final Map<Object, OpenBlock> open = new LinkedHashMap<>();
-  private long openBytes;
+  private long bufferBytes;
   private long openCompressedBytes;
 
   /**
@@ -53,12 +59,14 @@ public final class BlockAssembler {
     return open.isEmpty();
   }
 
-  /**
-   * The compressed size of the open blocks. Excludes up to 256 KB per block that are not compressed
-   * yet.
-   */
+  /** The compressed size of the open blocks. Excludes the rows that are not compressed yet. */
   public long openCompressedBytes() {
     return openCompressedBytes;
+  }
+
+  /** The memory for rows that are not compressed yet. */
+  long bufferBytes() {
+    return bufferBytes;
   }
 
   /**
@@ -82,21 +90,24 @@ public final class BlockAssembler {
       block = null;
     }
     if (block == null) {
-      sealUntilFits(sealed, header.length + bytes);
+      if (open.size() >= limits.maxOpenPartitions()) {
+        sealed.add(seal(largest()));
+      }
       block = new OpenBlock(tokens.get(), header);
       open.put(partition, block);
-      openBytes += header.length;
-      openCompressedBytes += block.compressedBytes();
+    } else {
+      subtract(block);
     }
-    openCompressedBytes -= block.compressedBytes();
     block.add(row, length);
-    openCompressedBytes += block.compressedBytes();
-    openBytes += bytes;
+    count(block);
     if (block.rows() >= limits.maxRows()
         || block.compressedBytes() >= BlockLimits.MAX_COMPRESSED_BYTES) {
       sealed.add(seal(partition));
     }
-    while (openBytes > limits.maxOpenBytes()) {
+    if (bufferBytes > MAX_BUFFER_BYTES) {
+      releaseBuffers();
+    }
+    while (openCompressedBytes > limits.maxOpenBytes()) {
       sealed.add(seal(largest()));
     }
     return sealed;
@@ -111,12 +122,22 @@ public final class BlockAssembler {
     return sealed;
   }
 
-  private void sealUntilFits(List<SealedBlock> sealed, int bytes) {
-    while (!open.isEmpty()
-        && (open.size() >= limits.maxOpenPartitions()
-            || openBytes + bytes > limits.maxOpenBytes())) {
-      sealed.add(seal(largest()));
+  private void releaseBuffers() {
+    for (OpenBlock block : open.values()) {
+      subtract(block);
+      block.releaseBuffer();
+      count(block);
     }
+  }
+
+  private void count(OpenBlock block) {
+    openCompressedBytes += block.compressedBytes();
+    bufferBytes += block.bufferBytes();
+  }
+
+  private void subtract(OpenBlock block) {
+    openCompressedBytes -= block.compressedBytes();
+    bufferBytes -= block.bufferBytes();
   }
 
   /** Returns the partition of the largest open block; the oldest one on a tie. */
@@ -129,8 +150,7 @@ public final class BlockAssembler {
 
   private SealedBlock seal(Object partition) {
     OpenBlock block = open.remove(partition);
-    openBytes -= block.rawBytes();
-    openCompressedBytes -= block.compressedBytes();
+    subtract(block);
     return block.seal(clock.millis());
   }
 }

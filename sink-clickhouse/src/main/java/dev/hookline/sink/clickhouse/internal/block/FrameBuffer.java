@@ -7,7 +7,7 @@ import java.util.Objects;
 
 /** A buffer that grows in chunks, so that its bytes are copied only once, when they are read. */
 final class FrameBuffer extends OutputStream {
-  private static final int INITIAL_CHUNK_BYTES = 8 << 10;
+  private static final int INITIAL_CHUNK_BYTES = 64;
   private static final int MAX_CHUNK_BYTES = 512 << 10;
 
   private final List<byte[]> fullChunks = new ArrayList<>();

@@ -1,34 +1,16 @@
 package dev.hookline.sink.clickhouse.internal.block;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.UUID;
-import net.jpountz.lz4.LZ4Factory;
-import net.jpountz.lz4.LZ4FrameOutputStream;
-import net.jpountz.lz4.LZ4FrameOutputStream.BLOCKSIZE;
-import net.jpountz.lz4.LZ4FrameOutputStream.FLG;
-import org.slf4j.LoggerFactory;
 
 /** A block that still accepts rows. It compresses them as they arrive. */
 final class OpenBlock {
   /** Bytes of the column {@code ingest_block}, which is added to each row. */
   static final int ROW_OVERHEAD = 16;
 
-  static {
-    // In a job's class loader, lz4-java uses its native code only if it is loaded explicitly.
-    try {
-      LZ4Factory.nativeInstance();
-    } catch (AssertionError | LinkageError e) {
-      LoggerFactory.getLogger(OpenBlock.class)
-          .info("No native LZ4; using the slower Java code: {}", e.toString());
-    }
-  }
-
   private final BlockToken token;
   private final byte[] tokenBytes;
-  private final FrameBuffer compressed = new FrameBuffer();
-  private final LZ4FrameOutputStream out;
+  private final Lz4Frame frame = new Lz4Frame();
   private int rows;
   private int rawBytes;
 
@@ -41,27 +23,13 @@ final class OpenBlock {
             .putLong(Long.reverseBytes(uuid.getMostSignificantBits()))
             .putLong(Long.reverseBytes(uuid.getLeastSignificantBits()))
             .array();
-    try {
-      this.out =
-          new LZ4FrameOutputStream(
-              compressed,
-              BLOCKSIZE.SIZE_256KB,
-              FLG.Bits.BLOCK_INDEPENDENCE,
-              FLG.Bits.CONTENT_CHECKSUM);
-      out.write(header);
-    } catch (IOException e) {
-      throw unexpected(e);
-    }
+    frame.write(header, header.length);
     this.rawBytes = header.length;
   }
 
   void add(byte[] row, int length) {
-    try {
-      out.write(row, 0, length);
-      out.write(tokenBytes);
-    } catch (IOException e) {
-      throw unexpected(e);
-    }
+    frame.write(row, length);
+    frame.write(tokenBytes, tokenBytes.length);
     rows++;
     rawBytes += length + ROW_OVERHEAD;
   }
@@ -76,19 +44,20 @@ final class OpenBlock {
 
   /** The compressed size so far. Excludes the latest rows, which are still buffered. */
   int compressedBytes() {
-    return compressed.size();
+    return frame.compressedBytes();
+  }
+
+  /** The memory for rows that are not compressed yet. */
+  int bufferBytes() {
+    return frame.bufferBytes();
+  }
+
+  /** Compresses the buffered rows and frees their memory. */
+  void releaseBuffer() {
+    frame.releaseBuffer();
   }
 
   SealedBlock seal(long nowMillis) {
-    try {
-      out.close();
-    } catch (IOException e) {
-      throw unexpected(e);
-    }
-    return SealedBlock.seal(token, nowMillis, rows, rawBytes, compressed.toByteArray());
-  }
-
-  private static UncheckedIOException unexpected(IOException e) {
-    return new UncheckedIOException("a write to memory failed", e);
+    return SealedBlock.seal(token, nowMillis, rows, rawBytes, frame.finish());
   }
 }

@@ -1,15 +1,17 @@
 package dev.hookline.sink.clickhouse.internal.check;
 
-import com.clickhouse.client.api.query.GenericRecord;
 import dev.hookline.sink.clickhouse.TableSchema;
 import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
+import dev.hookline.sink.clickhouse.internal.client.BlockFinder;
 import dev.hookline.sink.clickhouse.internal.client.DependentViews;
 import dev.hookline.sink.clickhouse.internal.client.QueryFailedException;
 import dev.hookline.sink.clickhouse.internal.client.ServerConnection;
 import dev.hookline.sink.clickhouse.internal.settings.ReservedSettings;
 import dev.hookline.sink.clickhouse.internal.settings.TargetTable;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -33,6 +35,7 @@ public final class ViewRepair implements DependentViews {
 
   private final ServerConnection server;
   private final TargetTable table;
+  private final Map<TableName, BlockFinder> finders = new HashMap<>();
 
   /** Null before the first block. */
   private List<ViewInfo> views;
@@ -46,8 +49,7 @@ public final class ViewRepair implements DependentViews {
   }
 
   @Override
-  public void repair(SealedBlock block, long rows)
-      throws QueryFailedException, InterruptedException {
+  public void repair(SealedBlock block) throws QueryFailedException, InterruptedException {
     readViews();
     for (ViewInfo view : views) {
       boolean missing =
@@ -61,7 +63,7 @@ public final class ViewRepair implements DependentViews {
       if (missing) {
         LOG.warn(
             "{} is in {} but missing from {}: backfilling the view", block, table, view.name());
-        server.query(backfillSql(view, block, rows));
+        server.query(backfillSql(view, block, countRows(block)));
       }
     }
   }
@@ -78,10 +80,19 @@ public final class ViewRepair implements DependentViews {
 
   private boolean hasRows(ViewInfo view, SealedBlock block)
       throws QueryFailedException, InterruptedException {
-    List<GenericRecord> count =
-        server.query(
-            "SELECT count() AS c FROM " + view.target().name() + " WHERE " + condition(block));
-    return count.get(0).getLong("c") > 0;
+    return finders
+        .computeIfAbsent(view.target().name(), name -> new BlockFinder(server, name.toString()))
+        .contains(block);
+  }
+
+  /**
+   * Counts in the whole source table. The result exceeds the block's rows if it is stored twice.
+   */
+  private long countRows(SealedBlock block) throws QueryFailedException, InterruptedException {
+    return server
+        .query("SELECT count() AS c FROM " + table.quoted() + " WHERE " + condition(block))
+        .get(0)
+        .getLong("c");
   }
 
   /**

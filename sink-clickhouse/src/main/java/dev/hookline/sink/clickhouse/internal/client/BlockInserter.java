@@ -5,8 +5,6 @@ import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
 import dev.hookline.sink.clickhouse.internal.client.InsertOutcome.Failed;
 import dev.hookline.sink.clickhouse.internal.settings.TargetTable;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.HexFormat;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,6 +15,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class BlockInserter implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(BlockInserter.class);
+  private static final int MAX_ERROR_CHARS = 1500;
 
   private final InsertAttempt attempts;
   private final TargetTable target;
@@ -49,7 +48,7 @@ public final class BlockInserter implements AutoCloseable {
   }
 
   /**
-   * Inserts a block, and returns when it is in the table.
+   * Inserts a block, and returns when it is in the table or an operator has skipped it.
    *
    * @param budget shared with the preceding blocks
    * @throws BlockNotWrittenException if the server rejects the block or the budget is exhausted
@@ -58,6 +57,15 @@ public final class BlockInserter implements AutoCloseable {
   public void insert(SealedBlock block, RetryBudget budget)
       throws BlockNotWrittenException, InterruptedException {
     budget.nextRequest();
+    try {
+      retry(block, budget);
+    } finally {
+      metrics.ended(block);
+    }
+  }
+
+  private void retry(SealedBlock block, RetryBudget budget)
+      throws BlockNotWrittenException, InterruptedException {
     while (true) {
       long started = System.nanoTime();
       if (!(attempts.insert(block) instanceof Failed failed)) {
@@ -65,7 +73,8 @@ public final class BlockInserter implements AutoCloseable {
         return;
       }
       if (!failed.kind().isRetried()) {
-        throw rejected(block, failed);
+        skipOrFail(block, failed, "the server rejects it");
+        return;
       }
       LOG.warn(
           "{} into {}: attempt {} failed ({}, code {}): {}",
@@ -75,50 +84,57 @@ public final class BlockInserter implements AutoCloseable {
           failed.kind(),
           failed.code(),
           failed.cause().toString());
-      metrics.retried(failed.kind());
+      metrics.retried(block, failed);
       if (!budget.backOffIfAllowed()) {
-        throw budgetExhausted(block, failed, budget);
+        skipOrFail(
+            block,
+            failed,
+            "retryBudget is exhausted after %d ms and %d attempts"
+                .formatted(budget.spent().toMillis(), budget.failedAttempts()));
+        return;
       }
       metrics.resent();
     }
   }
 
-  private BlockNotWrittenException rejected(SealedBlock block, Failed failed) {
-    String fix =
-        failed.kind() == FailureKind.DATA_REJECTED
-            ? "the rows match the sink's schema, so check the table and its views; "
-                + rejectedBlocks.save(block, target, failed)
-            : "fix the table, the user's grants or the sink's settings, then restart the" + " job";
-    return new BlockNotWrittenException(
-        "%s, sealed at %s with content hash %s, was rejected by %s (%s, code %d): %s; %s"
+  private void skipOrFail(SealedBlock block, Failed failed, String reason)
+      throws BlockNotWrittenException {
+    String fix;
+    if (failed.kind() == FailureKind.MISCONFIGURED) {
+      fix = "fix the table, the user's grants or the sink's settings, then restart the job";
+    } else if (failed.code() == 0) {
+      fix = "make the server reachable, or raise requestTimeout if it is only slow";
+    } else if (rejectedBlocks.skipIfRequested(block, target, failed)) {
+      metrics.skipped();
+      return;
+    } else {
+      fix =
+          (failed.kind() == FailureKind.DATA_REJECTED
+                  ? "check the table and its views"
+                  : "check the server's limits, the table and its views")
+              + ", and the job's next restart writes the rows; "
+              + rejectedBlocks.save(block, target, failed);
+    }
+    throw new BlockNotWrittenException(
+        "%s was not written into %s: %s (%s, code %d): %s; what to do: %s"
             .formatted(
                 block,
-                Instant.ofEpochMilli(block.sealedAtMillis()),
-                HexFormat.of().formatHex(block.contentHash()),
                 target,
+                reason,
                 failed.kind(),
                 failed.code(),
-                failed.cause().getMessage(),
+                shortened(String.valueOf(failed.cause().getMessage())),
                 fix),
         failed.code(),
         failed.cause());
   }
 
-  private BlockNotWrittenException budgetExhausted(
-      SealedBlock block, Failed failed, RetryBudget budget) {
-    return new BlockNotWrittenException(
-        ("%s was not written into %s: retryBudget is exhausted after %d ms and %d"
-                + " attempts; the last one failed with %s, code %d: %s")
-            .formatted(
-                block,
-                target,
-                budget.spent().toMillis(),
-                budget.failedAttempts(),
-                failed.kind(),
-                failed.code(),
-                failed.cause().getMessage()),
-        failed.code(),
-        failed.cause());
+  /** Keeps both ends: the server's message starts with the error, and names the view at its end. */
+  private static String shortened(String error) {
+    int half = MAX_ERROR_CHARS / 2;
+    return error.length() <= MAX_ERROR_CHARS
+        ? error
+        : error.substring(0, half) + " … " + error.substring(error.length() - half);
   }
 
   /** Aborts a running insert. Another thread may call it. */

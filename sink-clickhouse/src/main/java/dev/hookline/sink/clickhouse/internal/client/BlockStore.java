@@ -12,6 +12,6 @@ public interface BlockStore {
    */
   InsertOutcome insert(SealedBlock block, String deduplicationToken) throws InterruptedException;
 
-  /** Counts the rows of a block in the table, by their column {@code ingest_block}. */
-  long countRows(SealedBlock block) throws QueryFailedException, InterruptedException;
+  /** Whether the table has a row of the block. */
+  boolean contains(SealedBlock block) throws QueryFailedException, InterruptedException;
 }

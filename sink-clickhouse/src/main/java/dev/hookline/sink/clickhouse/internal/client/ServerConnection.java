@@ -6,7 +6,6 @@ import com.clickhouse.client.api.DataStreamWriter;
 import com.clickhouse.client.api.insert.InsertSettings;
 import com.clickhouse.client.api.query.GenericRecord;
 import com.clickhouse.data.ClickHouseFormat;
-import dev.hookline.sink.clickhouse.TableSchema;
 import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
 import dev.hookline.sink.clickhouse.internal.client.InsertOutcome.Failed;
 import dev.hookline.sink.clickhouse.internal.client.InsertOutcome.Written;
@@ -23,7 +22,6 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.SynchronousQueue;
@@ -49,19 +47,29 @@ public final class ServerConnection implements BlockStore, AutoCloseable {
    */
   static final int MAX_THREADS = 4;
 
+  /** After this time without a request, thread and socket are released. */
+  public static final Duration IDLE_TIMEOUT = Duration.ofSeconds(10);
+
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
 
   private final ConnectionSettings settings;
   private final TargetTable target;
-  private final ExecutorService requests =
+  private final BlockFinder finder;
+  private final ThreadPoolExecutor requests =
       new ThreadPoolExecutor(
           0,
           MAX_THREADS,
-          10,
+          IDLE_TIMEOUT.toSeconds(),
           TimeUnit.SECONDS,
           new SynchronousQueue<>(),
           work -> {
-            Thread thread = new Thread(work, "clickhouse-sink-request");
+            Thread thread =
+                new Thread(
+                    () -> {
+                      work.run();
+                      closeClientIfIdle();
+                    },
+                    "clickhouse-sink-request");
             thread.setDaemon(true);
             return thread;
           });
@@ -73,6 +81,7 @@ public final class ServerConnection implements BlockStore, AutoCloseable {
   public ServerConnection(ConnectionSettings settings, TargetTable target) {
     this.settings = settings;
     this.target = target;
+    this.finder = new BlockFinder(this, target.quoted());
   }
 
   /** The server's address. */
@@ -106,12 +115,8 @@ public final class ServerConnection implements BlockStore, AutoCloseable {
   }
 
   @Override
-  public long countRows(SealedBlock block) throws QueryFailedException, InterruptedException {
-    return query(
-            "SELECT count() AS c FROM %s WHERE %s = '%s'"
-                .formatted(target.quoted(), TableSchema.INGEST_BLOCK, block.token()))
-        .get(0)
-        .getLong("c");
+  public boolean contains(SealedBlock block) throws QueryFailedException, InterruptedException {
+    return finder.contains(block);
   }
 
   @Override
@@ -234,6 +239,16 @@ public final class ServerConnection implements BlockStore, AutoCloseable {
       client = builder.build();
     }
     return client;
+  }
+
+  /**
+   * Runs when a request thread has left the pool. A request's thread joins it before it gets the
+   * client.
+   */
+  private synchronized void closeClientIfIdle() {
+    if (requests.getPoolSize() == 0) {
+      closeClient();
+    }
   }
 
   private void closeClient() {

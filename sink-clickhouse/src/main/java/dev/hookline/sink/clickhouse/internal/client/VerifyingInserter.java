@@ -76,9 +76,8 @@ public final class VerifyingInserter {
 
   private InsertOutcome verify(SealedBlock block) throws InterruptedException {
     try {
-      long rows = table.countRows(block);
-      if (rows > 0) {
-        views.repair(block, rows);
+      if (table.contains(block)) {
+        views.repair(block);
         return new Written();
       }
     } catch (QueryFailedException e) {

@@ -8,7 +8,7 @@ import java.io.Serializable;
  * @param maxRows rows of a block
  * @param maxBytes bytes of a block before compression, header included
  * @param maxOpenPartitions open blocks; each partition with rows has one
- * @param maxOpenBytes bytes before compression in all open blocks
+ * @param maxOpenBytes compressed bytes in all open blocks
  */
 public record BlockLimits(int maxRows, int maxBytes, int maxOpenPartitions, long maxOpenBytes)
     implements Serializable {
@@ -21,7 +21,8 @@ public record BlockLimits(int maxRows, int maxBytes, int maxOpenPartitions, long
    */
   public static final int MAX_COMPRESSED_BYTES = 8_000_000;
 
-  private static final int MAX_OPEN_PARTITIONS = 16;
+  /** More than the 4,800 months that a DateTime64 can hold. */
+  private static final int MAX_OPEN_PARTITIONS = 5000;
 
   /** ClickHouse splits an insert of more rows into several blocks. */
   private static final int SERVER_MAX_ROWS = 1_048_449;
@@ -33,11 +34,11 @@ public record BlockLimits(int maxRows, int maxBytes, int maxOpenPartitions, long
   public BlockLimits {
     requireBetween("maxBlockRows", maxRows, 1, SERVER_MAX_ROWS);
     requireBetween("maxBlockBytes", maxBytes, 1024, SERVER_MAX_BYTES);
-    requireBetween("maxOpenPartitions", maxOpenPartitions, 1, 1000);
+    requireBetween("maxOpenPartitions", maxOpenPartitions, 1, MAX_OPEN_PARTITIONS);
     requireBetween("maxOpenBytes", maxOpenBytes, maxBytes, Long.MAX_VALUE);
   }
 
-  /** Returns limits under which all open blocks together may hold the bytes of two full ones. */
+  /** Returns limits under which all open blocks together may hold twice {@code maxBytes}. */
   public static BlockLimits of(int maxRows, int maxBytes) {
     return new BlockLimits(maxRows, maxBytes, MAX_OPEN_PARTITIONS, 2L * maxBytes);
   }

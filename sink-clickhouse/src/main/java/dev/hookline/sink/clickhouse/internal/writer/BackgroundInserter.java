@@ -2,11 +2,14 @@ package dev.hookline.sink.clickhouse.internal.writer;
 
 import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
 import dev.hookline.sink.clickhouse.internal.client.BlockInserter;
+import dev.hookline.sink.clickhouse.internal.client.ServerConnection;
 import java.io.IOException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Inserts one block at a time in a background thread, while the task fills the next. Blocks keep
@@ -20,7 +23,12 @@ import java.util.concurrent.Future;
 final class BackgroundInserter implements AutoCloseable {
   private final BlockInserter inserter;
   private final ExecutorService thread =
-      Executors.newSingleThreadExecutor(
+      new ThreadPoolExecutor(
+          0,
+          1,
+          ServerConnection.IDLE_TIMEOUT.toSeconds(),
+          TimeUnit.SECONDS,
+          new LinkedBlockingQueue<>(),
           work -> {
             Thread insert = new Thread(work, "clickhouse-sink-insert");
             insert.setDaemon(true);

@@ -26,6 +26,8 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import net.jqwik.api.constraints.Size;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Each row consists of its row number, its partition number and padding. So a block's bytes show
@@ -136,6 +138,45 @@ class BlockAssemblerTest {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {60, 1500})
+  void shuffledRowsMakeOneBlockForEachMonth(int months) {
+    BlockAssembler assembler = assembler(BlockLimits.DEFAULT);
+    Random random = new Random(1);
+    Set<Integer> seen = new HashSet<>();
+    byte[] row = new byte[9000];
+    for (int i = 0; i < 10_000; i++) {
+      int month = random.nextInt(months);
+      seen.add(month);
+      assertThat(assembler.add(month, row, row.length)).isEmpty();
+      assertThat(assembler.bufferBytes()).isLessThanOrEqualTo(BlockAssembler.MAX_BUFFER_BYTES);
+    }
+
+    assertThat(assembler.sealAll())
+        .hasSameSizeAs(seen)
+        .allSatisfy(block -> assertThat(uncompressed(block).length).isEqualTo(block.rawBytes()));
+    assertThat(assembler.bufferBytes() + assembler.openCompressedBytes()).isZero();
+  }
+
+  @Test
+  void boundsTheMemoryOfIncompressibleRowsInManyPartitions() {
+    BlockAssembler assembler = assembler(BlockLimits.DEFAULT);
+    Random random = new Random(1);
+    byte[] noise = new byte[9000];
+    List<SealedBlock> sealed = new ArrayList<>();
+    for (int i = 0; i < 5000; i++) {
+      random.nextBytes(noise);
+      sealed.addAll(assembler.add(random.nextInt(1500), noise, noise.length));
+      assertThat(assembler.openCompressedBytes())
+          .isLessThanOrEqualTo(BlockLimits.DEFAULT.maxOpenBytes());
+    }
+    sealed.addAll(assembler.sealAll());
+
+    assertThat(sealed.stream().mapToInt(SealedBlock::rows).sum()).isEqualTo(5000);
+    assertThat(sealed)
+        .allSatisfy(block -> assertThat(uncompressed(block).length).isEqualTo(block.rawBytes()));
   }
 
   @Test

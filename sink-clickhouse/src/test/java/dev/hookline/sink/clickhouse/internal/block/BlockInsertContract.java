@@ -161,7 +161,7 @@ abstract class BlockInsertContract {
 
     try (ServerConnection connection = server.connection(target)) {
       VerifyingInserter blocks =
-          new VerifyingInserter(connection, (seen, rows) -> {}, block.sealedAtMillis() + 1);
+          new VerifyingInserter(connection, seen -> {}, block.sealedAtMillis() + 1);
       assertThat(blocks.insert(block)).isInstanceOf(Failed.class);
       assertThat(blocks.insert(block)).isEqualTo(new Written());
     }
@@ -274,7 +274,7 @@ abstract class BlockInsertContract {
             + " max_insert_threads = 4");
 
     try (ServerConnection connection = server.connection(target)) {
-      new ViewRepair(connection, target).repair(block, block.rows());
+      new ViewRepair(connection, target).repair(block);
     }
 
     assertThat(server.number("SELECT uniqExact(n, k) FROM $db.wide_rows")).isEqualTo(15_000);

@@ -1,6 +1,7 @@
 package dev.hookline.sink.clickhouse.internal.client;
 
 import org.apache.flink.metrics.Counter;
+import org.apache.flink.metrics.Gauge;
 import org.apache.flink.runtime.metrics.util.InterceptingOperatorMetricGroup;
 
 /** Metrics that a test can read. */
@@ -11,6 +12,11 @@ public final class RecordedMetrics {
   /** For the code under test. */
   public InsertMetrics inserts() {
     return inserts;
+  }
+
+  /** The value of a gauge. */
+  public long gauge(String name) {
+    return ((Number) ((Gauge<?>) group.get(name)).getValue()).longValue();
   }
 
   /** The value of a counter, by its name in docs/guides/sink.md. */

@@ -13,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class VerifyingInserterTest {
-  private static final DependentViews NO_VIEWS = (block, rows) -> {};
+  private static final DependentViews NO_VIEWS = block -> {};
   private static final Failed NO_RESPONSE =
       new Failed(FailureKind.OUTCOME_UNKNOWN, 0, new IOException("no response"));
 
@@ -136,13 +136,13 @@ class VerifyingInserterTest {
     }
 
     @Override
-    public long countRows(SealedBlock block) throws QueryFailedException {
+    public boolean contains(SealedBlock block) throws QueryFailedException {
       queries++;
       long count = rows.isEmpty() ? block.rows() : rows.remove();
       if (count < 0) {
         throw new QueryFailedException(NO_RESPONSE);
       }
-      return count;
+      return count > 0;
     }
   }
 }

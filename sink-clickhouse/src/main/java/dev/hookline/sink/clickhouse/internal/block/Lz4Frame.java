@@ -1,0 +1,116 @@
+package dev.hookline.sink.clickhouse.internal.block;
+
+import java.util.Arrays;
+import net.jpountz.lz4.LZ4Compressor;
+import net.jpountz.lz4.LZ4Factory;
+import net.jpountz.xxhash.StreamingXXHash32;
+import net.jpountz.xxhash.XXHashFactory;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Writes an LZ4 frame in memory that is proportional to its content. {@code LZ4FrameOutputStream}
+ * allocates 512 KB for each frame, which is too much for thousands of open blocks.
+ */
+final class Lz4Frame {
+  /** The maximum size of what the LZ4 format calls a block. */
+  private static final int MAX_CHUNK_BYTES = 256 << 10;
+
+  private static final int MAGIC = 0x184D2204;
+
+  /** Version 1, independent chunks, a checksum of the content; chunks of up to 256 KB. */
+  private static final byte[] DESCRIPTOR = {0x64, 0x50};
+
+  private static final int NOT_COMPRESSED = 0x8000_0000;
+  private static final byte[] EMPTY = {};
+  private static final LZ4Compressor COMPRESSOR = compressor();
+
+  /** Java code: each native hash would allocate memory outside the heap. */
+  private static final XXHashFactory HASHES = XXHashFactory.fastestJavaInstance();
+
+  private final FrameBuffer out = new FrameBuffer();
+  private final StreamingXXHash32 checksum = HASHES.newStreamingHash32(0);
+  private byte[] buffer = EMPTY;
+  private int buffered;
+
+  Lz4Frame() {
+    writeInt(MAGIC);
+    out.write(DESCRIPTOR, 0, DESCRIPTOR.length);
+    out.write(HASHES.hash32().hash(DESCRIPTOR, 0, DESCRIPTOR.length, 0) >> 8);
+  }
+
+  private static LZ4Compressor compressor() {
+    // In a job's class loader, lz4-java uses its native code only if it is loaded explicitly.
+    try {
+      return LZ4Factory.nativeInstance().fastCompressor();
+    } catch (AssertionError | LinkageError e) {
+      LoggerFactory.getLogger(Lz4Frame.class)
+          .info("No native LZ4; using the slower Java code: {}", e.toString());
+      return LZ4Factory.fastestJavaInstance().fastCompressor();
+    }
+  }
+
+  /** Appends the first {@code length} bytes. */
+  void write(byte[] bytes, int length) {
+    int from = 0;
+    while (from < length) {
+      int count = Math.min(length - from, MAX_CHUNK_BYTES - buffered);
+      if (buffered + count > buffer.length) {
+        int needed = buffered + count;
+        buffer = Arrays.copyOf(buffer, Math.min(MAX_CHUNK_BYTES, needed + needed / 2));
+      }
+      System.arraycopy(bytes, from, buffer, buffered, count);
+      buffered += count;
+      from += count;
+      if (buffered == MAX_CHUNK_BYTES) {
+        compress();
+      }
+    }
+  }
+
+  /** The size of the frame so far, without the buffered bytes. */
+  int compressedBytes() {
+    return out.size();
+  }
+
+  /** The capacity of the buffer for bytes that are not compressed yet. */
+  int bufferBytes() {
+    return buffer.length;
+  }
+
+  /** Compresses the buffered bytes and frees the buffer. */
+  void releaseBuffer() {
+    compress();
+    buffer = EMPTY;
+  }
+
+  /** Ends the frame and returns it. */
+  byte[] finish() {
+    releaseBuffer();
+    writeInt(0);
+    writeInt(checksum.getValue());
+    return out.toByteArray();
+  }
+
+  private void compress() {
+    if (buffered == 0) {
+      return;
+    }
+    checksum.update(buffer, 0, buffered);
+    byte[] chunk = new byte[COMPRESSOR.maxCompressedLength(buffered)];
+    int length = COMPRESSOR.compress(buffer, 0, buffered, chunk, 0);
+    if (length < buffered) {
+      writeInt(length);
+      out.write(chunk, 0, length);
+    } else {
+      writeInt(buffered | NOT_COMPRESSED);
+      out.write(buffer, 0, buffered);
+    }
+    buffered = 0;
+  }
+
+  private void writeInt(int value) {
+    for (int shift = 0; shift < Integer.SIZE; shift += Byte.SIZE) {
+      out.write(value >>> shift);
+    }
+  }
+}
