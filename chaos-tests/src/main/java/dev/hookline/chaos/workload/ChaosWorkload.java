@@ -155,12 +155,13 @@ public final class ChaosWorkload implements Supplier<ScheduledDelivery> {
         form
             ? ("payload=" + URLEncoder.encode(new String(json, UTF_8), UTF_8)).getBytes(UTF_8)
             : json;
-    // Old Jira servers send no id. The event then has the hash of its type and body.
-    boolean withoutId = event.source().equals("jira") && id.hashCode() % 8 == 0;
+    boolean isJira = event.source().equals("jira");
+    // Jira Data Center sends no delivery id.
+    boolean withoutId = isJira && id.hashCode() % 8 == 0;
     Request request =
         delivery(org, withoutId ? "" : id, form ? FORM : JSON, event, body)
             .request(secrets.apply(org, event.source()));
-    String eventId = withoutId ? sha256((event.eventType() + "\0").getBytes(UTF_8), body) : id;
+    String eventId = isJira ? sha256((event.eventType() + "\0").getBytes(UTF_8), body) : id;
     DeliverySpec spec =
         new DeliverySpec(
             org + ":" + event.source() + ":" + eventId,
@@ -192,15 +193,24 @@ public final class ChaosWorkload implements Supplier<ScheduledDelivery> {
                 : repeatDraw < 13 ? Repeat.AT_END : Repeat.NEVER;
     Duration pause =
         repeatDraw < 6 ? Duration.ZERO : times.between(MAX_DELAY.dividedBy(16), MAX_DELAY);
-    boolean otherHook = random.nextInt(3) == 0 && spec.source().equals("github");
+    boolean otherHook = random.nextInt(3) == 0;
     return new ScheduledDelivery(
         spec,
         request,
         delayDraw < DEFERRED_PERCENT ? Start.AT_END : Start.NOW,
         delay,
-        otherHook ? request.with("X-GitHub-Hook-ID", SECOND_HOOK) : request,
+        otherHook ? fromSecondHook(spec, request) : request,
         repeat,
         pause);
+  }
+
+  /** Only GitHub gives the deliveries of both webhooks the same id. */
+  private static Request fromSecondHook(DeliverySpec spec, Request request) {
+    return switch (spec.source()) {
+      case "github" -> request.with("X-GitHub-Hook-ID", SECOND_HOOK);
+      case "jira" -> request.with("X-Atlassian-Webhook-Identifier", "second-" + spec.bodyHash());
+      default -> request.with("X-Webhook-Id", "second-" + spec.bodyHash());
+    };
   }
 
   private static OutgoingDelivery delivery(

@@ -108,7 +108,7 @@ final class JiraBodies {
     return person.isEmpty() || times.isFuture(time) ? row : row.creditedTo(person, amounts);
   }
 
-  /** The body contains the id, because a delivery without an id is identified by its hash. */
+  /** The body contains the id, because equal bodies are one event. */
   private ObjectNode body(String id, String eventType, long timestamp, ObjectNode user) {
     ObjectNode body = object();
     body.put("timestamp", timestamp);

@@ -160,12 +160,11 @@ class ChaosWorkloadTest {
   void coversEveryKindOfDuplicateAndASecondHook() {
     List<ScheduledDelivery> scheduledDeliveries = generate(7, CLOCK, 600);
     assertThat(scheduledDeliveries).extracting(ScheduledDelivery::repeat).contains(Repeat.values());
-    assertThat(scheduledDeliveries)
+    assertThat(generate(7, CLOCK, 3_000))
         .filteredOn(each -> each.repeat() != Repeat.NEVER)
-        .anySatisfy(
-            each ->
-                assertThat(each.repeated().headers().get("X-GitHub-Hook-ID"))
-                    .isNotEqualTo(each.request().headers().get("X-GitHub-Hook-ID")));
+        .filteredOn(each -> !each.repeated().headers().equals(each.request().headers()))
+        .extracting(each -> each.spec().source())
+        .contains("github", "jira", "pagerduty");
     assertThat(scheduledDeliveries).extracting(ScheduledDelivery::delay).anyMatch(Duration::isZero);
     assertThat(scheduledDeliveries)
         .extracting(ScheduledDelivery::delay)

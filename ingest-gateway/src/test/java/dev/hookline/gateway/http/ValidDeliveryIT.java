@@ -102,17 +102,13 @@ class ValidDeliveryIT extends RunningGateway {
   }
 
   @Test
-  void identifiesJiraByItsIdentifierOrElseByItsBody() {
-    ProviderClient.Request cloud = sender.jira("{\"webhookEvent\":\"jira:issue_created\"}");
-    assertThat(cloud.send().identity())
-        .isEqualTo("acme:jira:" + cloud.get("X-Atlassian-Webhook-Identifier"));
-    ProviderClient.Request server =
-        sender
-            .jira("{\"webhookEvent\":\"comment_created\",\"n\":1}")
-            .without("X-Atlassian-Webhook-Identifier");
-    Response first = server.send();
+  void theSameJiraBodyFromASecondWebhookIsADuplicate() {
+    String body = "{\"webhookEvent\":\"comment_created\",\"n\":1}";
+    Response first = sender.jira(body).send();
+    Response second = sender.jira(body).send();
     assertThat(first.status()).isEqualTo(202);
-    assertThat(first.identity()).matches("acme:jira:[0-9a-f]{64}");
-    assertThat(server.send().status()).isEqualTo(200);
+    assertThat(second.status()).isEqualTo(200);
+    assertThat(second.identity()).isEqualTo(first.identity()).matches("acme:jira:[0-9a-f]{64}");
+    assertThat(sender.jira(body.replace('1', '2')).send().status()).isEqualTo(202);
   }
 }

@@ -18,8 +18,8 @@ public final class ContentHash {
   }
 
   /**
-   * Derives an event id from the type and the body, for providers that send none. A NUL separates
-   * the two, so different pairs never give the same input.
+   * Derives an event id from the type and the body, for providers without a shared id. A NUL
+   * separates the two, so different pairs never give the same input.
    */
   public static String ofEvent(String eventType, byte[] body) {
     MessageDigest digest = sha256();

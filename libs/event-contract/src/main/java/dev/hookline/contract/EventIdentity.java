@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
  * @param org the configured organisation: 1 to 64 of {@code a-z 0-9 _ -}, starting with a letter or
  *     digit
  * @param source the provider's name: 1 to 32 of {@code a-z 0-9 -}, starting with a letter or digit
- * @param eventId the provider's id of the event, or a hash if it sends none: 1 to 255 printable
- *     ASCII characters without spaces
+ * @param eventId the provider's id of the event, or a hash if it has none: 1 to 255 printable ASCII
+ *     characters without spaces
  */
 public record EventIdentity(String org, String source, String eventId) {
 

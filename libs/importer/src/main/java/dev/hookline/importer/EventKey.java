@@ -3,6 +3,7 @@ package dev.hookline.importer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hookline.contract.ContentHash;
+import dev.hookline.provider.Identification;
 import java.util.regex.Pattern;
 
 /**
@@ -14,7 +15,7 @@ import java.util.regex.Pattern;
  */
 public record EventKey(String name, long second) {
   /** The prefix of every imported event's id. */
-  public static final String PREFIX = "import:1:";
+  public static final String PREFIX = Identification.IMPORT_PREFIX + "1:";
 
   private static final Pattern VALID_IN_ID = Pattern.compile("[!-~]{1,200}");
 

@@ -7,14 +7,18 @@ import java.util.function.Function;
 /** The result of identifying the event of a delivery. */
 public sealed interface Identification {
 
+  /** The start of the delivery id of every event that {@code hookline import} sends. */
+  String IMPORT_PREFIX = "import:";
+
   /**
-   * Identifies an event by a header that is the same in every retry. If the header is absent,
-   * hashes the type and body.
+   * Identifies an event by its {@link #contentId}, for providers whose ids differ between two
+   * webhooks that send the same event.
    *
+   * @param header the optional header with the delivery's id
    * @param typeField the body's field that holds the event type, for error messages
    * @param type the value of that field
    */
-  static Identification byHeaderOrContent(
+  static Identification byContent(
       Delivery delivery, String header, String typeField, Optional<String> type) {
     if (!Labels.isLabel(type.orElse(null))) {
       return new Unidentified(Labels.errorMessage("the body's field " + typeField, type.isEmpty()));
@@ -23,8 +27,17 @@ public sealed interface Identification {
     if (id.isPresent() && !Labels.isLabel(id.get())) {
       return new Unidentified(Labels.errorMessage("header " + header, false));
     }
-    String eventId = id.orElseGet(() -> ContentHash.ofEvent(type.get(), delivery.body()));
-    return new Identified(eventId, "", id.orElse(""), type.get());
+    String deliveryId = id.orElse("");
+    String eventId = contentId(deliveryId, type.get(), delivery.body());
+    return new Identified(eventId, "", deliveryId, type.get());
+  }
+
+  /**
+   * Returns the hash of type and body. An imported event keeps its delivery id instead, because two
+   * imports can build different bodies for it.
+   */
+  static String contentId(String deliveryId, String eventType, byte[] body) {
+    return deliveryId.startsWith(IMPORT_PREFIX) ? deliveryId : ContentHash.ofEvent(eventType, body);
   }
 
   /** Calls the function for this case and returns its result. */

@@ -51,8 +51,16 @@ public interface Provider {
    */
   boolean verifySignature(Delivery delivery, List<Secret> secrets);
 
-  /** Identifies the event of a delivery that has a valid signature and well-formed JSON. */
+  /**
+   * Identifies the event of a delivery that has a valid signature and well-formed JSON. Two
+   * webhooks that send the same event must give the same event id.
+   */
   Identification identify(Delivery delivery, ContentType contentType);
+
+  /** Returns, for a sender, the event id that {@link #identify} will give to its JSON webhook. */
+  default String eventId(OutgoingWebhook webhook) {
+    return webhook.deliveryId();
+  }
 
   /** Returns the dotted path of the field that holds the event type; empty if a header holds it. */
   Optional<String> eventTypeField();

@@ -8,8 +8,10 @@ import dev.hookline.contract.ContentType;
 import dev.hookline.provider.Identification.Identified;
 import dev.hookline.provider.github.GitHubProvider;
 import dev.hookline.provider.jira.JiraProvider;
+import dev.hookline.provider.pagerduty.PagerDutyProvider;
 import java.net.URLEncoder;
 import java.time.Instant;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -86,11 +88,52 @@ class IdentificationTest {
         "{\"timestamp\":1,\"issue\":{\"webhookEvent\":\"inner\",\"a\":[{\"b\":{}}]},"
             + "\"webhookEvent\":\"jira:issue_updated\"}";
     Map<String, String> headers = Map.of("x-atlassian-webhook-identifier", "w-1");
-    Identified expected = new Identified("w-1", "", "w-1", "jira:issue_updated");
-    assertThat(identify(JIRA, ContentType.JSON, body, headers)).isEqualTo(expected);
-    assertThat(
-            identify(JIRA, ContentType.FORM, "payload=" + URLEncoder.encode(body, UTF_8), headers))
-        .isEqualTo(expected);
+    for (Identification identified :
+        List.of(
+            identify(JIRA, ContentType.JSON, body, headers),
+            identify(
+                JIRA, ContentType.FORM, "payload=" + URLEncoder.encode(body, UTF_8), headers))) {
+      assertThat(((Identified) identified).eventType()).isEqualTo("jira:issue_updated");
+    }
+  }
+
+  @Test
+  void twoJiraWebhooksShareTheHashOfTypeAndBody() {
+    String body = "{\"webhookEvent\":\"a\"}";
+    String hash = ContentHash.ofEvent("a", body.getBytes(UTF_8));
+    for (String id : List.of("w-1", "w-2")) {
+      assertThat(
+              identify(JIRA, ContentType.JSON, body, Map.of("x-atlassian-webhook-identifier", id)))
+          .isEqualTo(new Identified(hash, "", id, "a"));
+    }
+  }
+
+  @Test
+  void anImportedJiraEventKeepsItsIdWhateverItsBody() {
+    String id = "import:1:comment_created::7";
+    Map<String, String> headers = Map.of("x-atlassian-webhook-identifier", id);
+    assertThat(identify(JIRA, ContentType.JSON, "{\"webhookEvent\":\"a\"}", headers))
+        .isEqualTo(new Identified(id, "", id, "a"));
+  }
+
+  @Test
+  void twoPagerDutySubscriptionsShareTheIdInTheBody() {
+    String body = "{\"event\":{\"id\":\"01E\",\"event_type\":\"a\"}}";
+    for (String hook : List.of("P1", "P2")) {
+      Map<String, String> headers =
+          Map.of("x-webhook-id", "d-" + hook, "x-webhook-subscription", hook);
+      assertThat(identify(new PagerDutyProvider(), ContentType.JSON, body, headers))
+          .isEqualTo(new Identified("01E", hook, "d-" + hook, "a"));
+    }
+  }
+
+  @Test
+  void pagerDutyWithoutAValidIdIsIdentifiedByTypeAndBody() {
+    for (String id : List.of("null", "{}", "\"\"", "\"two words\"")) {
+      String body = "{\"event\":{\"id\":" + id + ",\"event_type\":\"a\"}}";
+      assertThat(identify(new PagerDutyProvider(), ContentType.JSON, body, Map.of()))
+          .isEqualTo(new Identified(ContentHash.ofEvent("a", body.getBytes(UTF_8)), "", "", "a"));
+    }
   }
 
   @Test

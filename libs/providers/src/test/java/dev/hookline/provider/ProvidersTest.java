@@ -33,10 +33,13 @@ class ProvidersTest {
     return Providers.all().values();
   }
 
+  private static OutgoingWebhook webhook(byte[] body) {
+    return new OutgoingWebhook("some_type", "d-1", "h-1", body, NOW);
+  }
+
   private static Delivery sent(Provider provider, byte[] body) {
     Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-    headers.putAll(
-        provider.sign(new OutgoingWebhook("some_type", "d-1", "h-1", body, NOW), SECRET));
+    headers.putAll(provider.sign(webhook(body), SECRET));
     return new Delivery(
         "acme", provider.name(), name -> Optional.ofNullable(headers.get(name)), body, NOW);
   }
@@ -74,7 +77,9 @@ class ProvidersTest {
         .isInstanceOfSatisfying(
             Identified.class,
             identified -> {
-              assertThat(identified.eventId()).isEqualTo("d-1");
+              assertThat(identified.deliveryId()).isEqualTo("d-1");
+              assertThat(identified.eventId())
+                  .isEqualTo(provider.eventId(webhook(delivery.body())));
               assertThat(identified.eventType()).isEqualTo("some_type");
             });
   }

@@ -1,7 +1,6 @@
 package dev.hookline.clients.gateway;
 
 import dev.hookline.config.Secret;
-import dev.hookline.contract.ContentHash;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.provider.OutgoingWebhook;
 import dev.hookline.provider.Providers;
@@ -31,8 +30,7 @@ public record OutgoingDelivery(
 
   /** Returns the identity that the gateway gives to this delivery. */
   public EventIdentity identity() {
-    String eventId = deliveryId.isEmpty() ? ContentHash.ofEvent(eventType, body) : deliveryId;
-    return new EventIdentity(org, source, eventId);
+    return new EventIdentity(org, source, Providers.all().get(source).eventId(webhook()));
   }
 
   /**
@@ -43,10 +41,12 @@ public record OutgoingDelivery(
   public Request request(String secret) {
     Map<String, String> headers = new LinkedHashMap<>();
     headers.put("Content-Type", contentType);
-    OutgoingWebhook webhook =
-        new OutgoingWebhook(eventType, deliveryId, hookId, body, Instant.now());
-    headers.putAll(Providers.all().get(source).sign(webhook, new Secret(secret)));
+    headers.putAll(Providers.all().get(source).sign(webhook(), new Secret(secret)));
     return new Request("/webhooks/" + source + "/" + org, headers, body, 1);
+  }
+
+  private OutgoingWebhook webhook() {
+    return new OutgoingWebhook(eventType, deliveryId, hookId, body, Instant.now());
   }
 
   /** Omits the body, which must not be logged. */

@@ -23,6 +23,8 @@ import java.util.Optional;
 /**
  * GitLab, as documented in "Webhooks" and "Webhook events". With a signing token it uses Standard
  * Webhooks signatures. Older versions have only the secret token, which they send in plain text.
+ *
+ * <p>GitLab draws a delivery id for each webhook, so the event id is a hash of type and body.
  */
 public final class GitLabProvider implements Provider {
 
@@ -77,7 +79,12 @@ public final class GitLabProvider implements Provider {
         FieldReader.readFirst(contentType, delivery.body(), TYPE_FIELD)
             .or(() -> FieldReader.readFirst(contentType, delivery.body(), "event_name"));
     String header = delivery.headers().first(WEBHOOK_ID).isPresent() ? WEBHOOK_ID : IDEMPOTENCY_KEY;
-    return Identification.byHeaderOrContent(delivery, header, TYPE_FIELD, type);
+    return Identification.byContent(delivery, header, TYPE_FIELD, type);
+  }
+
+  @Override
+  public String eventId(OutgoingWebhook webhook) {
+    return Identification.contentId(webhook.deliveryId(), webhook.eventType(), webhook.body());
   }
 
   @Override

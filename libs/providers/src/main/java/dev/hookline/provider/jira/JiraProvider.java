@@ -24,9 +24,8 @@ import java.util.Optional;
 
 /**
  * Jira, as documented in "Webhooks" of the Jira Cloud platform. The event type is the body's {@code
- * webhookEvent}. Cloud sends an identifier that is the same in every retry. Data Center sends none,
- * so the event id is a hash of type and body. Data Center does not sign either: its deliveries are
- * accepted only if a proxy signs them.
+ * webhookEvent}. Each webhook has its own identifier for an event, and Data Center sends none. So
+ * the event id is a hash of type and body.
  */
 public final class JiraProvider implements Provider {
 
@@ -64,7 +63,7 @@ public final class JiraProvider implements Provider {
     Optional<String> event =
         FieldReader.readFirst(contentType, delivery.body(), EVENT_FIELD)
             .or(() -> postFunction(contentType, delivery.body()));
-    return Identification.byHeaderOrContent(delivery, IDENTIFIER, EVENT_FIELD, event);
+    return Identification.byContent(delivery, IDENTIFIER, EVENT_FIELD, event);
   }
 
   private static Optional<String> postFunction(ContentType contentType, byte[] body) {
@@ -76,6 +75,11 @@ public final class JiraProvider implements Provider {
     } catch (MalformedBodyException e) {
       throw new IllegalArgumentException("the body was not validated", e);
     }
+  }
+
+  @Override
+  public String eventId(OutgoingWebhook webhook) {
+    return Identification.contentId(webhook.deliveryId(), webhook.eventType(), webhook.body());
   }
 
   @Override

@@ -1,6 +1,7 @@
 package dev.hookline.provider.pagerduty;
 
 import dev.hookline.config.Secret;
+import dev.hookline.contract.ContentHash;
 import dev.hookline.contract.ContentType;
 import dev.hookline.contract.MalformedBodyException;
 import dev.hookline.provider.Actor;
@@ -9,6 +10,7 @@ import dev.hookline.provider.Delivery;
 import dev.hookline.provider.ExtractedEvent;
 import dev.hookline.provider.Hmac;
 import dev.hookline.provider.Identification;
+import dev.hookline.provider.Labels;
 import dev.hookline.provider.NormalizedEvent.Credit;
 import dev.hookline.provider.NormalizedEvent.Subject;
 import dev.hookline.provider.OutgoingWebhook;
@@ -33,12 +35,15 @@ public final class PagerDutyProvider implements Provider {
   public static final String NAME = "pagerduty";
 
   private static final String ID = "X-Webhook-Id";
+  private static final String SUBSCRIPTION = "X-Webhook-Subscription";
   private static final String SIGNATURE = "X-PagerDuty-Signature";
 
   /** Matches one entry of a comma-separated list. Other entries may have other versions. */
   private static final Pattern V1 = Pattern.compile("\\bv1=(\\p{XDigit}{64})\\b");
 
+  private static final String EVENT_ID = "event.id";
   private static final String TYPE = "event.event_type";
+  private static final PathTree IDENTITY_FIELDS = PathTree.of(List.of(EVENT_ID, TYPE));
   private static final String TIME = "event.occurred_at";
   private static final String NUMBER = "event.data.number";
   private static final String AGENT_ID = "event.agent.id";
@@ -69,13 +74,38 @@ public final class PagerDutyProvider implements Provider {
 
   @Override
   public Identification identify(Delivery delivery, ContentType contentType) {
+    Fields fields;
     try {
-      String type = FieldReader.read(contentType, delivery.body(), REQUIRED_FIELDS).string(TYPE);
-      return Identification.byHeaderOrContent(
-          delivery, ID, TYPE, Optional.of(type).filter(text -> !text.isEmpty()));
+      fields = FieldReader.read(contentType, delivery.body(), IDENTITY_FIELDS);
     } catch (MalformedBodyException e) {
       return new Identification.Unidentified(e.getMessage());
     }
+    String type = fields.string(TYPE);
+    if (!Labels.isLabel(type)) {
+      return new Identification.Unidentified(
+          Labels.errorMessage("the body's field " + TYPE, type.isEmpty()));
+    }
+    return new Identification.Identified(
+        eventId(fields, type, delivery.body()),
+        delivery.headers().first(SUBSCRIPTION).filter(Labels::isLabel).orElse(""),
+        delivery.headers().first(ID).filter(Labels::isLabel).orElse(""),
+        type);
+  }
+
+  @Override
+  public String eventId(OutgoingWebhook webhook) {
+    try {
+      Fields fields = FieldReader.read(ContentType.JSON, webhook.body(), IDENTITY_FIELDS);
+      return eventId(fields, webhook.eventType(), webhook.body());
+    } catch (MalformedBodyException e) {
+      return ContentHash.ofEvent(webhook.eventType(), webhook.body());
+    }
+  }
+
+  /** All subscriptions share the body's id. Without a valid one, hashes type and body. */
+  private static String eventId(Fields fields, String type, byte[] body) {
+    String id = fields.string(EVENT_ID);
+    return Labels.isLabel(id) ? id : ContentHash.ofEvent(type, body);
   }
 
   @Override

@@ -39,10 +39,10 @@ class GitLabProviderTest {
   }
 
   @Test
-  void theIdentityIsTheSignedIdThenTheKeyThenTheContent() {
-    assertThat(eventId(Map.of("webhook-id", "a", "Idempotency-Key", "b"))).isEqualTo("a");
-    assertThat(eventId(Map.of("Idempotency-Key", "b"))).isEqualTo("b");
-    assertThat(eventId(Map.of("X-Gitlab-Event-UUID", "c")))
+  void theIdsOfAGroupHookAndAProjectHookDoNotChangeTheIdentity() {
+    assertThat(eventId(Map.of("webhook-id", "a", "Idempotency-Key", "a")))
+        .isEqualTo(eventId(Map.of("Idempotency-Key", "b")))
+        .isEqualTo(eventId(Map.of("X-Gitlab-Event-UUID", "c")))
         .isEqualTo(ContentHash.ofEvent("subgroup_create", BODY));
   }
 

@@ -171,7 +171,8 @@ public final class SendCommand implements Callable<Integer> {
     result.put("status", last.status());
     result.put("outcome", ResponseCounts.outcome(last));
     result.put("delivery_id", outgoing.deliveryId());
-    result.put("identity", outgoing.identity().toString());
+    String identity = body(last).path("identity").asText(outgoing.identity().toString());
+    result.put("identity", identity);
     result.set("body", body(last));
     if (repeat > 1) {
       counts.into(result);
@@ -181,7 +182,7 @@ public final class SendCommand implements Callable<Integer> {
         ResponseCounts.outcome(first)
             + (first.isMissing() ? "" : " (" + first.status() + ")")
             + " "
-            + outgoing.identity()
+            + identity
             + (repeat > 1 ? ", responses " + counts.byStatus() : "")
             + (repeat == 1 && counts.exitCode() != ExitCode.OK
                 ? ": " + ResponseCounts.reason(first)

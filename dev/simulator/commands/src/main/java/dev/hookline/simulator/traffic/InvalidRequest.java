@@ -25,7 +25,7 @@ public enum InvalidRequest {
   NO_EVENT_TYPE(400),
   BLANK_IN_EVENT_TYPE(400),
   EVENT_TYPE_IS_NO_TEXT(400, "jira"),
-  /** A Jira event without an id is valid: it is identified by its body's hash. */
+  /** A Jira delivery without an id is valid. */
   NO_ID(400, "github"),
   BLANK_IN_ID(400),
   LONG_ID(400),
