@@ -45,7 +45,3 @@ SETTINGS
     -- Refuse inserts while the disk has less than 256 MiB free; the sink repeats them. The embedded engine
     -- (26.7.2) acknowledges a block of empty files if the disk is full while it writes.
     min_free_disk_bytes_to_perform_insert = 268435456;
-
--- Views run with the rights of the reader, who therefore needs SELECT on the tables too.
-CREATE VIEW IF NOT EXISTS ${database}.v_events AS
-SELECT * FROM ${database}.normalized_events FINAL;

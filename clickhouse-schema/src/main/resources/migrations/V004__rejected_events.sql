@@ -47,16 +47,3 @@ ORDER BY (topic, kafka_partition, kafka_offset, reason, event_id, decision)
 SETTINGS
     non_replicated_deduplication_window = 0,
     min_free_disk_bytes_to_perform_insert = 268435456;
-
-CREATE VIEW IF NOT EXISTS ${database}.v_rejected_events AS
-SELECT
-    *,
-    multiIf(
-        (topic, kafka_partition, kafka_offset, reason, event_id) IN (
-            SELECT topic, kafka_partition, kafka_offset, reason, event_id
-            FROM ${database}.reject_decisions WHERE decision = 'replayed'), 'replayed',
-        (topic, kafka_partition, kafka_offset, reason, event_id) IN (
-            SELECT topic, kafka_partition, kafka_offset, reason, event_id
-            FROM ${database}.reject_decisions WHERE decision = 'dropped'), 'dropped',
-        'open') AS state
-FROM ${database}.rejected_events FINAL;

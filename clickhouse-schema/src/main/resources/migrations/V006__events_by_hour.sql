@@ -1,9 +1,9 @@
--- Number of events by type and hour, counted by a materialized view while rows are inserted. Read it through
--- v_events_by_hour.
+-- Number of events by type and hour, counted by views/fill_events_by_hour.sql while rows are inserted. Read it
+-- through v_events_by_hour.
 --
 -- A materialized view sees the rows of one insert, not the table. To count a repeated insert only once, each
 -- insert block has a row of its own: the same block writes the same row again, and FINAL keeps one.
--- docs/materialized-views.md explains this form, and how to fill the table again.
+-- docs/guides/materialized-views.md explains this form, and how to fill the table again.
 --
 -- The table is not partitioned. The deduplication window counts blocks of all partitions of a table, so a
 -- table with more partitions than normalized_events would forget blocks earlier.
@@ -23,32 +23,3 @@ ORDER BY (org, source, event_type, hour, ingest_block)
 SETTINGS -- as normalized_events
     non_replicated_deduplication_window = 10000,
     min_free_disk_bytes_to_perform_insert = 268435456;
-
-CREATE MATERIALIZED VIEW IF NOT EXISTS ${database}.fill_events_by_hour
-TO ${database}.events_by_hour AS
-SELECT
-    org,
-    source,
-    event_type,
-    toDateTime64(toStartOfHour(event_time, 'UTC'), 3, 'UTC') AS hour,
-    ingest_block,
-    count() AS events,
-    -- The state of no payload is empty and changes no average. A 0 would.
-    avgStateIf(payload_size, payload_size > 0) AS payload_size_avg
-FROM ${database}.normalized_events
-GROUP BY org, source, event_type, hour, ingest_block;
-
-CREATE VIEW IF NOT EXISTS ${database}.v_events_by_hour AS
-SELECT
-    org,
-    source,
-    event_type,
-    hour,
-    sum(b.events) AS events,
-    -- NULL, not 0 or NaN, if no event has a payload
-    ifNotFinite(avgMerge(b.payload_size_avg), NULL) AS payload_size_avg
-FROM
-(
-    SELECT * FROM ${database}.events_by_hour FINAL
-) AS b
-GROUP BY org, source, event_type, hour;

@@ -52,7 +52,7 @@ public record Migration(int version, String name, String sql) {
   }
 
   /**
-   * Splits the file into statements. A semicolon at the end of a line endings a statement.
+   * Splits the file into statements. A semicolon at the end of a line ends a statement.
    *
    * @throws IllegalArgumentException if there is no statement
    */

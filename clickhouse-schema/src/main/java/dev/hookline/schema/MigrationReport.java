@@ -9,13 +9,22 @@ import java.util.List;
  * @param applied applied by this run
  * @param alreadyApplied applied by an earlier run
  * @param skipped skipped because the server does not support CREATE USER
+ * @param appliedViews created or replaced by this run, such as {@code views/v_events.sql}
+ * @param droppedViews the names of the views that no longer have a file
  */
 public record MigrationReport(
-    String database, List<String> applied, List<String> alreadyApplied, List<String> skipped) {
+    String database,
+    List<String> applied,
+    List<String> alreadyApplied,
+    List<String> skipped,
+    List<String> appliedViews,
+    List<String> droppedViews) {
 
   public MigrationReport {
     applied = List.copyOf(applied);
     alreadyApplied = List.copyOf(alreadyApplied);
     skipped = List.copyOf(skipped);
+    appliedViews = List.copyOf(appliedViews);
+    droppedViews = List.copyOf(droppedViews);
   }
 }

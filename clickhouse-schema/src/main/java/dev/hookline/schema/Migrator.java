@@ -5,16 +5,21 @@ import dev.hookline.schema.internal.MigrationLog;
 import dev.hookline.schema.internal.Sha256;
 import dev.hookline.schema.internal.SqlFiles;
 import dev.hookline.schema.internal.SqlTemplate;
+import dev.hookline.schema.internal.View;
+import dev.hookline.schema.internal.ViewMigrator;
 import java.time.Clock;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Applies pending migrations.
+ * Applies the pending files of {@code migrations/}, and then the changed files of {@code views/}.
  *
  * <p>A migration is recorded after its last statement, and every statement is idempotent. So a
  * migration that failed half-way runs again from its start, and two processes may migrate at the
@@ -24,15 +29,16 @@ import org.slf4j.LoggerFactory;
 public final class Migrator {
 
   private static final Logger LOG = LoggerFactory.getLogger(Migrator.class);
-  private static final int FIRST_OBJECT_VERSION = 10;
+  private static final Pattern TABLE = Pattern.compile("CREATE TABLE IF NOT EXISTS \\S+\\.(\\w+)");
 
   private final MigrationSettings settings;
   private final List<Migration> migrations;
+  private final List<View> views;
   private final Clock clock;
 
-  /** Uses the migrations of this release. */
+  /** Uses the migrations and views of this release. */
   public Migrator(MigrationSettings settings) {
-    this(settings, SqlFiles.migrations(), Clock.systemUTC());
+    this(settings, SqlFiles.migrations(), SqlFiles.views(), Clock.systemUTC());
   }
 
   /**
@@ -40,22 +46,31 @@ public final class Migrator {
    * is for tests of events and hourly activity.
    */
   public static Migrator withoutObjects(MigrationSettings settings) {
-    return new Migrator(
-        settings,
-        SqlFiles.migrations().stream()
-            .filter(file -> file.version() < FIRST_OBJECT_VERSION)
-            .toList(),
-        Clock.systemUTC());
+    List<Migration> migrations =
+        SqlFiles.migrations().stream().takeWhile(file -> !file.name().equals("objects")).toList();
+    Set<String> available = new HashSet<>();
+    for (Migration migration : migrations) {
+      TABLE.matcher(migration.sql()).results().forEach(table -> available.add(table.group(1)));
+    }
+    List<View> views = new ArrayList<>();
+    for (View view : SqlFiles.views()) {
+      if (view.kind() != View.Kind.REFRESHABLE && available.containsAll(view.references())) {
+        views.add(view);
+        available.add(view.name());
+      }
+    }
+    return new Migrator(settings, migrations, views, Clock.systemUTC());
   }
 
-  Migrator(MigrationSettings settings, List<Migration> migrations, Clock clock) {
+  Migrator(MigrationSettings settings, List<Migration> migrations, List<View> views, Clock clock) {
     this.settings = settings;
     this.migrations = List.copyOf(migrations);
+    this.views = List.copyOf(views);
     this.clock = clock;
   }
 
   /**
-   * Applies the pending migrations in order.
+   * Applies the pending migrations in order, and then makes the views match their files.
    *
    * @throws MigrationException if the database does not match the files, or a statement fails or
    *     times out
@@ -87,7 +102,15 @@ public final class Migrator {
         LOG.info("Applied {} to {}", file, settings.database());
       }
     }
-    return new MigrationReport(settings.database(), applied, alreadyApplied, skipped);
+    ViewMigrator viewMigrator = new ViewMigrator(client, template, views);
+    List<String> appliedViews = viewMigrator.apply(recorded.isEmpty());
+    return new MigrationReport(
+        settings.database(),
+        applied,
+        alreadyApplied,
+        skipped,
+        appliedViews,
+        viewMigrator.dropObsolete());
   }
 
   private static void apply(MigrationClient client, SqlTemplate template, Migration migration) {

@@ -1,24 +1,20 @@
 package dev.hookline.schema;
 
 import dev.hookline.schema.internal.SqlFiles;
+import dev.hookline.schema.internal.View;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Lists the refreshable materialized views, which ClickHouse recomputes on a schedule. */
 public final class RefreshableViews {
 
-  private static final Pattern VIEW =
-      Pattern.compile(
-          "CREATE MATERIALIZED VIEW IF NOT EXISTS \\$\\{database}\\.(\\w+)\\s+REFRESH ");
-
   private RefreshableViews() {}
 
   /** Returns their names in dependency order. */
   public static List<String> names() {
-    return SqlFiles.migrations().stream()
-        .flatMap(migration -> VIEW.matcher(migration.sql()).results())
-        .map(found -> found.group(1))
+    return SqlFiles.views().stream()
+        .filter(view -> view.kind() == View.Kind.REFRESHABLE)
+        .map(View::name)
         .toList();
   }
 

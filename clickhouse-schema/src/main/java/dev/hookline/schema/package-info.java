@@ -1,5 +1,5 @@
 /**
- * The ClickHouse schema: migrations that create tables and views, and the queries of the audit.
+ * The ClickHouse schema: the migrations of the tables, the views, and the queries of the audit.
  * Uses neither Flink nor Kafka.
  */
 @NullMarked

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hookline.schema.internal.SqlFiles;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -11,11 +12,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 class MigrationTest {
 
   @Test
-  void versionsAscend() {
+  void versionsAscendWithoutGaps() {
     assertThat(SqlFiles.migrations())
         .extracting(Migration::version)
-        .isSorted()
-        .doesNotHaveDuplicates();
+        .isEqualTo(IntStream.rangeClosed(1, SqlFiles.migrations().size()).boxed().toList());
+  }
+
+  @Test
+  void noMigrationCreatesAView() {
+    assertThat(SqlFiles.migrations())
+        .allSatisfy(file -> assertThat(file.sql()).doesNotContainPattern("CREATE [A-Z ]*VIEW "));
   }
 
   @Test

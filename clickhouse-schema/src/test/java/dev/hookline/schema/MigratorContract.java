@@ -67,7 +67,9 @@ abstract class MigratorContract {
     MigrationReport second = new Migrator(database.settings()).migrate();
 
     assertThat(first.applied()).isEqualTo(files());
+    assertThat(first.appliedViews()).hasSameSizeAs(SqlFiles.views());
     assertThat(second.applied()).isEmpty();
+    assertThat(second.appliedViews()).isEmpty();
     assertThat(second.alreadyApplied()).isEqualTo(first.applied());
     assertThat(recorded()).isEqualTo(recorded).hasSize(first.applied().size());
   }
@@ -144,7 +146,9 @@ abstract class MigratorContract {
       runners.shutdownNow();
     }
     assertThat(recorded()).hasSize(files().size());
-    assertThat(new Migrator(database.settings()).migrate().applied()).isEmpty();
+    MigrationReport again = new Migrator(database.settings()).migrate();
+    assertThat(again.applied()).isEmpty();
+    assertThat(again.appliedViews()).isEmpty();
   }
 
   @Test
@@ -182,7 +186,8 @@ abstract class MigratorContract {
             Duration.ofMillis(700));
     Migration slow = Migration.of("V002__slow.sql", "SELECT sleepEachRow(1) FROM numbers(3);");
     database.migrate(List.of(LOG));
-    Migrator migrator = new Migrator(shortTimeout, List.of(LOG, slow), java.time.Clock.systemUTC());
+    Migrator migrator =
+        new Migrator(shortTimeout, List.of(LOG, slow), List.of(), java.time.Clock.systemUTC());
     await("the timeout of the slow statement")
         .atMost(Duration.ofMinutes(5))
         .untilAsserted(

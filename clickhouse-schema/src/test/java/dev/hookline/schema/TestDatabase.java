@@ -2,6 +2,7 @@ package dev.hookline.schema;
 
 import com.clickhouse.client.api.Client;
 import com.clickhouse.client.api.query.GenericRecord;
+import dev.hookline.schema.internal.View;
 import dev.hookline.standalone.servers.clickhouse.ClickHouseServer;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import java.net.URI;
@@ -49,7 +50,11 @@ final class TestDatabase implements AutoCloseable {
   }
 
   MigrationReport migrate(List<Migration> files) {
-    return new Migrator(settings, files, Clock.systemUTC()).migrate();
+    return migrate(files, List.of());
+  }
+
+  MigrationReport migrate(List<Migration> files, List<View> views) {
+    return new Migrator(settings, files, views, Clock.systemUTC()).migrate();
   }
 
   /** Runs a statement; {@code DB} in it stands for the database. */

@@ -26,6 +26,12 @@ public final class Migrations {
       for (String file : report.applied()) {
         done.add("applied " + file + " to " + report.database());
       }
+      for (String file : report.appliedViews()) {
+        done.add("applied " + file + " to " + report.database());
+      }
+      for (String view : report.droppedViews()) {
+        done.add("dropped the view " + view + ", which this release does not have");
+      }
     } catch (MigrationException e) {
       throw HooklineException.error(e.getMessage(), e);
     }

@@ -26,6 +26,12 @@ public final class SqlFiles {
         .toList();
   }
 
+  /** Returns all views of this release. Each follows those that it reads. */
+  public static List<View> views() {
+    return View.inDependencyOrder(
+        list("views").stream().map(name -> View.of(name, read("views/" + name))).toList());
+  }
+
   /**
    * Lists the SQL files in a resource directory and its subdirectories.
    *

@@ -1,42 +1,9 @@
--- Facts
+-- Deployments of all kinds, each with its service and its place on the default branch.
 --
--- The files from here to V029 join the objects. Refreshable views write the results into tables, so panels read them
--- within milliseconds. Each refresh replaces the whole table.
---
--- Two habits keep the large refreshes short:
+-- Two habits keep this and the other large refreshes short:
 --   * LowCardinality columns become String before a window: sorting them is several times slower.
 --   * query_plan_join_swap_table is off. The server overestimates grouped rows, and would hash the wide side of a join.
-
--- Each commit with its first push to the default branch, and with its first push to another branch.
-CREATE VIEW IF NOT EXISTS ${database}.first_pushed_commits
-(
-    org               LowCardinality(String) COMMENT 'organisation',
-    source            LowCardinality(String) COMMENT 'provider, such as github',
-    repo_id           UInt64 COMMENT 'repository',
-    on_default_branch Bool COMMENT 'whether it was pushed to the default branch',
-    sha               String COMMENT 'id of the commit',
-    pushed_at         DateTime64(3, 'UTC') COMMENT 'when it was pushed there first',
-    branch            String COMMENT 'branch of that push',
-    authored_at       DateTime64(3, 'UTC') COMMENT 'when it was written',
-    paths             Array(String) COMMENT 'changed files, as in commits',
-    place             UInt64 COMMENT 'place on the branch: grows with the time of the push, then with the position in it'
-) AS
-SELECT
-    org, source, repo_id, on_default_branch, sha, push.1 AS pushed_at, push.3 AS branch, push.4 AS authored_at,
-    push.5 AS paths,
-    toUInt64(toUnixTimestamp64Milli(pushed_at)) * 4096 + push.2 AS place
-FROM
-(
-    SELECT org, source, repo_id, on_default_branch, sha,
-        argMin((pushed_at, position, branch, authored_at, paths), (pushed_at, event_id, position)) AS push
-    FROM ${database}.commits FINAL
-    -- On other branches a merge brings many commits that are not new.
-    WHERE on_default_branch OR is_new
-    GROUP BY org, source, repo_id, on_default_branch, sha
-);
-
--- Deployments of all kinds, each with its service and its place on the default branch. The views below read it.
-CREATE MATERIALIZED VIEW IF NOT EXISTS ${database}.deployments REFRESH EVERY 30 SECOND
+CREATE MATERIALIZED VIEW ${database}.deployments REFRESH EVERY 30 SECOND
 (
     org               LowCardinality(String) COMMENT 'organisation',
     source            LowCardinality(String) COMMENT 'provider, such as github',

@@ -1,6 +1,6 @@
 -- The events of each hour, for charts over years. v_events_by_hour has the same numbers without the delay, but reads a row
 -- for each insert block.
-CREATE MATERIALIZED VIEW IF NOT EXISTS ${database}.v_event_counts REFRESH EVERY 1 MINUTE
+CREATE MATERIALIZED VIEW ${database}.v_event_counts REFRESH EVERY 1 MINUTE
 (
     org        LowCardinality(String) COMMENT 'organisation',
     source     LowCardinality(String) COMMENT 'provider, such as github or jira',

@@ -1,18 +1,5 @@
--- What an organisation says about itself: hookline catalog apply. docs/catalog.md describes the file.
-CREATE TABLE IF NOT EXISTS ${database}.catalogs
-(
-    org      LowCardinality(String) COMMENT 'organisation',
-    document String COMMENT 'the applied file, as JSON',
-    version  UInt64 COMMENT 'number of the change: the newest one applies'
-)
-ENGINE = ReplacingMergeTree(version)
-ORDER BY org
-SETTINGS -- as normalized_events
-    non_replicated_deduplication_window = 10000,
-    min_free_disk_bytes_to_perform_insert = 268435456;
-
 -- One row per organisation that had an event, with the defaults for what its catalog does not say.
-CREATE VIEW IF NOT EXISTS ${database}.v_catalog
+CREATE VIEW ${database}.v_catalog
 (
     org             LowCardinality(String) COMMENT 'organisation',
     deployments     Array(Tuple(by String, name String, environment String)) COMMENT 'what counts as a deployment: a deployment_status, a workflow by name, or a release',
@@ -50,35 +37,3 @@ SELECT
     lower_case(catalog.bots) AS bots
 FROM (SELECT DISTINCT org FROM ${database}.accounts) AS known
 LEFT JOIN (SELECT org, document FROM ${database}.catalogs FINAL) AS applied ON known.org = applied.org;
-
-CREATE VIEW IF NOT EXISTS ${database}.v_accounts
-(
-    org        LowCardinality(String) COMMENT 'organisation',
-    source     LowCardinality(String) COMMENT 'provider, such as github or jira',
-    account_id String COMMENT 'the provider''s id of the account',
-    login      String COMMENT 'newest login or name',
-    kind       String COMMENT 'human, bot or agent (a coding agent such as Copilot)',
-    person     String COMMENT 'the same for all accounts of a person: the name in the catalog, otherwise such as github:583231'
-) AS
-WITH
-    lower(account.login) AS name,
-    concat(account.source, ':', account.account_id) AS own_id,
-    [lower(own_id), concat(account.source, ':', name)] AS names,
-    arrayFirst(person -> hasAny(person.accounts, names), catalog.people).name AS known_person
-SELECT
-    account.org AS org,
-    account.source AS source,
-    account.account_id AS account_id,
-    account.login AS login,
-    multiIf(
-        hasAny(catalog.bots, arrayPushBack(names, name)), 'bot',
-        hasAny(catalog.agents, arrayPushBack(names, name))
-            OR (account.kind = 'bot' AND replaceRegexpOne(name, '\\[bot\\]$', '') IN (
-                'amazon-q-developer', 'chatgpt-codex-connector', 'claude', 'coderabbitai', 'codex', 'copilot',
-                'copilot-pull-request-reviewer', 'copilot-swe-agent', 'cursor', 'devin-ai-integration',
-                'gemini-code-assist', 'google-labs-jules', 'openhands-agent', 'sweep-ai')), 'agent',
-        account.kind = 'bot', 'bot',
-        'human') AS kind,
-    if(known_person <> '', known_person, own_id) AS person
-FROM (SELECT * FROM ${database}.accounts FINAL) AS account
-INNER JOIN ${database}.v_catalog AS catalog ON account.org = catalog.org;

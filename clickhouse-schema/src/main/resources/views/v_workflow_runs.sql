@@ -1,5 +1,5 @@
 -- Attempts of workflow runs. A re-run is a new attempt of the same run.
-CREATE MATERIALIZED VIEW IF NOT EXISTS ${database}.v_workflow_runs REFRESH EVERY 30 SECOND
+CREATE MATERIALIZED VIEW ${database}.v_workflow_runs REFRESH EVERY 30 SECOND
 (
     org            LowCardinality(String) COMMENT 'organisation',
     source         LowCardinality(String) COMMENT 'provider, such as github',

@@ -1,4 +1,5 @@
--- The results of `hookline audit`, one row each. docs/audit.md defines the numbers. Read it through v_audits.
+-- The results of `hookline audit`, one row each. docs/reference/audit.md defines the numbers.
+-- Read it through v_audits.
 CREATE TABLE IF NOT EXISTS ${database}.audits
 (
     audited_at           DateTime64(3, 'UTC') COMMENT 'when the audit ended',
@@ -29,6 +30,3 @@ CREATE TABLE IF NOT EXISTS ${database}.audits
 ENGINE = ReplacingMergeTree
 ORDER BY audited_at
 SETTINGS non_replicated_deduplication_window = 0, min_free_disk_bytes_to_perform_insert = 268435456;
-
-CREATE VIEW IF NOT EXISTS ${database}.v_audits AS
-SELECT * FROM ${database}.audits FINAL;

@@ -1,5 +1,5 @@
 -- Deployments with what went wrong after them.
-CREATE MATERIALIZED VIEW IF NOT EXISTS ${database}.v_deployments
+CREATE MATERIALIZED VIEW ${database}.v_deployments
 REFRESH EVERY 30 SECOND DEPENDS ON ${database}.v_incidents, ${database}.deployments
 (
     org           LowCardinality(String) COMMENT 'organisation',

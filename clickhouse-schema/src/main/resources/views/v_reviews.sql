@@ -1,5 +1,5 @@
 -- Reviews by humans, without comments. GitHub reports an author's reply as a review too; those are left out.
-CREATE MATERIALIZED VIEW IF NOT EXISTS ${database}.v_reviews REFRESH EVERY 30 SECOND DEPENDS ON ${database}.v_teams
+CREATE MATERIALIZED VIEW ${database}.v_reviews REFRESH EVERY 30 SECOND DEPENDS ON ${database}.v_teams
 (
     org          LowCardinality(String) COMMENT 'organisation',
     source       LowCardinality(String) COMMENT 'provider, such as github',

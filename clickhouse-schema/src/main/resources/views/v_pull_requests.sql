@@ -3,7 +3,7 @@
 -- The lead time has four parts, which add up:
 --
 --   first commit ── coding ──► ready ── pickup ──► first review ── review ──► merged ── deploy ──► deployed
-CREATE MATERIALIZED VIEW IF NOT EXISTS ${database}.v_pull_requests
+CREATE MATERIALIZED VIEW ${database}.v_pull_requests
 REFRESH EVERY 30 SECOND DEPENDS ON ${database}.deployments, ${database}.v_teams
 (
     org             LowCardinality(String) COMMENT 'organisation',

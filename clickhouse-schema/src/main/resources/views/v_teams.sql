@@ -1,5 +1,5 @@
--- Who was in which team, and when: from the provider's events and from the catalog. V024 describes refreshable views.
-CREATE MATERIALIZED VIEW IF NOT EXISTS ${database}.v_teams REFRESH EVERY 30 SECOND
+-- Who was in which team, and when: from the provider's events and from the catalog.
+CREATE MATERIALIZED VIEW ${database}.v_teams REFRESH EVERY 30 SECOND
 (
     org          LowCardinality(String) COMMENT 'organisation',
     team         String COMMENT 'short name (slug) of the team',

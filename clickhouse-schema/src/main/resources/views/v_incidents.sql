@@ -1,6 +1,6 @@
 -- Incidents: those of service_incidents, and issues with a label or type that the catalog names. An incident belongs to the last
 -- production deployment of its service that succeeded before it, unless its text names one.
-CREATE MATERIALIZED VIEW IF NOT EXISTS ${database}.v_incidents
+CREATE MATERIALIZED VIEW ${database}.v_incidents
 REFRESH EVERY 30 SECOND DEPENDS ON ${database}.v_issues, ${database}.deployments
 (
     org           LowCardinality(String) COMMENT 'organisation',

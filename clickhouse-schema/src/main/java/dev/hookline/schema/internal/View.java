@@ -1,0 +1,107 @@
+package dev.hookline.schema.internal;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A file in {@code views/}. It has one statement, in which {@code AS} ends a line:
+ *
+ * <pre>
+ * CREATE [MATERIALIZED] VIEW ${database}.name [clauses] AS
+ * SELECT … FROM ${database}.other;
+ * </pre>
+ *
+ * @param name the name of the view, and of its file without {@code .sql}
+ * @param clauses the text between the name and {@code AS}, such as the columns
+ * @param select the query, before placeholders are replaced
+ */
+public record View(String name, Kind kind, String clauses, String select) {
+
+  /** When ClickHouse runs the query. */
+  public enum Kind {
+    /** At each read. */
+    PLAIN,
+    /** At each insert, into the table after {@code TO}. */
+    INCREMENTAL,
+    /** On a schedule. */
+    REFRESHABLE
+  }
+
+  private static final Pattern COMMENT_LINE = Pattern.compile("(?m)^[ \t]*--.*\n?");
+  private static final Pattern STATEMENT =
+      Pattern.compile(
+          "(?s)CREATE (MATERIALIZED )?VIEW \\$\\{database}\\.(\\w+)(.*?)\\sAS *\n(.+?);?");
+  private static final Pattern REFERENCE = Pattern.compile("\\$\\{database}\\.(\\w+)");
+
+  /**
+   * Parses a file. Comment lines are left out, so editing them replaces no view.
+   *
+   * @throws IllegalArgumentException if it has another form, or creates a view of another name
+   */
+  public static View of(String fileName, String sql) {
+    String text = COMMENT_LINE.matcher(sql.replace("\r\n", "\n")).replaceAll("").strip();
+    Matcher parts = STATEMENT.matcher(text);
+    if (!parts.matches() || text.contains(";\n") || !fileName.equals(parts.group(2) + ".sql")) {
+      throw new IllegalArgumentException(
+          "views/%s must have one statement: 'CREATE [MATERIALIZED] VIEW ${database}.%s ... AS',"
+                  .formatted(fileName, fileName.replace(".sql", ""))
+              + " and the query from the next line on");
+    }
+    String clauses = parts.group(3);
+    Kind materialized = clauses.strip().startsWith("REFRESH") ? Kind.REFRESHABLE : Kind.INCREMENTAL;
+    return new View(
+        parts.group(2),
+        parts.group(1) == null ? Kind.PLAIN : materialized,
+        clauses,
+        parts.group(4));
+  }
+
+  /**
+   * Sorts views so that each follows those that it reads.
+   *
+   * @throws IllegalArgumentException if they read each other in a cycle
+   */
+  public static List<View> inDependencyOrder(Collection<View> views) {
+    Map<String, View> pending = new TreeMap<>();
+    views.forEach(view -> pending.put(view.name(), view));
+    List<View> sorted = new ArrayList<>();
+    while (!pending.isEmpty()) {
+      List<View> ready =
+          pending.values().stream()
+              .filter(view -> view.references().stream().noneMatch(pending::containsKey))
+              .toList();
+      if (ready.isEmpty()) {
+        throw new IllegalArgumentException("there is a cycle among the views " + pending.keySet());
+      }
+      sorted.addAll(ready);
+      ready.forEach(view -> pending.remove(view.name()));
+    }
+    return List.copyOf(sorted);
+  }
+
+  /** Returns the tables and views that it reads, waits for or writes to. */
+  public Set<String> references() {
+    Set<String> names = new LinkedHashSet<>();
+    REFERENCE.matcher(clauses + " " + select).results().forEach(m -> names.add(m.group(1)));
+    return names;
+  }
+
+  /** Returns its path in the resources, such as {@code views/v_events.sql}. */
+  public String path() {
+    return "views/" + name + ".sql";
+  }
+
+  /** Returns the statement that creates it under a name, with the placeholder {@code comment}. */
+  String create(String as) {
+    // Without the parentheses, COMMENT could be read as an alias.
+    return "CREATE %sVIEW IF NOT EXISTS ${database}.%s%s AS (\n%s\n) COMMENT ${comment}"
+        .formatted(kind == Kind.PLAIN ? "" : "MATERIALIZED ", as, clauses, select);
+  }
+}

@@ -1,0 +1,32 @@
+-- Each account with its kind and its person, according to the catalog.
+CREATE VIEW ${database}.v_accounts
+(
+    org        LowCardinality(String) COMMENT 'organisation',
+    source     LowCardinality(String) COMMENT 'provider, such as github or jira',
+    account_id String COMMENT 'the provider''s id of the account',
+    login      String COMMENT 'newest login or name',
+    kind       String COMMENT 'human, bot or agent (a coding agent such as Copilot)',
+    person     String COMMENT 'the same for all accounts of a person: the name in the catalog, otherwise such as github:583231'
+) AS
+WITH
+    lower(account.login) AS name,
+    concat(account.source, ':', account.account_id) AS own_id,
+    [lower(own_id), concat(account.source, ':', name)] AS names,
+    arrayFirst(person -> hasAny(person.accounts, names), catalog.people).name AS known_person
+SELECT
+    account.org AS org,
+    account.source AS source,
+    account.account_id AS account_id,
+    account.login AS login,
+    multiIf(
+        hasAny(catalog.bots, arrayPushBack(names, name)), 'bot',
+        hasAny(catalog.agents, arrayPushBack(names, name))
+            OR (account.kind = 'bot' AND replaceRegexpOne(name, '\\[bot\\]$', '') IN (
+                'amazon-q-developer', 'chatgpt-codex-connector', 'claude', 'coderabbitai', 'codex', 'copilot',
+                'copilot-pull-request-reviewer', 'copilot-swe-agent', 'cursor', 'devin-ai-integration',
+                'gemini-code-assist', 'google-labs-jules', 'openhands-agent', 'sweep-ai')), 'agent',
+        account.kind = 'bot', 'bot',
+        'human') AS kind,
+    if(known_person <> '', known_person, own_id) AS person
+FROM (SELECT * FROM ${database}.accounts FINAL) AS account
+INNER JOIN ${database}.v_catalog AS catalog ON account.org = catalog.org;

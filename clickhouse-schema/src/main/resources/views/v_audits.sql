@@ -1,0 +1,3 @@
+-- The results of `hookline audit`.
+CREATE VIEW ${database}.v_audits AS
+SELECT * FROM ${database}.audits FINAL;

@@ -1,0 +1,4 @@
+-- Every event, once.
+-- Views run with the rights of the reader, who therefore needs SELECT on the tables too.
+CREATE VIEW ${database}.v_events AS
+SELECT * FROM ${database}.normalized_events FINAL;

@@ -1,0 +1,23 @@
+-- The deliveries that had no row. It searches the events itself, so a redelivery counts as soon as it is a row.
+CREATE VIEW ${database}.v_missed_deliveries
+(
+    org          LowCardinality(String) COMMENT 'organisation',
+    source       LowCardinality(String) COMMENT 'provider, such as github',
+    hook         String COMMENT 'the provider''s id of the webhook, or app',
+    event_id     String COMMENT 'the event that had no row',
+    delivered_at DateTime('UTC') COMMENT 'first attempt',
+    redelivered  Bool COMMENT 'whether the provider was asked to send it again',
+    arrived      Bool COMMENT 'whether it is an event, a rejected event or imported by now'
+) AS
+SELECT
+    org, source, hook, event_id, min(missed.delivered_at) AS delivered_at,
+    toBool(countIf(step = 'redelivered') > 0) AS redelivered,
+    toBool(countIf(step = 'arrived') > 0 OR (org, source, event_id) IN (
+        SELECT org, source, event_id FROM ${database}.normalized_events
+        WHERE (org, source, event_id) IN (
+            SELECT org, source, event_id FROM ${database}.missed_deliveries
+            GROUP BY org, source, hook, event_id HAVING countIf(step = 'arrived') = 0)
+        UNION ALL
+        SELECT org, source, event_id FROM ${database}.rejected_events)) AS arrived
+FROM ${database}.missed_deliveries AS missed
+GROUP BY org, source, hook, event_id;
