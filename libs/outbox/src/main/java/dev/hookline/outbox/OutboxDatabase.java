@@ -1,14 +1,10 @@
 package dev.hookline.outbox;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 import dev.hookline.config.Secret;
 import dev.hookline.config.SettingException;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -30,8 +26,25 @@ public final class OutboxDatabase implements AutoCloseable {
   private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration STATEMENT_TIMEOUT = Duration.ofSeconds(30);
 
+  /** PostgreSQL's SQLSTATE for a missing table. */
+  private static final String UNDEFINED_TABLE = "42P01";
+
+  private static final String SESSION_SETTINGS =
+      """
+      -- A 202 and "sent" both rely on the commit being on disk.
+      SET synchronous_commit = on;
+      -- A queue grows from nothing to millions of rows faster than its statistics follow.
+      -- These settings leave the planner only lookups by index.
+      SET enable_seqscan = off;
+      SET enable_bitmapscan = off;
+      SET enable_hashjoin = off;
+      SET enable_mergejoin = off;
+      SET jit = off""";
+
   private final String address;
+  private final OutboxSchema schema;
   private final HikariDataSource pool;
+  private volatile boolean migrated;
 
   /** Reads one row of a result. */
   public interface RowReader<T> {
@@ -41,6 +54,11 @@ public final class OutboxDatabase implements AutoCloseable {
 
   /** Creates the pool. It connects on first use, and then creates or upgrades the tables. */
   public OutboxDatabase(OutboxConfig config) {
+    this(config, OutboxSchema.ofThisRelease());
+  }
+
+  OutboxDatabase(OutboxConfig config, OutboxSchema schema) {
+    this.schema = schema;
     URI url =
         config
             .url()
@@ -62,7 +80,7 @@ public final class OutboxDatabase implements AutoCloseable {
     settings.setConnectionTimeout(CONNECT_TIMEOUT.toMillis());
     settings.setTransactionIsolation("TRANSACTION_READ_COMMITTED");
     settings.setConnectionInitSql(
-        "SET statement_timeout = " + STATEMENT_TIMEOUT.toMillis() + ";\n" + schema());
+        "SET statement_timeout = " + STATEMENT_TIMEOUT.toMillis() + ";\n" + SESSION_SETTINGS);
     settings.addDataSourceProperty(
         "socketTimeout", Long.toString(STATEMENT_TIMEOUT.toSeconds() + 5));
     // The details of an error quote the row, with its payload.
@@ -70,17 +88,19 @@ public final class OutboxDatabase implements AutoCloseable {
     pool = new HikariDataSource(settings);
   }
 
-  private static String schema() {
-    try (InputStream sql = OutboxDatabase.class.getResourceAsStream("/outbox.sql")) {
-      return new String(sql.readAllBytes(), UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+  private Connection connect() throws SQLException {
+    if (!migrated) {
+      try (Connection connection = pool.getConnection()) {
+        schema.migrate(connection);
+      }
+      migrated = true;
     }
+    return pool.getConnection();
   }
 
   /** Runs a statement that returns rows. */
   public <T> List<T> query(String sql, RowReader<T> reader, Object... parameters) {
-    try (Connection connection = pool.getConnection();
+    try (Connection connection = connect();
         PreparedStatement statement = prepare(connection, sql, parameters);
         ResultSet result = statement.executeQuery()) {
       List<T> rows = new ArrayList<>();
@@ -95,7 +115,7 @@ public final class OutboxDatabase implements AutoCloseable {
 
   /** Runs a statement, and returns how many rows it has changed. */
   public int update(String sql, Object... parameters) {
-    try (Connection connection = pool.getConnection();
+    try (Connection connection = connect();
         PreparedStatement statement = prepare(connection, sql, parameters)) {
       return statement.executeUpdate();
     } catch (SQLException e) {
@@ -125,6 +145,9 @@ public final class OutboxDatabase implements AutoCloseable {
   }
 
   private OutboxException failure(Exception e) {
+    if (e instanceof SQLException sql && UNDEFINED_TABLE.equals(sql.getSQLState())) {
+      migrated = false; // The database was replaced by an empty one.
+    }
     Throwable reason = e.getCause() instanceof SQLException ? e.getCause() : e;
     return new OutboxException("PostgreSQL at " + address + ": " + reason.getMessage(), e);
   }

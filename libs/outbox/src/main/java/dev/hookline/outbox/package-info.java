@@ -1,4 +1,6 @@
-/** The table in PostgreSQL, defined in {@code outbox.sql}. The gateway uses only this package. */
+/**
+ * The table in PostgreSQL, defined in {@code outbox/V*.sql}. The gateway uses only this package.
+ */
 @NullMarked
 package dev.hookline.outbox;
 

@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -119,44 +118,6 @@ class OutboxIT {
     finish(original, MessageState.SENT);
     finish(abandoned, MessageState.PENDING);
     assertThat(table.rows("state, attempts")).containsExactly("sent 1");
-  }
-
-  @Test
-  void processesThatStartAtOnceUpgradeAnOldSchemaAndKeepItsRows() {
-    table.outbox.insert(List.of(Message.of(TestOutbox.event("1", new byte[1]))));
-    table.insert("team", "a");
-    queue.disable();
-    table.database.update(
-        """
-      ALTER TABLE outbox RENAME COLUMN destination TO target;
-      ALTER TABLE outbox_disabled_destinations RENAME COLUMN destination TO target;
-      ALTER TABLE outbox_disabled_destinations RENAME TO outbox_disabled_targets;
-      ALTER INDEX outbox_disabled_destinations_pkey RENAME TO outbox_disabled_targets_pkey;
-      ALTER FUNCTION outbox_add_history RENAME TO outbox_noted
-      """);
-
-    List<CompletableFuture<Boolean>> starts =
-        Stream.generate(
-                () ->
-                    CompletableFuture.supplyAsync(
-                        OutboxIT::newProcessSeesEvents, task -> new Thread(task).start()))
-            .limit(4)
-            .toList();
-
-    assertThat(starts).map(CompletableFuture::join).containsOnly(true);
-    assertThat(newProcessSeesEvents()).as("a later start").isTrue();
-    assertThat(table.rows("destination, state"))
-        .containsExactly("webhook-events pending", "team pending");
-    assertThat(lease()).as("the destination is still disabled").isEmpty();
-    assertThat(table.admin.retry(Selection.ALL)).isEqualTo(2);
-    assertThat(lease()).extracting(LeasedMessage::subject).containsExactly("a");
-  }
-
-  private static boolean newProcessSeesEvents() {
-    try (OutboxDatabase database =
-        new OutboxDatabase(OutboxConfig.at(STACK.postgres().endpoint()))) {
-      return new Outbox(database).hasEvents();
-    }
   }
 
   @Test

@@ -1,28 +1,4 @@
--- Runs on every new connection. The first one creates or upgrades the tables.
-
--- A 202 and "sent" both rely on the commit being on disk.
-SET synchronous_commit = on;
--- A queue grows from nothing to millions of rows faster than its statistics follow. These settings leave the planner
--- only lookups by index.
-SET enable_seqscan = off;
-SET enable_bitmapscan = off;
-SET enable_hashjoin = off;
-SET enable_mergejoin = off;
-SET jit = off;
-
-DO $create$ BEGIN
-PERFORM pg_advisory_xact_lock(hashtext('hookline outbox'));
-IF EXISTS (SELECT FROM pg_tables WHERE schemaname = current_schema() AND tablename = 'outbox_disabled_targets') THEN
-    -- An earlier version created the tables. They may hold accepted events, so rename in place, in one transaction.
-    ALTER TABLE outbox RENAME COLUMN target TO destination;
-    ALTER TABLE outbox_disabled_targets RENAME COLUMN target TO destination;
-    ALTER TABLE outbox_disabled_targets RENAME TO outbox_disabled_destinations;
-    ALTER INDEX outbox_disabled_targets_pkey RENAME TO outbox_disabled_destinations_pkey;
-    ALTER FUNCTION outbox_noted RENAME TO outbox_add_history;
-END IF;
-IF EXISTS (SELECT FROM pg_tables WHERE schemaname = current_schema() AND tablename = 'outbox') THEN
-    RETURN;
-END IF;
+-- The outbox. An applied file must not change: put a change into the file with the next number.
 
 CREATE TABLE outbox
 (
@@ -86,4 +62,3 @@ CREATE TRIGGER outbox_inserted AFTER INSERT ON outbox REFERENCING NEW TABLE AS c
     FOR EACH STATEMENT EXECUTE FUNCTION outbox_promote();
 CREATE TRIGGER outbox_updated AFTER UPDATE ON outbox REFERENCING NEW TABLE AS changed
     FOR EACH STATEMENT EXECUTE FUNCTION outbox_promote();
-END $create$;
