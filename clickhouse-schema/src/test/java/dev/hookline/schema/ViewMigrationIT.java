@@ -1,14 +1,21 @@
 package dev.hookline.schema;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.sun.net.httpserver.HttpServer;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.schema.internal.SqlFiles;
 import dev.hookline.schema.internal.View;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,6 +87,23 @@ class ViewMigrationIT {
     assertThat(database.migrate(SqlFiles.migrations(), edited).appliedViews())
         .hasSameSizeAs(edited);
     assertThat(views()).isEqualTo(before);
+    MigrationSettings server = database.settings();
+    ClickHouseClient analyst =
+        new ClickHouseClient(
+            server.endpoint(),
+            MigrationSettings.ANALYST,
+            server.analystPassword(),
+            server.database());
+    assertThat(analyst.text("SELECT count() FROM v_events, v_teams", "CSV")).isEqualTo("0\n");
+    assertThat(
+            database.rows(
+                "SELECT as_select FROM system.tables"
+                    + " WHERE database = 'DB' AND name = 'fill_events_by_hour'"))
+        .as("the query that the sink repairs the view with")
+        .singleElement()
+        .asString()
+        .startsWith("SELECT ")
+        .endsWith("ingest_block");
   }
 
   @Test
@@ -158,6 +182,62 @@ class ViewMigrationIT {
   }
 
   @Test
+  void aRunMayDieAfterAnyStatement() throws IOException {
+    install(ALL, TOTAL, REPORT, fill("copy", "x"));
+    boolean died = true;
+    int limit = 0;
+    while (died) {
+      limit++;
+      List<View> views =
+          List.of(
+              ALL,
+              REPORT,
+              total("sum(x) + " + limit + " AS total"),
+              fill("copy", "x + " + limit + " AS x"));
+      died = diesAfter(limit, views);
+      assertThat(Integer.parseInt(sql("SELECT * FROM DB.v_report"))).isIn(2 + limit, 3 + limit);
+
+      database.migrate(TABLES, views);
+      assertThat(sql("SELECT * FROM DB.v_report")).isEqualTo(Integer.toString(3 + limit));
+      assertThat(sql("SHOW CREATE DB.fill")).contains("x + " + limit + " AS x");
+      assertThat(views()).containsExactly("fill", "v_all", "v_report", "v_total");
+    }
+    assertThat(limit).as("statements of a complete run").isGreaterThan(10);
+  }
+
+  /** Migrates through a proxy that passes only so many statements. */
+  private boolean diesAfter(int statements, List<View> views) throws IOException {
+    AtomicInteger left = new AtomicInteger(statements);
+    HttpServer proxy =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    proxy.createContext(
+        "/",
+        exchange -> {
+          try (exchange) {
+            String statement = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
+            if (left.getAndDecrement() > 0) {
+              byte[] result = client().text(statement, "JSONCompactEachRow").getBytes(UTF_8);
+              exchange.sendResponseHeaders(200, 0);
+              exchange.getResponseBody().write(result);
+            }
+          }
+        });
+    proxy.start();
+    try {
+      URI url = URI.create("http://127.0.0.1:" + proxy.getAddress().getPort());
+      MigrationSettings settings =
+          MigrationSettings.of(url, "u", "p", "p").withDatabase(database.settings().database());
+      new Migrator(settings, TABLES, views, Clock.systemUTC()).migrate();
+      return false;
+    } catch (MigrationException e) {
+      assertThat(left).as(e.getMessage()).hasNegativeValue();
+      return true;
+    } finally {
+      proxy.stop(0);
+    }
+  }
+
+  @Test
   void twoProcessesMayReplaceTheSameViews() {
     install(ALL, TOTAL, REPORT);
     for (int round = 1; round <= 5; round++) {
@@ -213,12 +293,14 @@ class ViewMigrationIT {
     return CompletableFuture.runAsync(task, command -> new Thread(command).start());
   }
 
-  /** Uses the client that never retries. */
   private String sql(String statement) {
+    return client().text(database.named(statement), "CSV").strip();
+  }
+
+  /** This client never retries, so it hides no failed read. */
+  private ClickHouseClient client() {
     MigrationSettings server = database.settings();
-    return new ClickHouseClient(server.endpoint(), server.user(), server.password(), "default")
-        .text(database.named(statement), "CSV")
-        .strip();
+    return new ClickHouseClient(server.endpoint(), server.user(), server.password(), "default");
   }
 
   private List<String> views() {

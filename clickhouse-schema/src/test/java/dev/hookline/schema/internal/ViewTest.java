@@ -26,8 +26,13 @@ class ViewTest {
   @Test
   void commentLinesAndLineEndingsAreNoChange() {
     String sql =
-        "-- See ${database}.x;\r\nCREATE VIEW ${database}.a AS\r\n  -- All.\r\n"
-            + "SELECT * FROM ${database}.t;\r\n";
+        """
+        -- See ${database}.x;
+        CREATE VIEW ${database}.a AS
+          -- All.
+        SELECT * FROM ${database}.t;
+        """
+            .replace("\n", "\r\n");
     assertThat(View.of("a.sql", sql)).isEqualTo(view("a", "t"));
   }
 
