@@ -87,7 +87,7 @@ CREATE TABLE IF NOT EXISTS ${database}.pull_requests
     url                    String COMMENT 'its page',
     cherry_picked_from     Array(String) COMMENT 'commits named by the trailer "cherry picked from commit"',
     reverted_commits       Array(String) COMMENT 'commits named by "This reverts commit"',
-    reverted_pull_requests Array(String) COMMENT 'pull requests named by "Reverts", as owner/repo#123',
+    reverted_pull_requests Array(String) COMMENT 'pull requests named by "Reverts", as owner/repo#123, or #123 in the same repository',
     reverted_title         String COMMENT 'the quoted title of a subject Revert "..."; may be empty',
     pull_request_numbers   Array(String) COMMENT 'each (#123) of the subject, as 123',
     issue_keys             Array(String) COMMENT 'issue keys, such as SHOP-12',
@@ -134,6 +134,7 @@ CREATE TABLE IF NOT EXISTS ${database}.reviews
     kind            LowCardinality(String) COMMENT 'review, review_comment (on the code) or comment',
     id              UInt64 COMMENT 'the provider''s id of the review or comment',
     submitted_at    DateTime64(3, 'UTC') COMMENT 'when it was submitted',
+    precedes_close  Bool COMMENT 'whether it was given before the merge or close, although the time may be later; set only if the time is that of receipt',
     reviewer_id     String COMMENT 'account that wrote it; empty if it was deleted',
     reviewer_is_bot Bool COMMENT 'whether the provider calls that account a bot',
     is_by_author    Bool COMMENT 'whether that account opened the pull request',
@@ -193,7 +194,7 @@ CREATE TABLE IF NOT EXISTS ${database}.commits
     paths                  Array(String) COMMENT 'changed files; if there are many, an entry ending in / stands for files below it, and an empty entry for any file',
     cherry_picked_from     Array(String) COMMENT 'commits named by the trailer "cherry picked from commit"',
     reverted_commits       Array(String) COMMENT 'commits named by "This reverts commit"',
-    reverted_pull_requests Array(String) COMMENT 'pull requests named by "Reverts", as owner/repo#123',
+    reverted_pull_requests Array(String) COMMENT 'pull requests named by "Reverts", as owner/repo#123, or #123 in the same repository',
     reverted_title         String COMMENT 'the quoted title of a subject Revert "..."; may be empty',
     pull_request_numbers   Array(String) COMMENT 'each (#123) of the subject, as 123',
     issue_keys             Array(String) COMMENT 'issue keys, such as SHOP-12',
@@ -205,7 +206,7 @@ ENGINE = ReplacingMergeTree(version)
 ORDER BY (org, source, repo_id, event_id, position)
 SETTINGS non_replicated_deduplication_window = 0, min_free_disk_bytes_to_perform_insert = 268435456;
 
--- The newest state of a tag.
+-- A tag and a commit that it was pushed to. A tag that was moved has several; the newest applies.
 CREATE TABLE IF NOT EXISTS ${database}.tags
 (
     org          LowCardinality(String) COMMENT 'organisation',
@@ -215,11 +216,11 @@ CREATE TABLE IF NOT EXISTS ${database}.tags
     repo_id      UInt64 COMMENT 'repository',
     name         String COMMENT 'name, without refs/tags/',
     sha          String COMMENT 'commit that it points to, also for an annotated tag',
-    pushed_at    DateTime64(3, 'UTC') COMMENT 'when it was pushed',
+    pushed_at    DateTime64(3, 'UTC') COMMENT 'when it was pushed there first',
     ingest_block UUID COMMENT 'insert block that wrote the row'
 )
 ENGINE = ReplacingMergeTree(version)
-ORDER BY (org, source, repo_id, name)
+ORDER BY (org, source, repo_id, name, sha)
 SETTINGS non_replicated_deduplication_window = 0, min_free_disk_bytes_to_perform_insert = 268435456;
 
 -- One status of a deployment.
@@ -258,7 +259,8 @@ CREATE TABLE IF NOT EXISTS ${database}.releases
     repo_id       UInt64 COMMENT 'repository',
     id            UInt64 COMMENT 'the provider''s id',
     tag           String COMMENT 'tag of the released commit',
-    ref           String COMMENT 'branch or commit that the tag was made from',
+    ref           String COMMENT 'branch or commit that the tag was made from; may be empty',
+    sha           String COMMENT 'released commit; empty if only the tag tells it',
     is_prerelease Bool COMMENT 'whether it is a pre-release',
     created_at    DateTime64(3, 'UTC') COMMENT 'when it was created',
     published_at  DateTime64(3, 'UTC') COMMENT 'when it was published',
@@ -288,6 +290,8 @@ CREATE TABLE IF NOT EXISTS ${database}.workflow_runs
     conclusion   LowCardinality(String) COMMENT 'such as success, failure or cancelled; empty until it is completed',
     started_at   DateTime64(3, 'UTC') COMMENT 'when the attempt was requested',
     updated_at   DateTime64(3, 'UTC') COMMENT 'last change; for a completed run its end',
+    queued_seconds Nullable(UInt64) COMMENT 'how long it waited to start, if the provider says so',
+    run_seconds  Nullable(UInt64) COMMENT 'how long it ran, without waiting for manual jobs, if the provider says so',
     url          String COMMENT 'its page',
     ingest_block UUID COMMENT 'insert block that wrote the row'
 )

@@ -36,6 +36,7 @@ WITH
             org, source, repo_id, deployment_id, 'deployment_status' AS method, '' AS workflow,
             argMax(status.environment, step) AS environment,
             max(status.is_marked_production) AS is_marked_production,
+            max(status.is_marked_non_production) AS is_marked_non_production,
             any(status.sha) AS sha,
             min(deployment_created_at) AS created_at,
             -- "inactive" only says that a newer deployment took over.
@@ -54,7 +55,7 @@ WITH
         UNION ALL
         SELECT
             org, source, repo_id, toString(run_id), 'workflow', any(run.workflow),
-            '', true, any(run.sha), min(started_at),
+            '', true, false, any(run.sha), min(started_at),
             argMax(if(run.status = 'completed', run.conclusion, run.status), attempt),
             minIf(toNullable(updated_at), run.conclusion = 'success') AS first_success,
             first_success,
@@ -68,7 +69,7 @@ WITH
         GROUP BY org, source, repo_id, run_id
         UNION ALL
         SELECT
-            org, source, repo_id, toString(id), 'release', '', '', NOT is_prerelease, '', published_at, 'success', published_at,
+            org, source, repo_id, toString(id), 'release', '', '', NOT is_prerelease, false, sha, published_at, 'success', published_at,
             published_at, NULL, url
         FROM (SELECT * FROM ${database}.releases FINAL)
     ),
@@ -79,7 +80,7 @@ WITH
             arrayFilter(known -> lower(known.environment) = lower(environment), of_repository) AS of_environment,
             if(empty(of_environment), arrayFilter(known -> known.environment = '', of_repository), of_environment) AS matching
         SELECT
-            * EXCEPT (environment, workflow, is_marked_production, rules, production, services),
+            * EXCEPT (environment, workflow, is_marked_production, is_marked_non_production, rules, production, services),
             arrayFirst(rule -> rule.by = method AND rule.name IN ('', workflow), rules) AS rule,
             if(found.environment <> '', found.environment, rule.environment) AS environment,
             multiIf(
@@ -88,6 +89,7 @@ WITH
                 -- only workflows and releases
                 environment = '', is_marked_production,
                 notEmpty(production), has(production, lower(environment)),
+                is_marked_non_production, false,
                 match(lower(environment), '^(prod|production|live)([-_/ ]|$)')
                     OR (is_marked_production AND method = 'deployment_status')) AS is_production,
             is_production AND succeeded_at IS NOT NULL AS is_delivery,

@@ -35,5 +35,11 @@ SELECT
     catalog.teams AS teams,
     lower_case(catalog.agents) AS agents,
     lower_case(catalog.bots) AS bots
-FROM (SELECT DISTINCT org FROM ${database}.accounts) AS known
+FROM
+(
+    -- Some events name no account.
+    SELECT org FROM ${database}.accounts
+    UNION DISTINCT SELECT org FROM ${database}.repositories
+    UNION DISTINCT SELECT org FROM ${database}.service_incidents
+) AS known
 LEFT JOIN (SELECT org, document FROM ${database}.catalogs FINAL) AS applied ON known.org = applied.org;

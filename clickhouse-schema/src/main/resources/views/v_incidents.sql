@@ -47,18 +47,27 @@ WITH
                     deployed_as, known_services))) AS services
         FROM (SELECT * FROM ${database}.v_issues) AS issue
         INNER JOIN catalog USING (org)
-        WHERE hasAny(incident_labels, arrayMap(label -> lower(label), issue.labels))
+        -- A scoped label, such as type::incident, also matches by its value.
+        WHERE hasAny(incident_labels, arrayFlatten(arrayMap(
+                label -> [lower(label), splitByString('::', lower(label))[-1]], issue.labels)))
             OR has(incident_types, lower(ifNull(issue.type, '')))
         UNION ALL
         -- The name is that of a service in the catalog, or else of a repository with or without its owner.
         SELECT
-            org, source, id, concat(service, '#', toString(number)), title, created_at, resolved_at, NULL, url,
+            org, source, id, concat(service, '#', toString(number)), title, created_at,
+            -- A merged incident ends with its target.
+            if(merged_into = '', resolved_at, target_resolved_at), NULL, url,
             concat('incident:', toString(number)),
             arraySort(arrayDistinct(if(
                 notEmpty(arrayFilter((name, known) -> lower(known.name) = lower_name, deployed_as, known_services) AS listed),
                 listed,
                 of_repository)))
         FROM (SELECT *, lower(service) AS lower_name FROM ${database}.service_incidents FINAL) AS incident
+        LEFT JOIN
+        (
+            SELECT org, source, id AS merged_into, resolved_at AS target_resolved_at
+            FROM (SELECT * EXCEPT (merged_into) FROM ${database}.service_incidents FINAL WHERE merged_into = '')
+        ) AS target USING (org, source, merged_into)
         LEFT JOIN catalog USING (org)
         LEFT JOIN
         (

@@ -78,11 +78,11 @@ WITH
     ),
     reviews AS
     (
-        SELECT pull_request, arraySort(groupArray((submitted_at, person, kind = 'review', state = 'approved'))) AS reviews
+        SELECT pull_request, arraySort(groupArray((submitted_at, person, kind = 'review', state = 'approved', precedes_close))) AS reviews
         FROM
         (
             SELECT cityHash64(org, source, repo_id, number) AS pull_request,
-                cityHash64(org, source, reviewer_id) AS account, submitted_at, kind, state
+                cityHash64(org, source, reviewer_id) AS account, submitted_at, kind, state, precedes_close
             FROM ${database}.reviews FINAL WHERE NOT deleted
         ) AS review
         INNER JOIN (SELECT account, person FROM accounts WHERE kind = 'human') AS reviewer USING (account)
@@ -194,7 +194,10 @@ WITH
     if(became_ready_at > merged_at, merged_at, became_ready_at) AS ready_at,
     arrayFilter(
         review -> review.2 <> person AND ifNull(review.1 <= ifNull(merged_at, closed_at), true),
-        reviewed.reviews) AS reviews_by_others
+        -- A time of receipt may be after the merge, although the review was given before it.
+        arrayMap(
+            review -> (if(review.5, least(review.1, coalesce(merged_at, closed_at, review.1)), review.1), review.2, review.3, review.4),
+            reviewed.reviews)) AS reviews_by_others
 SELECT
     org, source, repo_id, repo_name, number, id, title, state, draft, base_ref,
     nullIf(request.author_id, '') AS author_id,

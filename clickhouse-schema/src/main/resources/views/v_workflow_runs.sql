@@ -10,11 +10,11 @@ CREATE MATERIALIZED VIEW ${database}.v_workflow_runs REFRESH EVERY 30 SECOND
     workflow       LowCardinality(String) COMMENT 'name of the workflow',
     event          LowCardinality(String) COMMENT 'what started it, such as push or pull_request',
     branch         String COMMENT 'branch that it ran for',
-    conclusion     LowCardinality(Nullable(String)) COMMENT 'such as success, failure or cancelled; NULL until it is completed',
+    conclusion     LowCardinality(Nullable(String)) COMMENT 'such as success, failure, cancelled or action_required; NULL until it is completed',
     started_at     DateTime64(3, 'UTC') COMMENT 'when the attempt was requested',
     finished_at    Nullable(DateTime64(3, 'UTC')) COMMENT 'when it was completed; NULL while it runs',
     queued_seconds Nullable(Int64) COMMENT 'from the request until the first job started; NULL without events about jobs',
-    run_seconds    Nullable(Int64) COMMENT 'from then (or from the request) until it was completed',
+    run_seconds    Nullable(Int64) COMMENT 'from then (or from the request) until it was completed, unless the provider reports the duration',
     url            String COMMENT 'its page'
 )
 -- The panels filter by repository and group by workflow.
@@ -26,12 +26,14 @@ WITH
 SELECT
     org, source, repo_id, repo_name, run_id, attempt, workflow, event, branch, nullIf(run.conclusion, '') AS conclusion,
     started_at, completed_at AS finished_at,
-    dateDiff('second', started_at, left_queue_at) AS queued_seconds,
-    dateDiff('second', ifNull(left_queue_at, started_at), completed_at) AS run_seconds,
+    ifNull(toInt64(reported_queued_seconds), dateDiff('second', started_at, left_queue_at)) AS queued_seconds,
+    ifNull(toInt64(reported_run_seconds), dateDiff('second', ifNull(left_queue_at, started_at), completed_at)) AS run_seconds,
     url
 FROM
 (
-    SELECT *, cityHash64(org, source, repo_id, run_id, attempt) AS id FROM ${database}.workflow_runs FINAL
+    SELECT * EXCEPT (queued_seconds, run_seconds), cityHash64(org, source, repo_id, run_id, attempt) AS id,
+        queued_seconds AS reported_queued_seconds, run_seconds AS reported_run_seconds
+    FROM ${database}.workflow_runs FINAL
 ) AS run
 LEFT JOIN
 (

@@ -7,7 +7,6 @@ import com.fasterxml.jackson.core.JsonFactoryBuilder;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 
@@ -52,10 +51,7 @@ public final class JsonBody {
    *     percent-encoding
    */
   public static JsonParser parser(ContentType contentType, byte[] body) throws IOException {
-    return FACTORY.createParser(
-        contentType == ContentType.JSON
-            ? new ByteArrayInputStream(body)
-            : new ByteArrayInputStream(payloadOfForm(body)));
+    return FACTORY.createParser(new SurrogateReplacingStream(json(contentType, body)));
   }
 
   /**

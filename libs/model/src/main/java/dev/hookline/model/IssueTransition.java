@@ -36,4 +36,20 @@ public record IssueTransition(
     toName = Limits.text(toName);
     toCategory = Limits.text(toCategory);
   }
+
+  /** Returns the closing of an issue whose only statuses are open and closed. */
+  public static IssueTransition closed(Issue issue, Instant at) {
+    return ofStatus(issue, at, "open", "closed", "done");
+  }
+
+  /** Returns the reopening of an issue whose only statuses are open and closed. */
+  public static IssueTransition reopened(Issue issue, Instant at) {
+    return ofStatus(issue, at, "closed", "open", "new");
+  }
+
+  private static IssueTransition ofStatus(
+      Issue issue, Instant at, String from, String to, String category) {
+    return new IssueTransition(
+        issue.origin(), issue.repoId(), issue.id(), at, "status", from, to, from, to, category);
+  }
 }

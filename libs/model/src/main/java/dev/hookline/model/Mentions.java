@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * What a commit message, or the title and description of a pull request, refers to. The text itself
@@ -12,7 +13,8 @@ import java.util.regex.Pattern;
  *
  * @param cherryPickedFrom commits named by the trailer {@code cherry picked from commit}
  * @param revertedCommits commits named by {@code This reverts commit}
- * @param revertedPullRequests pull requests named by {@code Reverts}, as {@code owner/repo#123}
+ * @param revertedPullRequests pull requests named by {@code Reverts}, as {@code owner/repo#123}, or
+ *     as {@code #123} within the same repository
  * @param revertedTitle the quoted title of a subject {@code Revert "..."}; may be empty
  * @param pullRequestNumbers each {@code (#123)} of the subject, as {@code 123}
  * @param issueKeys words that look like an issue key, such as {@code SHOP-12}
@@ -45,6 +47,8 @@ public record Mentions(
       Pattern.compile("This reverts commit ([0-9a-f]{7,64})");
   private static final Pattern REVERTED_PULL_REQUEST =
       Pattern.compile("Reverts ([\\w./-]{1,140}+#\\d{1,18})");
+  private static final Pattern REVERTED_NUMBER =
+      Pattern.compile("This reverts merge request !(\\d{1,18})");
   private static final Pattern REVERTED_TITLE = Pattern.compile("^Revert \"(.*)\"");
   private static final Pattern NUMBER = Pattern.compile("\\(#(\\d{1,18})\\)");
   private static final Pattern ISSUE_KEY =
@@ -73,7 +77,10 @@ public record Mentions(
     return new Mentions(
         find(CHERRY_PICK, message),
         find(REVERTED_COMMIT, message),
-        find(REVERTED_PULL_REQUEST, message),
+        Stream.concat(
+                find(REVERTED_PULL_REQUEST, message).stream(),
+                find(REVERTED_NUMBER, message).stream().map(number -> "#" + number))
+            .toList(),
         first(REVERTED_TITLE, subject),
         find(NUMBER, subject),
         find(ISSUE_KEY, message),

@@ -1,6 +1,7 @@
 package dev.hookline.model;
 
 import java.time.Instant;
+import java.util.Set;
 
 /**
  * An event in the life of a pull request, with the state after it.
@@ -30,11 +31,30 @@ public record PullRequestChange(
     String baseSha)
     implements ModelObject {
 
+  private static final Set<String> TRANSITIONS =
+      Set.of("opened", "ready_for_review", "converted_to_draft", "closed", "reopened");
+
   public PullRequestChange {
     action = Limits.text(action);
     state = Limits.text(state);
     headSha = Limits.id(headSha);
     baseRef = Limits.id(baseRef);
     baseSha = Limits.id(baseSha);
+  }
+
+  /** Returns the change that led to this state of a pull request. */
+  public static PullRequestChange of(PullRequest request, Instant at, String action) {
+    return new PullRequestChange(
+        request.origin(),
+        request.repoId(),
+        request.number(),
+        request.id(),
+        at,
+        TRANSITIONS.contains(action) ? action : "updated",
+        request.state(),
+        request.draft(),
+        request.headSha(),
+        request.baseRef(),
+        request.baseSha());
   }
 }

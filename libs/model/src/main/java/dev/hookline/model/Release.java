@@ -7,7 +7,8 @@ import java.time.Instant;
  *
  * @param id the provider's id
  * @param tag tag of the released commit
- * @param ref branch or commit that the tag was made from
+ * @param ref branch or commit that the tag was made from; may be empty
+ * @param sha released commit; empty if only the tag tells it
  * @param isPrerelease whether it is a pre-release
  * @param createdAt when it was created
  * @param publishedAt when it was published
@@ -19,6 +20,7 @@ public record Release(
     long id,
     String tag,
     String ref,
+    String sha,
     boolean isPrerelease,
     Instant createdAt,
     Instant publishedAt,
@@ -28,6 +30,7 @@ public record Release(
   public Release {
     tag = Limits.id(tag);
     ref = Limits.id(ref);
+    sha = Limits.id(sha);
     url = Limits.url(url);
   }
 }

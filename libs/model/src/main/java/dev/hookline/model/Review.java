@@ -9,6 +9,8 @@ import java.time.Instant;
  * @param kind review, review_comment (on the code) or comment
  * @param id the provider's id of the review or comment
  * @param submittedAt when it was submitted
+ * @param precedesClose whether it was given before the merge or close, although the time may be
+ *     later; set only if the time is that of receipt
  * @param reviewerId account that wrote it; empty if it was deleted
  * @param reviewerIsBot whether the provider calls that account a bot
  * @param isByAuthor whether that account opened the pull request
@@ -23,6 +25,7 @@ public record Review(
     String kind,
     long id,
     Instant submittedAt,
+    boolean precedesClose,
     String reviewerId,
     boolean reviewerIsBot,
     boolean isByAuthor,

@@ -3,11 +3,11 @@ package dev.hookline.model;
 import java.time.Instant;
 
 /**
- * The newest state of a tag.
+ * A tag and a commit that it was pushed to. A tag that was moved has several; the newest applies.
  *
  * @param name name, without refs/tags/
  * @param sha commit that it points to, also for an annotated tag
- * @param pushedAt when it was pushed
+ * @param pushedAt when it was pushed there first
  */
 public record Tag(Origin origin, long repoId, String name, String sha, Instant pushedAt)
     implements ModelObject {

@@ -1,6 +1,7 @@
 package dev.hookline.model;
 
 import java.time.Instant;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The newest state of one attempt of a CI run.
@@ -16,6 +17,8 @@ import java.time.Instant;
  * @param conclusion such as success, failure or cancelled; empty until it is completed
  * @param startedAt when the attempt was requested
  * @param updatedAt last change; for a completed run its end
+ * @param queuedSeconds how long it waited to start, if the provider says so
+ * @param runSeconds how long it ran, without waiting for manual jobs, if the provider says so
  * @param url its page
  */
 public record WorkflowRun(
@@ -32,6 +35,8 @@ public record WorkflowRun(
     String conclusion,
     Instant startedAt,
     Instant updatedAt,
+    @Nullable Long queuedSeconds,
+    @Nullable Long runSeconds,
     String url)
     implements ModelObject {
 

@@ -68,25 +68,13 @@ final class GitHubIssues {
       case "closed" ->
           List.of(
               issue,
-              transition(
-                  issue,
-                  fields.time("closed_at").orElse(updatedAt.get()),
-                  "open",
-                  "closed",
-                  "done"));
-      case "reopened" ->
-          List.of(issue, transition(issue, updatedAt.get(), "closed", "open", "new"));
+              IssueTransition.closed(issue, fields.time("closed_at").orElse(updatedAt.get())));
+      case "reopened" -> List.of(issue, IssueTransition.reopened(issue, updatedAt.get()));
       default -> List.of(issue);
     };
   }
 
   private static String closeReason(String reason) {
     return reason.equals("not_planned") || reason.equals("duplicate") ? reason : "completed";
-  }
-
-  private static IssueTransition transition(
-      Issue issue, Instant at, String from, String to, String category) {
-    return new IssueTransition(
-        issue.origin(), issue.repoId(), issue.id(), at, "status", from, to, from, to, category);
   }
 }

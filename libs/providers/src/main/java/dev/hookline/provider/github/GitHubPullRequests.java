@@ -13,7 +13,6 @@ import dev.hookline.provider.json.PathTree;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** Reads a pull request and the change that its event reports. */
 final class GitHubPullRequests {
@@ -27,9 +26,6 @@ final class GitHubPullRequests {
     pull_request: user user.id user.login user.type
     """);
 
-  private static final Set<String> TRANSITIONS =
-      Set.of("opened", "ready_for_review", "converted_to_draft", "closed", "reopened");
-
   private GitHubPullRequests() {}
 
   static List<ModelObject> read(ParsedEvent event) {
@@ -40,7 +36,7 @@ final class GitHubPullRequests {
     if (event.repoId() == 0 || id == 0 || createdAt.isEmpty() || updatedAt.isEmpty()) {
       return List.of();
     }
-    boolean merged = fields.isTrue("merged");
+    boolean merged = fields.isTrue("merged") || fields.time("merged_at").isPresent();
     boolean closed = fields.string("state").equals("closed");
     int rank = merged ? 3 : closed ? 2 : event.action().equals("opened") ? 0 : 1;
     Actor author = GitHubAccounts.read(fields, "user");
@@ -74,21 +70,7 @@ final class GitHubPullRequests {
     boolean hasTime = event.time().source() != EventTimeSource.RECEIVED;
     return List.of(
         request,
-        change(request, hasTime ? event.time().payloadTime() : updatedAt.get(), event.action()));
-  }
-
-  private static PullRequestChange change(PullRequest request, Instant at, String action) {
-    return new PullRequestChange(
-        request.origin(),
-        request.repoId(),
-        request.number(),
-        request.id(),
-        at,
-        TRANSITIONS.contains(action) ? action : "updated",
-        request.state(),
-        request.draft(),
-        request.headSha(),
-        request.baseRef(),
-        request.baseSha());
+        PullRequestChange.of(
+            request, hasTime ? event.time().payloadTime() : updatedAt.get(), event.action()));
   }
 }

@@ -28,11 +28,14 @@ final class GitHubReleases {
     }
     return List.of(
         new Release(
-            event.latest(fields.time("updated_at").orElse(publishedAt), 0),
+            // A pre-release that becomes a release keeps its time of publication.
+            event.latest(
+                fields.time("updated_at").orElse(publishedAt), fields.isTrue("prerelease") ? 0 : 1),
             event.repoId(),
             id,
             fields.text("tag_name"),
             fields.text("target_commitish"),
+            /* sha= */ "",
             fields.isTrue("prerelease"),
             fields.time("created_at").orElse(publishedAt),
             publishedAt,

@@ -42,12 +42,9 @@ final class GitHubReviews {
     long id = fields.number("id").orElse(0);
     Optional<Instant> submittedAt = fields.time(isReview ? "submitted_at" : "created_at");
     // A review has no time of its last change.
-    Optional<Instant> updatedAt = (isReview ? request : fields).time("updated_at");
-    if (event.repoId() == 0
-        || number == 0
-        || id == 0
-        || submittedAt.isEmpty()
-        || updatedAt.isEmpty()) {
+    Optional<Instant> updatedAt =
+        (isReview ? request : fields).time("updated_at").or(() -> submittedAt);
+    if (event.repoId() == 0 || number == 0 || id == 0 || submittedAt.isEmpty()) {
       return List.of();
     }
     int rank =
@@ -59,12 +56,13 @@ final class GitHubReviews {
     Actor reviewer = GitHubAccounts.read(fields, "user");
     return List.of(
         new Review(
-            event.latest(updatedAt.get(), rank),
+            event.latest(updatedAt.orElseThrow(), rank),
             event.repoId(),
             number,
             isReview ? "review" : isComment ? "comment" : "review_comment",
             id,
             submittedAt.get(),
+            /* precedesClose= */ false,
             reviewer.id(),
             reviewer.kind() == ActorKind.BOT,
             reviewer.id().equals(request.id("user.id")),

@@ -59,6 +59,8 @@ final class GitHubWorkflows {
             run.string("conclusion"),
             startedAt.get(),
             updatedAt.get(),
+            /* queuedSeconds= */ null,
+            /* runSeconds= */ null,
             run.text("html_url")));
   }
 
@@ -66,7 +68,8 @@ final class GitHubWorkflows {
     Fields job = event.fields().at("workflow_job");
     long id = job.number("id").orElse(0);
     long runId = job.number("run_id").orElse(0);
-    Optional<Instant> createdAt = job.time("created_at").or(() -> job.time("started_at"));
+    Optional<Instant> createdAt =
+        job.time("created_at").or(() -> job.time("started_at")).or(() -> job.time("completed_at"));
     if (event.repoId() == 0 || id == 0 || runId == 0 || createdAt.isEmpty()) {
       return List.of();
     }

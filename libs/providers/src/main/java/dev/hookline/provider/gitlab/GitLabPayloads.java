@@ -6,8 +6,6 @@ import dev.hookline.provider.ExtractedEvent;
 import dev.hookline.provider.NormalizedEvent.Credit;
 import dev.hookline.provider.NormalizedEvent.Subject;
 import dev.hookline.provider.json.Fields;
-import dev.hookline.provider.json.PathTree;
-import dev.hookline.provider.json.Timestamps;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
@@ -25,33 +23,43 @@ final class GitLabPayloads {
   private static final String WAS_DRAFT = "changes.draft.previous";
   private static final String IS_DRAFT = "changes.draft.current";
 
-  static final PathTree REQUIRED_FIELDS =
-      PathTree.of(
-          List.of(
-              ID,
-              ACTION,
-              STATUS,
-              CREATED,
-              UPDATED,
-              ACTIONED,
-              FINISHED,
-              WAS_DRAFT,
-              IS_DRAFT,
-              "project.id",
-              "project.path_with_namespace",
-              "user.id",
-              "user.username",
-              "user_id",
-              "user_username",
-              "merge_request.id",
-              "issue.id",
-              "deployment_id",
-              "status",
-              "status_changed_at"));
+  static final String DEFAULT_BRANCH = "project.default_branch";
 
-  /** Payloads do not mark bots. These are the names of access tokens and service accounts. */
+  /** The fields to read from every event. */
+  static final List<String> PATHS =
+      List.of(
+          ID,
+          ACTION,
+          STATUS,
+          CREATED,
+          UPDATED,
+          ACTIONED,
+          FINISHED,
+          WAS_DRAFT,
+          IS_DRAFT,
+          DEFAULT_BRANCH,
+          "project.id",
+          "project_id",
+          "project.path_with_namespace",
+          "user.id",
+          "user.username",
+          "user_id",
+          "user_username",
+          "merge_request.id",
+          "issue.id",
+          "deployment_id",
+          "status",
+          "status_changed_at",
+          "action",
+          "created_at",
+          "released_at");
+
+  /** Payloads do not mark bots. These are access tokens, service accounts and GitLab's own. */
   private static final Pattern BOT =
-      Pattern.compile("(project|group)_\\d+_bot.*|service_account_.*");
+      Pattern.compile(
+          "(gitlab_security_policy_)?(project|group)_?\\d+_bot.*|service_account_.*|.*\\[bot]"
+              + "|GitLabDuo.*|GitLab-(Security|Admin)-Bot|(alert|support|automation)-bot",
+          Pattern.CASE_INSENSITIVE);
 
   private GitLabPayloads() {}
 
@@ -60,19 +68,25 @@ final class GitLabPayloads {
         switch (eventType) {
           case "pipeline" -> fields.string(STATUS);
           case "deployment" -> fields.string("status");
+          case "build" -> fields.string("build_status");
+          case "release" -> fields.string("action");
           default -> action(fields);
         };
     return new ExtractedEvent(
         new Subject(
             action,
-            fields.number("project.id").orElse(0),
+            fields.number("project.id").orElse(fields.number("project_id").orElse(0)),
             fields.string("project.path_with_namespace"),
             actor(fields),
             entity(eventType, fields)),
         timePaths(eventType, action).stream()
-            .flatMap(path -> Timestamps.parse(Timestamps.toIso(fields.string(path))).stream())
+            .flatMap(path -> fields.time(path).stream())
             .findFirst(),
         Credit.NOTHING);
+  }
+
+  static boolean isBot(String username) {
+    return BOT.matcher(username).matches();
   }
 
   private static String action(Fields fields) {
@@ -92,6 +106,8 @@ final class GitLabPayloads {
     return switch (eventType) {
       case "pipeline" -> List.of(FINISHED, CREATED);
       case "deployment" -> List.of("status_changed_at");
+      case "build" -> List.of("build_finished_at", "build_started_at", "build_created_at");
+      case "release" -> action.equals("create") ? List.of("created_at", "released_at") : List.of();
       default ->
           switch (action) {
             // For these actions, updated_at is the time of the previous change.
@@ -107,7 +123,7 @@ final class GitLabPayloads {
     String login = fields.string(user + "username");
     return id.isEmpty()
         ? Actor.NONE
-        : new Actor(id, login, BOT.matcher(login).matches() ? ActorKind.BOT : ActorKind.HUMAN);
+        : new Actor(id, login, isBot(login) ? ActorKind.BOT : ActorKind.HUMAN);
   }
 
   private static String entity(String eventType, Fields fields) {
@@ -116,6 +132,7 @@ final class GitLabPayloads {
       case "issue", "work_item" -> entity("issue:", fields.number(ID), "");
       case "pipeline" -> entity("workflow_run:", fields.number(ID), "/1");
       case "deployment" -> entity("deployment:", fields.number("deployment_id"), "");
+      case "release" -> entity("release:", fields.number("id"), "");
       case "note" ->
           fields.number("issue.id").isPresent()
               ? entity("issue:", fields.number("issue.id"), "")

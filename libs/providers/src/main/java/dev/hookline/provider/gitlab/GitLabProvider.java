@@ -4,10 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hookline.config.Secret;
 import dev.hookline.contract.ContentType;
+import dev.hookline.model.ModelObject;
 import dev.hookline.provider.Delivery;
 import dev.hookline.provider.ExtractedEvent;
 import dev.hookline.provider.Identification;
 import dev.hookline.provider.OutgoingWebhook;
+import dev.hookline.provider.ParsedEvent;
 import dev.hookline.provider.Provider;
 import dev.hookline.provider.RequestHeaders;
 import dev.hookline.provider.json.FieldReader;
@@ -94,12 +96,22 @@ public final class GitLabProvider implements Provider {
 
   @Override
   public PathTree requiredFields(String eventType) {
-    return GitLabPayloads.REQUIRED_FIELDS;
+    return GitLabObjects.requiredFields(eventType);
   }
 
   @Override
   public ExtractedEvent extract(String eventType, Fields fields) {
     return GitLabPayloads.extract(eventType, fields);
+  }
+
+  @Override
+  public List<ModelObject> objects(ParsedEvent event) {
+    return GitLabObjects.read(event);
+  }
+
+  @Override
+  public String defaultBranch(Fields fields) {
+    return fields.text(GitLabPayloads.DEFAULT_BRANCH);
   }
 
   @Override

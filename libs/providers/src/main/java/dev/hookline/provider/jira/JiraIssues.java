@@ -8,7 +8,9 @@ import dev.hookline.model.Origin;
 import dev.hookline.provider.ParsedEvent;
 import dev.hookline.provider.json.Fields;
 import dev.hookline.provider.json.PathTree;
+import dev.hookline.provider.json.Timestamps;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -41,7 +43,10 @@ final class JiraIssues {
     Fields issue = event.fields().at("issue");
     Fields fields = issue.at("fields");
     long id = issue.number("id").orElse(0);
-    Optional<Instant> updatedAt = fields.time("updated");
+    Optional<Instant> updatedAt =
+        fields
+            .time("updated")
+            .or(() -> Timestamps.read(event.fields(), "timestamp", ChronoUnit.MILLIS));
     if (!hasIssue(event.type()) || id == 0 || updatedAt.isEmpty()) {
       return List.of();
     }
@@ -98,10 +103,10 @@ final class JiraIssues {
   }
 
   private static String closeReason(String resolution) {
-    return switch (resolution.toLowerCase(Locale.ROOT)) {
+    return switch (resolution.toLowerCase(Locale.ROOT).replace('\u2019', '\'')) {
       case "" -> "";
       case "duplicate" -> "duplicate";
-      case "won't do", "won't fix" -> "not_planned";
+      case "won't do", "won't fix", "not planned", "declined" -> "not_planned";
       default -> "completed";
     };
   }

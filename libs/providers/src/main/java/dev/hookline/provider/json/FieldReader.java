@@ -20,6 +20,8 @@ public final class FieldReader {
   /** A 64-bit number has at most 20 characters; no id or time is longer. */
   private static final int MAX_INTEGER_LENGTH = 20;
 
+  private static final int MAX_DECIMAL_LENGTH = 40;
+
   private final byte[] json;
   private final JsonParser parser;
 
@@ -139,7 +141,10 @@ public final class FieldReader {
           new JsonValue(
               JsonValue.Kind.INTEGER,
               parser.getTextLength() > MAX_INTEGER_LENGTH ? "" : parser.getText());
-      case VALUE_NUMBER_FLOAT -> new JsonValue(JsonValue.Kind.DECIMAL, "");
+      case VALUE_NUMBER_FLOAT ->
+          new JsonValue(
+              JsonValue.Kind.DECIMAL,
+              parser.getTextLength() > MAX_DECIMAL_LENGTH ? "" : parser.getText());
       case VALUE_TRUE -> new JsonValue(JsonValue.Kind.TRUE, "");
       case VALUE_FALSE -> new JsonValue(JsonValue.Kind.FALSE, "");
       case START_OBJECT -> new JsonValue(JsonValue.Kind.OBJECT, "");

@@ -4,12 +4,15 @@ import dev.hookline.model.Limits;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +29,7 @@ public final class Fields {
   static final int MAX_TEXT_BYTES = 256 * 1024;
 
   private static final int MAX_DIGITS = 19;
+  private static final Pattern SECONDS = Pattern.compile("([0-9]{1,8})(\\.[0-9]+)?");
 
   private final Map<String, JsonValue> values;
   private final Map<String, RawJson> large;
@@ -101,6 +105,15 @@ public final class Fields {
     return kind(path) == JsonValue.Kind.OVERLONG ? textOrJson(path) : string(path);
   }
 
+  /** Returns the first {@link #text} that is not empty; empty if there is none. */
+  public String firstText(String... paths) {
+    return Arrays.stream(paths)
+        .map(this::text)
+        .filter(text -> !text.isEmpty())
+        .findFirst()
+        .orElse("");
+  }
+
   /** Like {@link #text}, but returns the JSON of an object or array. */
   public String textOrJson(String path) {
     RawJson raw = large.get(absolute(path));
@@ -139,6 +152,15 @@ public final class Fields {
     return time(path).or(() -> Timestamps.parse(string(path) + "T00:00:00Z"));
   }
 
+  /**
+   * Returns a duration in whole seconds; null if it is not a number with at most 8 digits before
+   * the point.
+   */
+  public @Nullable Long seconds(String path) {
+    Matcher seconds = SECONDS.matcher(value(path).text());
+    return seconds.matches() ? Long.valueOf(seconds.group(1)) : null;
+  }
+
   /** Returns a {@link #number}, or null. */
   public @Nullable Long numberOrNull(String path) {
     OptionalLong number = number(path);
@@ -155,7 +177,7 @@ public final class Fields {
 
   /** Returns a string or integer id as text; empty for other values. */
   public String id(String path) {
-    return value(path).text();
+    return kind(path) == JsonValue.Kind.DECIMAL ? "" : value(path).text();
   }
 
   /** Returns a non-negative number, read from an integer or a string of digits. */

@@ -3,7 +3,7 @@ package dev.hookline.provider.json;
 /**
  * A value read from a body.
  *
- * @param text the {@linkplain Text#clean cleaned} string or the integer's digits; empty for other
+ * @param text the {@linkplain Text#clean cleaned} string or the number as written; empty for other
  *     kinds
  */
 public record JsonValue(Kind kind, String text) {

@@ -33,7 +33,7 @@ public final class Timestamps {
           .withResolverStyle(ResolverStyle.STRICT);
 
   private static final Pattern GITLAB_FORMAT =
-      Pattern.compile("([0-9-]{10}) ([0-9:]{8}) (UTC|[+-][0-9]{4})");
+      Pattern.compile("([0-9-]{10})[ T]([0-9:.]{8,18}) ?(UTC|Z|[+-][0-9:]{2,5})");
 
   private Timestamps() {}
 
@@ -57,7 +57,7 @@ public final class Timestamps {
 
   /**
    * Rewrites GitLab's {@code 2026-03-02 09:00:00 UTC} and {@code 2026-03-02 11:00:00 +0200} as ISO
-   * 8601. Returns other text unchanged.
+   * 8601, also with a fraction or a colon in the offset. Returns other text unchanged.
    */
   public static String toIso(String text) {
     Matcher time = GITLAB_FORMAT.matcher(text);

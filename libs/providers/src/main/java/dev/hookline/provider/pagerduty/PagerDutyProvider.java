@@ -4,6 +4,7 @@ import dev.hookline.config.Secret;
 import dev.hookline.contract.ContentHash;
 import dev.hookline.contract.ContentType;
 import dev.hookline.contract.MalformedBodyException;
+import dev.hookline.model.ModelObject;
 import dev.hookline.provider.Actor;
 import dev.hookline.provider.ActorKind;
 import dev.hookline.provider.Delivery;
@@ -14,6 +15,7 @@ import dev.hookline.provider.Labels;
 import dev.hookline.provider.NormalizedEvent.Credit;
 import dev.hookline.provider.NormalizedEvent.Subject;
 import dev.hookline.provider.OutgoingWebhook;
+import dev.hookline.provider.ParsedEvent;
 import dev.hookline.provider.Provider;
 import dev.hookline.provider.RequestHeaders;
 import dev.hookline.provider.json.FieldReader;
@@ -27,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** PagerDuty's webhooks v3, from its developer documentation. */
 public final class PagerDutyProvider implements Provider {
@@ -50,7 +53,11 @@ public final class PagerDutyProvider implements Provider {
   private static final String AGENT_NAME = "event.agent.summary";
   private static final String AGENT_TYPE = "event.agent.type";
   private static final PathTree REQUIRED_FIELDS =
-      PathTree.of(List.of(TYPE, TIME, NUMBER, AGENT_ID, AGENT_NAME, AGENT_TYPE));
+      PathTree.of(
+          Stream.concat(
+                  Stream.of(TYPE, TIME, NUMBER, AGENT_ID, AGENT_NAME, AGENT_TYPE),
+                  PagerDutyIncidents.PATHS.stream())
+              .toList());
 
   @Override
   public String name() {
@@ -126,6 +133,11 @@ public final class PagerDutyProvider implements Provider {
         new Subject("", 0, "", actor(fields), entity),
         Timestamps.parse(fields.string(TIME)),
         Credit.NOTHING);
+  }
+
+  @Override
+  public List<ModelObject> objects(ParsedEvent event) {
+    return PagerDutyIncidents.read(event);
   }
 
   @Override

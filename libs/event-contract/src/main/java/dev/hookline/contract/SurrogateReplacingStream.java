@@ -1,0 +1,88 @@
+package dev.hookline.contract;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import java.io.InputStream;
+
+/**
+ * Reads JSON with the escape of U+FFFD in place of each escape of an unpaired surrogate. RFC 8259
+ * (section 8.2) allows these, but the parser rejects them in field names. Offsets stay the same,
+ * and the body is neither changed nor copied.
+ */
+final class SurrogateReplacingStream extends InputStream {
+
+  private static final byte[] REPLACEMENT = "\\ufffd".getBytes(US_ASCII);
+  private static final int ESCAPE_LENGTH = REPLACEMENT.length;
+
+  private final byte[] json;
+  private int position;
+  private int scanned;
+
+  /** The offset of the last unpaired escape. The end of a read may split it. */
+  private int unpaired = -ESCAPE_LENGTH;
+
+  SurrogateReplacingStream(byte[] json) {
+    this.json = json;
+  }
+
+  @Override
+  public int read() {
+    byte[] one = new byte[1];
+    return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
+  }
+
+  @Override
+  public int read(byte[] into, int offset, int length) {
+    if (position == json.length && length > 0) {
+      return -1;
+    }
+    int start = position;
+    position += Math.min(length, json.length - start);
+    System.arraycopy(json, start, into, offset, position - start);
+    replace(into, offset, start);
+    for (int i = nextBackslash(scanned); i < position; i = nextBackslash(scanned)) {
+      char escaped = escapedAt(i);
+      if (Character.isSurrogatePair(escaped, escapedAt(i + ESCAPE_LENGTH))) {
+        scanned = i + 2 * ESCAPE_LENGTH;
+        continue;
+      }
+      if (Character.isSurrogate(escaped)) {
+        unpaired = i;
+        replace(into, offset, start);
+      }
+      scanned = i + 2;
+    }
+    scanned = Math.max(scanned, position);
+    return position - start;
+  }
+
+  private int nextBackslash(int from) {
+    int i = from;
+    while (i < position && json[i] != '\\') {
+      i++;
+    }
+    return i;
+  }
+
+  private void replace(byte[] into, int offset, int start) {
+    for (int i = Math.max(start, unpaired); i < Math.min(position, unpaired + ESCAPE_LENGTH); i++) {
+      into[offset + i - start] = REPLACEMENT[i - unpaired];
+    }
+  }
+
+  /** Returns the character of the Unicode escape at an offset; NUL if there is none. */
+  private char escapedAt(int at) {
+    if (at + ESCAPE_LENGTH > json.length || json[at] != '\\' || json[at + 1] != 'u') {
+      return 0;
+    }
+    int code = 0;
+    for (int i = at + 2; i < at + ESCAPE_LENGTH; i++) {
+      int digit = Character.digit(json[i], 16);
+      if (digit < 0) {
+        return 0;
+      }
+      code = code * 16 + digit;
+    }
+    return (char) code;
+  }
+}

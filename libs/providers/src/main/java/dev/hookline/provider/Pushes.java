@@ -1,0 +1,138 @@
+package dev.hookline.provider;
+
+import dev.hookline.model.ChangedPaths;
+import dev.hookline.model.Commit;
+import dev.hookline.model.Mentions;
+import dev.hookline.model.ModelObject;
+import dev.hookline.model.Push;
+import dev.hookline.model.Tag;
+import dev.hookline.provider.json.Fields;
+import dev.hookline.provider.json.JsonValue;
+import dev.hookline.provider.json.PathTree;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Reads a push, and its commits or its tag, in the format that git hosts have in common. */
+public final class Pushes {
+
+  /** The fields to read, beside the commits. */
+  public static final List<String> PATHS =
+      List.of("ref", "before", "after", "created", "deleted", "forced");
+
+  private static final String COMMITS = "commits";
+  private static final List<String> COMMIT_PATHS =
+      List.of("id", "distinct", "timestamp", "message", "added", "removed", "modified");
+  private static final String BRANCHES = "refs/heads/";
+  private static final String TAGS = "refs/tags/";
+
+  /**
+   * The values that each provider sends in its own way.
+   *
+   * @param taggedCommit the commit of a pushed tag; empty if unknown. For an annotated tag, {@code
+   *     after} is the tag object and not the commit.
+   * @param commitCount the number of pushed commits if the list may be cut; otherwise 0
+   * @param author reads the author of a listed commit; the login is empty if it names none
+   */
+  public record Details(
+      Instant pushedAt,
+      String defaultBranch,
+      String taggedCommit,
+      long commitCount,
+      Function<Fields, Actor> author) {}
+
+  private Pushes() {}
+
+  /** Adds the commits to a tree, with the fields that {@link Details#author} reads. */
+  public static PathTree withCommits(PathTree tree, String... authorPaths) {
+    return tree.withElements(
+        COMMITS,
+        Stream.concat(COMMIT_PATHS.stream(), Stream.of(authorPaths)).toList(),
+        commit -> !commit.string("id").isEmpty());
+  }
+
+  /** Returns the objects of a push; none if its ref is neither a branch nor a tag. */
+  public static List<ModelObject> read(ParsedEvent event, Details details) {
+    Fields fields = event.fields();
+    String ref = fields.text("ref");
+    boolean isTag = ref.startsWith(TAGS);
+    if (event.repoId() == 0 || !(isTag || ref.startsWith(BRANCHES))) {
+      return List.of();
+    }
+    String before = fields.string("before");
+    String after = fields.string("after");
+    Actor pusher = event.subject().actor();
+    Push push =
+        new Push(
+            event.earliest(details.pushedAt()),
+            event.repoId(),
+            ref.substring((isTag ? TAGS : BRANCHES).length()),
+            isTag,
+            ref.equals(BRANCHES + details.defaultBranch()),
+            details.pushedAt(),
+            isZero(before) ? "" : before,
+            isZero(after) ? "" : after,
+            fields.isTrue("created") || isZero(before),
+            fields.isTrue("deleted") || isZero(after),
+            fields.isTrue("forced"),
+            pusher.id(),
+            pusher.kind() == ActorKind.BOT,
+            Math.max(details.commitCount(), fields.count(COMMITS)));
+    List<ModelObject> objects = new ArrayList<>(List.of(push));
+    if (!isTag) {
+      List<Fields> commits = oldestFirst(fields.elements(COMMITS), before, after);
+      for (int i = 0; i < commits.size(); i++) {
+        Fields commit = commits.get(i);
+        objects.add(commit(push, commit, details.author().apply(commit), i + 1, commits.size()));
+      }
+    } else if (!push.deleted() && !details.taggedCommit().isEmpty()) {
+      objects.add(
+          new Tag(
+              push.origin(), push.repoId(), push.ref(), details.taggedCommit(), push.pushedAt()));
+    }
+    return objects;
+  }
+
+  /** A test delivery may list the newest commit first, and end with one that was not pushed. */
+  private static List<Fields> oldestFirst(List<Fields> listed, String before, String after) {
+    List<Fields> commits = new ArrayList<>(listed);
+    if (!before.equals(after)) {
+      commits.removeIf(commit -> commit.string("id").equals(before));
+    }
+    if (!commits.isEmpty() && commits.get(0).string("id").equals(after)) {
+      Collections.reverse(commits);
+    }
+    return commits;
+  }
+
+  private static Commit commit(Push push, Fields fields, Actor author, int position, int commits) {
+    ChangedPaths paths = new ChangedPaths(commits);
+    fields.forEachString("added", paths::add);
+    fields.forEachString("removed", paths::add);
+    fields.forEachString("modified", paths::add);
+    String message = fields.text("message");
+    return new Commit(
+        push.origin(),
+        push.repoId(),
+        fields.string("id"),
+        position,
+        push.ref(),
+        push.onDefaultBranch(),
+        push.pushedAt(),
+        fields.kind("distinct") != JsonValue.Kind.FALSE,
+        fields.time("timestamp").orElse(push.pushedAt()),
+        author.login(),
+        author.login().isEmpty() ? push.pusherIsBot() : author.kind() == ActorKind.BOT,
+        Mentions.subject(message),
+        paths.toList(),
+        Mentions.parse(message));
+  }
+
+  /** Git's hash of zeros stands for a ref that does not exist. */
+  private static boolean isZero(String sha) {
+    return !sha.isEmpty() && sha.chars().allMatch(digit -> digit == '0');
+  }
+}

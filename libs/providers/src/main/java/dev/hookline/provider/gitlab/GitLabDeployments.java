@@ -1,0 +1,61 @@
+package dev.hookline.provider.gitlab;
+
+import dev.hookline.model.DeploymentStatus;
+import dev.hookline.model.ModelObject;
+import dev.hookline.provider.ParsedEvent;
+import dev.hookline.provider.json.Fields;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads the status of a deployment. */
+final class GitLabDeployments {
+
+  static final List<String> PATHS =
+      List.of(
+          "environment",
+          "environment_tier",
+          "deployment_tier",
+          "commit_url",
+          "deployable_url",
+          "ref");
+
+  /**
+   * A status has no id, so its position here is used. Those about approvals are left out: they come
+   * long before the deployment starts.
+   */
+  private static final List<String> STATUSES = List.of("running", "canceled", "failed", "success");
+
+  private static final List<String> STATES =
+      List.of("in_progress", "cancelled", "failure", "success");
+
+  private GitLabDeployments() {}
+
+  static List<ModelObject> read(ParsedEvent event) {
+    Fields fields = event.fields();
+    int status = STATUSES.indexOf(event.action());
+    Optional<Instant> at = fields.time("status_changed_at");
+    if (status < 0 || at.isEmpty() || fields.id("deployment_id").isEmpty()) {
+      return List.of();
+    }
+    String tier = fields.firstText("environment_tier", "deployment_tier");
+    String commitUrl = fields.string("commit_url");
+    return List.of(
+        new DeploymentStatus(
+            event.earliest(at.get()),
+            event.repoId(),
+            fields.id("deployment_id"),
+            status + 1L,
+            STATES.get(status),
+            at.get(),
+            fields.text("environment"),
+            tier.equals("production"),
+            !tier.isEmpty() && !tier.equals("production"),
+            // Only the URL has the whole hash.
+            commitUrl.substring(commitUrl.lastIndexOf('/') + 1),
+            fields.text("ref"),
+            /* payloadHashes= */ List.of(),
+            /* deploymentCreatedAt= */ at.get(),
+            fields.firstText("deployable_url", "commit_url")));
+  }
+}

@@ -1,0 +1,93 @@
+package dev.hookline.provider.gitlab;
+
+import dev.hookline.model.Issue;
+import dev.hookline.model.IssueTransition;
+import dev.hookline.model.Mentions;
+import dev.hookline.model.ModelObject;
+import dev.hookline.provider.ParsedEvent;
+import dev.hookline.provider.json.Fields;
+import dev.hookline.provider.json.PathTree;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads an issue, incident or task, and the transition if it was closed or reopened. */
+final class GitLabIssues {
+
+  static final List<String> PATHS =
+      PathTree.paths(
+          """
+    object_attributes: id iid title description type state url assignee_ids
+    object_attributes: created_at updated_at closed_at due_date moved_to_id duplicated_to_id
+    """);
+
+  /** Payloads have the labels in one of these places, or in both. */
+  private static final List<String> LABELS = List.of("object_attributes.labels", "labels");
+
+  private GitLabIssues() {}
+
+  static PathTree withLabels(PathTree tree) {
+    for (String path : LABELS) {
+      tree.withElements(path, List.of("title"), label -> !label.string("title").isEmpty());
+    }
+    return tree;
+  }
+
+  static List<ModelObject> read(ParsedEvent event) {
+    Fields fields = event.fields().at("object_attributes");
+    long id = fields.number("id").orElse(0);
+    Instant updatedAt = fields.time("updated_at").orElse(null);
+    if (id == 0 || updatedAt == null) {
+      return List.of();
+    }
+    boolean closed = fields.string("state").equals("closed");
+    boolean moved = fields.number("moved_to_id").orElse(0) > 0;
+    boolean duplicate = fields.number("duplicated_to_id").orElse(0) > 0;
+    int rank = moved ? 3 : closed ? 2 : event.action().equals("opened") ? 0 : 1;
+    String type = fields.string("type");
+    List<String> labels = labels(event.fields());
+    Issue issue =
+        new Issue(
+            event.latest(updatedAt, rank),
+            id,
+            event.repoId(),
+            "#" + fields.number("iid").orElse(0),
+            fields.text("title"),
+            type.isEmpty() || type.equals("Issue") ? scoped(labels, "type::").orElse(type) : type,
+            /* isSubtask= */ type.equals("Task"),
+            scoped(labels, "priority::").orElse(""),
+            closed ? "closed" : "open",
+            closed ? "done" : "new",
+            !closed ? "" : duplicate ? "duplicate" : "completed",
+            labels,
+            fields.strings("assignee_ids").stream().findFirst().orElse(""),
+            fields.time("created_at").orElse(updatedAt),
+            fields.timeOrDate("due_date").orElse(null),
+            closed ? fields.time("closed_at").orElse(null) : null,
+            Mentions.findDeployment(fields.text("description")),
+            /* deleted= */ moved,
+            fields.text("url"));
+    return switch (event.action()) {
+      case "closed" ->
+          List.of(issue, IssueTransition.closed(issue, fields.time("closed_at").orElse(updatedAt)));
+      case "reopened" -> List.of(issue, IssueTransition.reopened(issue, updatedAt));
+      default -> List.of(issue);
+    };
+  }
+
+  private static List<String> labels(Fields fields) {
+    return LABELS.stream()
+        .flatMap(path -> fields.elements(path).stream())
+        .map(label -> label.string("title"))
+        .distinct()
+        .toList();
+  }
+
+  /** Returns the value of a scoped label, such as bug for {@code type::bug}. */
+  private static Optional<String> scoped(List<String> labels, String scope) {
+    return labels.stream()
+        .filter(label -> label.regionMatches(true, 0, scope, 0, scope.length()))
+        .map(label -> label.substring(scope.length()).strip())
+        .findFirst();
+  }
+}

@@ -1,0 +1,89 @@
+package dev.hookline.provider.gitlab;
+
+import dev.hookline.model.ModelObject;
+import dev.hookline.model.WorkflowJob;
+import dev.hookline.provider.EventTimeSource;
+import dev.hookline.provider.ParsedEvent;
+import dev.hookline.provider.json.Fields;
+import dev.hookline.provider.json.PathTree;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * Reads jobs, from the list of a pipeline or from an event of their own. A job that is allowed to
+ * fail keeps its conclusion, although its pipeline succeeds.
+ */
+final class GitLabJobs {
+
+  private static final String JOBS = "builds";
+  private static final String PREFIX = "build_";
+  private static final List<String> FIELDS =
+      List.of("id", "name", "status", "created_at", "started_at", "finished_at");
+
+  /** The fields of an event about one job. */
+  static final List<String> PATHS =
+      Stream.concat(FIELDS.stream().map(field -> PREFIX + field), Stream.of("pipeline_id"))
+          .toList();
+
+  private GitLabJobs() {}
+
+  static PathTree withJobs(PathTree tree) {
+    return tree.withElements(JOBS, FIELDS, job -> job.number("id").orElse(0) > 0);
+  }
+
+  static List<ModelObject> read(ParsedEvent event) {
+    Fields fields = event.fields();
+    long runId = fields.number("pipeline_id").orElse(0);
+    if (runId == 0
+        || fields.number(PREFIX + "id").orElse(0) == 0
+        || event.time().source() == EventTimeSource.RECEIVED) {
+      return List.of();
+    }
+    return List.of(job(event, fields, PREFIX, runId, event.time().payloadTime()));
+  }
+
+  /** Returns the jobs that a pipeline's event lists, each id once. */
+  static List<WorkflowJob> ofPipeline(ParsedEvent event, long runId, Instant createdAt) {
+    Map<Long, WorkflowJob> jobs = new LinkedHashMap<>();
+    for (Fields fields : event.fields().elements(JOBS)) {
+      WorkflowJob job = job(event, fields, "", runId, createdAt);
+      jobs.put(job.id(), job);
+    }
+    return List.copyOf(jobs.values());
+  }
+
+  /** Returns the conclusion of a job or pipeline with this status; empty if it has not ended. */
+  static String conclusion(String status) {
+    return switch (status) {
+      case "success", "skipped" -> status;
+      case "failed" -> "failure";
+      case "canceled" -> "cancelled";
+      default -> "";
+    };
+  }
+
+  private static WorkflowJob job(
+      ParsedEvent event, Fields fields, String prefix, long runId, Instant defaultCreatedAt) {
+    String status = fields.string(prefix + "status");
+    String conclusion = conclusion(status);
+    boolean completed = !conclusion.isEmpty();
+    boolean running = status.equals("running");
+    // A retry is a new job. Only a skipped one runs later under its id, after an earlier retry.
+    int rank = status.equals("skipped") ? 1 : running ? 2 : completed ? 3 : 0;
+    return new WorkflowJob(
+        event.latest(Instant.EPOCH, rank),
+        event.repoId(),
+        runId,
+        /* attempt= */ 1,
+        fields.number(prefix + "id").orElse(0),
+        fields.text(prefix + "name"),
+        completed ? "completed" : running ? "in_progress" : "queued",
+        conclusion,
+        fields.time(prefix + "created_at").orElse(defaultCreatedAt),
+        fields.time(prefix + "started_at").orElse(null),
+        completed ? fields.time(prefix + "finished_at").orElse(null) : null);
+  }
+}

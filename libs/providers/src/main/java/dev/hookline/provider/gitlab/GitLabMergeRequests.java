@@ -1,0 +1,82 @@
+package dev.hookline.provider.gitlab;
+
+import dev.hookline.model.Mentions;
+import dev.hookline.model.ModelObject;
+import dev.hookline.model.PullRequest;
+import dev.hookline.model.PullRequestChange;
+import dev.hookline.provider.Actor;
+import dev.hookline.provider.ActorKind;
+import dev.hookline.provider.ParsedEvent;
+import dev.hookline.provider.json.Fields;
+import dev.hookline.provider.json.PathTree;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads a merge request, the change that its event reports, and an approval. */
+final class GitLabMergeRequests {
+
+  static final List<String> PATHS =
+      PathTree.paths(
+          """
+    object_attributes: id iid title description author_id state draft work_in_progress url
+    object_attributes: created_at updated_at merged_at merge_commit_sha squash_commit_sha
+    object_attributes: last_commit.id source_project_id source_branch target_branch
+    """);
+
+  private GitLabMergeRequests() {}
+
+  static List<ModelObject> read(ParsedEvent event) {
+    Fields fields = event.fields().at("object_attributes");
+    List<ModelObject> objects = new ArrayList<>(GitLabReviews.readApproval(event));
+    Optional<Instant> updatedAt = fields.time("updated_at");
+    if (fields.number("id").orElse(0) == 0 || updatedAt.isEmpty()) {
+      return objects;
+    }
+    PullRequest request = request(event, fields, updatedAt.get());
+    // There is no closed_at, so a later edit would move the time of closing.
+    if (!request.state().equals("closed") || event.action().equals("closed")) {
+      objects.add(request);
+    }
+    objects.add(PullRequestChange.of(request, updatedAt.get(), event.action()));
+    return objects;
+  }
+
+  private static PullRequest request(ParsedEvent event, Fields fields, Instant updatedAt) {
+    boolean merged = fields.string("state").equals("merged");
+    boolean closed = fields.string("state").equals("closed");
+    Instant mergedAt = merged ? fields.time("merged_at").orElse(updatedAt) : null;
+    int rank = closed ? 2 : event.action().equals("opened") ? 0 : 1;
+    // The payload has only the author's id, unless the author caused the event.
+    Actor actor = event.subject().actor();
+    Actor author = actor.id().equals(fields.id("author_id")) ? actor : Actor.NONE;
+    return new PullRequest(
+        // Older versions send no merged_at. A merge is final, so its first report wins.
+        merged ? event.earliest(updatedAt) : event.latest(updatedAt, rank),
+        event.repoId(),
+        fields.number("iid").orElse(0),
+        fields.number("id").orElse(0),
+        fields.text("title"),
+        fields.id("author_id"),
+        author.login(),
+        author.kind() == ActorKind.BOT,
+        merged ? "merged" : closed ? "closed" : "open",
+        fields.isTrue("draft") || fields.isTrue("work_in_progress"),
+        fields.time("created_at").orElse(updatedAt),
+        mergedAt,
+        closed ? updatedAt : mergedAt,
+        // A fast-forward makes no merge commit.
+        merged ? fields.firstText("merge_commit_sha", "squash_commit_sha", "last_commit.id") : "",
+        fields.number("source_project_id").orElse(0),
+        fields.text("source_branch"),
+        fields.string("last_commit.id"),
+        fields.text("target_branch"),
+        /* baseSha= */ "",
+        /* additions= */ null,
+        /* deletions= */ null,
+        /* changedFiles= */ null,
+        fields.text("url"),
+        Mentions.parse(fields.text("title") + "\n" + fields.text("description")));
+  }
+}

@@ -1,0 +1,55 @@
+package dev.hookline.provider.gitlab;
+
+import dev.hookline.model.ModelObject;
+import dev.hookline.provider.ParsedEvent;
+import dev.hookline.provider.json.PathTree;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** Maps each event type to the class that reads its objects. */
+final class GitLabObjects {
+
+  private record Reader(PathTree fields, Function<ParsedEvent, List<ModelObject>> read) {}
+
+  private static final Reader NONE = new Reader(tree(List.of()), event -> List.of());
+  private static final Reader PUSH =
+      new Reader(GitLabPushes.withCommits(tree(GitLabPushes.PATHS)), GitLabPushes::read);
+
+  /** Incidents and tasks are work items. Confidential issues have the same type as others. */
+  private static final Reader ISSUE =
+      new Reader(GitLabIssues.withLabels(tree(GitLabIssues.PATHS)), GitLabIssues::read);
+
+  private static final Map<String, Reader> READERS =
+      Map.of(
+          "push", PUSH,
+          "tag_push", PUSH,
+          "issue", ISSUE,
+          "work_item", ISSUE,
+          "merge_request", new Reader(tree(GitLabMergeRequests.PATHS), GitLabMergeRequests::read),
+          "note", new Reader(tree(GitLabReviews.NOTE_PATHS), GitLabReviews::readNote),
+          "deployment", new Reader(tree(GitLabDeployments.PATHS), GitLabDeployments::read),
+          "release", new Reader(tree(GitLabReleases.PATHS), GitLabReleases::read),
+          "pipeline",
+              new Reader(GitLabJobs.withJobs(tree(GitLabPipelines.PATHS)), GitLabPipelines::read),
+          "build", new Reader(tree(GitLabJobs.PATHS), GitLabJobs::read));
+
+  private GitLabObjects() {}
+
+  /** Returns the fields that an event of this type and its objects need. */
+  static PathTree requiredFields(String eventType) {
+    return READERS.getOrDefault(eventType, NONE).fields();
+  }
+
+  /** Returns no objects for an event outside a project, such as that of an epic. */
+  static List<ModelObject> read(ParsedEvent event) {
+    return event.repoId() == 0
+        ? List.of()
+        : READERS.getOrDefault(event.type(), NONE).read().apply(event);
+  }
+
+  private static PathTree tree(List<String> paths) {
+    return PathTree.of(Stream.concat(GitLabPayloads.PATHS.stream(), paths.stream()).toList());
+  }
+}

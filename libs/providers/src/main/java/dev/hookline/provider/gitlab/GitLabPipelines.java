@@ -1,0 +1,95 @@
+package dev.hookline.provider.gitlab;
+
+import dev.hookline.model.ModelObject;
+import dev.hookline.model.WorkflowJob;
+import dev.hookline.model.WorkflowRun;
+import dev.hookline.provider.ParsedEvent;
+import dev.hookline.provider.json.Fields;
+import dev.hookline.provider.json.PathTree;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Reads a pipeline and its jobs. A retried pipeline keeps its id and has no number of the attempt,
+ * so its last result counts.
+ */
+final class GitLabPipelines {
+
+  static final List<String> PATHS =
+      PathTree.paths(
+          """
+    object_attributes: id name source ref sha url created_at finished_at duration queued_duration
+    """);
+
+  private static final Set<String> PULL_REQUEST_SOURCES =
+      Set.of("merge_request_event", "external_pull_request_event");
+
+  private GitLabPipelines() {}
+
+  static List<ModelObject> read(ParsedEvent event) {
+    Fields fields = event.fields().at("object_attributes");
+    long id = fields.number("id").orElse(0);
+    Optional<Instant> finishedAt = fields.time("finished_at");
+    Optional<Instant> createdAt = fields.time("created_at").or(() -> finishedAt);
+    if (id == 0 || createdAt.isEmpty()) {
+      return List.of();
+    }
+    List<WorkflowJob> jobs = GitLabJobs.ofPipeline(event, id, createdAt.get());
+    // A pipeline that rests at a manual job never finishes, but nothing runs any more.
+    boolean rests = event.action().equals("manual");
+    String conclusion = rests ? "action_required" : GitLabJobs.conclusion(event.action());
+    boolean completed = !conclusion.isEmpty();
+    Instant changedAt =
+        Stream.concat(finishedAt.stream(), jobs.stream().flatMap(GitLabPipelines::times))
+            .max(Comparator.naturalOrder())
+            .orElseGet(() -> completed ? estimateEnd(fields, createdAt.get()) : createdAt.get());
+    String source = fields.string("source");
+    String name = fields.text("name");
+    List<ModelObject> objects = new ArrayList<>();
+    objects.add(
+        new WorkflowRun(
+            event.latest(changedAt, rank(conclusion)),
+            event.repoId(),
+            id,
+            /* attempt= */ 1,
+            name.isEmpty() ? "pipeline" : name,
+            name,
+            PULL_REQUEST_SOURCES.contains(source) ? "pull_request" : source,
+            fields.text("ref"),
+            fields.string("sha"),
+            completed ? "completed" : "in_progress",
+            conclusion,
+            createdAt.get(),
+            changedAt,
+            fields.seconds("queued_duration"),
+            completed ? fields.seconds("duration") : null,
+            fields.text("url")));
+    objects.addAll(jobs);
+    return objects;
+  }
+
+  private static Stream<Instant> times(WorkflowJob job) {
+    return Stream.concat(Stream.ofNullable(job.startedAt()), Stream.ofNullable(job.completedAt()));
+  }
+
+  private static Instant estimateEnd(Fields fields, Instant createdAt) {
+    return createdAt.plusSeconds(
+        Stream.of("queued_duration", "duration")
+            .flatMap(path -> Stream.ofNullable(fields.seconds(path)))
+            .reduce(0L, Long::sum));
+  }
+
+  private static int rank(String conclusion) {
+    return switch (conclusion) {
+      case "" -> 0;
+      case "success" -> 3;
+      case "failure", "cancelled" -> 2;
+      default -> 1;
+    };
+  }
+}

@@ -1,0 +1,45 @@
+package dev.hookline.provider.gitlab;
+
+import dev.hookline.model.ModelObject;
+import dev.hookline.provider.Actor;
+import dev.hookline.provider.ActorKind;
+import dev.hookline.provider.ParsedEvent;
+import dev.hookline.provider.Pushes;
+import dev.hookline.provider.json.Fields;
+import dev.hookline.provider.json.PathTree;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Reads a push, and its commits or its tag. A push has no time, so the time of receipt counts. */
+final class GitLabPushes {
+
+  static final List<String> PATHS =
+      Stream.concat(Pushes.PATHS.stream(), Stream.of("checkout_sha", "total_commits_count"))
+          .toList();
+
+  private GitLabPushes() {}
+
+  static PathTree withCommits(PathTree tree) {
+    return Pushes.withCommits(tree, "author.name", "author.email");
+  }
+
+  static List<ModelObject> read(ParsedEvent event) {
+    Fields fields = event.fields();
+    return Pushes.read(
+        event,
+        new Pushes.Details(
+            event.receipt().receivedAt(),
+            fields.text(GitLabPayloads.DEFAULT_BRANCH),
+            fields.firstText("checkout_sha", "after"),
+            fields.number("total_commits_count").orElse(0),
+            GitLabPushes::author));
+  }
+
+  /** A commit names no account. The address of a bot starts with its username. */
+  private static Actor author(Fields commit) {
+    String name = commit.string("author.name");
+    String mailbox = commit.string("author.email").split("@", 2)[0];
+    boolean isBot = GitLabPayloads.isBot(name) || GitLabPayloads.isBot(mailbox);
+    return new Actor("", name, isBot ? ActorKind.BOT : ActorKind.HUMAN);
+  }
+}

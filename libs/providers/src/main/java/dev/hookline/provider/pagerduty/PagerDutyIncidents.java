@@ -1,0 +1,51 @@
+package dev.hookline.provider.pagerduty;
+
+import dev.hookline.model.Incident;
+import dev.hookline.model.ModelObject;
+import dev.hookline.provider.EventTimeSource;
+import dev.hookline.provider.ParsedEvent;
+import dev.hookline.provider.json.Fields;
+import dev.hookline.provider.json.PathTree;
+import java.time.Instant;
+import java.util.List;
+
+/** Reads an incident. */
+final class PagerDutyIncidents {
+
+  static final List<String> PATHS =
+      PathTree.paths(
+          """
+    event.data: id type number title status urgency created_at html_url
+    event.data: service.summary resolve_reason.incident.id
+    """);
+
+  private PagerDutyIncidents() {}
+
+  static List<ModelObject> read(ParsedEvent event) {
+    Fields fields = event.fields().at("event.data");
+    // Events about notes, responders and services carry those, and not the incident.
+    boolean isIncident =
+        fields.string("type").equals("incident") || fields.number("number").isPresent();
+    boolean resolved = event.type().equals("incident.resolved");
+    if (!isIncident
+        || fields.id("id").isEmpty()
+        || event.time().source() == EventTimeSource.RECEIVED
+        // Only the event has the time of the resolution, so a later change must not replace it.
+        || (!resolved && fields.string("status").equals("resolved"))) {
+      return List.of();
+    }
+    Instant at = event.time().payloadTime();
+    return List.of(
+        new Incident(
+            event.latest(at, resolved ? 2 : event.type().equals("incident.triggered") ? 0 : 1),
+            fields.id("id"),
+            fields.number("number").orElse(0),
+            fields.text("service.summary"),
+            fields.text("title"),
+            fields.string("urgency"),
+            fields.time("created_at").orElse(at),
+            resolved ? at : null,
+            resolved ? fields.id("resolve_reason.incident.id") : "",
+            fields.text("html_url")));
+  }
+}
