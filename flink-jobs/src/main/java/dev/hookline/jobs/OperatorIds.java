@@ -21,6 +21,9 @@ public final class OperatorIds {
   /** Writes {@code normalized_events}. */
   public static final String EVENTS_SINK = "normalized-events";
 
+  /** Writes the object tables; no state. */
+  public static final String OBJECTS_SINK = "objects";
+
   /** Selects the events that the windows count; no state. */
   public static final String WINDOWED = "windowed";
 

@@ -6,6 +6,7 @@ import dev.hookline.jobs.dedup.DropDuplicates;
 import dev.hookline.jobs.metrics.Contribution;
 import dev.hookline.jobs.metrics.HourlyMetrics;
 import dev.hookline.jobs.metrics.PersonHour;
+import dev.hookline.jobs.objects.ObjectTypeInfo;
 import dev.hookline.jobs.reject.Reject;
 import dev.hookline.jobs.source.KafkaRecord;
 import dev.hookline.jobs.source.ReceivedAtWatermarks;
@@ -36,6 +37,7 @@ import org.apache.flink.util.OutputTag;
  *  drop-duplicates ────────────────────────────────────────────┤ Reject
  *        │ NormalizedEvent, each once                          │
  *        ├──────────► normalized_events                        │
+ *        ├──────────► objects: pull_requests, pushes, …        │
  *  contributions      on-time events that count for a person   │
  *        │ Contribution, without payload                       │
  *        ╪ keyBy (org, source, person)                         │
@@ -66,6 +68,7 @@ public final class WebhookPipeline {
       Normalizer normalizer,
       WebhookSinks sinks) {
     Duration maxRecordAge = config.kafka().maxRecordAge();
+    TypeInformation<NormalizedEvent> eventType = ObjectTypeInfo.event();
 
     SingleOutputStreamOperator<NormalizedEvent> decoded =
         env.fromSource(source, ReceivedAtWatermarks.strategy(), OperatorIds.SOURCE)
@@ -76,7 +79,7 @@ public final class WebhookPipeline {
                 new TopicGuard(topic, Topics.WEBHOOK_EVENTS, maxRecordAge))
             .uid(OperatorIds.TOPIC_GUARD)
             .process(new DecodeWebhook(normalizer, REJECTS))
-            .returns(NormalizedEvent.class)
+            .returns(eventType)
             .uid(OperatorIds.DECODE)
             .name(OperatorIds.DECODE);
 
@@ -84,10 +87,11 @@ public final class WebhookPipeline {
         decoded
             .keyBy(event -> event.identity().toString(), Types.STRING)
             .process(new DropDuplicates(config.dedupHorizon(), REJECTS))
-            .returns(NormalizedEvent.class)
+            .returns(eventType)
             .uid(OperatorIds.DEDUP)
             .name(OperatorIds.DEDUP);
     events.sinkTo(sinks.events()).uid(OperatorIds.EVENTS_SINK).name(OperatorIds.EVENTS_SINK);
+    events.sinkTo(sinks.objects()).uid(OperatorIds.OBJECTS_SINK).name(OperatorIds.OBJECTS_SINK);
 
     SingleOutputStreamOperator<PersonHour> hours =
         events

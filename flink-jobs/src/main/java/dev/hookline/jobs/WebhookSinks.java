@@ -2,29 +2,40 @@ package dev.hookline.jobs;
 
 import dev.hookline.config.Secret;
 import dev.hookline.jobs.metrics.PersonHour;
+import dev.hookline.jobs.objects.ObjectSink;
 import dev.hookline.jobs.reject.DeadLetters;
 import dev.hookline.jobs.reject.Reject;
 import dev.hookline.jobs.rows.EventRows;
 import dev.hookline.jobs.rows.HourRows;
+import dev.hookline.jobs.rows.ObjectRows;
 import dev.hookline.jobs.rows.RejectRows;
+import dev.hookline.model.ModelObject;
+import dev.hookline.model.ObjectType;
+import dev.hookline.model.ObjectTypes;
 import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.sink.clickhouse.ClickHouseSink;
 import dev.hookline.sink.clickhouse.ClickHouseSinkBuilder;
 import dev.hookline.sink.clickhouse.DeliveryMode;
+import dev.hookline.sink.clickhouse.RecordMapping;
 import dev.hookline.sink.clickhouse.RowMapper;
 import dev.hookline.sink.clickhouse.TableSchema;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import org.apache.flink.api.connector.sink2.Sink;
 
 /**
  * The sinks of the pipeline.
  *
  * @param events receives each event once
+ * @param objects receives each event once, and writes its objects
  * @param hours receives the hourly totals that changed
  * @param rejects receives every reject
  * @param deadLetters receives the rejects that have a Kafka record
  */
 public record WebhookSinks(
     Sink<NormalizedEvent> events,
+    Sink<NormalizedEvent> objects,
     Sink<PersonHour> hours,
     Sink<Reject> rejects,
     Sink<Reject> deadLetters) {
@@ -32,7 +43,10 @@ public record WebhookSinks(
   /** Blocks may arrive in any order, because an event's version depends only on its record. */
   private static final int PARALLEL_INSERTS = 2;
 
-  /** Large, because ClickHouse spends about 200 ms of CPU per block on planning the views. */
+  /** Objects wait for the checkpoint, like their events. An earlier flush only adds inserts. */
+  private static final Duration OBJECT_FLUSH_INTERVAL = Duration.ofMinutes(1);
+
+  /** Large, so that a checkpoint makes few parts for ClickHouse to merge. */
   private static final int MAX_EVENT_BLOCK_BYTES = 64_000_000;
 
   /**
@@ -52,6 +66,7 @@ public record WebhookSinks(
             .parallelInserts(PARALLEL_INSERTS)
             .maxUncommittedBytes(server.maxUncommitted().bytes())
             .build(),
+        objects(server),
         WebhookSinks.<PersonHour>table(server, HourRows.TABLE, HourRows.SCHEMA, HourRows::write)
             .partitionedBy(HourRows.PARTITION_BY, HourRows::partition)
             .build(),
@@ -59,6 +74,21 @@ public record WebhookSinks(
             .unpartitioned()
             .build(),
         DeadLetters.sink(config.kafka()));
+  }
+
+  private static ObjectSink objects(JobConfig.ClickHouse server) {
+    Map<String, Sink<ModelObject>> tables = new HashMap<>();
+    for (ObjectType type : ObjectTypes.all()) {
+      RecordMapping<ModelObject> mapping = ObjectRows.mapping(type);
+      tables.put(
+          type.table(),
+          table(server, type.table(), mapping.schema(), mapping.rowMapper())
+              .unpartitioned()
+              .maxBlockBytes(ObjectRows.MAX_BLOCK_BYTES)
+              .flushInterval(OBJECT_FLUSH_INTERVAL)
+              .build());
+    }
+    return new ObjectSink(tables);
   }
 
   /** Returns a builder with the shared settings and at-least-once delivery. */

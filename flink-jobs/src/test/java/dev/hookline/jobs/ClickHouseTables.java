@@ -2,6 +2,7 @@ package dev.hookline.jobs;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.hookline.model.ObjectTypes;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
@@ -28,7 +29,7 @@ public final class ClickHouseTables {
 
   /** Migrates the schema and truncates the job's tables. */
   public static ClickHouseTables migrateAndTruncate(EmbeddedClickHouse server) {
-    Migrator.withoutObjects(
+    new Migrator(
             MigrationSettings.of(
                 URI.create(server.httpUrl()),
                 EmbeddedClickHouse.WRITER,
@@ -41,6 +42,7 @@ public final class ClickHouseTables {
             "normalized_events", "events_by_hour", "employee_metrics_hourly", "rejected_events")) {
       tables.lines("TRUNCATE TABLE hookline." + table);
     }
+    ObjectTypes.all().forEach(type -> tables.lines("TRUNCATE TABLE hookline." + type.table()));
     return tables;
   }
 

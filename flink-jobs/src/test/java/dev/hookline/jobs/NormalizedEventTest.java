@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.contract.ContentType;
 import dev.hookline.contract.EventIdentity;
+import dev.hookline.jobs.objects.ObjectTypeInfo;
+import dev.hookline.model.Account;
+import dev.hookline.model.Origin;
+import dev.hookline.model.Repository;
 import dev.hookline.provider.Actor;
 import dev.hookline.provider.ActorKind;
 import dev.hookline.provider.EventTimeSource;
@@ -19,11 +23,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.apache.flink.api.common.serialization.SerializerConfigImpl;
-import org.apache.flink.api.common.typeinfo.TypeInformation;
 import org.apache.flink.api.common.typeutils.TypeSerializer;
 import org.apache.flink.core.memory.DataInputDeserializer;
 import org.apache.flink.core.memory.DataOutputSerializer;
-import org.apache.flink.types.PojoTestUtils;
 import org.junit.jupiter.api.Test;
 
 class NormalizedEventTest {
@@ -40,15 +42,12 @@ class NormalizedEventTest {
               false),
           new Credit("9", "ada", Map.of(Metric.PR_MERGED, 1L, Metric.PR_OPENED, 2L)),
           Payload.of(new byte[] {'{', '}'}, ContentType.JSON),
-          List.of());
+          List.of(
+              new Account(new Origin("acme", "github", "guid", 3), "9", "ada", "human"),
+              new Repository(new Origin("acme", "github", "guid", 4), 5, "o/r", "main")));
 
   @Test
-  void isSerializedAsAPojoWithoutKryo() {
-    PojoTestUtils.assertSerializedAsPojoWithoutKryo(NormalizedEvent.class);
-  }
-
-  @Test
-  void roundTripsThroughFlinksSerializer() throws IOException {
+  void roundTripsWithItsObjectsWithoutKryo() throws IOException {
     assertThat(roundTrip(EVENT)).isEqualTo(EVENT);
     assertThat(roundTrip(EVENT).credit().contributions().keySet())
         .containsExactly(Metric.PR_OPENED, Metric.PR_MERGED);
@@ -72,8 +71,8 @@ class NormalizedEventTest {
   }
 
   private static NormalizedEvent roundTrip(NormalizedEvent event) throws IOException {
-    TypeSerializer<NormalizedEvent> serializer =
-        TypeInformation.of(NormalizedEvent.class).createSerializer(new SerializerConfigImpl());
+    SerializerConfigImpl config = new SerializerConfigImpl(WebhookAnalyticsMain.flinkSettings());
+    TypeSerializer<NormalizedEvent> serializer = ObjectTypeInfo.event().createSerializer(config);
     DataOutputSerializer out = new DataOutputSerializer(256);
     serializer.serialize(event, out);
     return serializer.deserialize(new DataInputDeserializer(out.getCopyOfBuffer()));

@@ -9,7 +9,6 @@ import dev.hookline.jobs.metrics.PersonHour;
 import dev.hookline.jobs.reject.Reject;
 import dev.hookline.jobs.source.KafkaRecord;
 import dev.hookline.provider.Metric;
-import dev.hookline.provider.NormalizedEvent;
 import java.io.IOException;
 import java.util.Map;
 import org.apache.flink.api.common.serialization.SerializerConfigImpl;
@@ -28,7 +27,6 @@ class SerializationTest {
   @ValueSource(
       classes = {
         KafkaRecord.class,
-        NormalizedEvent.class,
         Contribution.class,
         HourTotals.class,
         PersonHour.class,

@@ -119,6 +119,10 @@ class WebhookPipelineIT {
             "late\t1\t9\t1\t1\t1\t1",
             "nobody\t0\t\t1\t1\t1\t1");
     assertThat(tables.value("SELECT count() FROM normalized_events")).isEqualTo("5");
+    // No wait: objects are inserted before their events.
+    assertThat(tables.lines("SELECT repo_id, number, state FROM pull_requests FINAL"))
+        .containsExactly("5\t1\tmerged");
+    assertThat(tables.value("SELECT name FROM repositories FINAL")).isEqualTo("octo/repo");
     assertThat(tables.value("SELECT count() FROM rejected_events")).isEqualTo("0");
   }
 
@@ -240,6 +244,7 @@ class WebhookPipelineIT {
 
   private void awaitEvents(int count) {
     await(count + " events in the view")
+        .failFast(() -> assertThat(job.failure()).isEmpty())
         .atMost(TIMEOUT)
         .untilAsserted(
             () ->

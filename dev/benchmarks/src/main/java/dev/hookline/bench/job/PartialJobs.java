@@ -55,6 +55,7 @@ public final class PartialJobs {
                   new DiscardingSink<>(),
                   new DiscardingSink<>(),
                   new DiscardingSink<>(),
+                  new DiscardingSink<>(),
                   new DiscardingSink<>()));
       default -> throw new IllegalArgumentException("no such job: " + args[0]);
     }

@@ -1,0 +1,98 @@
+package dev.hookline.jobs.objects;
+
+import dev.hookline.model.ModelObject;
+import dev.hookline.model.ObjectTypes;
+import dev.hookline.provider.NormalizedEvent;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.apache.flink.api.connector.sink2.Sink;
+import org.apache.flink.api.connector.sink2.SinkWriter;
+import org.apache.flink.api.connector.sink2.WriterInitContext;
+import org.apache.flink.util.IOUtils;
+import org.apache.flink.util.concurrent.ExecutorThreadFactory;
+
+/**
+ * Passes each object of an event to the at-least-once sink of its table. All objects are inserted
+ * before the checkpoint completes, and so before their event is committed.
+ *
+ * <p>One operator serves all tables. A table's writer is created for its first object, so an idle
+ * table costs nothing. A checkpoint flushes several tables at a time.
+ *
+ * @param tables a sink without state or committer for each object table, by the table's name
+ */
+public record ObjectSink(Map<String, Sink<ModelObject>> tables) implements Sink<NormalizedEvent> {
+
+  private static final int MAX_PARALLEL_FLUSHES = 4;
+
+  @Override
+  public SinkWriter<NormalizedEvent> createWriter(WriterInitContext context) {
+    return new Writer(tables, context);
+  }
+
+  private static final class Writer implements SinkWriter<NormalizedEvent> {
+    private final Map<String, Sink<ModelObject>> tables;
+    private final WriterInitContext init;
+    private final Map<String, SinkWriter<ModelObject>> writers = new HashMap<>();
+    private final Set<SinkWriter<ModelObject>> unflushed = new LinkedHashSet<>();
+    private final ExecutorService flushes =
+        Executors.newFixedThreadPool(
+            MAX_PARALLEL_FLUSHES, new ExecutorThreadFactory("objects-flush"));
+
+    Writer(Map<String, Sink<ModelObject>> tables, WriterInitContext init) {
+      this.tables = tables;
+      this.init = init;
+    }
+
+    @Override
+    public void write(NormalizedEvent event, Context context)
+        throws IOException, InterruptedException {
+      for (ModelObject object : event.objects()) {
+        String table = ObjectTypes.of(object).table();
+        SinkWriter<ModelObject> writer = writers.get(table);
+        if (writer == null) {
+          writer = tables.get(table).createWriter(new TableContext(init, table));
+          writers.put(table, writer);
+        }
+        writer.write(object, context);
+        unflushed.add(writer);
+      }
+    }
+
+    /** The task's thread waits here, so no writer is used by two threads at once. */
+    @Override
+    public void flush(boolean endOfInput) throws IOException, InterruptedException {
+      List<Future<?>> running = new ArrayList<>();
+      for (SinkWriter<ModelObject> writer : unflushed) {
+        running.add(
+            flushes.submit(
+                () -> {
+                  writer.flush(endOfInput);
+                  return null;
+                }));
+      }
+      try {
+        for (Future<?> flush : running) {
+          flush.get();
+        }
+      } catch (ExecutionException e) {
+        throw e.getCause() instanceof IOException known ? known : new IOException(e.getCause());
+      }
+      unflushed.clear();
+    }
+
+    @Override
+    public void close() throws Exception {
+      flushes.shutdownNow();
+      IOUtils.closeAll(writers.values());
+    }
+  }
+}
