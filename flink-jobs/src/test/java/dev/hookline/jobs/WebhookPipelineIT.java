@@ -302,7 +302,8 @@ class WebhookPipelineIT {
     return """
         {"action":"closed","pull_request":{"id":7,"number":1,"merged":true,
         "user":{"id":9,"login":"ada","type":"User"},
-        "created_at":"2026-01-01T00:00:00Z","merged_at":"%1$s","closed_at":"%1$s"},
+        "created_at":"2026-01-01T00:00:00Z","updated_at":"%1$s",
+        "merged_at":"%1$s","closed_at":"%1$s"},
         "repository":{"id":5,"full_name":"octo/repo"},
         "sender":{"id":9,"login":"ada","type":"User"}}"""
         .formatted(time)

@@ -52,11 +52,21 @@ final class TableRules {
     }
     checkColumns();
     checkPartitionKey();
-    checkWindow(table).ifPresent(problems::add);
+    if (needsWindow()) {
+      checkWindow(table).ifPresent(problems::add);
+    }
     if (mode == DeliveryMode.EXACTLY_ONCE) {
       checkReplay();
     }
     return problems;
+  }
+
+  /** A block that is sent twice changes nothing if versions decide and no view reads the table. */
+  private boolean needsWindow() {
+    return mode == DeliveryMode.EXACTLY_ONCE
+        || !table.versioned()
+        || table.sortingKey().isEmpty()
+        || !table.directViews().isEmpty();
   }
 
   /** Validates the deduplication window of the sink's table or of a view's target table. */
