@@ -30,6 +30,21 @@ groups:
           summary: The job completes no checkpoints, so no new event is counted.
           runbook: Run 'hookline status' and fix the error that it shows. Kafka keeps the events for 7 days.
 
+      - alert: HooklineBlockRejected
+        expr: hookline_pipeline_job_blocked == 1
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: ClickHouse keeps rejecting a block of rows, so no new event is counted.
+          runbook: Run 'hookline status' for the block and the error. Then follow docs/guides/rejected-blocks.md.
+
+      - alert: HooklineBlocksSkipped
+        expr: hookline_pipeline_skipped_blocks > 0
+        labels: {severity: warning}
+        annotations:
+          summary: The rows of skipped blocks are missing in ClickHouse.
+          runbook: Insert the blocks and delete their files, as docs/guides/rejected-blocks.md says.
+
       - alert: HooklineDataBehind
         expr: hookline_pipeline_lag_records > 10000 or hookline_pipeline_refresh_age_seconds > 180
         for: 10m

@@ -20,7 +20,11 @@ record BreakViewInjector(FlinkClient flink, BreakableView view) implements Fault
   }
 
   private Optional<String> failure() {
-    return flink.latestFailure().value().filter(text -> text.contains(BreakableView.ERROR));
+    return flink
+        .latestFailure()
+        .value()
+        .map(FlinkClient.Failure::cause)
+        .filter(text -> text.contains(BreakableView.ERROR));
   }
 
   @Override

@@ -21,7 +21,7 @@ public final class BlockNotWrittenException extends IOException {
    * @param code the server's error code; 0 if there is none
    */
   public BlockNotWrittenException(String message, int code, Throwable failure) {
-    super(message.replaceAll("\\s+", " "));
+    super(message);
     addSuppressed(failure);
     this.code = code;
   }

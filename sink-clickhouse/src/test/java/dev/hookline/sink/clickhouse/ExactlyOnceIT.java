@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hookline.sink.clickhouse.SinkHarness.Checkpoint;
 import java.time.Duration;
+import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -96,6 +97,32 @@ class ExactlyOnceIT {
     // One scan, and not one for each of the 9 blocks.
     assertThat(table.number(selectedRows) - before).isLessThan(2L * oldRows);
     assertThat(table.rows()).isEqualTo(oldRows + 3000);
+  }
+
+  @Test
+  void shuffledMonthsMakeOneInsertEachAlsoAfterARestore() throws Exception {
+    int months = 60;
+    ClickHouseSinkBuilder<Long> sink =
+        sink()
+            .maxBlockRows(50_000)
+            .partitionedBy("toYYYYMM(at)", n -> n % months)
+            .rowMapper(
+                (n, row) ->
+                    row.integer("n", n)
+                        .value(
+                            "at", OffsetDateTime.parse("2020-01-15T00:00Z").plusMonths(n % months))
+                        .integer("v", 2 * n)
+                        .string("p", "x".repeat(9000)));
+    Checkpoint completed;
+    try (SinkHarness first = SinkHarness.start(sink)) {
+      first.write(0, 10_000);
+      completed = first.barrier(1);
+    }
+
+    SinkHarness.restore(sink, completed).close();
+
+    table.assertExact(10_000);
+    assertThat(table.tokensInOrder()).as("parts").hasSize(months);
   }
 
   @Test

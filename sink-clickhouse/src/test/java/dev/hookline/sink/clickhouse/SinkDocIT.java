@@ -170,12 +170,14 @@ class SinkDocIT {
   }
 
   private static String section(String name) throws IOException {
-    String page = Files.readString(ROOT.resolve("docs/guides/sink.md"));
+    String page =
+        Files.readString(ROOT.resolve("docs/guides/sink.md"))
+            + Files.readString(ROOT.resolve("docs/reference/sink.md"));
     Matcher section =
         Pattern.compile(
                 "<!-- %1$s: [^>]*-->\n(.*?)<!-- end of %1$s -->".formatted(name), Pattern.DOTALL)
             .matcher(page);
-    assertThat(section.find()).as("docs/guides/sink.md has a section '%s'", name).isTrue();
+    assertThat(section.find()).as("the sink's pages have a section '%s'", name).isTrue();
     return section.group(1);
   }
 

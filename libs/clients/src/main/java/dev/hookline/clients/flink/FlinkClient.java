@@ -14,6 +14,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +26,14 @@ public final class FlinkClient {
 
   private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(10);
   private static final int MAX_ERROR_LENGTH = 300;
+
+  /** Enough for the sink's message about a block, which ends with what to do. */
+  private static final int MAX_FAILURE_LENGTH = 3000;
+
+  /** Flink rejects a request line above 4,096 characters, and a metric's id has up to 120. */
+  private static final int MAX_METRICS_PER_REQUEST = 25;
+
+  private static final Pattern SINK = Pattern.compile(": (Writer|Committer)");
   private static final ObjectMapper JSON = new ObjectMapper();
 
   private final Duration timeout;
@@ -78,6 +88,20 @@ public final class FlinkClient {
    */
   public record Task(int subtask, String state, String taskManager) {}
 
+  /**
+   * A failure that restarted the job.
+   *
+   * @param cause the root cause, in one line
+   */
+  public record Failure(Instant at, String cause) {}
+
+  /**
+   * A metric of one subtask.
+   *
+   * @param operator the operator's name, as Flink writes it in metrics
+   */
+  public record Metric(String operator, String name, String value) {}
+
   private interface Call<T> {
     T run() throws IOException;
   }
@@ -120,7 +144,7 @@ public final class FlinkClient {
         : FlinkResult.none(
             "the job is "
                 + job.value().get().state()
-                + latestFailure().value().map(text -> ": " + text).orElse(""));
+                + latestFailure().value().map(failure -> ": " + failure.cause()).orElse(""));
   }
 
   /** Returns the counts and states of the job's checkpoints. */
@@ -234,13 +258,52 @@ public final class FlinkClient {
         });
   }
 
-  /** Returns the root cause of the job's last restart, in one line. */
-  public FlinkResult<String> latestFailure() {
+  /**
+   * Returns these metrics of all sinks. Flink fetches metrics after a request, so the values are
+   * those of the previous request.
+   */
+  public FlinkResult<List<Metric>> sinkMetrics(Set<String> names) {
     return attempt(
         () -> {
-          JsonNode trace =
-              get(jobPath() + "/exceptions").at("/exceptionHistory/entries/0/stacktrace");
-          return truncate(cause(required(trace, "failure").asText()));
+          List<Metric> metrics = new ArrayList<>();
+          String job = jobPath();
+          for (JsonNode vertex : get(job).path("vertices")) {
+            if (SINK.matcher(vertex.path("name").asText()).find()) {
+              String path = job + "/vertices/" + vertex.path("id").asText() + "/metrics";
+              metrics.addAll(metrics(path, names));
+            }
+          }
+          return metrics;
+        });
+  }
+
+  /** The id of an operator's metric is subtask.operator.name. */
+  private List<Metric> metrics(String path, Set<String> names) throws IOException {
+    List<String> ids =
+        get(path).findValuesAsText("id").stream()
+            .filter(id -> names.contains(id.substring(id.lastIndexOf('.') + 1)))
+            .map(id -> URLEncoder.encode(id, StandardCharsets.UTF_8))
+            .toList();
+    List<Metric> metrics = new ArrayList<>();
+    for (int from = 0; from < ids.size(); from += MAX_METRICS_PER_REQUEST) {
+      List<String> some = ids.subList(from, Math.min(ids.size(), from + MAX_METRICS_PER_REQUEST));
+      for (JsonNode metric : get(path + "?get=" + String.join(",", some))) {
+        String[] id = metric.path("id").asText().split("\\.", -1);
+        metrics.add(new Metric(id[1], id[id.length - 1], metric.path("value").asText()));
+      }
+    }
+    return metrics;
+  }
+
+  /** Returns the failure that caused the job's last restart. */
+  public FlinkResult<Failure> latestFailure() {
+    return attempt(
+        () -> {
+          JsonNode entry = get(jobPath() + "/exceptions").at("/exceptionHistory/entries/0");
+          String cause = cause(required(entry.path("stacktrace"), "failure").asText());
+          return new Failure(
+              Instant.ofEpochMilli(entry.path("timestamp").asLong()),
+              truncate(cause, MAX_FAILURE_LENGTH));
         });
   }
 
@@ -304,12 +367,12 @@ public final class FlinkClient {
     if (response.status() / 100 != 2) {
       throw new IOException(
           "Flink responded with %d to %s: %s"
-              .formatted(response.status(), uri, truncate(response.body())));
+              .formatted(response.status(), uri, truncate(response.body(), MAX_ERROR_LENGTH)));
     }
     return JSON.readTree(response.body());
   }
 
-  private static String truncate(String text) {
-    return text.length() > MAX_ERROR_LENGTH ? text.substring(0, MAX_ERROR_LENGTH) + "…" : text;
+  private static String truncate(String text, int maxLength) {
+    return text.length() > maxLength ? text.substring(0, maxLength) + "…" : text;
   }
 }

@@ -37,6 +37,16 @@ public record Completeness(String level, String title, String reason) {
           "ClickHouse is down",
           "Accepted events wait in Kafka, and are counted when ClickHouse is back.");
     }
+    if (count(status, "job_blocked") > 0) {
+      return new Completeness(
+          "bad",
+          "The job is blocked",
+          "ClickHouse does not accept a block of rows. Accepted events wait in Kafka until it does.");
+    }
+    if (count(status, "skipped_blocks") > 0) {
+      return new Completeness(
+          "bad", "Rows are missing", skippedBlocks((long) count(status, "skipped_blocks")));
+    }
     if (status.figures().getOrDefault("audit_ok", 1.0) == 0) {
       return new Completeness(
           "bad",
@@ -52,6 +62,12 @@ public record Completeness(String level, String title, String reason) {
     return whyBehind(status)
         .map(reason -> new Completeness("warning", "Data is behind", reason))
         .orElseGet(() -> byAudit(status));
+  }
+
+  static String skippedBlocks(long count) {
+    return (count == 1 ? "1 block was" : count + " blocks were")
+        + " skipped. The rows are in the job's rejectedBlocksDirectory, under TABLE/skipped."
+        + " Insert each block as its .txt file says, then delete its files.";
   }
 
   private static Optional<String> whyBehind(Status status) {

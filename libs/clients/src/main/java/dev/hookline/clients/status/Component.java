@@ -13,7 +13,7 @@ public enum Component {
   OUTBOX,
   /** The JobManager's REST API. */
   FLINK,
-  /** Up if every task of the Flink job runs. */
+  /** Up if every task of the Flink job runs, and ClickHouse accepts its blocks. */
   JOB,
   CLICKHOUSE,
   WORKER;

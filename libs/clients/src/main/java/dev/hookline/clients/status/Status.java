@@ -40,7 +40,10 @@ public final class Status {
     return figure.endsWith("_seconds") ? Numbers.duration(value) : Numbers.count(value);
   }
 
-  /** Returns Flink's name for the state of the job, or {@code unknown}. */
+  /**
+   * Returns Flink's name for the state of the job, {@code BLOCKED} if ClickHouse keeps rejecting a
+   * block, or {@code unknown}.
+   */
   public String jobState() {
     return jobState;
   }

@@ -37,15 +37,20 @@ public record StatusReader(
   /** Queries every component. */
   public Status read() {
     Status status = new Status();
+    FlinkClient client = new FlinkClient(flink, FLINK_TIMEOUT);
+    // The job comes first and its sinks last: Flink fetches their metrics in between.
+    readJob(client, status);
     new ClickHouseProbe(views).readInto(status);
     new GatewayProbe(gateway, admin).readInto(status);
-    readJob(status);
     kafka.ifPresent(config -> readKafka(config, status));
     worker.ifPresent(address -> new WorkerProbe(address).readInto(status));
+    if (status.isUp(Component.FLINK)) {
+      new SinkProbe(client).readInto(status);
+    }
     return status;
   }
 
-  private void readJob(Status status) {
+  private void readJob(FlinkClient client, Status status) {
     Health health = Health.ofHttp(flink, "/overview");
     status.components().put(Component.FLINK, health);
     if (!health.isUp()) {
@@ -54,7 +59,6 @@ public record StatusReader(
           .put(Component.JOB, Health.down("Flink at " + flink + " does not respond"));
       return;
     }
-    FlinkClient client = new FlinkClient(flink, FLINK_TIMEOUT);
     client.job().value().ifPresent(job -> status.jobState = job.state());
     FlinkResult<FlinkClient.Job> running = client.runningJob();
     status

@@ -8,7 +8,11 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -76,6 +80,25 @@ class FlinkClientTest {
         "java.lang.Exception: task failed\\n\\tat a.B\\nCaused by: java.io.IOException: table missing\\n\\t... 3 more"}]}}""");
     assertThat(client.runningJob())
         .isEqualTo(FlinkResult.none("the job is RESTARTING: java.io.IOException: table missing"));
+  }
+
+  @Test
+  void asksForManyMetricsInSeveralRequests() {
+    String path = "/jobs/j1/vertices/v1/metrics";
+    List<String> ids = IntStream.range(0, 26).mapToObj(i -> i + ".sink.wanted").toList();
+    server.stub("/jobs/j1", "{\"vertices\":[{\"id\":\"v1\",\"name\":\"a -> sink: Writer\"}]}");
+    server.stub(path, metrics(Stream.concat(ids.stream(), Stream.of("0.sink.other"))));
+    for (List<String> some : List.of(ids.subList(0, 25), ids.subList(25, 26))) {
+      server.stub(path + "?get=" + String.join(",", some), metrics(some.stream()));
+    }
+
+    assertThat(client.sinkMetrics(Set.of("wanted")).value().orElseThrow())
+        .hasSize(26)
+        .containsOnly(new FlinkClient.Metric("sink", "wanted", "7"));
+  }
+
+  private static String metrics(Stream<String> ids) {
+    return ids.map("{\"id\":\"%s\",\"value\":\"7\"}"::formatted).toList().toString();
   }
 
   @Test

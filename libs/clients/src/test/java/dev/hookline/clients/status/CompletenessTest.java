@@ -57,6 +57,8 @@ class CompletenessTest {
   @ParameterizedTest
   @CsvSource({
     "audit_ok, 0, Audit failed",
+    "job_blocked, 1, The job is blocked",
+    "skipped_blocks, 1, Rows are missing",
     "audit_age_seconds, , No recent audit",
     "audit_age_seconds, 200000, No recent audit",
     "refresh_age_seconds, 181, Data is behind",

@@ -85,7 +85,7 @@ public final class CheckedConnection implements InsertAttempt {
         this,
         settings.target(),
         () -> new RetryBudget(settings.retries()),
-        new RejectedBlockStore(settings.rejectedBlocksDirectory()),
+        new RejectedBlockStore(settings.rejectedBlocksDirectory(), settings.target()),
         metrics);
   }
 

@@ -17,6 +17,9 @@ public final class BlockInserter implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(BlockInserter.class);
   private static final int MAX_ERROR_CHARS = 1500;
 
+  /** A retried error may have nothing to do with the block, so its first attempts skip nothing. */
+  private static final int MIN_RETRIES_BEFORE_SKIP = 3;
+
   private final InsertAttempt attempts;
   private final TargetTable target;
   private final Supplier<RetryBudget> retries;
@@ -76,6 +79,9 @@ public final class BlockInserter implements AutoCloseable {
         skipOrFail(block, failed, "the server rejects it");
         return;
       }
+      if (budget.failedAttempts() >= MIN_RETRIES_BEFORE_SKIP && skip(block, failed)) {
+        return;
+      }
       LOG.warn(
           "{} into {}: attempt {} failed ({}, code {}): {}",
           block,
@@ -84,7 +90,7 @@ public final class BlockInserter implements AutoCloseable {
           failed.kind(),
           failed.code(),
           failed.cause().toString());
-      metrics.retried(block, failed);
+      metrics.retried(block, failed.kind(), describe(block, failed, "the sink retries it"));
       if (!budget.backOffIfAllowed()) {
         skipOrFail(
             block,
@@ -99,34 +105,44 @@ public final class BlockInserter implements AutoCloseable {
 
   private void skipOrFail(SealedBlock block, Failed failed, String reason)
       throws BlockNotWrittenException {
-    String fix;
-    if (failed.kind() == FailureKind.MISCONFIGURED) {
-      fix = "fix the table, the user's grants or the sink's settings, then restart the job";
-    } else if (failed.code() == 0) {
-      fix = "make the server reachable, or raise requestTimeout if it is only slow";
-    } else if (rejectedBlocks.skipIfRequested(block, target, failed)) {
-      metrics.skipped();
-      return;
-    } else {
-      fix =
-          (failed.kind() == FailureKind.DATA_REJECTED
-                  ? "check the table and its views"
-                  : "check the server's limits, the table and its views")
-              + ", and the job's next restart writes the rows; "
-              + rejectedBlocks.save(block, target, failed);
+    if (!skip(block, failed)) {
+      String saved = isSkippable(failed) ? "; " + rejectedBlocks.save(block, failed) : "";
+      throw new BlockNotWrittenException(
+          describe(block, failed, reason + saved), failed.code(), failed.cause());
     }
-    throw new BlockNotWrittenException(
-        "%s was not written into %s: %s (%s, code %d): %s; what to do: %s"
-            .formatted(
-                block,
-                target,
-                reason,
-                failed.kind(),
-                failed.code(),
-                shortened(String.valueOf(failed.cause().getMessage())),
-                fix),
-        failed.code(),
-        failed.cause());
+  }
+
+  private boolean skip(SealedBlock block, Failed failed) {
+    return isSkippable(failed) && rejectedBlocks.skipIfRequested(block, failed);
+  }
+
+  /** An unreachable server or a wrong configuration would fail every block. */
+  private static boolean isSkippable(Failed failed) {
+    return failed.code() != 0 && failed.kind() != FailureKind.MISCONFIGURED;
+  }
+
+  /** Returns one line without control characters: the server's message may quote a row. */
+  private String describe(SealedBlock block, Failed failed, String reason) {
+    String fix;
+    if (isSkippable(failed)) {
+      fix =
+          "fix the table, its views or the server's limits, and the rows are written; or, "
+              + rejectedBlocks.howToSkip();
+    } else if (failed.kind() == FailureKind.MISCONFIGURED) {
+      fix = "fix the table, the user's grants or the sink's settings";
+    } else {
+      fix = "make the server reachable, or raise requestTimeout if it is only slow";
+    }
+    return "%s was not written into %s: %s. Error (%s, code %d): %s What to do: %s"
+        .formatted(
+            block,
+            target,
+            reason,
+            failed.kind(),
+            failed.code(),
+            shortened(String.valueOf(failed.cause().getMessage())),
+            fix)
+        .replaceAll("[\\s\\p{Cc}]+", " ");
   }
 
   /** Keeps both ends: the server's message starts with the error, and names the view at its end. */

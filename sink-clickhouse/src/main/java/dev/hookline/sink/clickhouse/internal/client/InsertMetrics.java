@@ -2,7 +2,6 @@ package dev.hookline.sink.clickhouse.internal.client;
 
 import dev.hookline.sink.clickhouse.internal.block.BlockToken;
 import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
-import dev.hookline.sink.clickhouse.internal.client.InsertOutcome.Failed;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -28,14 +27,13 @@ public final class InsertMetrics {
   private final Counter resent;
   private final Map<FailureKind, Counter> retries = new EnumMap<>(FailureKind.class);
   private final Histogram latency;
-  private final Counter skipped;
 
   /** The blocks that are being retried, the oldest first. */
   private final Map<BlockToken, Retry> retrying = new LinkedHashMap<>();
 
   private volatile long lastLatencyMillis;
 
-  private record Retry(long sinceNanos, int code) {}
+  private record Retry(long sinceNanos, String description) {}
 
   /** Registers the metrics in {@code group}. */
   public InsertMetrics(MetricGroup group) {
@@ -43,14 +41,13 @@ public final class InsertMetrics {
     bytes = group.counter("bytesCommitted");
     blocks = group.counter("blocksCommitted");
     resent = group.counter("blocksResent");
-    skipped = group.counter("blocksSkipped");
     group.gauge(
         "retryingTimeMs",
         () ->
             oldestRetry()
                 .map(retry -> Duration.ofNanos(System.nanoTime() - retry.sinceNanos()).toMillis())
                 .orElse(0L));
-    group.gauge("retryingErrorCode", () -> oldestRetry().map(Retry::code).orElse(0));
+    group.gauge("retryingBlock", () -> oldestRetry().map(Retry::description).orElse(""));
     for (FailureKind kind : FailureKind.values()) {
       if (kind.isRetried()) {
         retries.put(kind, group.counter("retries_" + kind.name().toLowerCase(Locale.ROOT)));
@@ -75,21 +72,17 @@ public final class InsertMetrics {
   }
 
   /** Counts a failed attempt that is retried. */
-  synchronized void retried(SealedBlock block, Failed failure) {
-    retries.get(failure.kind()).inc();
+  synchronized void retried(SealedBlock block, FailureKind kind, String description) {
+    retries.get(kind).inc();
     retrying.merge(
         block.token(),
-        new Retry(System.nanoTime(), failure.code()),
-        (first, last) -> new Retry(first.sinceNanos(), last.code()));
+        new Retry(System.nanoTime(), description),
+        (first, last) -> new Retry(first.sinceNanos(), last.description()));
   }
 
   /** Records that there are no more attempts for a block. */
   synchronized void ended(SealedBlock block) {
     retrying.remove(block.token());
-  }
-
-  synchronized void skipped() {
-    skipped.inc();
   }
 
   private synchronized Optional<Retry> oldestRetry() {

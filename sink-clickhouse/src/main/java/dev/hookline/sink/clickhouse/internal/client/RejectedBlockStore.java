@@ -2,10 +2,14 @@ package dev.hookline.sink.clickhouse.internal.client;
 
 import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
 import dev.hookline.sink.clickhouse.internal.client.InsertOutcome.Failed;
+import dev.hookline.sink.clickhouse.internal.settings.ReservedSettings;
 import dev.hookline.sink.clickhouse.internal.settings.TargetTable;
 import java.io.IOException;
+import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.HexFormat;
 import org.apache.flink.core.fs.FSDataOutputStream;
 import org.apache.flink.core.fs.FileStatus;
@@ -16,94 +20,87 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Saves blocks that the server rejects. {@code <token>.rowbinary.lz4} has the bytes as sent, and
- * {@code <token>.txt} a description.
+ * Saves the blocks of one table that the server rejects. {@code <token>.rowbinary.lz4} has the
+ * bytes as sent, and {@code <token>.txt} a description.
  *
- * <p>An operator creates the file {@code skip} to let the sink continue without the next such
- * block. It cannot name the block, because an at-least-once sink seals new blocks after each
- * restart. The sink renames it to {@code <token>.skipped}. So it applies to one block, also after a
- * restore.
+ * <p>An operator creates the file {@code skip} to let the sink continue without such blocks. They
+ * are then saved in {@code skipped}. The request cannot name a block, because an at-least-once sink
+ * seals new blocks after each restart. For the same reason it is not used up by one block.
  */
 public final class RejectedBlockStore {
-  /** Per table. The first rejected block fails the job, so there are usually few. */
+  /** The first rejected block fails the job, so there are usually few. */
   static final int MAX_BLOCKS = 100;
 
-  private static final Logger LOG = LoggerFactory.getLogger(RejectedBlockStore.class);
+  static final int MAX_SKIPPED_BLOCKS = 1000;
 
-  private static final String SKIP = "skip";
+  /** A request expires, so that a forgotten file does not skip blocks in a later outage. */
+  static final Duration MAX_REQUEST_AGE = Duration.ofMinutes(10);
+
+  private static final Logger LOG = LoggerFactory.getLogger(RejectedBlockStore.class);
+  private static final String ROWS = ".rowbinary.lz4";
+  private static final String DESCRIPTION = ".txt";
 
   private final String directory;
+  private final TargetTable target;
 
   /**
-   * Saves blocks in a subdirectory for each table.
+   * Saves blocks in a subdirectory that has the name of the table.
    *
    * @param directory path or URI of a file system that Flink supports; empty to save none
    */
-  public RejectedBlockStore(String directory) {
+  public RejectedBlockStore(String directory, TargetTable target) {
     this.directory = directory;
+    this.target = target;
+  }
+
+  /** Tells an operator how to skip a block; part of an error message. */
+  String howToSkip() {
+    return directory.isEmpty()
+        ? "to save or skip such blocks, set rejectedBlocksDirectory()"
+        : "to set such blocks aside and continue, touch the file " + request();
   }
 
   /**
-   * Saves a block. An I/O error is logged and returned, not thrown, so that it does not hide the
-   * rejection.
+   * Saves a block for inspection. An I/O error is logged and returned, not thrown, so that it does
+   * not hide the rejection.
    *
    * @return where the block is, or why it was not saved; part of an error message
    */
-  String save(SealedBlock block, TargetTable target, Failed failure) {
+  String save(SealedBlock block, Failed failure) {
     if (directory.isEmpty()) {
-      return "to save or skip such blocks, set rejectedBlocksDirectory()";
+      return "the block was not saved";
     }
-    Path tableDirectory = new Path(directory, target.toString());
-    Path file = rowsFile(tableDirectory, block);
-    String howToSkip =
-        "to continue without its rows, create the file " + new Path(tableDirectory, SKIP);
     try {
-      FileSystem files = tableDirectory.getFileSystem();
-      files.mkdirs(tableDirectory);
-      FileStatus[] existing = files.listStatus(tableDirectory);
-      if (existing != null && existing.length >= 2 * MAX_BLOCKS && !files.exists(file)) {
-        return "the block was not saved, because %s has %d blocks already; %s"
-            .formatted(tableDirectory, MAX_BLOCKS, howToSkip);
-      }
-      write(tableDirectory, block, target, failure);
-      LOG.error("{} was rejected by {} and saved as {}", block, target, file);
-      return "the block was saved as " + file + "; " + howToSkip;
+      return "the block was saved as " + write(root(), MAX_BLOCKS, block, failure);
     } catch (IOException | RuntimeException e) {
-      LOG.error(
-          "{} was rejected by {} and could not be saved in {}", block, target, tableDirectory, e);
-      return "the block could not be saved in %s: %s".formatted(tableDirectory, e);
+      LOG.error("{} was rejected by {} and could not be saved", block, target, e);
+      return "the block could not be saved: " + e.getMessage();
     }
   }
 
   /**
-   * Saves a block if an operator has asked to skip it.
+   * Saves a block in {@code skipped} if an operator has asked for that.
    *
    * @return whether the block is saved and the sink may continue without it
    */
-  boolean skipIfRequested(SealedBlock block, TargetTable target, Failed failure) {
+  boolean skipIfRequested(SealedBlock block, Failed failure) {
     if (directory.isEmpty()) {
       return false;
     }
-    Path tableDirectory = new Path(directory, target.toString());
-    Path request = new Path(tableDirectory, SKIP);
-    Path skipped = new Path(tableDirectory, block.token() + ".skipped");
     try {
-      FileSystem files = tableDirectory.getFileSystem();
-      if (files.exists(skipped)) {
+      FileSystem files = root().getFileSystem();
+      // A restore sends a skipped block again, possibly after the request has expired.
+      if (files.exists(new Path(skipped(), block.token() + DESCRIPTION))) {
         return true;
       }
-      if (!files.exists(request)) {
+      files.mkdirs(root()); // so that "touch" works
+      if (!files.exists(request())
+          || files.getFileStatus(request()).getModificationTime()
+              < System.currentTimeMillis() - MAX_REQUEST_AGE.toMillis()) {
         return false;
       }
-      write(tableDirectory, block, target, failure);
-      if (!files.rename(request, skipped)) {
-        return false; // another subtask was first
-      }
-      LOG.error(
-          "{} is skipped: {} lacks its rows, which are in {}",
-          block,
-          target,
-          rowsFile(tableDirectory, block));
+      Path saved = write(skipped(), MAX_SKIPPED_BLOCKS, block, failure);
+      LOG.error("{} is skipped: {} lacks its rows, which are in {}", block, target, saved);
       return true;
     } catch (IOException | RuntimeException e) {
       LOG.error("{} of {} could not be skipped", block, target, e);
@@ -111,28 +108,63 @@ public final class RejectedBlockStore {
     }
   }
 
-  private static Path rowsFile(Path tableDirectory, SealedBlock block) {
-    return new Path(tableDirectory, block.token() + ".rowbinary.lz4");
-  }
-
-  private static void write(
-      Path tableDirectory, SealedBlock block, TargetTable target, Failed failure)
-      throws IOException {
-    FileSystem files = tableDirectory.getFileSystem();
-    write(files, rowsFile(tableDirectory, block), block.frame());
-    write(
-        files,
-        new Path(tableDirectory, block.token() + ".txt"),
-        description(block, target, failure).getBytes(StandardCharsets.UTF_8));
-  }
-
-  private static void write(FileSystem files, Path path, byte[] bytes) throws IOException {
-    try (FSDataOutputStream out = files.create(path, WriteMode.OVERWRITE)) {
-      out.write(bytes);
+  /** The skipped blocks that an operator has not deleted yet; -1 if they cannot be listed. */
+  public long skippedBlocks() {
+    try {
+      return directory.isEmpty() ? 0 : count(skipped());
+    } catch (IOException e) {
+      LOG.debug("the skipped blocks of {} cannot be listed", target, e);
+      return -1;
     }
   }
 
-  private static String description(SealedBlock block, TargetTable target, Failed failure) {
+  private Path root() {
+    return new Path(directory, target.toString());
+  }
+
+  private Path request() {
+    return new Path(root(), "skip");
+  }
+
+  private Path skipped() {
+    return new Path(root(), "skipped");
+  }
+
+  private static long count(Path in) throws IOException {
+    FileSystem files = in.getFileSystem();
+    if (!files.exists(in)) {
+      return 0;
+    }
+    FileStatus[] existing = files.listStatus(in);
+    if (existing == null) {
+      throw new IOException(in + " cannot be listed");
+    }
+    return Arrays.stream(existing).filter(file -> file.getPath().getName().endsWith(ROWS)).count();
+  }
+
+  /** Writes the description last, so that it proves that the rows are complete. */
+  private Path write(Path in, int maxBlocks, SealedBlock block, Failed failure) throws IOException {
+    Path rows = new Path(in, block.token() + ROWS);
+    if (!in.getFileSystem().exists(rows) && count(in) >= maxBlocks) {
+      throw new IOException("%s has %d blocks already: delete some".formatted(in, maxBlocks));
+    }
+    write(rows, block.frame());
+    write(
+        new Path(in, block.token() + DESCRIPTION),
+        description(block, failure).getBytes(StandardCharsets.UTF_8));
+    return rows;
+  }
+
+  private static void write(Path path, byte[] bytes) throws IOException {
+    try (FSDataOutputStream out = path.getFileSystem().create(path, WriteMode.OVERWRITE)) {
+      out.write(bytes);
+      out.sync();
+    }
+  }
+
+  private String description(SealedBlock block, Failed failure) {
+    String file = block.token() + ROWS;
+    String insert = "INSERT INTO " + target.quoted() + " FORMAT RowBinaryWithNamesAndTypes";
     return """
         block: %s
         table: %s
@@ -143,10 +175,13 @@ public final class RejectedBlockStore {
         rejected with: %s, code %d
         %s
 
-        To read it: lz4 -dc %s.rowbinary.lz4 \
+        To read it:
+        lz4 -dc %s \
         | clickhouse local --input-format RowBinaryWithNamesAndTypes --query 'SELECT * FROM table'
-        To insert it: lz4 -dc %s.rowbinary.lz4 \
-        | clickhouse client --query 'INSERT INTO %s FORMAT RowBinaryWithNamesAndTypes'
+
+        To insert it, if it was skipped:
+        curl --fail-with-body -u "$CLICKHOUSE_USER:$CLICKHOUSE_PASSWORD" -H 'Content-Encoding: lz4' \
+        --data-binary @%s "$CLICKHOUSE_URL/?async_insert=0&insert_deduplicate=0&%s=1&query=%s"
         """
         .formatted(
             block.token(),
@@ -158,8 +193,9 @@ public final class RejectedBlockStore {
             failure.kind(),
             failure.code(),
             failure.cause().getMessage(),
-            block.token(),
-            block.token(),
-            target.quoted());
+            file,
+            file,
+            ReservedSettings.JSON_AS_TEXT,
+            URLEncoder.encode(insert, StandardCharsets.UTF_8));
   }
 }

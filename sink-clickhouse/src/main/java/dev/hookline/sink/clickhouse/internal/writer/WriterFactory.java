@@ -10,6 +10,7 @@ import dev.hookline.sink.clickhouse.internal.block.BlockToken;
 import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
 import dev.hookline.sink.clickhouse.internal.check.CheckedConnection;
 import dev.hookline.sink.clickhouse.internal.client.InsertMetrics;
+import dev.hookline.sink.clickhouse.internal.client.RejectedBlockStore;
 import dev.hookline.sink.clickhouse.internal.client.TimeSource;
 import dev.hookline.sink.clickhouse.internal.commit.UncommittedBlocks;
 import dev.hookline.sink.clickhouse.internal.row.BlockHeader;
@@ -52,7 +53,7 @@ public record WriterFactory<T>(
     return new InsertingWriter<>(
         rowBatcher(connection.storedSchema()),
         connection.inserter(inserts),
-        new WriterMetrics(context.metricGroup()),
+        writerMetrics(context),
         context.getProcessingTimeService(),
         settings.flushInterval());
   }
@@ -67,7 +68,7 @@ public record WriterFactory<T>(
       UUID sinkId, WriterInitContext context) throws IOException {
     CheckedConnection connection = wrapInterrupt(() -> CheckedConnection.open(settings, 0));
     connection.close();
-    WriterMetrics metrics = new WriterMetrics(context.metricGroup());
+    WriterMetrics metrics = writerMetrics(context);
     UncommittedBlocks uncommitted =
         UncommittedBlocks.ofWriter(UncommittedBlocks.Key.of(sinkId, context));
     WriterMetrics.register(uncommitted, context.metricGroup());
@@ -94,6 +95,14 @@ public record WriterFactory<T>(
   /** Creates a validator for the sink's rows. */
   public RowValidator<T> validator() {
     return RowValidator.of(settings.target().schema(), rowMapper, settings.blocks().maxBytes());
+  }
+
+  private WriterMetrics writerMetrics(WriterInitContext context) {
+    RejectedBlockStore rejected =
+        new RejectedBlockStore(settings.rejectedBlocksDirectory(), settings.target());
+    // Counts files, because a counter would forget the missing rows at the next restart.
+    context.metricGroup().gauge("skippedBlocks", rejected::skippedBlocks);
+    return new WriterMetrics(context.metricGroup());
   }
 
   private RowBatcher<T> rowBatcher(TableSchema stored) {

@@ -141,7 +141,7 @@ class BlockAssemblerTest {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {60, 1500})
+  @ValueSource(ints = {60, 4800})
   void shuffledRowsMakeOneBlockForEachMonth(int months) {
     BlockAssembler assembler = assembler(BlockLimits.DEFAULT);
     Random random = new Random(1);
@@ -177,6 +177,19 @@ class BlockAssemblerTest {
     assertThat(sealed.stream().mapToInt(SealedBlock::rows).sum()).isEqualTo(5000);
     assertThat(sealed)
         .allSatisfy(block -> assertThat(uncompressed(block).length).isEqualTo(block.rawBytes()));
+  }
+
+  @Test
+  void boundsTheNumberOfOpenBlocks() {
+    BlockAssembler assembler = assembler(BlockLimits.DEFAULT);
+    int max = BlockLimits.DEFAULT.maxOpenPartitions();
+    int sealed = 0;
+    for (int partition = 0; partition < max + 100; partition++) {
+      sealed += assembler.add(partition, new byte[10], 10).size();
+    }
+
+    assertThat(sealed).isEqualTo(100);
+    assertThat(assembler.sealAll()).hasSize(max);
   }
 
   @Test

@@ -14,7 +14,10 @@ import dev.hookline.sink.clickhouse.internal.settings.TargetTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,7 +27,7 @@ class BlockInserterTest {
   private static final TargetTable TARGET =
       new TargetTable("db", "t", TableSchema.of(Column.of("n", "UInt8")), "");
   private static final Failed NO_MEMORY =
-      new Failed(FailureKind.RETRYABLE, 241, new IOException("memory limit\nexceeded"));
+      new Failed(FailureKind.RETRYABLE, 241, new IOException("memory limit\n\033exceeded"));
 
   private final RecordedMetrics metrics = new RecordedMetrics();
   private final SealedBlock block = ServerConnectionTest.block(3);
@@ -42,37 +45,51 @@ class BlockInserterTest {
             block.token().toString(),
             "code 241",
             "memory limit exceeded",
-            "create the file " + directory.resolve("db.t/skip"));
+            "touch the file " + directory.resolve("db.t/skip"));
   }
 
   @Test
-  void reportsTheErrorCodeWhileItRetries() throws Exception {
-    List<Long> codes = new ArrayList<>();
+  void describesTheBlockWhileItRetries() throws Exception {
+    List<Object> seen = new ArrayList<>();
 
     insert(
         block,
         sent -> {
-          codes.add(metrics.gauge("retryingErrorCode"));
-          return codes.size() < 3 ? NO_MEMORY : new Written();
+          seen.add(metrics.gauge("retryingBlock"));
+          return seen.size() < 2 ? NO_MEMORY : new Written();
         });
 
-    assertThat(codes).containsExactly(0L, 241L, 241L);
-    assertThat(metrics.gauge("retryingErrorCode")).isZero();
-    assertThat(metrics.gauge("retryingTimeMs")).isZero();
+    assertThat(seen.get(1)).asString().contains(block.token().toString(), "code 241", "db.t/skip");
+    assertThat(metrics.gauge("retryingBlock")).isEqualTo("");
+    assertThat(metrics.gauge("retryingTimeMs")).isEqualTo(0L);
   }
 
   @Test
-  void savesAndSkipsOneBlockOnRequestAlsoAfterARestore() throws Exception {
-    requestSkip();
+  void skipsEveryRejectedBlockUntilTheRequestExpires() throws Exception {
+    Path request = requestSkip();
 
     insert(block, sent -> NO_MEMORY);
-    insert(block, sent -> NO_MEMORY);
+    insert(ServerConnectionTest.block(1), sent -> NO_MEMORY);
+    Instant expired = Instant.now().minus(RejectedBlockStore.MAX_REQUEST_AGE).minusSeconds(5);
+    Files.setLastModifiedTime(request, FileTime.from(expired));
+    insert(block, sent -> NO_MEMORY); // as after a restore
 
-    assertThat(directory.resolve("db.t/" + block.token() + ".rowbinary.lz4"))
-        .hasBinaryContent(block.frame());
-    assertThat(metrics.count("blocksSkipped")).isEqualTo(2);
     assertThatThrownBy(() -> insert(ServerConnectionTest.block(2), sent -> NO_MEMORY))
         .isInstanceOf(BlockNotWrittenException.class);
+    assertThat(directory.resolve("db.t/skipped/" + block.token() + ".rowbinary.lz4"))
+        .hasBinaryContent(block.frame());
+    assertThat(store().skippedBlocks()).isEqualTo(2);
+  }
+
+  @Test
+  void doesNotSkipABlockThatARetryWrites() throws Exception {
+    requestSkip();
+    Iterator<InsertOutcome> outcomes = List.<InsertOutcome>of(NO_MEMORY, new Written()).iterator();
+
+    insert(block, sent -> outcomes.next());
+
+    assertThat(store().skippedBlocks()).isZero();
+    assertThat(metrics.count("blocksCommitted")).isOne();
   }
 
   @Test
@@ -87,8 +104,12 @@ class BlockInserterTest {
         .hasMessageContaining("make the server reachable");
   }
 
-  private void requestSkip() throws IOException {
-    Files.createFile(Files.createDirectories(directory.resolve("db.t")).resolve("skip"));
+  private RejectedBlockStore store() {
+    return new RejectedBlockStore(directory.toString(), TARGET);
+  }
+
+  private Path requestSkip() throws IOException {
+    return Files.createFile(Files.createDirectories(directory.resolve("db.t")).resolve("skip"));
   }
 
   private void insert(SealedBlock toInsert, InsertAttempt server) throws Exception {
@@ -97,7 +118,7 @@ class BlockInserterTest {
             server,
             TARGET,
             () -> new RetryBudget(RetryPolicy.DEFAULT, new FakeTimeSource(), () -> 0),
-            new RejectedBlockStore(directory.toString()),
+            store(),
             metrics.inserts());
     inserter.insert(toInsert, inserter.newRetryBudget());
   }

@@ -15,8 +15,8 @@ public final class RecordedMetrics {
   }
 
   /** The value of a gauge. */
-  public long gauge(String name) {
-    return ((Number) ((Gauge<?>) group.get(name)).getValue()).longValue();
+  public Object gauge(String name) {
+    return ((Gauge<?>) group.get(name)).getValue();
   }
 
   /** The value of a counter, by its name in docs/guides/sink.md. */

@@ -27,11 +27,11 @@ class RejectedBlockStoreTest {
 
   @Test
   void aBlockThatIsRejectedAgainOverwritesItsOwnFiles() throws IOException {
-    RejectedBlockStore rejected = new RejectedBlockStore(directory.toString());
+    RejectedBlockStore rejected = new RejectedBlockStore(directory.toString(), TARGET);
     SealedBlock block = block();
 
-    String first = rejected.save(block, TARGET, FAILURE);
-    String second = rejected.save(block, TARGET, FAILURE);
+    String first = rejected.save(block, FAILURE);
+    String second = rejected.save(block, FAILURE);
 
     assertThat(second).isEqualTo(first).contains(block.token() + ".rowbinary.lz4");
     assertThat(files()).isEqualTo(2);
@@ -39,13 +39,13 @@ class RejectedBlockStoreTest {
 
   @Test
   void savesALimitedNumberOfBlocks() throws IOException {
-    RejectedBlockStore rejected = new RejectedBlockStore(directory.toString());
+    RejectedBlockStore rejected = new RejectedBlockStore(directory.toString(), TARGET);
     for (int i = 0; i < RejectedBlockStore.MAX_BLOCKS; i++) {
-      rejected.save(block(), TARGET, FAILURE);
+      rejected.save(block(), FAILURE);
     }
 
-    assertThat(rejected.save(block(), TARGET, FAILURE))
-        .contains("not saved")
+    assertThat(rejected.save(block(), FAILURE))
+        .contains("could not be saved")
         .contains("has 100 blocks");
     assertThat(files()).isEqualTo(2 * RejectedBlockStore.MAX_BLOCKS);
   }
@@ -54,8 +54,19 @@ class RejectedBlockStoreTest {
   void anUnwritableDirectoryDoesNotHideTheRejection() throws IOException {
     Path file = Files.writeString(directory.resolve("a-file"), "");
 
-    assertThat(new RejectedBlockStore(file.toString()).save(block(), TARGET, FAILURE))
+    assertThat(new RejectedBlockStore(file.toString(), TARGET).save(block(), FAILURE))
         .contains("could not be saved");
+  }
+
+  @Test
+  void doesNotSkipABlockThatItCannotSave() throws IOException {
+    Path table = Files.createDirectories(directory.resolve("db.t"));
+    Files.createFile(table.resolve("skip"));
+    Files.createFile(table.resolve("skipped"));
+
+    assertThat(
+            new RejectedBlockStore(directory.toString(), TARGET).skipIfRequested(block(), FAILURE))
+        .isFalse();
   }
 
   private long files() throws IOException {

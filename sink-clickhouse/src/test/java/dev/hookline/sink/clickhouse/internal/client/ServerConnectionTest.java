@@ -278,7 +278,7 @@ class ServerConnectionTest {
             this::insert,
             TARGET,
             () -> new RetryBudget(policy, time, () -> 0.5),
-            new RejectedBlockStore(""),
+            new RejectedBlockStore("", TARGET),
             metrics.inserts());
     return toInsert -> inserter.insert(toInsert, inserter.newRetryBudget());
   }

@@ -188,7 +188,7 @@ class BlockCommitterTest {
             block -> TestBlocks.insert(connection, block),
             TARGET,
             () -> new RetryBudget(policy, time, () -> 0),
-            new RejectedBlockStore(""),
+            new RejectedBlockStore("", TARGET),
             metrics.inserts());
     return new BlockCommitter(
         new ParallelInserter(() -> inserter, 1), metrics.inserts(), uncommitted, restoredAt);

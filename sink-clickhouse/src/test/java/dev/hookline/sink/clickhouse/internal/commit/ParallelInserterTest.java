@@ -150,7 +150,7 @@ class ParallelInserterTest {
         },
         TARGET,
         () -> new RetryBudget(RetryPolicy.DEFAULT),
-        new RejectedBlockStore(""),
+        new RejectedBlockStore("", TARGET),
         new RecordedMetrics().inserts());
   }
 

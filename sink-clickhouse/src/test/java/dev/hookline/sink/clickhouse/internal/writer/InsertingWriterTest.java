@@ -284,7 +284,7 @@ class InsertingWriterTest {
         },
         TARGET,
         () -> new RetryBudget(policy),
-        new RejectedBlockStore(""),
+        new RejectedBlockStore("", TARGET),
         new InsertMetrics(metrics));
   }
 }

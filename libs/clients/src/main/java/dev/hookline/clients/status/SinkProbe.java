@@ -1,0 +1,95 @@
+package dev.hookline.clients.status;
+
+import dev.hookline.clients.flink.FlinkClient;
+import dev.hookline.clients.flink.FlinkClient.Failure;
+import dev.hookline.clients.flink.FlinkClient.Metric;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Finds a block that ClickHouse keeps rejecting, and blocks that an operator has skipped. Flink
+ * calls such a job RUNNING while a sink retries, and between two restarts.
+ */
+record SinkProbe(FlinkClient flink) {
+
+  private static final String RETRYING = "retryingBlock";
+  private static final String SKIPPED = "skippedBlocks";
+  private static final String NOT_WRITTEN = "BlockNotWrittenException: ";
+
+  /** A sink that retries holds up checkpoints. A shorter delay is no problem. */
+  private static final Duration MAX_CHECKPOINT_AGE = Duration.ofSeconds(5);
+
+  /** After a restart, checkpoints may complete before the job reaches the rejected rows again. */
+  private static final Duration RECENT_FAILURE = Duration.ofSeconds(10);
+
+  /** Call it after ClickHouse and the job have been read. */
+  void readInto(Status status) {
+    Optional<List<Metric>> metrics = flink.sinkMetrics(Set.of(RETRYING, SKIPPED)).value();
+    metrics.ifPresent(all -> readSkipped(all, status));
+    Health clickHouse = status.components().get(Component.CLICKHOUSE);
+    if (clickHouse.state() == Health.State.DOWN) {
+      return; // no block can be written, and the status already says why
+    }
+    Instant checkpoint =
+        flink
+            .latestCheckpoint()
+            .value()
+            .map(FlinkClient.CompletedCheckpoint::completedAt)
+            .orElse(Instant.EPOCH);
+    Optional<String> block =
+        retried(metrics.orElse(List.of()), checkpoint).or(() -> failed(checkpoint));
+    status.figures().put("job_blocked", block.isPresent() ? 1.0 : 0.0);
+    block.ifPresent(
+        description -> {
+          status.jobState = "BLOCKED";
+          status.components().put(Component.JOB, Health.notReady(description));
+        });
+  }
+
+  private static Optional<String> retried(List<Metric> metrics, Instant checkpoint) {
+    if (checkpoint.plus(MAX_CHECKPOINT_AGE).isAfter(Instant.now())) {
+      return Optional.empty();
+    }
+    return metrics.stream()
+        .filter(metric -> metric.name().equals(RETRYING) && !metric.value().isEmpty())
+        .map(Metric::value)
+        .findFirst();
+  }
+
+  private Optional<String> failed(Instant checkpoint) {
+    return flink
+        .latestFailure()
+        .value()
+        .filter(
+            failure ->
+                failure.at().isAfter(checkpoint)
+                    || failure.at().plus(RECENT_FAILURE).isAfter(Instant.now()))
+        .map(Failure::cause)
+        .filter(cause -> cause.contains(NOT_WRITTEN))
+        .map(cause -> cause.substring(cause.indexOf(NOT_WRITTEN) + NOT_WRITTEN.length()));
+  }
+
+  /** The subtasks of a sink count the files of the same directory. */
+  private static void readSkipped(List<Metric> metrics, Status status) {
+    Map<String, Long> bySink = new HashMap<>();
+    metrics.stream()
+        .filter(metric -> metric.name().equals(SKIPPED))
+        .forEach(
+            metric -> bySink.merge(metric.operator(), Long.valueOf(metric.value()), Math::max));
+    long skipped = bySink.values().stream().mapToLong(count -> Math.max(0, count)).sum();
+    if (skipped > 0) {
+      status.warnings.add(Completeness.skippedBlocks(skipped));
+    }
+    if (bySink.containsValue(-1L)) {
+      status.warnings.add("the job cannot list the skipped blocks in its rejectedBlocksDirectory");
+    }
+    if (!bySink.isEmpty()) {
+      status.figures().put("skipped_blocks", (double) skipped);
+    }
+  }
+}
