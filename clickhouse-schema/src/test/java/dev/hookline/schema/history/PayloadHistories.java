@@ -27,7 +27,11 @@ final class PayloadHistories {
               "{'ref':'refs/tags/v1','after':'tagobject','head_commit':{'id':'%s'},'repository':{'id':9,'pushed_at':'%s'}}";
           h.receive("github", "push", "2 09:00", push.formatted("old", at("2 09:00")));
           h.receive("github", "push", "2 10:00", push.formatted("new", at("2 10:00")));
-          h.expect("SELECT name, sha FROM tags FINAL WHERE org = '" + h.org() + "'", "v1 new");
+          h.expect(
+              "SELECT name, argMax(sha, pushed_at) FROM tags FINAL WHERE org = '"
+                  + h.org()
+                  + "' GROUP BY name",
+              "v1 new");
         });
   }
 

@@ -32,6 +32,12 @@ class MentionsTest {
   }
 
   @Test
+  void aRevertedMergeRequestIsOfTheSameRepository() {
+    assertThat(Mentions.parse("Undo\n\nThis reverts merge request !12").revertedPullRequests())
+        .containsExactly("#12");
+  }
+
+  @Test
   void aNamedDeploymentHasADigit() {
     assertThat(Mentions.findDeployment("Since Deployment: 123.")).isEqualTo("123");
     assertThat(Mentions.findDeployment("deployment: rel-1.4, twice")).isEqualTo("rel-1.4");

@@ -135,7 +135,7 @@ class EventObjectsTest {
   @Test
   void anyValidJsonGivesItsObject() {
     String extra =
-        "'a':1234567890123456789012345,'b':'" + "x".repeat(2_000_000) + "','c':'\\udc00'";
+        "'a':1234567890123456789012345,'b':'" + "x".repeat(2_000_000) + "','\\ud83d':'\\udc00'";
     assertThat(only(normalize("jira", "jira:issue_created", ISSUE.formatted(extra)), Issue.class))
         .map(i -> i.title() + " " + i.isSubtask() + " " + i.closeReason() + " " + i.labels())
         .containsExactly("a\uFFFD true duplicate [x, z]");

@@ -1,0 +1,129 @@
+package dev.hookline.cli.cases;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hookline.cli.catalog.Catalog;
+import dev.hookline.cli.catalog.CatalogDocument;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.config.Settings;
+import dev.hookline.provider.EventRows;
+import dev.hookline.schema.MigrationSettings;
+import dev.hookline.schema.Migrator;
+import dev.hookline.schema.RefreshableViews;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import dev.hookline.testsupport.junit.ServersExtension;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Checks every {@link Case} below {@code src/test/resources/cases}. All share one database, and
+ * each has its own organisation.
+ */
+class CasesIT {
+
+  @RegisterExtension
+  static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final String DATABASE = "cases";
+  private static final Path DIRECTORY =
+      Path.of(System.getProperty("hookline.root"), "cli/src/test/resources/cases");
+  private static final List<Case> CASES = new ArrayList<>();
+
+  private static ClickHouseClient writer;
+  private static ClickHouseClient analyst;
+
+  @BeforeAll
+  static void insertAll(@TempDir Path temporary) throws IOException {
+    EmbeddedClickHouse server = STACK.clickHouse();
+    URI url = URI.create(server.httpUrl());
+    new Migrator(
+            MigrationSettings.of(
+                    url,
+                    EmbeddedClickHouse.WRITER,
+                    server.writerPassword(),
+                    server.analystPassword())
+                .withDatabase(DATABASE))
+        .migrate();
+    writer =
+        new ClickHouseClient(url, EmbeddedClickHouse.WRITER, server.writerPassword(), DATABASE);
+    analyst =
+        new ClickHouseClient(url, EmbeddedClickHouse.ANALYST, server.analystPassword(), DATABASE);
+    EventRows rows = new EventRows();
+    StringBuilder catalogs = new StringBuilder("INSERT INTO catalogs FORMAT JSONEachRow\n");
+    try (Stream<Path> files = Files.walk(DIRECTORY)) {
+      for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
+        Case one = Case.read(file, "case-" + CASES.size());
+        CASES.add(one);
+        one.events().forEach(rows::add);
+        catalogs.append(catalogRow(one, temporary.resolve("catalog.yaml"))).append('\n');
+      }
+    }
+    rows.flush(CasesIT::run);
+    run(catalogs.toString());
+    RefreshableViews.refresh(DATABASE).forEach(CasesIT::run);
+  }
+
+  /** Otherwise its views would be refreshed during later tests. */
+  @AfterAll
+  static void drop() {
+    run("DROP DATABASE " + DATABASE);
+  }
+
+  @TestFactory
+  Stream<DynamicTest> eachQueryGivesItsRows() {
+    assertThat(CASES).isNotEmpty();
+    return CASES.stream().map(one -> DynamicTest.dynamicTest(one.name(), () -> check(one)));
+  }
+
+  private static void check(Case one) throws IOException {
+    assertThat(one.json().path("expect")).isNotEmpty();
+    for (JsonNode expected : one.json().path("expect")) {
+      String sql = expected.path("sql").asText().replace("{org}", one.org());
+      assertThat(comparable(JSON.readTree(analyst.text(sql, "JSONCompact")).path("data")))
+          .as("%s: %s", one.name(), expected.path("why").asText())
+          .isEqualTo(comparable(expected.path("rows")));
+    }
+  }
+
+  /** Makes 1, 1.0, "1" and true equal. */
+  private static String comparable(JsonNode value) {
+    if (value.isArray()) {
+      return value.valueStream().map(CasesIT::comparable).toList().toString();
+    }
+    String text = value.isBoolean() ? Integer.toString(value.asInt()) : value.asText();
+    return text.matches("-?\\d+(\\.\\d+)?")
+        ? new BigDecimal(text).stripTrailingZeros().toPlainString()
+        : value.toString();
+  }
+
+  private static JsonNode catalogRow(Case one, Path file) throws IOException {
+    JsonNode yaml = one.json().path("catalog");
+    Files.writeString(
+        file, "organisation: " + one.org() + "\n" + (yaml.isTextual() ? yaml.asText() : ""));
+    CatalogDocument document = CatalogDocument.of(Settings.load(file, Catalog.class, Map.of()));
+    return JSON.createObjectNode()
+        .put("org", one.org())
+        .put("document", document.json().toString());
+  }
+
+  private static void run(String sql) {
+    writer.text(sql, "TSV");
+  }
+}
