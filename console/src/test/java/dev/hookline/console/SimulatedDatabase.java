@@ -1,6 +1,5 @@
 package dev.hookline.console;
 
-
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.provider.EventRows;
