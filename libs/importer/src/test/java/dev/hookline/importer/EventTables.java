@@ -1,6 +1,5 @@
 package dev.hookline.importer;
 
-
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.gateway.OutgoingDelivery;
 import dev.hookline.provider.EventRows;
