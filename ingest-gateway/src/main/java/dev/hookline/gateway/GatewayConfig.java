@@ -109,7 +109,7 @@ public record GatewayConfig(
   }
 
   /**
-   * The limits of one gateway. A request that exceeds a maximum gets 503.
+   * The limits of one gateway. At a maximum, the oldest unfinished request gets 503.
    *
    * @param maxInFlightBytes memory for the bodies of all concurrent requests
    * @param requestTimeout the time from a request's headers to its response
@@ -128,7 +128,8 @@ public record GatewayConfig(
   public record Organisation(
       @Setting(min = "1") Map<String, List<WebhookSecret>> secrets, Optional<RateLimit> rateLimit) {
 
-    private static final int MAX_SECRETS = 10;
+    /** PagerDuty generates a secret for each subscription. */
+    private static final int MAX_SECRETS = 250;
 
     /** Validates the sources and their secrets. */
     public Organisation {

@@ -92,7 +92,7 @@ class GatewayConfigTest {
           organisations: {Acme: {secrets: {github: [s]}}}  | organisations.Acme: must be renamed: 1 to 64
           organisations: {acme: {}}                        | organisations.acme.secrets: has 0 entries
           organisations: {acme: {secrets: {gopher: [s]}}}  | organisations.acme.secrets.gopher: is unknown; known: g
-          organisations: {acme: {secrets: {github: []}}}   | organisations.acme.secrets.github: must hold 1 to 10
+          organisations: {acme: {secrets: {github: []}}}   | organisations.acme.secrets.github: must hold 1 to 250
           organisations: {acme: {secrets: {github: ['']}}} | organisations.acme.secrets.github[0]: is missing
           """)
   void rejectsInvalidSettingsWithTheirPathAndAFix(String line, String message) {

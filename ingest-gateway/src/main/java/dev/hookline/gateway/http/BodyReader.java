@@ -1,6 +1,7 @@
 package dev.hookline.gateway.http;
 
 import dev.hookline.contract.Topics;
+import dev.hookline.gateway.http.InFlightRequests.Permit;
 import jakarta.servlet.ReadListener;
 import jakarta.servlet.ServletInputStream;
 import jakarta.servlet.http.HttpServletRequest;
@@ -13,11 +14,13 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads one request body asynchronously, so that a slow sender holds no thread. Size, memory and
  * time are limited. The size is checked while reading, because a body can be chunked or have a
- * false Content-Length. Memory is reserved before it is allocated.
+ * false Content-Length. Memory is reserved as bytes arrive, before it is allocated. A newer request
+ * can evict this one; see {@link InFlightRequests}.
  *
  * <p>After a rejection the rest of the body is read and discarded, for at most 2 s and 32 MiB. If a
  * server closes a connection with unread bytes, the connection is reset and the sender may not
@@ -29,13 +32,16 @@ import java.util.concurrent.TimeoutException;
 final class BodyReader implements ReadListener {
 
   private static final int INITIAL_BUFFER_BYTES = 16 * 1024;
-  private static final int MAX_BODY_BYTES = Topics.MAX_BODY_BYTES;
   private static final long MAX_DISCARDED_BYTES = 32L * 1024 * 1024;
   private static final Duration DISCARD_TIMEOUT = Duration.ofSeconds(2);
 
   private final CompletableFuture<BodyReadResult> result = new CompletableFuture<>();
   private final ServletInputStream in;
-  private final InFlightBytes.Reservation reservation;
+
+  /** Null if the body is only discarded. */
+  private final @Nullable Permit permit;
+
+  private final int maxBytes;
   private final ScheduledExecutorService timer;
   private final long contentLength;
 
@@ -48,11 +54,13 @@ final class BodyReader implements ReadListener {
 
   private BodyReader(
       HttpServletRequest request,
-      InFlightBytes.Reservation reservation,
+      @Nullable Permit permit,
+      int maxBytes,
       ScheduledExecutorService timer)
       throws IOException {
     this.in = request.getInputStream();
-    this.reservation = reservation;
+    this.permit = permit;
+    this.maxBytes = maxBytes;
     this.timer = timer;
     this.contentLength = request.getContentLengthLong();
   }
@@ -60,31 +68,30 @@ final class BodyReader implements ReadListener {
   /**
    * Starts reading. The request must be in asynchronous mode.
    *
-   * @param reservation grows with the body; the caller closes it, unless the body is rejected
+   * @param permit holds the body's memory; the caller releases it, unless the body is rejected
    * @param timeout how long reading the whole body may take
    */
   static CompletableFuture<BodyReadResult> read(
       HttpServletRequest request,
-      InFlightBytes.Reservation reservation,
+      Permit permit,
+      int maxBytes,
       ScheduledExecutorService timer,
       Duration timeout)
       throws IOException {
-    BodyReader reader = new BodyReader(request, reservation, timer);
+    BodyReader reader = new BodyReader(request, permit, maxBytes, timer);
     synchronized (reader) {
       reader.scheduleTimeout(timeout, timedOut(timeout));
     }
+    permit.onEviction(reader::evict);
     reader.in.setReadListener(reader);
     return reader.result;
   }
 
   /** Reads and discards a body, then completes with {@code response}. */
   static CompletableFuture<BodyReadResult> discard(
-      HttpServletRequest request,
-      InFlightBytes.Reservation reservation,
-      ScheduledExecutorService timer,
-      WebhookResponse response)
+      HttpServletRequest request, ScheduledExecutorService timer, WebhookResponse response)
       throws IOException {
-    BodyReader reader = new BodyReader(request, reservation, timer);
+    BodyReader reader = new BodyReader(request, null, 0, timer);
     synchronized (reader) {
       reader.reject(response);
     }
@@ -95,14 +102,14 @@ final class BodyReader implements ReadListener {
   @Override
   public void onDataAvailable() throws IOException {
     BodyReadResult finished = null;
-    synchronized (this) {
-      while (!done && in.isReady()) {
-        int count = in.read(readBuffer(), readOffset(), readLength());
-        if (count < 0) {
-          finished = finish();
-        } else {
-          finished = onBytesRead(count);
+    while (finished == null) {
+      // One read at a time, so that an eviction or a timeout does not wait for a long body.
+      synchronized (this) {
+        if (done || !in.isReady()) {
+          return;
         }
+        int count = in.read(readBuffer(), readOffset(), readLength());
+        finished = count < 0 ? finish() : onBytesRead(count);
       }
     }
     complete(finished);
@@ -162,11 +169,10 @@ final class BodyReader implements ReadListener {
       size += count;
       return null;
     }
-    if (size + count > MAX_BODY_BYTES) {
-      reject(tooLarge());
+    if (size + count > maxBytes) {
+      reject(tooLarge(maxBytes));
     } else if (!growTo(size + count)) {
-      reject(
-          WebhookResponse.problem(Problem.BUSY, "too many bytes are in flight; send again later"));
+      reject(WebhookResponse.busy());
     } else {
       System.arraycopy(scratch(), 0, buffer, size, count);
       size += count;
@@ -179,15 +185,18 @@ final class BodyReader implements ReadListener {
    * reached.
    */
   private boolean growTo(int needed) {
-    int max = contentLength >= needed ? (int) contentLength : MAX_BODY_BYTES;
-    int capacity =
-        Math.min(max, Math.max(needed, Math.max(INITIAL_BUFFER_BYTES, 2 * buffer.length)));
-    if (!reservation.grow(capacity)) {
+    int max = contentLength >= needed ? (int) contentLength : maxBytes;
+    return resize(
+        Math.min(max, Math.max(needed, Math.max(INITIAL_BUFFER_BYTES, 2 * buffer.length))));
+  }
+
+  private boolean resize(int capacity) {
+    if (!permit.reserve(capacity)) {
       return false;
     }
     int before = buffer.length;
     buffer = Arrays.copyOf(buffer, capacity);
-    reservation.shrink(before);
+    permit.release(before);
     return true;
   }
 
@@ -195,26 +204,31 @@ final class BodyReader implements ReadListener {
     if (rejection != null) {
       return end(new BodyReadResult.Rejected(rejection));
     }
-    if (size < buffer.length) {
-      if (!reservation.grow(size)) {
-        return end(
-            new BodyReadResult.Rejected(
-                WebhookResponse.problem(
-                    Problem.BUSY, "too many bytes are in flight; send again later")));
-      }
-      int before = buffer.length;
-      buffer = Arrays.copyOf(buffer, size);
-      reservation.shrink(before);
+    boolean kept = (size == buffer.length || resize(size)) && permit.markBodyComplete();
+    return end(
+        kept
+            ? new BodyReadResult.Complete(buffer)
+            : new BodyReadResult.Rejected(WebhookResponse.busy()));
+  }
+
+  private synchronized void evict() {
+    if (!done && rejection == null) {
+      reject(WebhookResponse.busy());
     }
-    return end(new BodyReadResult.Complete(buffer));
   }
 
   private void reject(WebhookResponse response) {
     rejection = response;
     buffer = new byte[0];
     size = 0;
-    reservation.close();
+    releaseMemory();
     scheduleTimeout(DISCARD_TIMEOUT, response);
+  }
+
+  private void releaseMemory() {
+    if (permit != null) {
+      permit.releaseAll();
+    }
   }
 
   private BodyReadResult end(BodyReadResult body) {
@@ -247,12 +261,9 @@ final class BodyReader implements ReadListener {
 
   private void complete(BodyReadResult body) {
     if (body != null) {
-      body.match(
-          complete -> null,
-          rejected -> {
-            reservation.close();
-            return null;
-          });
+      if (body instanceof BodyReadResult.Rejected) {
+        releaseMemory();
+      }
       result.complete(body);
     }
   }
@@ -260,16 +271,20 @@ final class BodyReader implements ReadListener {
   /**
    * Rejects a body whose Content-Length exceeds the limit. Other bodies are checked while reading.
    */
-  static Optional<WebhookResponse> tooLarge(HttpServletRequest request) {
-    return request.getContentLengthLong() > MAX_BODY_BYTES
-        ? Optional.of(tooLarge())
+  static Optional<WebhookResponse> validateContentLength(HttpServletRequest request, int maxBytes) {
+    return request.getContentLengthLong() > maxBytes
+        ? Optional.of(tooLarge(maxBytes))
         : Optional.empty();
   }
 
-  private static WebhookResponse tooLarge() {
+  private static WebhookResponse tooLarge(int maxBytes) {
     return WebhookResponse.problem(
         Problem.TOO_LARGE,
-        "the body is larger than the limit of " + MAX_BODY_BYTES + " bytes (25 MiB)");
+        "the body is larger than the limit of "
+            + maxBytes
+            + (maxBytes == Topics.MAX_BODY_BYTES
+                ? " bytes (25 MiB)"
+                : " bytes; configure fewer secrets for this source to raise it"));
   }
 
   private static WebhookResponse timedOut(Duration timeout) {

@@ -48,6 +48,11 @@ final class DeliveryValidator {
         .map(error -> WebhookResponse.problem(Problem.INVALID_SIGNATURE, error));
   }
 
+  /** Returns the maximum size of a body for a configured URL. */
+  int maxBodyBytes(String source, String org) {
+    return organisations.maxBodyBytes(org, source);
+  }
+
   /** Verifies the signature of the raw body, then applies the organisation's rate limit. */
   Optional<WebhookResponse> verify(Delivery delivery) {
     if (!organisations.verify(provider(delivery), delivery)) {
@@ -87,14 +92,11 @@ final class DeliveryValidator {
   }
 
   /** Reserves the additional memory for decoding a form. JSON needs none. */
-  Optional<WebhookResponse> reserveBuffer(
-      Delivery delivery, InFlightBytes.Reservation reservation) {
+  Optional<WebhookResponse> reserveBuffer(Delivery delivery, InFlightRequests.Permit permit) {
     boolean form = contentType(delivery).equals(Optional.of(ContentType.FORM));
-    return !form || reservation.grow(FORM_DECODING_FACTOR * delivery.body().length)
+    return !form || permit.reserve(FORM_DECODING_FACTOR * delivery.body().length)
         ? Optional.empty()
-        : Optional.of(
-            WebhookResponse.problem(
-                Problem.BUSY, "too many bytes are in flight; send again later"));
+        : Optional.of(WebhookResponse.busy());
   }
 
   /** Checks that the body holds one JSON object. */

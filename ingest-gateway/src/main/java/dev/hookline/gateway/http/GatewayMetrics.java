@@ -34,6 +34,10 @@ public final class GatewayMetrics {
       MultiGauge.builder(PREFIX + "secret.last.match.timestamp.seconds")
           .description("when a secret last matched; 0 if not since the gateway started")
           .register(registry);
+  private final Counter evictedConnections =
+      Counter.builder(PREFIX + "evicted.connections")
+          .description("connections that were closed because too many were open")
+          .register(registry);
   private volatile double lastClaimSucceeded = Double.NaN;
 
   /** Creates a registry that includes the memory and CPU load of the process. */
@@ -45,11 +49,11 @@ public final class GatewayMetrics {
         .register(registry);
   }
 
-  void registerInFlight(InFlightBytes bytes, InFlightRequests requests) {
-    Gauge.builder(PREFIX + "in.flight.bytes", bytes, InFlightBytes::used)
+  void registerInFlight(InFlightRequests requests) {
+    Gauge.builder(PREFIX + "in.flight.bytes", requests, InFlightRequests::usedBytes)
         .description("memory reserved for request bodies")
         .register(registry);
-    Gauge.builder(PREFIX + "in.flight.limit.bytes", bytes, InFlightBytes::limit)
+    Gauge.builder(PREFIX + "in.flight.limit.bytes", requests, InFlightRequests::maxBytes)
         .description("limit of the memory for request bodies")
         .register(registry);
     Gauge.builder(PREFIX + "in.flight.requests", requests, InFlightRequests::count)
@@ -118,6 +122,10 @@ public final class GatewayMetrics {
               return millis;
             })
         .accumulateAndGet(at.toEpochMilli(), Math::max);
+  }
+
+  void recordEvictedConnection() {
+    evictedConnections.increment();
   }
 
   void recordClaim(ClaimOutcome outcome) {

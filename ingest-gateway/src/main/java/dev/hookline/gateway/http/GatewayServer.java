@@ -27,6 +27,9 @@ public final class GatewayServer implements AutoCloseable {
   /** The number of threads that write responses. */
   private static final int WRITER_THREADS = 8;
 
+  /** Connections beyond those of in-flight requests: idle, sending headers, or rejected. */
+  static final int SPARE_CONNECTIONS = 1000;
+
   private final InFlightRequests requests;
   private final ScheduledThreadPoolExecutor timer =
       new ScheduledThreadPoolExecutor(1, task -> daemon(task, "body-timer"));
@@ -43,7 +46,8 @@ public final class GatewayServer implements AutoCloseable {
       GatewayMetrics metrics) {
     timer.setRemoveOnCancelPolicy(true);
     GatewayConfig.Limits limits = config.limits();
-    requests = new InFlightRequests(limits.maxInFlightRequests());
+    requests =
+        new InFlightRequests(limits.maxInFlightRequests(), limits.maxInFlightBytes().bytes());
     writers =
         new ThreadPoolExecutor(
             WRITER_THREADS,
@@ -54,24 +58,39 @@ public final class GatewayServer implements AutoCloseable {
             new LinkedBlockingQueue<>(limits.maxInFlightRequests() + WRITER_THREADS),
             task -> daemon(task, "response-writer"),
             new ThreadPoolExecutor.CallerRunsPolicy());
-    InFlightBytes bytes = new InFlightBytes(limits.maxInFlightBytes().bytes());
-    metrics.registerInFlight(bytes, requests);
+    metrics.registerInFlight(requests);
     organisations = new Organisations(config.organisations(), metrics);
     DeliveryValidator validator = new DeliveryValidator(organisations);
     WebhookEndpoint endpoint =
         new WebhookEndpoint(
             validator,
-            new WebhookHandler(validator, bytes, claims, publisher, writers, metrics),
-            new WebhookEndpoint.RequestLimits(bytes, requests, limits.requestTimeout()),
+            new WebhookHandler(validator, claims, publisher, writers, metrics),
+            requests,
+            limits.requestTimeout(),
             clock,
             timer,
             metrics);
-    server = Javalin.create(javalin -> configure(javalin, config.listen(), endpoint));
+    server = Javalin.create(javalin -> configure(javalin, config, endpoint, metrics));
   }
 
   private static void configure(
-      JavalinConfig javalin, InetSocketAddress listen, WebhookEndpoint endpoint) {
+      JavalinConfig javalin,
+      GatewayConfig config,
+      WebhookEndpoint endpoint,
+      GatewayMetrics metrics) {
+    InetSocketAddress listen = config.listen();
+    int maxConnections = config.limits().maxInFlightRequests() + SPARE_CONNECTIONS;
     Servers.configure(javalin, listen, new QueuedThreadPool(THREADS, 4));
+    javalin.jetty.addConnector(
+        (jetty, http) -> {
+          ServerConnector connector =
+              new ServerConnector(jetty, new LimitedConnections(http, maxConnections, metrics));
+          connector.setHost(listen.getHostString());
+          connector.setPort(listen.getPort());
+          // With the default of 50, a burst of connections delays others by a second or more.
+          connector.setAcceptQueueSize(maxConnections);
+          return connector;
+        });
     // Allocated for each response. The default is 32 kB.
     javalin.http.responseBufferSize = 512;
     javalin.jetty.clientAbortStatus = Problem.INTERNAL.status();
@@ -86,6 +105,7 @@ public final class GatewayServer implements AutoCloseable {
     if (!"application/problem+json".equals(context.res().getContentType())) {
       WebhookResponse response = WebhookResponse.problem(problem, detail);
       context.contentType(response.contentType()).result(response.json());
+      context.header("Connection", "close");
     }
   }
 

@@ -1,46 +1,78 @@
 package dev.hookline.gateway.http;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
-/** Counts and limits the in-flight requests. Thread-safe. */
-public final class InFlightRequests {
+/**
+ * Limits the number of in-flight requests and the memory for their bodies. Thread-safe.
+ *
+ * <p>A signature can be verified only after the whole body has arrived, so anyone can hold an
+ * unfinished body. At a limit, a request therefore evicts older unfinished ones, the oldest first.
+ * A complete body is never evicted. Large bodies leave an eighth of the memory to ordinary ones.
+ */
+final class InFlightRequests {
 
-  private final int limit;
+  /** A request that holds more memory than this counts as large. */
+  static final int MAX_ORDINARY_BYTES = 2 * 1024 * 1024;
+
+  private final int maxRequests;
+  private final long maxBytes;
+
+  /** The requests whose bodies are being read, oldest first. */
+  private final Set<Permit> unfinished = new LinkedHashSet<>();
+
   private int count;
+  private long usedBytes;
   private boolean draining;
 
-  /** Creates a counter that admits at most {@code limit} concurrent requests. */
-  public InFlightRequests(int limit) {
-    this.limit = limit;
+  InFlightRequests(int maxRequests, long maxBytes) {
+    this.maxRequests = maxRequests;
+    this.maxBytes = maxBytes;
   }
 
-  synchronized boolean tryEnter() {
-    if (draining || count >= limit) {
-      return false;
+  /** Admits a request. Returns empty while draining, or if all permits have complete bodies. */
+  Optional<Permit> tryEnter() {
+    Permit permit = new Permit();
+    Permit evicted = null;
+    synchronized (this) {
+      if (draining || (count >= maxRequests && unfinished.isEmpty())) {
+        return Optional.empty();
+      }
+      if (count >= maxRequests) {
+        evicted = unfinished.iterator().next();
+        evicted.revoke();
+      }
+      count++;
+      unfinished.add(permit);
     }
-    count++;
-    return true;
+    if (evicted != null) {
+      evicted.onEviction.run();
+    }
+    return Optional.of(permit);
   }
 
   synchronized boolean isDraining() {
     return draining;
   }
 
-  synchronized void exit() {
-    count--;
-    notifyAll();
-  }
-
-  /** Returns the number of in-flight requests. */
-  public synchronized int count() {
+  synchronized int count() {
     return count;
   }
 
-  /**
-   * Stops admitting requests, and returns whether all in-flight requests finished within the
-   * timeout.
-   */
-  public synchronized boolean drain(Duration timeout) {
+  synchronized long usedBytes() {
+    return usedBytes;
+  }
+
+  long maxBytes() {
+    return maxBytes;
+  }
+
+  /** Stops admitting requests, and returns whether all finished within the timeout. */
+  synchronized boolean drain(Duration timeout) {
     draining = true;
     long end = System.nanoTime() + timeout.toNanos();
     try {
@@ -52,5 +84,90 @@ public final class InFlightRequests {
       Thread.currentThread().interrupt();
     }
     return count == 0;
+  }
+
+  /**
+   * One request and its memory. The two end separately, because Kafka's producer can hold a body
+   * after the response. Ending either twice has no effect.
+   */
+  final class Permit {
+    private volatile Runnable onEviction = () -> {};
+    private long held;
+    private boolean released;
+    private boolean exited;
+
+    /**
+     * Sets the action that drops the body after an eviction. It runs in the thread of a newer
+     * request, never of an older one, so it may take a lock of its own request.
+     */
+    void onEviction(Runnable action) {
+      onEviction = action;
+    }
+
+    /** Reserves more memory. Returns false and evicts nothing if that is not possible. */
+    boolean reserve(long bytes) {
+      List<Permit> evicted = new ArrayList<>();
+      synchronized (InFlightRequests.this) {
+        long limit = held + bytes > MAX_ORDINARY_BYTES ? maxBytes - maxBytes / 8 : maxBytes;
+        long missing = usedBytes + bytes - limit;
+        for (Permit older : unfinished) {
+          if (missing <= 0 || older == this) {
+            break;
+          }
+          if (older.held > 0) {
+            evicted.add(older);
+            missing -= older.held;
+          }
+        }
+        if (released || missing > 0) {
+          return false;
+        }
+        evicted.forEach(Permit::revoke);
+        held += bytes;
+        usedBytes += bytes;
+      }
+      evicted.forEach(permit -> permit.onEviction.run());
+      return true;
+    }
+
+    /** Releases {@code bytes}, or all if fewer are reserved. */
+    void release(long bytes) {
+      synchronized (InFlightRequests.this) {
+        usedBytes -= Math.min(bytes, held);
+        held -= Math.min(bytes, held);
+      }
+    }
+
+    /** Releases all memory. The request can reserve none afterwards. */
+    void releaseAll() {
+      synchronized (InFlightRequests.this) {
+        released = true;
+        release(held);
+      }
+    }
+
+    /** Protects the request from eviction. Returns false if it was evicted already. */
+    boolean markBodyComplete() {
+      synchronized (InFlightRequests.this) {
+        return unfinished.remove(this);
+      }
+    }
+
+    /** Stops counting the request. */
+    void exit() {
+      synchronized (InFlightRequests.this) {
+        if (!exited) {
+          exited = true;
+          unfinished.remove(this);
+          count--;
+          InFlightRequests.this.notifyAll();
+        }
+      }
+    }
+
+    private void revoke() {
+      releaseAll();
+      exit();
+    }
   }
 }

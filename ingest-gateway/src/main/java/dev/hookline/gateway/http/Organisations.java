@@ -3,6 +3,7 @@ package dev.hookline.gateway.http;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.hookline.config.Secret;
+import dev.hookline.contract.Topics;
 import dev.hookline.gateway.GatewayConfig.Organisation;
 import dev.hookline.gateway.WebhookSecret;
 import dev.hookline.provider.Delivery;
@@ -36,6 +37,9 @@ public final class Organisations {
       Organisation settings,
       Map<String, List<SecretUsage>> secrets,
       Optional<TokenBucket> bucket) {}
+
+  /** The most that one request can make the gateway hash: its body, once for each secret. */
+  private static final int MAX_HASHED_BYTES = 10 * Topics.MAX_BODY_BYTES;
 
   private final GatewayMetrics metrics;
   private volatile Map<String, Entry> entries = Map.of();
@@ -92,6 +96,12 @@ public final class Organisations {
   /** Returns whether the source is configured, even if all its secrets have expired. */
   boolean accepts(String org, String source) {
     return !secrets(org, source).isEmpty();
+  }
+
+  /** Returns the maximum size of a body: 25 MiB for up to 10 secrets, down to 1 MiB for 250. */
+  int maxBodyBytes(String org, String source) {
+    int secrets = Math.max(1, secrets(org, source).size());
+    return Math.min(Topics.MAX_BODY_BYTES, MAX_HASHED_BYTES / secrets);
   }
 
   /** Checks the signature with every valid secret, and records each match: a sender may use two. */

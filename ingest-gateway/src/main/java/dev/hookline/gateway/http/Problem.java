@@ -42,6 +42,15 @@ enum Problem {
     return name;
   }
 
+  /** Returns whether only a delivery with a valid signature can get this problem. */
+  boolean followsValidSignature() {
+    return switch (this) {
+      case MALFORMED_BODY, UNIDENTIFIED, UNSUPPORTED_MEDIA_TYPE, RATE_LIMITED, NOT_CONFIRMED ->
+          true;
+      default -> false;
+    };
+  }
+
   String title() {
     return title;
   }

@@ -1,5 +1,6 @@
 package dev.hookline.gateway.http;
 
+import dev.hookline.gateway.http.InFlightRequests.Permit;
 import dev.hookline.provider.Delivery;
 import dev.hookline.provider.Provider;
 import dev.hookline.provider.Providers;
@@ -30,7 +31,6 @@ final class WebhookEndpoint {
 
   private final DeliveryValidator validator;
   private final WebhookHandler handler;
-  private final InFlightBytes bytes;
   private final InFlightRequests requests;
   private final Duration requestTimeout;
   private final Clock clock;
@@ -40,61 +40,54 @@ final class WebhookEndpoint {
   WebhookEndpoint(
       DeliveryValidator validator,
       WebhookHandler handler,
-      RequestLimits limits,
+      InFlightRequests requests,
+      Duration requestTimeout,
       Clock clock,
       ScheduledExecutorService timer,
       GatewayMetrics metrics) {
     this.validator = validator;
     this.handler = handler;
-    this.bytes = limits.bytes();
-    this.requests = limits.requests();
-    this.requestTimeout = limits.requestTimeout();
+    this.requests = requests;
+    this.requestTimeout = requestTimeout;
     this.clock = clock;
     this.timer = timer;
     this.metrics = metrics;
   }
 
-  /** The limits of one gateway. */
-  record RequestLimits(InFlightBytes bytes, InFlightRequests requests, Duration requestTimeout) {}
-
   void handle(Context context) {
     Deadline deadline = Deadline.in(requestTimeout);
     Instant receivedAt = clock.instant().truncatedTo(ChronoUnit.MILLIS);
-    boolean entered = requests.tryEnter();
     context.future(
-        () -> {
-          if (entered) {
-            context.req().getAsyncContext().addListener(new ExitWhenComplete(requests));
-          }
-          return process(context, entered, deadline, receivedAt)
-              .exceptionally(WebhookEndpoint::internalError)
-              .thenAccept(response -> write(context, response, receivedAt, deadline));
-        });
+        () ->
+            process(context, deadline, receivedAt)
+                .exceptionally(WebhookEndpoint::internalError)
+                .thenAccept(response -> write(context, response, receivedAt, deadline)));
   }
 
+  /** A request that its headers disqualify takes no permit, so it evicts no other. */
   private CompletableFuture<WebhookResponse> process(
-      Context context, boolean entered, Deadline deadline, Instant receivedAt) {
-
-    InFlightBytes.Reservation memory = bytes.open();
+      Context context, Deadline deadline, Instant receivedAt) {
     String source = context.pathParam("source");
     String org = context.pathParam("org");
     RequestHeaders headers = name -> Optional.ofNullable(context.header(name));
+    int maxBodyBytes = validator.maxBodyBytes(source, org);
     try {
-      if (!entered) {
-        String cause =
-            requests.isDraining() ? "the gateway is stopping" : "too many requests are in flight";
+      if (requests.isDraining()) {
         return reject(
-            context, memory, WebhookResponse.problem(Problem.BUSY, cause + "; send again later"));
+            context,
+            WebhookResponse.problem(Problem.BUSY, "the gateway is stopping; send again later"));
       }
       Optional<WebhookResponse> rejection =
           validator
               .validateHeaders(source, org, headers, receivedAt)
-              .or(() -> BodyReader.tooLarge(context.req()));
-      if (rejection.isPresent()) {
-        return reject(context, memory, rejection.get());
+              .or(() -> BodyReader.validateContentLength(context.req(), maxBodyBytes));
+      Permit permit = rejection.isPresent() ? null : requests.tryEnter().orElse(null);
+      if (permit == null) {
+        return reject(context, rejection.orElseGet(WebhookResponse::busy));
       }
-      return BodyReader.read(
-              context.req(), memory, timer, deadline.remaining().minus(RESERVED_FOR_PUBLISHING))
+      context.req().getAsyncContext().addListener(new ExitWhenComplete(permit));
+      Duration timeout = deadline.remaining().minus(RESERVED_FOR_PUBLISHING);
+      return BodyReader.read(context.req(), permit, maxBodyBytes, timer, timeout)
           .thenCompose(
               read ->
                   read.match(
@@ -102,24 +95,23 @@ final class WebhookEndpoint {
                           dispatch(
                               new Delivery(org, source, headers, complete.bytes(), receivedAt),
                               deadline,
-                              memory),
+                              permit),
                       rejected -> CompletableFuture.completedFuture(rejected.response())));
     } catch (IOException e) {
-      memory.close();
       return CompletableFuture.failedFuture(e);
     }
   }
 
   private CompletableFuture<WebhookResponse> dispatch(
-      Delivery delivery, Deadline deadline, InFlightBytes.Reservation memory) {
+      Delivery delivery, Deadline deadline, Permit permit) {
     PendingResponse pending;
     try {
-      pending = handler.handle(delivery, deadline);
+      pending = handler.handle(delivery, permit, deadline);
     } catch (RuntimeException e) {
-      memory.close();
+      permit.releaseAll();
       throw e;
     }
-    var unused = pending.bodyReleased().whenComplete((nothing, error) -> memory.close());
+    var unused = pending.bodyReleased().whenComplete((nothing, error) -> permit.releaseAll());
     return pending
         .response()
         .whenComplete(
@@ -134,13 +126,12 @@ final class WebhookEndpoint {
    * Rejects a request before its body is read. The body is then discarded, unless it is empty or
    * the sender waits for {@code 100-continue}.
    */
-  private CompletableFuture<WebhookResponse> reject(
-      Context context, InFlightBytes.Reservation memory, WebhookResponse response)
+  private CompletableFuture<WebhookResponse> reject(Context context, WebhookResponse response)
       throws IOException {
     if (context.header("Expect") != null || context.req().getContentLengthLong() == 0) {
       return CompletableFuture.completedFuture(response);
     }
-    return BodyReader.discard(context.req(), memory, timer, response)
+    return BodyReader.discard(context.req(), timer, response)
         .thenApply(read -> read.match(complete -> response, BodyReadResult.Rejected::response));
   }
 
@@ -150,7 +141,7 @@ final class WebhookEndpoint {
     response
         .retryAfter()
         .ifPresent(time -> context.header("Retry-After", Long.toString(time.toSeconds())));
-    if (requests.isDraining()) {
+    if (!response.keepAlive() || requests.isDraining()) {
       context.header("Connection", "close");
     }
     // Senders must not create new values of a metric's label.
@@ -166,10 +157,10 @@ final class WebhookEndpoint {
   }
 
   /** Counts a request as in flight until its response is written. */
-  private record ExitWhenComplete(InFlightRequests requests) implements AsyncListener {
+  private record ExitWhenComplete(Permit permit) implements AsyncListener {
     @Override
     public void onComplete(AsyncEvent event) {
-      requests.exit();
+      permit.exit();
     }
 
     @Override

@@ -28,7 +28,6 @@ final class WebhookHandler {
       new PublishOutcome.Unknown("Kafka did not respond before the deadline");
 
   private final DeliveryValidator validator;
-  private final InFlightBytes inFlightBytes;
   private final Claims claims;
   private final EventPublisher publisher;
   private final Executor writers;
@@ -36,29 +35,25 @@ final class WebhookHandler {
 
   WebhookHandler(
       DeliveryValidator validator,
-      InFlightBytes inFlightBytes,
       Claims claims,
       EventPublisher publisher,
       Executor writers,
       GatewayMetrics metrics) {
     this.validator = validator;
-    this.inFlightBytes = inFlightBytes;
     this.claims = claims;
     this.publisher = publisher;
     this.writers = writers;
     this.metrics = metrics;
   }
 
-  PendingResponse handle(Delivery delivery, Deadline deadline) {
-    try (InFlightBytes.Reservation formMemory = inFlightBytes.open()) {
-      return validator
-          .verify(delivery)
-          .or(() -> validator.validateMediaType(delivery))
-          .or(() -> validator.reserveBuffer(delivery, formMemory))
-          .or(() -> validator.validateJson(delivery))
-          .map(PendingResponse::of)
-          .orElseGet(() -> identify(delivery, deadline));
-    }
+  PendingResponse handle(Delivery delivery, InFlightRequests.Permit permit, Deadline deadline) {
+    return validator
+        .verify(delivery)
+        .or(() -> validator.validateMediaType(delivery))
+        .or(() -> validator.reserveBuffer(delivery, permit))
+        .or(() -> validator.validateJson(delivery))
+        .map(PendingResponse::of)
+        .orElseGet(() -> identify(delivery, deadline));
   }
 
   private PendingResponse identify(Delivery delivery, Deadline deadline) {

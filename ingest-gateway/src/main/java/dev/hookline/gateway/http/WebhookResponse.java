@@ -14,13 +14,16 @@ import java.util.Optional;
  * @param label the metric label
  * @param fields the fields of the JSON body
  * @param retryAfter the Retry-After header, in whole seconds; empty for none
+ * @param keepAlive false without a valid signature: a sender that never reads its responses would
+ *     fill the socket's buffer and block a thread
  */
 record WebhookResponse(
     int status,
     String label,
     String contentType,
     Map<String, Object> fields,
-    Optional<Duration> retryAfter) {
+    Optional<Duration> retryAfter,
+    boolean keepAlive) {
 
   /** The status of {@link #accepted}. */
   static final int ACCEPTED = 202;
@@ -50,6 +53,11 @@ record WebhookResponse(
         problem.status() == 503 ? Optional.of(DEFAULT_RETRY_AFTER) : Optional.empty());
   }
 
+  /** The gateway has no permit or memory for this request. */
+  static WebhookResponse busy() {
+    return problem(Problem.BUSY, "too many requests or bytes are in flight; send again later");
+  }
+
   /** The organisation exceeds its rate limit. */
   static WebhookResponse rateLimited(String org, Duration wait) {
     long seconds = Math.max(1, wait.plusMillis(999).toSeconds());
@@ -70,7 +78,7 @@ record WebhookResponse(
     Map<String, Object> fields = new LinkedHashMap<>();
     fields.put("outcome", outcome);
     fields.put("identity", identity.toString());
-    return new WebhookResponse(status, outcome, "application/json", fields, Optional.empty());
+    return new WebhookResponse(status, outcome, "application/json", fields, Optional.empty(), true);
   }
 
   private static WebhookResponse problem(
@@ -81,7 +89,12 @@ record WebhookResponse(
     fields.put("status", problem.status());
     fields.put("detail", detail);
     return new WebhookResponse(
-        problem.status(), problem.label(), "application/problem+json", fields, retryAfter);
+        problem.status(),
+        problem.label(),
+        "application/problem+json",
+        fields,
+        retryAfter,
+        problem.followsValidSignature());
   }
 
   byte[] json() {

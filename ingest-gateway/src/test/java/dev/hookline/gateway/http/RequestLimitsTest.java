@@ -3,28 +3,70 @@ package dev.hookline.gateway.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.gateway.GatewayConfig.RateLimit;
+import dev.hookline.gateway.http.InFlightRequests.Permit;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class RequestLimitsTest {
 
+  private final List<String> evicted = new ArrayList<>();
+
+  private Permit enter(InFlightRequests requests, String name, long bytes) {
+    Permit permit = requests.tryEnter().orElseThrow();
+    permit.onEviction(() -> evicted.add(name));
+    assertThat(permit.reserve(bytes)).isTrue();
+    return permit;
+  }
+
   @Test
   void reservesBytesUpToTheLimitAndReusesReleasedOnes() {
-    InFlightBytes bytes = new InFlightBytes(100);
-    InFlightBytes.Reservation one = bytes.open();
-    InFlightBytes.Reservation two = bytes.open();
-    assertThat(one.grow(60)).isTrue();
-    assertThat(two.grow(41)).isFalse();
-    assertThat(two.grow(40)).isTrue();
-    one.shrink(10);
-    assertThat(bytes.used()).isEqualTo(90);
-    one.close();
-    one.close();
-    assertThat(bytes.used()).isEqualTo(40);
-    assertThat(one.grow(1)).as("a closed reservation reserves nothing").isFalse();
-    two.close();
-    assertThat(bytes.used()).isZero();
+    InFlightRequests requests = new InFlightRequests(10, 100);
+    Permit one = enter(requests, "one", 60);
+    Permit two = enter(requests, "two", 40);
+    assertThat(one.reserve(1)).as("an older request never evicts a newer one").isFalse();
+    one.release(10);
+    assertThat(requests.usedBytes()).isEqualTo(90);
+    one.releaseAll();
+    one.releaseAll();
+    assertThat(requests.usedBytes()).isEqualTo(40);
+    assertThat(one.reserve(1)).isFalse();
+    two.releaseAll();
+    assertThat(requests.usedBytes()).isZero();
+  }
+
+  @Test
+  void evictsOnlyAsManyUnfinishedBodiesAsNeededOldestFirst() {
+    InFlightRequests requests = new InFlightRequests(10, 100);
+    enter(requests, "complete", 25).markBodyComplete();
+    enter(requests, "empty", 0);
+    Permit first = enter(requests, "first", 25);
+    enter(requests, "second", 25);
+    enter(requests, "third", 25);
+    Permit newest = enter(requests, "newest", 0);
+
+    assertThat(newest.reserve(76)).isFalse();
+    assertThat(evicted).isEmpty();
+    assertThat(newest.reserve(26)).isTrue();
+
+    assertThat(evicted).containsExactly("first", "second");
+    assertThat(requests.usedBytes()).isEqualTo(76);
+    assertThat(first.markBodyComplete()).isFalse();
+    first.exit();
+    assertThat(requests.count()).isEqualTo(4);
+  }
+
+  /** Wrong signatures hold their complete bodies while they are verified. */
+  @Test
+  void completeLargeBodiesLeaveAnEighthToOrdinaryOnes() {
+    int ordinary = InFlightRequests.MAX_ORDINARY_BYTES;
+    InFlightRequests requests = new InFlightRequests(10, 32L * ordinary);
+    enter(requests, "large", 28L * ordinary).markBodyComplete();
+    Permit next = enter(requests, "next", 0);
+    assertThat(next.reserve(ordinary + 1L)).isFalse();
+    assertThat(next.reserve(ordinary)).isTrue();
   }
 
   @Test
@@ -48,11 +90,14 @@ class RequestLimitsTest {
 
   @Test
   void limitsAndDrainsInFlightRequests() {
-    InFlightRequests requests = new InFlightRequests(1);
-    assertThat(requests.tryEnter()).isTrue();
-    assertThat(requests.tryEnter()).isFalse();
+    InFlightRequests requests = new InFlightRequests(1, 100);
+    enter(requests, "unfinished", 1);
+    Permit complete = enter(requests, "complete", 1);
+    assertThat(complete.markBodyComplete()).isTrue();
+    assertThat(requests.tryEnter()).isEmpty();
+    assertThat(evicted).containsExactly("unfinished");
     assertThat(requests.drain(Duration.ofMillis(20))).isFalse();
-    requests.exit();
+    complete.exit();
     assertThat(requests.drain(Duration.ofMillis(20))).isTrue();
   }
 }

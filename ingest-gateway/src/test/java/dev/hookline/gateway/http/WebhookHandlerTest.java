@@ -45,14 +45,14 @@ class WebhookHandlerTest {
   private final IdempotencyStore store =
       new InMemoryIdempotencyStore(Clock.systemUTC(), new ClaimTtls(LONG, LONG));
   private final ManualPublisher publisher = new ManualPublisher();
-  private final InFlightBytes bytes = new InFlightBytes(1_000);
+  private final InFlightRequests.Permit permit =
+      new InFlightRequests(1, 1_000).tryEnter().orElseThrow();
   private final WebhookHandler handler = handler(Optional.of("topic"));
 
   private WebhookHandler handler(Optional<String> topicId) {
     return new WebhookHandler(
         new DeliveryValidator(
             new Organisations(Configs.inMemory("unused:1").organisations(), new GatewayMetrics())),
-        bytes,
         new Claims(store, () -> topicId),
         publisher,
         Runnable::run,
@@ -96,7 +96,7 @@ class WebhookHandlerTest {
   }
 
   private PendingResponse handle(Duration deadline) {
-    return handler.handle(delivery(BODY, "application/json"), Deadline.in(deadline));
+    return handler.handle(delivery(BODY, "application/json"), permit, Deadline.in(deadline));
   }
 
   private static WebhookResponse response(PendingResponse pending) {
@@ -167,6 +167,7 @@ class WebhookHandlerTest {
     PendingResponse form =
         handler.handle(
             delivery("payload=%7B%7D".getBytes(UTF_8), "application/x-www-form-urlencoded"),
+            permit,
             Deadline.in(LONG));
     publisher.outcomes.get(1).complete(CONFIRMED);
     assertThat(response(form).status()).isEqualTo(202);
@@ -175,7 +176,8 @@ class WebhookHandlerTest {
   @Test
   void withoutTheTopicsIdThereIsNoClaimAndTheEventIsPublished() {
     PendingResponse pending =
-        handler(Optional.empty()).handle(delivery(BODY, "application/json"), Deadline.in(LONG));
+        handler(Optional.empty())
+            .handle(delivery(BODY, "application/json"), permit, Deadline.in(LONG));
     publisher.outcomes.get(0).complete(CONFIRMED);
     assertThat(response(pending).status()).isEqualTo(202);
     assertThat(store.claim(KEY).join()).isInstanceOf(ClaimOutcome.Acquired.class);
@@ -185,8 +187,8 @@ class WebhookHandlerTest {
   void returns503IfDecodingAFormExceedsTheMemoryLimit() {
     byte[] form = ("payload=%7B%7D" + "+".repeat(600)).getBytes(UTF_8);
     PendingResponse pending =
-        handler.handle(delivery(form, "application/x-www-form-urlencoded"), Deadline.in(LONG));
+        handler.handle(
+            delivery(form, "application/x-www-form-urlencoded"), permit, Deadline.in(LONG));
     assertThat(response(pending).status()).isEqualTo(503);
-    assertThat(bytes.used()).isZero();
   }
 }

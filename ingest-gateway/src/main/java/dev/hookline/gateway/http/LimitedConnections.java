@@ -1,0 +1,117 @@
+package dev.hookline.gateway.http;
+
+import java.util.LinkedHashSet;
+import java.util.Set;
+import org.eclipse.jetty.http.HttpException;
+import org.eclipse.jetty.http.HttpField;
+import org.eclipse.jetty.http.HttpStatus;
+import org.eclipse.jetty.http.HttpVersion;
+import org.eclipse.jetty.io.Connection;
+import org.eclipse.jetty.io.EndPoint;
+import org.eclipse.jetty.server.Connector;
+import org.eclipse.jetty.server.HttpConfiguration;
+import org.eclipse.jetty.server.HttpConnectionFactory;
+import org.eclipse.jetty.server.internal.HttpConnection;
+
+/**
+ * Limits the memory that senders hold before a request reaches the gateway's code: the number of
+ * connections, and the number of header fields of each.
+ *
+ * <p>At the limit, a new connection closes the one that has gone longest without a new request.
+ * Jetty's own connection limit stops accepting instead, which would lock out valid senders.
+ */
+final class LimitedConnections extends HttpConnectionFactory implements Connection.Listener {
+
+  /** Jetty limits only the bytes, and 8 KiB of tiny fields become thousands of objects. */
+  static final int MAX_HEADER_FIELDS = 100;
+
+  private final int maxConnections;
+  private final GatewayMetrics metrics;
+
+  /** Ordered by the start of the last request, or else by opening. */
+  private final Set<Connection> open = new LinkedHashSet<>();
+
+  LimitedConnections(HttpConfiguration http, int maxConnections, GatewayMetrics metrics) {
+    super(http);
+    this.metrics = metrics;
+    this.maxConnections = maxConnections;
+  }
+
+  @Override
+  public Connection newConnection(Connector connector, EndPoint endPoint) {
+    HttpConnection connection = new LimitedConnection(connector, endPoint);
+    connection.addEventListener(this);
+    return configure(connection, connector, endPoint);
+  }
+
+  @Override
+  public void onOpened(Connection connection) {
+    Connection oldest;
+    synchronized (open) {
+      open.add(connection);
+      if (open.size() <= maxConnections) {
+        return;
+      }
+      oldest = open.iterator().next();
+      open.remove(oldest);
+    }
+    oldest.getEndPoint().close();
+    metrics.recordEvictedConnection();
+  }
+
+  @Override
+  public void onClosed(Connection connection) {
+    synchronized (open) {
+      open.remove(connection);
+    }
+  }
+
+  private void markUsed(Connection connection) {
+    synchronized (open) {
+      if (open.remove(connection)) {
+        open.add(connection);
+      }
+    }
+  }
+
+  private final class LimitedConnection extends HttpConnection {
+
+    LimitedConnection(Connector connector, EndPoint endPoint) {
+      super(LimitedConnections.this.getHttpConfiguration(), connector, endPoint);
+    }
+
+    @Override
+    protected RequestHandler newRequestHandler() {
+      return new RequestHandler() {
+        private int fields;
+
+        @Override
+        public void startRequest(String method, String uri, HttpVersion version) {
+          fields = 0;
+          markUsed(LimitedConnection.this);
+          super.startRequest(method, uri, version);
+        }
+
+        @Override
+        public void parsedHeader(HttpField field) {
+          countField();
+          super.parsedHeader(field);
+        }
+
+        @Override
+        public void parsedTrailer(HttpField field) {
+          countField();
+          super.parsedTrailer(field);
+        }
+
+        private void countField() {
+          if (++fields > MAX_HEADER_FIELDS) {
+            throw new HttpException.RuntimeException(
+                HttpStatus.REQUEST_HEADER_FIELDS_TOO_LARGE_431,
+                "send at most " + MAX_HEADER_FIELDS + " header fields");
+          }
+        }
+      };
+    }
+  }
+}
