@@ -10,7 +10,7 @@ flink: "${HOOKLINE_FLINK:-http://127.0.0.1:8082}"
 clickhouse:
   url: "${HOOKLINE_CLICKHOUSE:-http://127.0.0.1:8123}"
   analystPassword: "${HOOKLINE_ANALYST_PASSWORD:-demo-analyst-password}"
-  # for `migrate` and `refill`, and for `audit` to keep its result
+  # for `migrate` and `rebuild`, and for `audit` to keep its result
   writerPassword: "${HOOKLINE_WRITER_PASSWORD:-demo-writer-password}"
   migrationUser: "${HOOKLINE_MIGRATION_USER:-hookline_admin}"
   migrationPassword: "${HOOKLINE_MIGRATION_PASSWORD:-demo-admin-password}"

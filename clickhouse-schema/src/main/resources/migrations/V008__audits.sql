@@ -23,7 +23,7 @@ CREATE TABLE IF NOT EXISTS ${database}.audits
     view_difference      UInt64 COMMENT 'those that differ',
     object_rows          UInt64 COMMENT 'objects that were compared, such as pull requests',
     object_difference    UInt64 COMMENT 'those whose row is not the newest that the events give',
-    unreadable_payloads  UInt64 COMMENT 'payloads that ClickHouse cannot read',
+    unverified_objects   UInt64 COMMENT 'those whose event has no stored payload that its provider can read',
     after_replay         Bool COMMENT 'whether copies that a replay leaves were permitted',
     report               String COMMENT 'the whole report as JSON, with the offsets and examples' CODEC(ZSTD(3))
 )

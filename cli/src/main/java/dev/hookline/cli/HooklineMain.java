@@ -10,8 +10,8 @@ import dev.hookline.cli.command.MigrateCommand;
 import dev.hookline.cli.command.OutboxCommand;
 import dev.hookline.cli.command.PanelCommand;
 import dev.hookline.cli.command.QueryCommand;
+import dev.hookline.cli.command.RebuildCommand;
 import dev.hookline.cli.command.ReconcileCommand;
-import dev.hookline.cli.command.RefillCommand;
 import dev.hookline.cli.command.RejectsCommand;
 import dev.hookline.cli.command.ReportCommand;
 import dev.hookline.cli.command.StatusCommand;
@@ -49,10 +49,10 @@ import picocli.CommandLine.ScopeType;
       CatalogCommand.class,
       QueryCommand.class,
       AuditCommand.class,
+      RebuildCommand.class,
       RejectsCommand.class,
       AlertsCommand.class,
       OutboxCommand.class,
-      RefillCommand.class,
       MigrateCommand.class
     })
 public final class HooklineMain {

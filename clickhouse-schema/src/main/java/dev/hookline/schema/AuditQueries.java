@@ -27,7 +27,6 @@ public final class AuditQueries {
 
   private static final Pattern HASH = Pattern.compile("[0-9a-f]{32}");
 
-  private final ObjectQueries objects;
   private final String inRange;
   private final String recountedEvents;
   private final SqlTemplate template;
@@ -47,19 +46,13 @@ public final class AuditQueries {
   /**
    * Creates the queries of a full or partial audit.
    *
-   * @param partial whether to compare only the hours and objects that the audited events changed.
-   *     The payloads of other hours are then not read
+   * @param partial whether to compare only the hours that the audited events changed. The payloads
+   *     of other hours are then not read
    */
   public AuditQueries(String database, String topic, OffsetRanges audited, boolean partial) {
     this.inRange = audited.containsSql();
-    String events =
-        partial
-            ? "(SELECT * FROM " + database + ".normalized_events FINAL PREWHERE " + inRange + ")"
-            : database + ".v_events";
-    this.objects = new ObjectQueries(database, events, partial);
     SqlTemplate base =
         new SqlTemplate()
-            .sql("events", events)
             .sql("partial", Boolean.toString(partial))
             .identifier("database", database)
             .text("topic", topic)
@@ -77,11 +70,6 @@ public final class AuditQueries {
         base.sql(
             "hour_is_compared",
             partial ? "(org, source, person_id, toDateTime(hour)) IN " + changed : "true");
-  }
-
-  /** Returns the queries that compare the object tables with these events. */
-  public ObjectQueries objects() {
-    return objects;
   }
 
   /**
@@ -224,11 +212,6 @@ public final class AuditQueries {
         .sql("view_cells", viewCells())
         .sql("limit", Integer.toString(MAX_CELLS))
         .fill(SqlFiles.read("audit/view_summary.sql"));
-  }
-
-  /** Counts the events whose payload ClickHouse cannot parse. The object tables lack them. */
-  public String unreadablePayloads() {
-    return fill("unreadable_payloads");
   }
 
   private String payloads(String condition) {

@@ -70,7 +70,6 @@ class RecountComparisonIT extends RecountedTables {
         "INSERT INTO DB.normalized_events SELECT * REPLACE ('{\"n\": 1e999}' AS payload, version +"
             + " 1 AS version) FROM DB.v_events WHERE kafka_offset = 0");
     assertThat(summary()).isEqualTo("4 1 0 []");
-    assertThat(database.rows(queries().unreadablePayloads())).containsExactly("1");
   }
 
   @Test

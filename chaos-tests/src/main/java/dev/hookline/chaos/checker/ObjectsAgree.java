@@ -3,7 +3,7 @@ package dev.hookline.chaos.checker;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Checks that each object table equals its SELECT over {@code v_events}. */
+/** Checks that each object table holds what the providers make of the stored events. */
 public final class ObjectsAgree implements Checker {
 
   /**

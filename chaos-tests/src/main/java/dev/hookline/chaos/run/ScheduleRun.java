@@ -15,7 +15,6 @@ import dev.hookline.chaos.stack.StackPlan;
 import dev.hookline.chaos.tables.ObjectsReader;
 import dev.hookline.chaos.tables.TablesReader;
 import dev.hookline.chaos.workload.ChaosWorkload;
-import dev.hookline.schema.MigrationSettings;
 import dev.hookline.simulator.traffic.History;
 import dev.hookline.simulator.traffic.HistoryLog;
 import dev.hookline.simulator.traffic.Polling;
@@ -197,7 +196,7 @@ final class ScheduleRun {
     result.newRows = tables.events().size() - rowsBefore;
     Measurements measurements =
         ResourceUsage.measure(stack, checkpoints, history.specs().size(), drain, DRAIN_TIMEOUT);
-    List<Comparison> objects = ObjectsReader.read(stack.sql(), MigrationSettings.DEFAULT_DATABASE);
+    List<Comparison> objects = ObjectsReader.read(stack.sql());
     long compared = objects.stream().mapToLong(Comparison::objects).sum();
     progress.accept("compared %d objects in %d tables".formatted(compared, objects.size()));
     violations.addAll(

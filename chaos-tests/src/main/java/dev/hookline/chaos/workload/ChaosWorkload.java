@@ -122,13 +122,16 @@ public final class ChaosWorkload implements Supplier<ScheduledDelivery> {
   private ExpectedEvent incident(String id) {
     long time = times.next();
     String status = random.nextBoolean() ? "triggered" : "resolved";
+    int number = 1 + random.nextInt(10);
     ObjectNode body = mapper.createObjectNode();
     body.putObject("event")
         .put("id", id)
         .put("event_type", "incident." + status)
         .put("occurred_at", Instant.ofEpochMilli(time).toString())
         .putObject("data")
-        .put("number", 1 + random.nextInt(10))
+        .put("id", "Q" + number)
+        .put("number", number)
+        .put("created_at", Instant.ofEpochMilli(time).toString())
         .put("status", status);
     return ExpectedEvent.row("pagerduty", "incident." + status, body, time);
   }

@@ -189,7 +189,7 @@ final class GitHubBodies {
     ObjectNode body = body(id, "created", Actors.github(Actors.any(random)));
     ObjectNode entity = object().put("id", random.nextLong(1, 1L << 40));
     entity.put("created_at", at).put("updated_at", at);
-    return switch (objects++ % 6) {
+    return switch (objects++ % 7) {
       case 0 -> {
         ObjectNode commit = object().put("id", id).put("distinct", true).put("timestamp", at);
         body.put("ref", "refs/heads/main").remove("action");
@@ -206,6 +206,12 @@ final class GitHubBodies {
       case 3 -> withEntity("workflow_run", entity, body.put("action", "requested"), time);
       case 4 ->
           withEntity("workflow_job", entity.put("run_id", 1), body.put("action", "queued"), time);
+      case 5 -> {
+        body.put("ref", "refs/tags/" + id).put("after", id).remove("action");
+        body.putObject("head_commit").put("id", id).put("timestamp", at);
+        ((ObjectNode) body.get("repository")).put("pushed_at", time / 1_000);
+        yield ExpectedEvent.row(GITHUB, "push", body, time);
+      }
       default -> {
         body.put("action", "added").set("team", entity);
         body.set("member", Actors.github(Actors.any(random)));

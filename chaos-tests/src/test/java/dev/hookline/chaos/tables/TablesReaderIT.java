@@ -1,5 +1,6 @@
 package dev.hookline.chaos.tables;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -19,6 +20,8 @@ import dev.hookline.chaos.checker.Tables.TypeCount;
 import dev.hookline.chaos.checker.ViewsAgree;
 import dev.hookline.chaos.checker.Violation;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.contract.EventIdentity;
+import dev.hookline.provider.EventRows;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
 import dev.hookline.simulator.traffic.History;
@@ -271,8 +274,13 @@ class TablesReaderIT {
   void anObjectThatIsMissingChangedOrInventedIsAViolation() {
     new Migrator(settings).migrate();
     definitionChanged = true;
-    run(
-        "INSERT INTO normalized_events (org, source, event_type, event_id, repo_id, repo_name) SELECT 'acme', 'github', 'push', toString(number), number, 'shop' FROM numbers(1, 3)");
+    EventRows rows = new EventRows();
+    for (int id = 1; id <= 3; id++) {
+      String body = "{\"repository\": {\"id\": " + id + ", \"full_name\": \"acme/shop\"}}";
+      EventIdentity identity = new EventIdentity("acme", "github", "e" + id);
+      rows.add(EventRows.normalize(identity, "star", body.getBytes(UTF_8), Instant.now()));
+    }
+    rows.flush(sql -> writer.text(sql, "TSV"));
     Observations correct = withObjects();
     assertThat(new ObjectsAgree().check(correct)).isEmpty();
     assertThat(new NotVacuous().check(correct))
@@ -290,8 +298,10 @@ class TablesReaderIT {
         .extracting(Violation::text)
         .satisfiesExactly(
             text -> assertThat(text).contains("1) lacks version"),
-            text -> assertThat(text).contains("2) has other values"),
-            text -> assertThat(text).contains("4) has version"));
+            text ->
+                assertThat(text).contains("2) has a row that event acme:github:e2 does not give"),
+            text ->
+                assertThat(text).contains("4) has a row that event acme:github:e2 does not give"));
   }
 
   private Observations withObjects() {
@@ -299,7 +309,7 @@ class TablesReaderIT {
         History.of(List.of(), List.of()),
         read(),
         new Measurements(0, 1, Map.of(), Map.of()),
-        ObjectsReader.read(writer, database));
+        ObjectsReader.read(analyst));
   }
 
   @Test

@@ -2,6 +2,10 @@ package dev.hookline.chaos.workload;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hookline.contract.EventIdentity;
+import dev.hookline.model.ObjectType;
+import dev.hookline.model.ObjectTypes;
+import dev.hookline.provider.EventRows;
 import dev.hookline.simulator.traffic.DeliverySpec;
 import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
 import dev.hookline.simulator.traffic.ScheduledDelivery;
@@ -16,6 +20,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -63,6 +68,22 @@ class ChaosWorkloadTest {
       Clock later = Clock.fixed(NOW.plusMillis(i * 36_889L), ZoneOffset.UTC);
       assertThat(plans(later)).as("at %s", later.instant()).isEqualTo(plans);
     }
+  }
+
+  /** Otherwise NotVacuous fails. */
+  @Test
+  void theDeliveriesGiveEveryTypeOfObject() {
+    Set<ObjectType> types = new HashSet<>();
+    for (ScheduledDelivery delivery : generate(7, CLOCK, 500)) {
+      DeliverySpec spec = delivery.spec();
+      if (spec.expectation() == Expectation.ROW && spec.bodyHash().equals(spec.payloadHash())) {
+        EventIdentity identity = EventIdentity.parse(spec.identity());
+        EventRows.normalize(identity, spec.eventType(), delivery.request().body(), NOW)
+            .objects()
+            .forEach(object -> types.add(ObjectTypes.of(object)));
+      }
+    }
+    assertThat(types).containsAll(ObjectTypes.all());
   }
 
   @Test

@@ -7,6 +7,7 @@ import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.kafka.OffsetRanges;
 import dev.hookline.clients.kafka.WebhookLog;
+import dev.hookline.clients.progress.JobBarrier;
 import dev.hookline.clients.progress.JobProgress;
 import dev.hookline.contract.DecodeResult;
 import dev.hookline.contract.RecordCodec;
@@ -156,8 +157,17 @@ public final class Audit {
     progress.accept(RECOUNTING);
     Recounts.Hours hours = recounts.hours(queries.aggregateSummary());
     Recounts.View view = recounts.view(queries.viewSummary());
-    Recounts.Objects objects = recounts.objects(queries.objects());
-    long unreadable = queryLong(queries.unreadablePayloads());
+    List<ObjectFindings> objects;
+    Optional<String> unsettled = settled ? Optional.empty() : Optional.of(settling.reason());
+    try (ObjectComparison compared =
+        new ObjectComparison(clickHouse, Optional.of(offsets), since.isPresent(), progress)) {
+      compared.readTables();
+      if (settled && since.isEmpty() && hasGrown(log, offsets)) {
+        progress.accept("waiting for the events of the newest objects");
+        unsettled = JobBarrier.of(connections, timeout, sleeper).await();
+      }
+      objects = compared.compare();
+    }
 
     AuditComparison comparison = records.get();
     progress.accept(COMPARING);
@@ -167,9 +177,7 @@ public final class Audit {
         findings.physicalDuplicates() == 0 ? List.of() : physicalDuplicates(queries);
 
     List<AuditReport.Example> examples = new ArrayList<>();
-    if (!settled) {
-      examples.add(new AuditReport.Example("settled", settling.reason()));
-    }
+    unsettled.ifPresent(reason -> examples.add(new AuditReport.Example("settled", reason)));
     if (findings.accepted() == 0) {
       examples.add(
           new AuditReport.Example(
@@ -182,23 +190,28 @@ public final class Audit {
     examples.addAll(physicalDuplicates);
     examples.addAll(cells("aggregate_difference", hours.differing()));
     examples.addAll(cells("view_difference", view.differing()));
-    objects
-        .messages()
-        .forEach(text -> examples.add(new AuditReport.Example("object_difference", text)));
+    examples.addAll(examples(objects));
     return new AuditReport(
-        settled,
+        unsettled.isEmpty(),
         since,
         offsets,
         findings,
         new AuditReport.Aggregates(hours.cells(), hours.unverified(), hours.differing().count()),
         new AuditReport.Views(view.cells(), view.differing().count(), view.fewer().count()),
-        new AuditReport.Objects(objects.rows(), objects.differing(), unreadable),
+        AuditReport.Objects.of(objects),
         afterReplay,
         examples);
   }
 
-  private long queryLong(String sql) {
-    return Long.parseLong(clickHouse.text(sql, "TSV").strip());
+  private static List<AuditReport.Example> examples(List<ObjectFindings> tables) {
+    return tables.stream()
+        .filter(table -> table.differing() > 0)
+        .map(
+            table ->
+                "differences in %s: %d (run 'hookline rebuild'), such as: %s"
+                    .formatted(table.table(), table.differing(), table.differences().get(0)))
+        .map(text -> new AuditReport.Example("object_difference", text))
+        .toList();
   }
 
   private static List<AuditReport.Example> cells(String field, Recounts.Cells cells) {

@@ -55,9 +55,17 @@ public record AuditReport(
    *
    * @param rows objects that were compared
    * @param differing those whose row is not the newest that the events give
-   * @param unreadablePayloads payloads that ClickHouse cannot read, whose objects are missing
+   * @param unverified those whose event has no stored payload that its provider can read
    */
-  public record Objects(long rows, long differing, long unreadablePayloads) {}
+  public record Objects(long rows, long differing, long unverified) {
+
+    static Objects of(List<ObjectFindings> tables) {
+      return new Objects(
+          tables.stream().mapToLong(ObjectFindings::objects).sum(),
+          tables.stream().mapToLong(ObjectFindings::differing).sum(),
+          tables.stream().mapToLong(ObjectFindings::unverified).sum());
+    }
+  }
 
   /**
    * An example of a difference.
@@ -156,7 +164,7 @@ public record AuditReport(
     json.put("view_difference", views.differing());
     json.put("object_rows", objects.rows());
     json.put("object_difference", objects.differing());
-    json.put("unreadable_payloads", objects.unreadablePayloads());
+    json.put("unverified_objects", objects.unverified());
     json.put("after_replay", afterReplay);
     var list = json.putArray("examples");
     for (Example example : examples) {

@@ -4,9 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.schema.AuditQueries;
-import dev.hookline.schema.ObjectQueries;
-import dev.hookline.schema.ObjectTable;
-import dev.hookline.schema.ObjectTables;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +12,6 @@ import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /**
  * Recounts the aggregates in SQL. While deliveries arrive, a count can be ahead of its rows or
@@ -66,39 +62,6 @@ final class Recounts {
         (view, both) -> new View(view.cells, both, view.fewer.intersect(both)));
   }
 
-  /** Compares the tables of objects with the events, one after the other. */
-  Objects objects(ObjectQueries queries) throws InterruptedException {
-    long rows = 0;
-    long differing = 0;
-    List<String> messages = new ArrayList<>();
-    for (ObjectTable table : ObjectTables.read(clickHouse, queries)) {
-      progress.accept("comparing " + table.name());
-      Compared found =
-          queryUntilStable(
-              queries.comparison(table),
-              row -> new Compared(row.get(0).asLong(), Cells.of(row, 1, 2)),
-              Compared::differing,
-              (compared, both) -> new Compared(compared.rows, both));
-      rows += found.rows;
-      differing += found.differing.count;
-      if (found.differing.count > 0) {
-        messages.add(message(table.name(), found.differing));
-      }
-    }
-    return new Objects(rows, differing, messages);
-  }
-
-  private static String message(String table, Cells differing) {
-    return differing.texts.stream()
-        .limit(AuditComparison.EXAMPLES_PER_FIELD)
-        .collect(
-            Collectors.joining(
-                "; ",
-                "differences in %s: %d (run 'hookline refill %s'): "
-                    .formatted(table, differing.count, table),
-                ""));
-  }
-
   private <T> T queryUntilStable(
       String sql, Function<JsonNode, T> parser, Function<T, Cells> differing, Narrowed<T> narrowed)
       throws InterruptedException {
@@ -143,17 +106,6 @@ final class Recounts {
    * @param fewer those of them whose view has fewer events
    */
   record View(long cells, Cells differing, Cells fewer) {}
-
-  private record Compared(long rows, Cells differing) {}
-
-  /**
-   * The tables of objects.
-   *
-   * @param rows objects that were compared
-   * @param differing those whose row is not the newest that the events give
-   * @param messages one for each table with such objects
-   */
-  record Objects(long rows, long differing, List<String> messages) {}
 
   /**
    * Some cells.

@@ -5,7 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hookline.clients.Connections;
 import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.kafka.OffsetRanges;
+import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import java.net.URI;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -19,7 +25,7 @@ class AuditIT extends AuditedLog {
     assertThat(report.passed()).isTrue();
     assertThat(report.toJson().toString().replaceAll("(object_rows.:)\\d+", "$1N"))
         .isEqualTo(
-            "{'settled':true,'from_offsets':{'0':0,'1':0},'to_offsets':{'0':5,'1':2},'accepted':6,'rejected':2,'late':1,'rows':4,'lost':0,'invented':0,'duplicates':0,'payload_mismatch':0,'physical_duplicates':0,'expired':0,'aggregate_cells':1,'unverified_cells':0,'aggregate_difference':0,'view_cells':2,'view_difference':0,'object_rows':N,'object_difference':0,'unreadable_payloads':0,'after_replay':false,'examples':[]}"
+            "{'settled':true,'from_offsets':{'0':0,'1':0},'to_offsets':{'0':5,'1':2},'accepted':6,'rejected':2,'late':1,'rows':4,'lost':0,'invented':0,'duplicates':0,'payload_mismatch':0,'physical_duplicates':0,'expired':0,'aggregate_cells':1,'unverified_cells':0,'aggregate_difference':0,'view_cells':2,'view_difference':0,'object_rows':N,'object_difference':0,'unverified_objects':0,'after_replay':false,'examples':[]}"
                 .replace('\'', '"'));
   }
 
@@ -29,7 +35,7 @@ class AuditIT extends AuditedLog {
     AuditReport report = audit(Duration.ofSeconds(60));
     assertThat(report.settled()).as("a row that is gone is not waited for").isTrue();
     assertThat(report.failedFields())
-        .containsExactly("lost", "aggregate_difference", "view_difference");
+        .containsExactly("lost", "aggregate_difference", "view_difference", "object_difference");
     assertThat(report.examples().get(0).detail()).contains("partition 0, offset 1");
   }
 
@@ -48,7 +54,8 @@ class AuditIT extends AuditedLog {
             "payload_mismatch",
             "physical_duplicates",
             "aggregate_difference",
-            "view_difference");
+            "view_difference",
+            "object_difference");
   }
 
   @Test
@@ -100,23 +107,14 @@ class AuditIT extends AuditedLog {
   }
 
   @Test
-  void aTableOfObjectsThatIsYoungerThanTheEventsDiffers() throws Exception {
-    run("CREATE TABLE things (id String, v UInt8) ENGINE = ReplacingMergeTree(v) ORDER BY id");
-    run(
-        "CREATE MATERIALIZED VIEW fill_things TO things AS SELECT event_id AS id, 1 AS v FROM"
-            + " normalized_events");
-    try {
-      AuditReport report = audit(Duration.ofSeconds(60));
-      assertThat(report.failedFields()).containsExactly("object_difference");
-      assertThat(report.examples().get(0).detail()).contains("4 (run 'hookline refill things')");
-      run("INSERT INTO things VALUES ('big', 2), ('older', 1)");
-      assertThat(audit(Optional.of(afterB), TIMEOUT, false).objects().differing())
-          .as("c lacks its row; older events may explain the others")
-          .isOne();
-    } finally {
-      run("DROP VIEW fill_things");
-      run("DROP TABLE things");
-    }
+  void aMissingObjectNamesTheCommandThatRestoresIt() throws Exception {
+    run("TRUNCATE TABLE accounts");
+    AuditReport report = audit(Duration.ofSeconds(60));
+    assertThat(report.failedFields()).containsExactly("object_difference");
+    assertThat(report.examples().get(0).detail())
+        .startsWith(
+            "differences in accounts: 1 (run 'hookline rebuild'), such as: ('acme', 'github', '7') lacks version");
+    assertThat(audit(Optional.of(afterB), TIMEOUT, false).objects().differing()).isOne();
   }
 
   @Test
@@ -186,6 +184,48 @@ class AuditIT extends AuditedLog {
             new AuditReport.Example(
                 "settled",
                 "waiting for the job to read Kafka: committed offsets by partition are {0=4 of 5}"));
+  }
+
+  @Test
+  void resultsAreStoredIfTheWriterIsConfigured() throws Exception {
+    AuditReport report =
+        new AuditReport(
+            true,
+            Optional.empty(),
+            new OffsetRanges(Map.of(0, new OffsetRanges.Range(0, 9))),
+            new AuditComparison.Findings(9, 0, 0, 8, 1, 0, 0, 0, 0, 0),
+            new AuditReport.Aggregates(1, 2, 0),
+            new AuditReport.Views(3, 0, 0),
+            new AuditReport.Objects(4, 0, 5),
+            false,
+            List.of(new AuditReport.Example("lost", "it's the event at partition 0, offset 3")));
+
+    assertThat(AuditLog.add(Optional.of(writer()), report)).isEmpty();
+    assertThat(AuditLog.add(Optional.empty(), report))
+        .contains(
+            "this result is not stored in the table audits: the installation file has no"
+                + " clickhouse.writerPassword");
+    assertThat(
+            AuditLog.add(
+                    Optional.of(
+                        new ClickHouseClient(
+                            URI.create(STACK.clickHouse().httpUrl()),
+                            EmbeddedClickHouse.WRITER,
+                            "wrong",
+                            DATABASE)),
+                    report)
+                .orElseThrow())
+        .startsWith("this result is not stored in the table audits: ClickHouse at ")
+        .doesNotContain("\n");
+
+    assertThat(
+            writer()
+                .text(
+                    "SELECT now() - audited_at < 60, * EXCEPT audited_at FROM v_audits",
+                    "JSONCompactEachRow"))
+        .isEqualTo(
+            "[1, null, false, true, 9, 0, 0, 8, 1, 0, 0, 0, 0, 0, 1, 2, 0, 3, 0, 4, 0, 5, false, \"%s\"]\n"
+                .formatted(report.toJson().toString().replace("\"", "\\\"")));
   }
 
   @Test

@@ -42,7 +42,7 @@ class AuditReportTest {
             "view_difference",
             "object_rows",
             "object_difference",
-            "unreadable_payloads",
+            "unverified_objects",
             "after_replay",
             "examples");
   }

@@ -18,8 +18,10 @@ import dev.hookline.contract.RecordCodec;
 import dev.hookline.contract.Topics;
 import dev.hookline.contract.WebhookRecord;
 import dev.hookline.contract.WireRecord;
+import dev.hookline.provider.EventRows;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
+import dev.hookline.schema.objects.StoredEvents;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.testsupport.junit.ServersExtension;
@@ -78,7 +80,7 @@ public abstract class AuditedLog {
     URI url = URI.create(server.httpUrl());
     MigrationSettings settings =
         MigrationSettings.of(url, server.user(), server.password(), server.analystPassword());
-    Migrator.withoutObjects(settings.withDatabase(DATABASE)).migrate();
+    new Migrator(settings.withDatabase(DATABASE)).migrate();
     clickHouse =
         new Client.Builder()
             .addEndpoint(server.httpUrl())
@@ -165,7 +167,8 @@ public abstract class AuditedLog {
   /** What the job would have made of the log: a came late, b and c are in a window. */
   @BeforeEach
   void writeCorrectRows() throws Exception {
-    tables("engine = 'ReplacingMergeTree'").forEach(table -> run("TRUNCATE TABLE " + table));
+    tables("engine = 'ReplacingMergeTree' AND total_rows > 0 AND name NOT LIKE 'schema%'")
+        .forEach(table -> run("TRUNCATE TABLE " + table));
     run(
         "INSERT INTO normalized_events (org, source, event_type, event_id, payload_time, event_time,"
             + " received_at, late, content_hash, kafka_partition, kafka_offset, person_id,"
@@ -183,6 +186,10 @@ public abstract class AuditedLog {
         "INSERT INTO rejected_events (topic, kafka_partition, kafka_offset, reason, org, source,"
             + " event_id) VALUES ('webhook-events', 1, 0, 'unreadable_payload', 'acme', 'github',"
             + " 'odd'), ('webhook-events', 1, 1, 'missing_header', '', '', '')");
+    EventRows objects = new EventRows();
+    new StoredEvents(connections(STACK.clickHouse().httpUrl()).clickHouse())
+        .read(event -> event.objects().ifPresent(objects::addObjects));
+    objects.flush(sql -> writer().text(sql, "TSV"));
     commit(5, 2);
   }
 
@@ -216,6 +223,12 @@ public abstract class AuditedLog {
         }
       }
     }
+  }
+
+  static ClickHouseClient writer() {
+    EmbeddedClickHouse server = STACK.clickHouse();
+    return new ClickHouseClient(
+        URI.create(server.httpUrl()), EmbeddedClickHouse.WRITER, server.writerPassword(), DATABASE);
   }
 
   static Connections connections(String clickHouseUrl) {

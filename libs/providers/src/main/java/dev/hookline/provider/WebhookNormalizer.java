@@ -1,6 +1,8 @@
 package dev.hookline.provider;
 
+import dev.hookline.contract.ContentType;
 import dev.hookline.contract.Headers;
+import dev.hookline.contract.JsonBody;
 import dev.hookline.contract.MalformedBodyException;
 import dev.hookline.contract.RejectReason;
 import dev.hookline.contract.WebhookRecord;
@@ -12,7 +14,9 @@ import dev.hookline.provider.NormalizedEvent.Payload;
 import dev.hookline.provider.NormalizedEvent.Receipt;
 import dev.hookline.provider.json.FieldReader;
 import dev.hookline.provider.json.Fields;
+import dev.hookline.provider.json.PathTree;
 import dev.hookline.provider.json.Text;
+import java.util.Arrays;
 import java.util.Optional;
 
 /** Normalizes the records of every provider. Reads each body once. */
@@ -40,8 +44,7 @@ public final class WebhookNormalizer implements Normalizer {
     String eventType = record.eventType();
     Fields fields;
     try {
-      fields =
-          FieldReader.read(record.contentType(), record.body(), provider.requiredFields(eventType));
+      fields = read(record, provider.requiredFields(eventType));
     } catch (MalformedBodyException e) {
       return new Unreadable(RejectReason.MALFORMED_BODY, Text.clean(e.getMessage()));
     }
@@ -64,6 +67,17 @@ public final class WebhookNormalizer implements Normalizer {
             time.source() == EventTimeSource.PAYLOAD ? extracted.credit() : Credit.NOTHING,
             Payload.of(record.body(), record.contentType()),
             EventObjects.of(provider, parsed, extracted.credit())));
+  }
+
+  /**
+   * Reads the values that the stored payload has, so that a rebuild makes the same objects. The
+   * parser accepts some invalid UTF-8, such as overlong forms, which is stored as U+FFFD.
+   */
+  private static Fields read(WebhookRecord record, PathTree paths) throws MalformedBodyException {
+    byte[] json = JsonBody.json(record.contentType(), record.body());
+    Fields fields = FieldReader.read(ContentType.JSON, json, paths);
+    byte[] stored = record.body().length > Payload.MAX_STORED_BYTES ? json : Text.cleanUtf8(json);
+    return Arrays.equals(stored, json) ? fields : FieldReader.read(ContentType.JSON, stored, paths);
   }
 
   /**

@@ -1,18 +1,20 @@
 package dev.hookline.provider;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.contract.ContentHash;
 import dev.hookline.contract.ContentType;
 import dev.hookline.contract.EventIdentity;
+import dev.hookline.contract.JsonBody;
+import dev.hookline.contract.MalformedBodyException;
 import dev.hookline.contract.WebhookRecord;
 import dev.hookline.model.ModelObject;
 import dev.hookline.model.ObjectType;
 import dev.hookline.model.ObjectTypes;
+import dev.hookline.provider.json.Text;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -58,7 +60,12 @@ public final class EventRows {
     Map<String, Object> row = eventRow(event);
     row.putAll(overrides);
     append("normalized_events", row);
-    for (ModelObject object : event.objects()) {
+    return addObjects(event.objects());
+  }
+
+  /** Adds objects without their event, as the job does before the event's checkpoint. */
+  public EventRows addObjects(List<ModelObject> objects) {
+    for (ModelObject object : objects) {
       ObjectType type = ObjectTypes.of(object);
       append(type.table(), type.row(object));
     }
@@ -90,6 +97,14 @@ public final class EventRows {
     length += json.length();
   }
 
+  private static String payload(NormalizedEvent.Payload payload) {
+    try {
+      return Text.ofUtf8(JsonBody.json(payload.contentType(), payload.body()));
+    } catch (MalformedBodyException e) {
+      throw new IllegalArgumentException(e);
+    }
+  }
+
   private static Map<String, Object> eventRow(NormalizedEvent event) {
     NormalizedEvent.Subject subject = event.subject();
     NormalizedEvent.Receipt receipt = event.receipt();
@@ -118,7 +133,7 @@ public final class EventRows {
     row.put("person_id", event.credit().personId());
     row.put("person_login", event.credit().personLogin());
     row.put("contributions", contributions);
-    row.put("payload", body == null ? null : new String(body, UTF_8));
+    row.put("payload", body == null ? null : payload(event.payload()));
     row.put("payload_size", event.payload().size());
     row.put("version", Long.MAX_VALUE - receipt.receivedAt().toEpochMilli() + 1);
     return row;

@@ -6,12 +6,16 @@ import dev.hookline.bench.CpuTimes;
 import dev.hookline.bench.Deliveries;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.cli.installation.Migrations;
+import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.flink.FlinkResult;
 import dev.hookline.clients.kafka.KafkaConfig;
 import dev.hookline.clients.kafka.WebhookLog;
+import dev.hookline.clients.progress.JobBarrier;
 import dev.hookline.config.KafkaAccess;
 import dev.hookline.config.Settings;
 import dev.hookline.outbox.OutboxConfig;
+import dev.hookline.rebuild.Rebuild;
+import dev.hookline.rebuild.RebuildResult;
 import dev.hookline.standalone.flink.FlinkCluster;
 import dev.hookline.standalone.flink.FlinkJob;
 import dev.hookline.standalone.servers.DataDirectory;
@@ -96,7 +100,20 @@ public final class PipelineBench extends Benchmark {
       failover(flink, committed);
       progress("audit");
       AuditCost.measure(installation, report);
+      rebuild(b);
     }
+  }
+
+  private void rebuild(double jobEventsPerSecond) throws InterruptedException {
+    progress("rebuild");
+    JobBarrier job =
+        JobBarrier.of(installation.connections(), Duration.ofMinutes(5), Sleeper.SYSTEM);
+    RebuildResult result = Rebuild.run(installation.requireWriter(), job, step -> {});
+    if (result.corrected() != 0) {
+      throw new BenchException("the rebuild disagrees with the job: " + result);
+    }
+    report.add("rebuild, events/s", (double) result.eventsPerSecond());
+    report.atLeast("rebuild / (b)", result.eventsPerSecond() / jobEventsPerSecond, 0.5);
   }
 
   /** Progress is what checkpoints cover. The sink's limit keeps its inserts close behind. */

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.clients.Http;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.time.Duration;
@@ -21,6 +22,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.apache.hc.client5.http.classic.methods.HttpPost;
+import org.apache.hc.core5.http.HttpEntity;
+import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 import org.apache.hc.core5.http.io.entity.StringEntity;
 
 /**
@@ -96,6 +99,17 @@ public final class ClickHouseClient {
   public String text(String sql, String format) {
     try (InputStream result = run(sql, format)) {
       return new String(result.readAllBytes(), UTF_8);
+    } catch (IOException e) {
+      throw unreachable(e);
+    }
+  }
+
+  /** Inserts rows that have all columns of the table, and returns once they are stored. */
+  public void insert(String table, String format, byte[] rows) {
+    Map<String, String> settings =
+        Map.of("query", "INSERT INTO " + table + " FORMAT " + format, "async_insert", "0");
+    try (InputStream result = post(new ByteArrayEntity(rows, null), "TSV", settings)) {
+      result.transferTo(OutputStream.nullOutputStream());
     } catch (IOException e) {
       throw unreachable(e);
     }
@@ -177,6 +191,10 @@ public final class ClickHouseClient {
   }
 
   private InputStream post(String sql, String format, Map<String, String> settings) {
+    return post(new StringEntity(sql, UTF_8), format, settings);
+  }
+
+  private InputStream post(HttpEntity entity, String format, Map<String, String> settings) {
     // With wait_end_of_query a failure has an error status, instead of a truncated 200.
     StringBuilder uri =
         new StringBuilder(url + "/?wait_end_of_query=1&http_write_exception_in_output_format=0");
@@ -195,7 +213,7 @@ public final class ClickHouseClient {
     request.setHeader(
         "Authorization",
         "Basic " + Base64.getEncoder().encodeToString((user + ":" + password).getBytes(UTF_8)));
-    request.setEntity(new StringEntity(sql, UTF_8));
+    request.setEntity(entity);
     try {
       Http.StreamedResponse response = Http.send(request, timeout.plus(NETWORK_MARGIN));
       if (response.status() == 200) {

@@ -27,7 +27,7 @@ record ClickHouseProbe(ViewRefreshes views) {
       WITH
           (SELECT groupArray((audited_at, ifNull(since, toDateTime64(0, 3, 'UTC')))) FROM v_audits WHERE ok) AS good,
           ifNull(since, toDateTime64(0, 3, 'UTC')) AS start
-      SELECT ok, accepted, unreadable_payloads, dateDiff('second', since, audited_at) AS span,
+      SELECT ok, accepted, dateDiff('second', since, audited_at) AS span,
           greatest(0, dateDiff('second', audited_at, now64(3))) AS age
       FROM (
           (SELECT * FROM v_audits WHERE ok ORDER BY audited_at DESC LIMIT 1)
@@ -67,7 +67,6 @@ record ClickHouseProbe(ViewRefreshes views) {
       }
       figures.put("audit_ok", audit.path("ok").asDouble());
       figures.put("audit_accepted", audit.path("accepted").asDouble());
-      figures.put("audit_unreadable", audit.path("unreadable_payloads").asDouble());
       figures.put("audit_age_seconds", audit.path("age").asDouble());
     }
   }

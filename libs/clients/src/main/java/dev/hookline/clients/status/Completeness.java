@@ -111,8 +111,7 @@ public record Completeness(String level, String title, String reason) {
           "No recent audit",
           "The job is up to date. Run 'hookline audit' to check that no event is missing.");
     }
-    double unreadable =
-        count(status, "rejected") + count(status, "too_large") + count(status, "audit_unreadable");
+    double unreadable = count(status, "rejected");
     String reason =
         "The audit %s ago found none of %s accepted events lost or counted twice, and the job is up to date."
             .formatted(status.text("audit_age_seconds"), status.text("audit_accepted"));
@@ -125,8 +124,7 @@ public record Completeness(String level, String title, String reason) {
         : new Completeness(
             "good",
             "Complete, " + Numbers.count(unreadable) + " unreadable",
-            reason
-                + " Events that are rejected, unreadable or over 1 MiB are missing in the metrics.");
+            reason + " Rejected events are missing in the metrics.");
   }
 
   private static double count(Status status, String figure) {

@@ -63,7 +63,7 @@ class CompletenessTest {
     "audit_age_seconds, 200000, No recent audit",
     "refresh_age_seconds, 181, Data is behind",
     "running_seconds, 29, Data is behind",
-    "too_large, 2, 'Complete, 2 unreadable'",
+    "too_large, 2, Data is complete",
     "outbox_events, 1, Data is behind",
     "outbox_events, , Data is behind",
     "missing, 1, Data is behind",

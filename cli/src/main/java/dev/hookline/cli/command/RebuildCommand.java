@@ -1,0 +1,94 @@
+package dev.hookline.cli.command;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.hookline.cli.CliContext;
+import dev.hookline.cli.Progress;
+import dev.hookline.cli.Terminal;
+import dev.hookline.cli.installation.Installation;
+import dev.hookline.clients.ExitCode;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.Sleeper;
+import dev.hookline.clients.progress.JobBarrier;
+import dev.hookline.rebuild.Rebuild;
+import dev.hookline.rebuild.RebuildResult;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code hookline rebuild}. */
+@Command(
+    name = "rebuild",
+    description = "Make the objects, such as pull requests, again from the stored payloads.",
+    footer = {
+      "",
+      "Use it after an upgrade that changes a provider, or if the audit reports object_difference."
+          + " The job must be running, in the same version. If the command is interrupted, run it again.",
+      "Exit code 0: done; 1: done, but some payloads are unreadable; 2: incomplete."
+    },
+    mixinStandardHelpOptions = true)
+public final class RebuildCommand implements Callable<Integer> {
+
+  private final CliContext context;
+
+  @Mixin private InstallationOption installationOption;
+
+  @Option(
+      names = "--json",
+      description =
+          "Print one JSON object: events, without_payload, unreadable, corrected, events_per_second.")
+  private boolean json;
+
+  @Option(
+      names = "--wait",
+      paramLabel = "SECONDS",
+      description = "How long to wait for the job to catch up. Default: ${DEFAULT-VALUE}.")
+  private long wait = 120;
+
+  RebuildCommand(CliContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() throws InterruptedException {
+    if (wait < 0) {
+      throw HooklineException.error("--wait must be 0 or more; got " + wait);
+    }
+    Terminal terminal = context.terminal(json);
+    Installation installation = installationOption.load(context);
+    JobBarrier job =
+        JobBarrier.of(installation.connections(), Duration.ofSeconds(wait), Sleeper.SYSTEM);
+    RebuildResult result;
+    try (Progress progress = terminal.progress("rebuild")) {
+      result = Rebuild.run(installation.requireWriter(), job, progress::setStep);
+    }
+    terminal.print(
+        String.format(
+            Locale.ROOT,
+            "rebuilt the objects of %d events in %.1f s (%d events/s); %d rows were replaced or removed",
+            result.events(),
+            result.duration().toMillis() / 1e3,
+            result.eventsPerSecond(),
+            result.corrected()));
+    if (result.withoutPayload() > 0) {
+      terminal.print(
+          result.withoutPayload() + " events have no stored payload; their objects are kept");
+    }
+    if (result.unreadable() > 0) {
+      terminal.print(
+          "%d payloads are unreadable for their provider; their objects are kept. Examples: %s"
+              .formatted(result.unreadable(), String.join(", ", result.unreadableExamples())));
+    }
+    terminal.result(
+        JsonNodeFactory.instance
+            .objectNode()
+            .put("events", result.events())
+            .put("without_payload", result.withoutPayload())
+            .put("unreadable", result.unreadable())
+            .put("corrected", result.corrected())
+            .put("events_per_second", result.eventsPerSecond()));
+    return result.unreadable() == 0 ? ExitCode.OK : ExitCode.CHECK_FAILED;
+  }
+}

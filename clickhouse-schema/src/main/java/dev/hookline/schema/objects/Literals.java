@@ -1,0 +1,28 @@
+package dev.hookline.schema.objects;
+
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Formats the values of columns as SQL. */
+final class Literals {
+
+  /** As ClickHouse prints a DateTime64(3, 'UTC'). */
+  private static final DateTimeFormatter TIME =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS").withZone(ZoneOffset.UTC);
+
+  private Literals() {}
+
+  static String of(@Nullable Object value) {
+    if (value instanceof String text) {
+      return "'" + text.replace("\\", "\\\\").replace("'", "\\'") + "'";
+    } else if (value instanceof Instant time) {
+      return of(TIME.format(time));
+    } else if (value instanceof List<?> list) {
+      return list.stream().map(Literals::of).toList().toString();
+    }
+    return value instanceof Long number ? Long.toUnsignedString(number) : String.valueOf(value);
+  }
+}

@@ -1,0 +1,156 @@
+package dev.hookline.schema.objects;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.model.ModelObject;
+import dev.hookline.model.ObjectType;
+import dev.hookline.model.ObjectTypes;
+import dev.hookline.model.Origin;
+import java.io.ByteArrayOutputStream;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.StringJoiner;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.zip.CRC32;
+import org.jspecify.annotations.Nullable;
+
+/** A table of objects: the columns of its record, and the sorting key that the server reports. */
+public final class ObjectTable {
+
+  /**
+   * What identifies a row and its content.
+   *
+   * @param key the sorting key as an SQL tuple, such as {@code ('acme', 'github', 7)}
+   * @param checksum the CRC-32 of all columns
+   */
+  public record Digest(String key, Origin origin, long checksum) {}
+
+  private final ObjectType type;
+  private final List<ObjectType.Column> columns;
+  private final List<ObjectType.Column> key;
+
+  private ObjectTable(ObjectType type, List<String> key) {
+    this.type = type;
+    this.columns = type.columns();
+    Map<String, ObjectType.Column> byName = new HashMap<>();
+    columns.forEach(column -> byName.put(column.name(), column));
+    if (!byName.keySet().containsAll(key)) {
+      throw HooklineException.error(
+          "the sorting key of %s must consist of its record's columns; got %s"
+              .formatted(type.table(), key));
+    }
+    this.key = key.stream().map(byName::get).toList();
+  }
+
+  /**
+   * Reads all tables of the client's database, in the order of {@link ObjectTypes}.
+   *
+   * @throws HooklineException if one is missing
+   */
+  public static Map<ObjectType, ObjectTable> all(ClickHouseClient clickHouse) {
+    Map<String, String> keys = new HashMap<>();
+    clickHouse.rows(
+        "SELECT name, sorting_key FROM system.tables WHERE database = currentDatabase()",
+        row -> keys.put(row.get(0).asText(), row.get(1).asText()));
+    Map<ObjectType, ObjectTable> tables = new LinkedHashMap<>();
+    for (ObjectType type : ObjectTypes.all()) {
+      String key = keys.get(type.table());
+      if (key == null) {
+        throw HooklineException.error(
+            "the table " + type.table() + " does not exist: run 'hookline migrate'");
+      }
+      tables.put(type, new ObjectTable(type, List.of(key.replace("`", "").split(", ", -1))));
+    }
+    return tables;
+  }
+
+  /** Returns the table's name. */
+  public String name() {
+    return type.table();
+  }
+
+  /** Returns the record's columns, separated by commas. */
+  public String columns() {
+    return names(columns);
+  }
+
+  /** Returns the columns of the sorting key, separated by commas. */
+  public String key() {
+    return names(key);
+  }
+
+  /** Writes an object in RowBinary, in the order of {@link #columns}. */
+  public void write(ModelObject object, ByteArrayOutputStream out) {
+    Map<String, @Nullable Object> row = type.row(object);
+    for (ObjectType.Column column : columns) {
+      Object value = row.get(column.name());
+      if (column.nullable()) {
+        RowBinary.write(value == null, out);
+      }
+      if (value != null) {
+        RowBinary.write(value, out);
+      }
+    }
+  }
+
+  /** Returns the digest that the object's row has. */
+  public Digest digest(ModelObject object) {
+    return digest(type.row(object), object.origin());
+  }
+
+  /** Passes the digest of each row that readers see and that meets an SQL condition. */
+  public void readDigests(ClickHouseClient clickHouse, String condition, Consumer<Digest> reader) {
+    clickHouse.rows(
+        "SELECT %s FROM %s FINAL WHERE %s".formatted(columns(), name(), condition),
+        json -> {
+          Map<String, @Nullable Object> row = new HashMap<>();
+          for (int i = 0; i < columns.size(); i++) {
+            row.put(columns.get(i).name(), parse(json.get(i), columns.get(i).type()));
+          }
+          Origin origin =
+              new Origin(
+                  (String) row.get("org"),
+                  (String) row.get("source"),
+                  (String) row.get("event_id"),
+                  (Long) row.get("version"));
+          reader.accept(digest(row, origin));
+        });
+  }
+
+  /** A time stays text, which gives the same literal. */
+  private static @Nullable Object parse(JsonNode value, Class<?> type) {
+    if (value.isNull()) {
+      return null;
+    } else if (value.isArray()) {
+      List<String> texts = new ArrayList<>();
+      value.forEach(element -> texts.add(element.asText()));
+      return texts;
+    } else if (type == long.class || type == Long.class) {
+      return Long.parseUnsignedLong(value.asText());
+    }
+    return value.isBoolean() ? value.asBoolean() : value.asText();
+  }
+
+  private Digest digest(Map<String, @Nullable Object> row, Origin origin) {
+    CRC32 checksum = new CRC32();
+    checksum.update(tuple(columns, row).getBytes(UTF_8));
+    return new Digest(tuple(key, row), origin, checksum.getValue());
+  }
+
+  private static String tuple(List<ObjectType.Column> columns, Map<String, @Nullable Object> row) {
+    StringJoiner tuple = new StringJoiner(", ", "(", ")");
+    columns.forEach(column -> tuple.add(Literals.of(row.get(column.name()))));
+    return tuple.toString();
+  }
+
+  private static String names(List<ObjectType.Column> columns) {
+    return columns.stream().map(ObjectType.Column::name).collect(Collectors.joining(", "));
+  }
+}

@@ -1,0 +1,238 @@
+package dev.hookline.audit;
+
+import dev.hookline.audit.GroupedRows.Row;
+import dev.hookline.audit.GroupedRows.Side;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.kafka.OffsetRanges;
+import dev.hookline.model.ModelObject;
+import dev.hookline.model.ObjectType;
+import dev.hookline.model.ObjectTypes;
+import dev.hookline.model.Origin;
+import dev.hookline.schema.objects.ObjectTable;
+import dev.hookline.schema.objects.StoredEvent;
+import dev.hookline.schema.objects.StoredEvents;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the providers over the stored payloads, and compares their objects with the tables. An
+ * object agrees if its row is one that its event gives, and no audited event gives a higher
+ * version. So a row from a later event is no difference.
+ *
+ * <p>Call {@link #readTables}, wait until the job has stored the events of these rows, and call
+ * {@link #compare} once. Not thread-safe.
+ */
+public final class ObjectComparison implements AutoCloseable {
+
+  /** Keeps a query below ClickHouse's max_query_size of 256 KiB, also with 3 bytes a character. */
+  private static final int MAX_LOOKUP_CHARS = 80_000;
+
+  private final ClickHouseClient clickHouse;
+  private final Optional<OffsetRanges> offsets;
+  private final boolean partial;
+  private final Consumer<String> progress;
+  private final Map<ObjectType, ObjectTable> tables;
+  private final Map<String, Compared> compared = new LinkedHashMap<>();
+  private final GroupedRows byObject = new GroupedRows();
+  private final GroupedRows byEvent = new GroupedRows();
+  private long events;
+
+  /** Compares all events. The job must have caught up. */
+  public static List<ObjectFindings> ofIdleJob(ClickHouseClient clickHouse) {
+    try (var comparison = new ObjectComparison(clickHouse, Optional.empty(), false, step -> {})) {
+      comparison.readTables();
+      return comparison.compare();
+    }
+  }
+
+  /**
+   * Prepares a comparison.
+   *
+   * @param offsets the objects of events after these need not be stored yet
+   * @param partial whether to compare only the events within the offsets, and their rows
+   */
+  ObjectComparison(
+      ClickHouseClient clickHouse,
+      Optional<OffsetRanges> offsets,
+      boolean partial,
+      Consumer<String> progress) {
+    this.clickHouse = clickHouse;
+    this.offsets = offsets;
+    this.partial = partial;
+    this.progress = progress;
+    this.tables = ObjectTable.all(clickHouse);
+    tables.values().forEach(table -> compared.put(table.name(), new Compared(table)));
+  }
+
+  void readTables() {
+    for (ObjectTable table : tables.values()) {
+      progress.accept("reading " + table.name());
+      table.readDigests(clickHouse, isAudited("true"), row -> add(table, Side.STORED, row));
+    }
+  }
+
+  List<ObjectFindings> compare() {
+    new StoredEvents(clickHouse).read(this::isAudited, this::add);
+    progress.accept("comparing objects");
+    byObject.fold(ObjectRows::new, ObjectRows::add, this::judge);
+    compared.values().forEach(Compared::lookUp);
+    byEvent.fold(ArrayList<Row>::new, List::add, this::judgeUnexplained);
+    return compared.values().stream().map(table -> table.findings).toList();
+  }
+
+  /** Selects by identity: FINAL must also see an event's copies at other offsets. */
+  private String isAudited(String page) {
+    String identity = "sipHash64(org, source, event_id)";
+    return partial
+        ? "%1$s IN (SELECT %1$s FROM normalized_events WHERE %2$s AND %3$s)"
+            .formatted(identity, page, offsets.orElseThrow().containsSql())
+        : "true";
+  }
+
+  private void add(StoredEvent event) {
+    if (++events % 1_000 == 0) {
+      progress.accept("making the objects of " + events + " events");
+    }
+    if (event.objects().isEmpty()) {
+      byEvent.add(event.identity(), new Row(Side.UNREAD, "", 0, 0));
+      return;
+    }
+    Side side = offsets.isPresent() && isAfter(offsets.get(), event) ? Side.LATER : Side.AUDITED;
+    for (ModelObject object : event.objects().get()) {
+      ObjectTable table = tables.get(ObjectTypes.of(object));
+      add(table, side, table.digest(object));
+    }
+  }
+
+  private static boolean isAfter(OffsetRanges offsets, StoredEvent event) {
+    OffsetRanges.Range range = offsets.ranges().get(event.partition());
+    return range == null || event.offset() >= range.to();
+  }
+
+  private void add(ObjectTable table, Side side, ObjectTable.Digest row) {
+    Origin origin = row.origin();
+    String event = origin.org() + ":" + origin.source() + ":" + origin.eventId();
+    byObject.add(
+        table.name() + " " + row.key(), new Row(side, event, origin.version(), row.checksum()));
+  }
+
+  private void judge(String object, ObjectRows rows) {
+    Row stored = rows.stored;
+    Row newest = rows.newest;
+    if (stored == null && newest == null) {
+      return;
+    }
+    Compared table = tableOf(object);
+    String key = keyOf(object);
+    table.findings.addObject();
+    if (stored == null && partial) {
+      table.lookUpLater(key, newest);
+    } else if (stored == null || (newest != null && isOlder(stored.version(), newest))) {
+      table.lacks(key, newest);
+    } else if (!rows.isGiven) {
+      byEvent.add(stored.label(), new Row(Side.STORED, object, stored.version(), 0));
+    }
+  }
+
+  /** Judges the rows that no payload gave. An UNREAD row precedes them. */
+  private void judgeUnexplained(String event, List<Row> rows) {
+    boolean unread = rows.get(0).side() == Side.UNREAD;
+    for (Row row : rows) {
+      if (row.side() == Side.STORED && unread) {
+        tableOf(row.label()).findings.addUnverified();
+      } else if (row.side() == Side.STORED) {
+        tableOf(row.label())
+            .findings
+            .addDifference(
+                keyOf(row.label()),
+                "has a row that event " + event + " does not give, or that event is not stored");
+      }
+    }
+  }
+
+  private Compared tableOf(String object) {
+    return compared.get(object.substring(0, object.indexOf(' ')));
+  }
+
+  private static String keyOf(String object) {
+    return object.substring(object.indexOf(' ') + 1);
+  }
+
+  private static boolean isOlder(long version, Row than) {
+    return Long.compareUnsigned(version, than.version()) < 0;
+  }
+
+  @Override
+  public void close() {
+    byObject.close();
+    byEvent.close();
+  }
+
+  /** The rows of one object. The stored one is added first. */
+  private static final class ObjectRows {
+    @Nullable Row stored;
+    @Nullable Row newest;
+    boolean isGiven;
+
+    void add(Row row) {
+      if (row.side() == Side.STORED) {
+        stored = row;
+        return;
+      }
+      isGiven |=
+          stored != null
+              && stored.equals(new Row(Side.STORED, row.label(), row.version(), row.checksum()));
+      if (row.side() == Side.AUDITED && (newest == null || isOlder(newest.version(), row))) {
+        newest = row;
+      }
+    }
+  }
+
+  /** One table. In a partial comparison, an object's row may come from any other event. */
+  private final class Compared {
+    final ObjectTable table;
+    final ObjectFindings findings;
+    final Map<String, Row> wanted = new HashMap<>();
+    int wantedChars;
+
+    Compared(ObjectTable table) {
+      this.table = table;
+      this.findings = new ObjectFindings(table.name());
+    }
+
+    void lacks(String key, Row newest) {
+      findings.addDifference(
+          key, "lacks version " + newest.version() + " of event " + newest.label());
+    }
+
+    void lookUpLater(String key, Row newest) {
+      wanted.put(key, newest);
+      wantedChars += key.length();
+      if (wantedChars > MAX_LOOKUP_CHARS) {
+        lookUp();
+      }
+    }
+
+    void lookUp() {
+      if (wanted.isEmpty()) {
+        return;
+      }
+      table.readDigests(
+          clickHouse,
+          "(%s) IN (%s)".formatted(table.key(), String.join(",", wanted.keySet())),
+          row ->
+              wanted.computeIfPresent(
+                  row.key(),
+                  (key, newest) -> isOlder(row.origin().version(), newest) ? newest : null));
+      wanted.forEach(this::lacks);
+      wanted.clear();
+      wantedChars = 0;
+    }
+  }
+}

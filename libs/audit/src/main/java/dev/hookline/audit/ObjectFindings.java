@@ -1,0 +1,60 @@
+package dev.hookline.audit;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** What {@link ObjectComparison} found in one table. */
+public final class ObjectFindings {
+
+  /** The maximum size of {@link #differences}. */
+  public static final int MAX_DIFFERENCES = 1_000;
+
+  private final String table;
+  private final List<String> differences = new ArrayList<>();
+  private long objects;
+  private long differing;
+  private long unverified;
+
+  ObjectFindings(String table) {
+    this.table = table;
+  }
+
+  /** Returns the table's name. */
+  public String table() {
+    return table;
+  }
+
+  /** Returns the number of objects in the table or in the events. */
+  public long objects() {
+    return objects;
+  }
+
+  /** Returns the number of objects whose row is not the newest that the events give. */
+  public long differing() {
+    return differing;
+  }
+
+  /** Returns the number of rows whose event has no stored payload that its provider can read. */
+  public long unverified() {
+    return unverified;
+  }
+
+  /** Returns a sentence for each differing object, sorted, up to {@link #MAX_DIFFERENCES}. */
+  public List<String> differences() {
+    return differences.stream().sorted().toList();
+  }
+
+  void addObject() {
+    objects++;
+  }
+
+  void addUnverified() {
+    unverified++;
+  }
+
+  void addDifference(String key, String text) {
+    if (differing++ < MAX_DIFFERENCES) {
+      differences.add(key + " " + text);
+    }
+  }
+}

@@ -1,0 +1,31 @@
+package dev.hookline.clients.progress;
+
+import dev.hookline.clients.Connections;
+import dev.hookline.clients.Sleeper;
+import dev.hookline.clients.kafka.WebhookLog;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * Waits until the job has written all records that Kafka has at the time of the call. The job
+ * writes an event's objects before its row, so afterwards every earlier object has its event.
+ */
+@FunctionalInterface
+public interface JobBarrier {
+
+  /** For a job that has caught up and receives nothing more. */
+  JobBarrier IDLE = Optional::empty;
+
+  /** Waits. After a timeout it returns what it was waiting for, otherwise empty. */
+  Optional<String> await() throws InterruptedException;
+
+  /** Follows the job with {@link CatchUp}. */
+  static JobBarrier of(Connections connections, Duration timeout, Sleeper sleeper) {
+    return () -> {
+      try (WebhookLog log = new WebhookLog(connections.kafka())) {
+        CatchUp catchUp = new CatchUp(JobProgress.of(log, connections.flink()), log.now(), sleeper);
+        return catchUp.await(timeout) ? Optional.empty() : Optional.of(catchUp.reason());
+      }
+    };
+  }
+}
