@@ -230,7 +230,8 @@ class ScriptTest {
     for (String command : List.of("status", "query SELECT", "--installation FILE send", "demo")) {
       assertThat(callOfJava(command.split(" "))).as(command).contains("-XX:TieredStopAtLevel=1");
     }
-    for (String command : List.of("audit", "--installation FILE audit --json", "bench", "chaos")) {
+    for (String command :
+        List.of("audit", "--installation FILE audit --json", "rebuild", "bench", "chaos")) {
       assertThat(callOfJava(command.split(" "))).as(command).doesNotContain("TieredStopAtLevel");
     }
   }

@@ -26,7 +26,7 @@ record Progress(long events, long nanos) {
     while (!reached.test(last)) {
       last = last.awaitNext(flink, count);
     }
-    Optional<String> failure = flink.rest().latestFailure().value().map(last -> last.cause());
+    Optional<String> failure = flink.rest().latestFailure().value().map(latest -> latest.cause());
     if (failure.isPresent()) {
       throw new BenchException("the job has restarted: " + failure.get());
     }
