@@ -240,7 +240,7 @@ class ServerConnectionTest {
     assertThatThrownBy(() -> inserter(Duration.ofMinutes(10), TimeSource.SYSTEM).insert(block))
         .isInstanceOf(BlockNotWrittenException.class)
         .hasMessageContaining("DATA_REJECTED, code 117")
-        .hasMessageContaining("check the table and its views");
+        .hasMessageContaining("What to do: fix the table, its views");
     assertThat(server.requests()).hasSize(1);
   }
 
