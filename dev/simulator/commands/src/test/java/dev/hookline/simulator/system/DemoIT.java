@@ -142,7 +142,9 @@ class DemoIT {
             "physical_duplicates",
             "expired",
             "aggregate_difference",
-            "view_difference")) {
+            "view_difference",
+            "object_difference",
+            "unverified_objects")) {
       assertThat(audit.path(field).asInt(-1)).as(field).isZero();
     }
     assertThat(audit.path("view_cells").asInt()).isPositive();

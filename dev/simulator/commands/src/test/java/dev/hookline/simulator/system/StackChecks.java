@@ -79,10 +79,10 @@ abstract class StackChecks {
   /**
    * Set-up: a demo whose TaskManager was killed. Timeline: Ctrl-C; up with the outbox; up again;
    * the demo of alerts; a pull request is sent and sent again; the history of a deployed change is
-   * sent while Kafka is paused; the gateway is killed; all public examples are sent; audit; down.
-   * Proves that up and down are idempotent, that what was sent is counted once and visible within
-   * seconds, that the change has its lead time, that a dead component is restarted, that data and
-   * addresses outlive down, and that nothing is left after either end.
+   * sent while Kafka is paused; the gateway is killed; all public examples are sent; audit;
+   * rebuild; down. Proves that up and down are idempotent, that what was sent is counted once and
+   * visible within seconds, that the change has its lead time, that a dead component is restarted,
+   * that data and addresses outlive down, and that nothing is left after either end.
    */
   @Test
   void aStackStartsCountsOnceRestartsItsComponentsKeepsItsDataAndLeavesNothing() throws Exception {
@@ -137,6 +137,7 @@ abstract class StackChecks {
         Installation.load(new Home(home).installationFile(), System.getenv())
             .writer()
             .orElseThrow();
+    rebuildRestoresAnEmptiedTable(writer, rows);
     RefreshableViews.refresh("hookline").forEach(statement -> writer.text(statement, "TSV"));
     awaitQuery(
         "SELECT coding_seconds, pickup_seconds, review_seconds, deploy_seconds, lead_seconds,"
@@ -145,6 +146,16 @@ abstract class StackChecks {
 
     outbox.everyShippedRuleRunsAndThePageShowsTheMessage();
     downLeavesNothing();
+  }
+
+  private void rebuildRestoresAnEmptiedTable(ClickHouseClient writer, long events)
+      throws Exception {
+    String content = "SELECT sum(sipHash64(number, event_id, version)) FROM pull_requests FINAL";
+    String writtenByJob = query(content);
+    writer.text("TRUNCATE TABLE pull_requests", "TSV");
+    JsonNode rebuild = good("rebuild", "--wait", Long.toString(TIMEOUT.toSeconds()), "--json");
+    assertThat(rebuild.path("events").asLong()).isEqualTo(events);
+    assertThat(query(content)).isEqualTo(writtenByJob);
   }
 
   private void deliverWhileKafkaIsPaused(List<Webhook> history) throws Exception {
