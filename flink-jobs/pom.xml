@@ -62,7 +62,6 @@
                   <!-- annotations, of no use at run time -->
                   <exclude>com.google.code.findbugs:*</exclude>
                   <exclude>com.google.errorprone:*</exclude>
-                  <exclude>org.jspecify:*</exclude>
                   <exclude>com.google.j2objc:*</exclude>
                 </excludes>
               </artifactSet>
