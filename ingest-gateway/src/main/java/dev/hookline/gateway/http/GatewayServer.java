@@ -84,11 +84,9 @@ public final class GatewayServer implements AutoCloseable {
     javalin.jetty.addConnector(
         (jetty, http) -> {
           ServerConnector connector =
-              new ServerConnector(jetty, new LimitedConnections(http, maxConnections, metrics));
+              new LimitedConnections(http, maxConnections, metrics).connector(jetty);
           connector.setHost(listen.getHostString());
           connector.setPort(listen.getPort());
-          // With the default of 50, a burst of connections delays others by a second or more.
-          connector.setAcceptQueueSize(maxConnections);
           return connector;
         });
     // Allocated for each response. The default is 32 kB.

@@ -1,7 +1,10 @@
 package dev.hookline.gateway.http;
 
+import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.eclipse.jetty.http.HttpException;
 import org.eclipse.jetty.http.HttpField;
 import org.eclipse.jetty.http.HttpStatus;
@@ -11,6 +14,8 @@ import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Connector;
 import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpConnectionFactory;
+import org.eclipse.jetty.server.Server;
+import org.eclipse.jetty.server.ServerConnector;
 import org.eclipse.jetty.server.internal.HttpConnection;
 
 /**
@@ -35,6 +40,32 @@ final class LimitedConnections extends HttpConnectionFactory implements Connecti
     super(http);
     this.metrics = metrics;
     this.maxConnections = maxConnections;
+  }
+
+  /**
+   * Creates a connector for these connections. From half of the limit on, it accepts one connection
+   * a millisecond, so that a burst cannot evict a valid sender before its request is read.
+   */
+  ServerConnector connector(Server server) {
+    ServerConnector connector =
+        new ServerConnector(server, 1, -1, this) {
+          @Override
+          public void accept(int acceptorId) throws IOException {
+            if (isHalfFull()) {
+              LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
+            }
+            super.accept(acceptorId);
+          }
+        };
+    // With the default of 50, a burst of connections delays others by a second or more.
+    connector.setAcceptQueueSize(maxConnections);
+    return connector;
+  }
+
+  private boolean isHalfFull() {
+    synchronized (open) {
+      return open.size() > maxConnections / 2;
+    }
   }
 
   @Override

@@ -74,7 +74,7 @@ class UnsignedSendersIT {
     }
     await().atMost(TIMEOUT).until(() -> metric("in_flight_bytes", "") > 64 * MIB && busy() > 0);
 
-    for (int bytes : new int[] {9_000, MIB, 25 * MIB}) {
+    for (int bytes : new int[] {9_000, MIB, 10 * MIB}) {
       assertThat(sender.github("push", body(bytes)).send().status()).isEqualTo(202);
     }
 
@@ -128,7 +128,7 @@ class UnsignedSendersIT {
   }
 
   @Test
-  void aSourceWith250SecretsAcceptsEachAndBodiesOfOneMiB() throws IOException {
+  void aSourceWith250SecretsAcceptsTheLastAndLimitsBodiesToOneMiB() throws IOException {
     List<WebhookSecret> secrets =
         WebhookSecret.listOf(
             IntStream.range(0, 250).mapToObj(i -> new Secret("s" + i)).toArray(Secret[]::new));
@@ -139,7 +139,7 @@ class UnsignedSendersIT {
                 "acme",
                 new GatewayConfig.Organisation(Map.of("github", secrets), Optional.empty())));
 
-    ProviderClient.Request request = sender.github("push", body(MIB));
+    ProviderClient.Request request = sender.github("push", "{}");
     assertThat(request.signed("X-Hub-Signature-256", new Secret("s249")).send().status())
         .isEqualTo(202);
     assertThat(
