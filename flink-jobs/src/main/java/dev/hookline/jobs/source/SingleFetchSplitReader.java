@@ -14,6 +14,10 @@ import org.apache.flink.connector.base.source.reader.RecordsWithSplitIds;
 import org.apache.flink.connector.kafka.source.metrics.KafkaSourceReaderMetrics;
 import org.apache.flink.connector.kafka.source.reader.KafkaPartitionSplitReader;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.consumer.OffsetCommitCallback;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.WakeupException;
 
 /**
  * Fetches the next records only after the previous ones are processed.
@@ -50,6 +54,20 @@ final class SingleFetchSplitReader extends KafkaPartitionSplitReader {
       if (!returned) {
         permit.release();
       }
+    }
+  }
+
+  /**
+   * Flink wakes the fetcher before a commit. If no poll was running, the consumer keeps the wakeup
+   * and may throw it here, which would restart the job. Throwing clears it.
+   */
+  @Override
+  public void notifyCheckpointComplete(
+      Map<TopicPartition, OffsetAndMetadata> offsets, OffsetCommitCallback callback) {
+    try {
+      super.notifyCheckpointComplete(offsets, callback);
+    } catch (WakeupException e) {
+      super.notifyCheckpointComplete(offsets, callback);
     }
   }
 
