@@ -2,6 +2,7 @@ package dev.hookline.bench;
 
 import dev.hookline.bench.analytics.AnalyticsBench;
 import dev.hookline.bench.gateway.GatewayBench;
+import dev.hookline.bench.job.MonthsBench;
 import dev.hookline.bench.job.PipelineBench;
 import dev.hookline.bench.sink.SinkBench;
 import dev.hookline.clients.ExitCode;
@@ -15,7 +16,13 @@ import picocli.CommandLine.Command;
     footer = "%n'hookline bench freshness' measures the time from a 2xx to the row in v_events.",
     mixinStandardHelpOptions = true,
     synopsisSubcommandLabel = "COMMAND",
-    subcommands = {GatewayBench.class, PipelineBench.class, SinkBench.class, AnalyticsBench.class})
+    subcommands = {
+      GatewayBench.class,
+      PipelineBench.class,
+      MonthsBench.class,
+      SinkBench.class,
+      AnalyticsBench.class
+    })
 public final class BenchMain {
 
   private BenchMain() {}

@@ -70,17 +70,17 @@ public final class Deliveries {
     List<Body> bodies = new ArrayList<>();
     for (GitHubExamples.Example example :
         GitHubExamples.read(NpmPackage.OCTOKIT_WEBHOOKS_EXAMPLES.fetch())) {
-      byte[] bytes =
-          example
-              .body()
-              .toString()
-              .replaceAll(
-                  "\\d{4}-\\d\\d-\\d\\dT", LocalDate.ofInstant(yesterday, ZoneOffset.UTC) + "T")
-              .replaceAll("_at\":\\d{10}", "_at\":" + yesterday.getEpochSecond())
-              .getBytes(UTF_8);
-      bodies.add(new Body(example.eventType(), bytes, ContentHash.of(bytes)));
+      bodies.add(movedTo(yesterday, example.eventType(), example.body().toString()));
     }
     return bodies;
+  }
+
+  private static Body movedTo(Instant time, String eventType, String json) {
+    byte[] bytes =
+        json.replaceAll("\\d{4}-\\d\\d-\\d\\dT", LocalDate.ofInstant(time, ZoneOffset.UTC) + "T")
+            .replaceAll("_at\":\\d{10}", "_at\":" + time.getEpochSecond())
+            .getBytes(UTF_8);
+    return new Body(eventType, bytes, ContentHash.of(bytes));
   }
 
   /** Returns the bodies. */
@@ -101,11 +101,21 @@ public final class Deliveries {
 
   /** Returns a record as the gateway writes it. The number selects its body. */
   public ProducerRecord<byte[], byte[]> record(int number) {
+    return record("acme", bodies.get(number % bodies.size()));
+  }
+
+  /** Returns a record of an organisation, with the times of its body moved to a day. */
+  public ProducerRecord<byte[], byte[]> record(int number, String org, LocalDate day) {
     Body body = bodies.get(number % bodies.size());
+    Instant time = day.atStartOfDay(ZoneOffset.UTC).toInstant();
+    return record(org, movedTo(time, body.eventType, new String(body.bytes, UTF_8)));
+  }
+
+  private static ProducerRecord<byte[], byte[]> record(String org, Body body) {
     String id = newId();
     return KafkaEventPublisher.kafkaRecord(
         new WebhookRecord(
-            new EventIdentity("acme", "github", id),
+            new EventIdentity(org, "github", id),
             "1",
             id,
             body.eventType,

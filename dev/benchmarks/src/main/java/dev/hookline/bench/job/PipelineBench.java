@@ -44,7 +44,7 @@ import picocli.CommandLine.Option;
         "Drain a backlog with (a) the sink alone, (b) the whole job and (c) the job without ClickHouse. Then fail over, and audit.")
 public final class PipelineBench extends Benchmark {
   private static final Path SETTINGS = ROOT.resolve("conf/job.yaml");
-  private static final int BODY_BYTES = 8_500;
+  static final int BODY_BYTES = 8_500;
   private static final Duration AFTER_FAILOVER = Duration.ofSeconds(30);
 
   @Option(
@@ -68,7 +68,7 @@ public final class PipelineBench extends Benchmark {
             .servers(List.of(ServerType.KAFKA, ServerType.CLICKHOUSE))
             .start()) {
       stack = servers;
-      installation = installation();
+      installation = installation(stack);
       Migrations.apply(installation);
       append(events);
       try (WebhookLog log = new WebhookLog(installation.kafka())) {
@@ -79,19 +79,16 @@ public final class PipelineBench extends Benchmark {
 
   private void compare(LongSupplier committed) throws IOException, InterruptedException {
 
-    try (FlinkCluster flink = start(partialJob(PartialJobs.WITHOUT_CLICKHOUSE))) {
+    try (FlinkCluster flink = start(stack, partialJob(PartialJobs.WITHOUT_CLICKHOUSE))) {
       drain("(c) job without ClickHouse", flink, committed);
     }
     reset();
     double a;
-    try (FlinkCluster flink = start(partialJob(PartialJobs.UNPARSED))) {
+    try (FlinkCluster flink = start(stack, partialJob(PartialJobs.UNPARSED))) {
       a = drain("(a) sink alone", flink, committed);
     }
     reset();
-    try (FlinkCluster flink =
-        start(
-            FlinkJob.of(DIST.resolve("job/flink-jobs.jar"))
-                .withArgs("--config", SETTINGS.toString()))) {
+    try (FlinkCluster flink = start(stack, wholeJob())) {
       double b = drain("(b) whole job", flink, committed);
       report.atLeast("(b) / (a)", b / a, 0.5);
       if (a >= 15_000) {
@@ -167,11 +164,16 @@ public final class PipelineBench extends Benchmark {
     }
   }
 
-  private FlinkCluster start(FlinkJob job) {
+  static FlinkJob wholeJob() {
+    return FlinkJob.of(DIST.resolve("job/flink-jobs.jar"))
+        .withArgs("--config", SETTINGS.toString());
+  }
+
+  static FlinkCluster start(ServerGroup stack, FlinkJob job) {
     Map<String, String> environment =
         Map.of(
             "HOOKLINE_KAFKA",
-            installation.kafka().bootstrapServers(),
+            stack.kafka().bootstrapServers(),
             "HOOKLINE_CLICKHOUSE",
             stack.clickHouse().httpUrl());
     return FlinkCluster.builder(
@@ -200,7 +202,7 @@ public final class PipelineBench extends Benchmark {
   }
 
   /** The stack has no gateway, and the audit needs none. */
-  private Installation installation() {
+  static Installation installation(ServerGroup stack) {
     EmbeddedClickHouse server = stack.clickHouse();
     URI flink = URI.create("http://127.0.0.1:" + stack.directory().choosePort("flink", 0, ""));
     return new Installation(
