@@ -12,7 +12,7 @@ public final class OperatorIds {
   /** Validates the topic; its state is the topic's id and each partition's next offset. */
   public static final String TOPIC_GUARD = "topic-guard";
 
-  /** Decodes and normalizes records; no state. */
+  /** Decodes, normalizes and validates records; no state. */
   public static final String DECODE = "decode-webhook";
 
   /** Drops duplicates; its state is the first delivery of each identity. */

@@ -72,6 +72,7 @@ public record WebhookSinks(
             .build(),
         WebhookSinks.<Reject>table(server, RejectRows.TABLE, RejectRows.SCHEMA, RejectRows::write)
             .unpartitioned()
+            .maxBlockBytes(RejectRows.MAX_BLOCK_BYTES)
             .build(),
         DeadLetters.sink(config.kafka()));
   }

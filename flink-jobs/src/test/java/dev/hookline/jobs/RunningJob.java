@@ -23,6 +23,8 @@ import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
  */
 final class RunningJob {
 
+  static final int PARALLELISM = 2;
+
   private static final long TIMEOUT_SECONDS = 180;
 
   private final MiniCluster cluster;
@@ -40,10 +42,15 @@ final class RunningJob {
    *
    * @param savepoint to start from; null for none
    */
-  static RunningJob start(MiniCluster cluster, JobConfig config, Path directory, String savepoint)
+  static RunningJob start(
+      MiniCluster cluster,
+      JobConfig config,
+      Path directory,
+      String savepoint,
+      Duration checkpointInterval)
       throws Exception {
     Configuration settings = WebhookAnalyticsMain.flinkSettings();
-    settings.set(CheckpointingOptions.CHECKPOINTING_INTERVAL, Duration.ofMillis(500));
+    settings.set(CheckpointingOptions.CHECKPOINTING_INTERVAL, checkpointInterval);
     settings.set(
         CheckpointingOptions.CHECKPOINTS_DIRECTORY,
         directory.resolve("checkpoints").toUri().toString());
@@ -59,7 +66,7 @@ final class RunningJob {
       settings.set(StateRecoveryOptions.SAVEPOINT_PATH, savepoint);
     }
     StreamExecutionEnvironment env = StreamExecutionEnvironment.getExecutionEnvironment(settings);
-    env.setParallelism(2);
+    env.setParallelism(PARALLELISM);
     WebhookPipeline.define(
         env,
         config,

@@ -3,6 +3,7 @@ package dev.hookline.jobs;
 import static org.awaitility.Awaitility.await;
 
 import dev.hookline.contract.Topics;
+import dev.hookline.contract.WireRecord;
 import dev.hookline.jobs.source.KafkaRecord;
 import java.time.Duration;
 import java.util.List;
@@ -11,6 +12,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -19,6 +21,7 @@ import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
@@ -76,12 +79,18 @@ public final class TestTopic implements AutoCloseable {
 
   /** Appends a record to the partition of its key. */
   public void append(KafkaRecord record) {
+    awaitResult(send(record.wire()));
+  }
+
+  /** Appends many records, without waiting for each. */
+  public void appendAll(Stream<WireRecord> records) {
+    records.map(this::send).toList().forEach(TestTopic::awaitResult);
+  }
+
+  private Future<RecordMetadata> send(WireRecord wire) {
     RecordHeaders headers = new RecordHeaders();
-    record.wire().headers().forEach(headers::add);
-    awaitResult(
-        producer.send(
-            new ProducerRecord<>(
-                name, null, null, record.wire().key(), record.wire().value(), headers)));
+    wire.headers().forEach(headers::add);
+    return producer.send(new ProducerRecord<>(name, null, null, wire.key(), wire.value(), headers));
   }
 
   /** Appends empty records to one partition. */

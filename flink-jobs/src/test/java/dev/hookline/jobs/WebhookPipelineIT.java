@@ -4,90 +4,26 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.hookline.config.Settings;
 import dev.hookline.contract.Headers;
-import dev.hookline.contract.Topics;
 import dev.hookline.contract.WireRecord;
 import dev.hookline.jobs.source.KafkaRecord;
-import dev.hookline.standalone.servers.ServerType;
-import dev.hookline.testsupport.junit.ServersExtension;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
-import org.apache.flink.configuration.Configuration;
-import org.apache.flink.configuration.RpcOptions;
-import org.apache.flink.runtime.minicluster.MiniCluster;
-import org.apache.flink.runtime.testutils.MiniClusterResourceConfiguration;
-import org.apache.flink.test.junit5.InjectMiniCluster;
-import org.apache.flink.test.junit5.MiniClusterExtension;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 
-/** The whole job: real topics, a real ClickHouse engine, a Flink cluster in this JVM. */
-class WebhookPipelineIT {
+/** The whole job, from the topic to the tables. */
+class WebhookPipelineIT extends PipelineFixture {
 
-  @RegisterExtension
-  static final ServersExtension STACK =
-      ServersExtension.with(ServerType.KAFKA, ServerType.CLICKHOUSE);
-
-  @RegisterExtension
-  static final MiniClusterExtension CLUSTER =
-      new MiniClusterExtension(
-          new MiniClusterResourceConfiguration.Builder()
-              .setConfiguration(
-                  new Configuration().set(RpcOptions.ASK_TIMEOUT_DURATION, Duration.ofMinutes(3)))
-              .setNumberTaskManagers(1)
-              .setNumberSlotsPerTaskManager(2)
-              .build());
-
-  private static final Duration TIMEOUT = Duration.ofMinutes(3);
-  private final Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
   private final Instant threeHoursAgo =
       now.truncatedTo(ChronoUnit.HOURS).minus(Duration.ofHours(3));
 
-  @TempDir Path directory;
-
-  private MiniCluster cluster;
-  private TestTopic topic;
-  private TestTopic deadLetters;
-  private ClickHouseTables tables;
-  private JobConfig config;
-  private RunningJob job;
-
   @BeforeEach
-  void start(@InjectMiniCluster MiniCluster miniCluster) throws Exception {
-    cluster = miniCluster;
-    String bootstrapServers = STACK.kafka().bootstrapServers();
-    topic = TestTopic.create(bootstrapServers, Topics.WEBHOOK_EVENTS, 3);
-    deadLetters = TestTopic.create(bootstrapServers, Topics.WEBHOOK_EVENTS_DLQ, 1);
-    tables = ClickHouseTables.migrateAndTruncate(STACK.clickHouse());
-    config =
-        Settings.of(
-            JobConfig.class,
-            Map.of(
-                "kafka",
-                Map.of("bootstrapServers", bootstrapServers),
-                "clickhouse",
-                Map.of(
-                    "url", STACK.clickHouse().httpUrl(),
-                    "password", STACK.clickHouse().writerPassword(),
-                    "flushInterval", "200ms"),
-                "windows",
-                Map.of("fireInterval", "300ms")));
+  void startJob() throws Exception {
     startFrom(null);
-  }
-
-  @AfterEach
-  void stop() throws Exception {
-    job.cancel();
-    topic.close();
-    deadLetters.close();
   }
 
   @Test
@@ -232,24 +168,10 @@ class WebhookPipelineIT {
     assertThat(tables.value("SELECT count() FROM rejected_events")).isEqualTo("0");
   }
 
-  private void startFrom(String savepoint) throws Exception {
-    job = RunningJob.start(cluster, config, directory, savepoint);
-  }
-
   private void append(TestEvent... events) {
     for (TestEvent event : events) {
       topic.append(event.kafkaRecord());
     }
-  }
-
-  private void awaitEvents(int count) {
-    await(count + " events in the view")
-        .failFast(() -> assertThat(job.failure()).isEmpty())
-        .atMost(TIMEOUT)
-        .untilAsserted(
-            () ->
-                assertThat(tables.value("SELECT count() FROM v_events"))
-                    .isEqualTo(String.valueOf(count)));
   }
 
   private void awaitWindowed(int count) {
@@ -296,17 +218,5 @@ class WebhookPipelineIT {
 
   private TestEvent merged(String id, Instant time) {
     return TestEvent.event(id).received(now).body(mergedBody(time));
-  }
-
-  private static String mergedBody(Instant time) {
-    return """
-        {"action":"closed","pull_request":{"id":7,"number":1,"merged":true,
-        "user":{"id":9,"login":"ada","type":"User"},
-        "created_at":"2026-01-01T00:00:00Z","updated_at":"%1$s",
-        "merged_at":"%1$s","closed_at":"%1$s"},
-        "repository":{"id":5,"full_name":"octo/repo"},
-        "sender":{"id":9,"login":"ada","type":"User"}}"""
-        .formatted(time)
-        .replace("\n", "");
   }
 }

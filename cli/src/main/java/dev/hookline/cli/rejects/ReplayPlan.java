@@ -32,6 +32,7 @@ final class ReplayPlan {
   private static final Set<RejectReason> RESTORABLE =
       Set.of(
           RejectReason.UNREADABLE_PAYLOAD,
+          RejectReason.COLUMN_LIMIT,
           RejectReason.MALFORMED_BODY,
           RejectReason.INVALID_HEADER);
 

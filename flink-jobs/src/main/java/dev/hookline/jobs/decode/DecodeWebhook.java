@@ -7,6 +7,7 @@ import dev.hookline.contract.RejectReason;
 import dev.hookline.contract.WebhookRecord;
 import dev.hookline.jobs.reject.Reject;
 import dev.hookline.jobs.reject.StorableTime;
+import dev.hookline.jobs.rows.ColumnLimits;
 import dev.hookline.jobs.source.KafkaRecord;
 import dev.hookline.provider.NormalizeResult;
 import dev.hookline.provider.NormalizeResult.Unreadable;
@@ -21,8 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decodes and normalizes records. An invalid record goes to the side output unchanged, and never
- * fails the job.
+ * Decodes and normalizes records, and checks that their rows fit the tables. An invalid record goes
+ * to the side output unchanged, and never fails the job. It leaves no trace in the deduplication,
+ * so it can be replayed.
  */
 public final class DecodeWebhook extends ProcessFunction<KafkaRecord, NormalizedEvent> {
   private static final long serialVersionUID = 1L;
@@ -38,6 +40,7 @@ public final class DecodeWebhook extends ProcessFunction<KafkaRecord, Normalized
   private final Normalizer normalizer;
   private final OutputTag<Reject> rejects;
 
+  private transient ColumnLimits limits;
   private transient Counter decodedTotal;
   private transient Counter rejectedTotal;
 
@@ -53,6 +56,7 @@ public final class DecodeWebhook extends ProcessFunction<KafkaRecord, Normalized
 
   @Override
   public void open(OpenContext context) {
+    limits = new ColumnLimits();
     decodedTotal = getRuntimeContext().getMetricGroup().counter(DECODED_COUNTER);
     rejectedTotal = getRuntimeContext().getMetricGroup().counter(REJECTED_COUNTER);
   }
@@ -85,12 +89,21 @@ public final class DecodeWebhook extends ProcessFunction<KafkaRecord, Normalized
               + record.receivedAt().toEpochMilli());
     }
     try {
-      return normalizer.normalize(record, kafkaRecord.partition(), kafkaRecord.offset());
-    } catch (RuntimeException e) {
+      return normalizer
+          .normalize(record, kafkaRecord.partition(), kafkaRecord.offset())
+          .match(this::validate, unreadable -> unreadable);
+    } catch (RuntimeException | StackOverflowError e) {
       // This is a bug in the normalizer, but one record must not stop the job.
       LOG.warn("the normalizer failed for {} at {}", record.identity(), kafkaRecord.origin(), e);
       return new Unreadable(RejectReason.UNREADABLE_PAYLOAD, "the normalizer failed: " + e);
     }
+  }
+
+  private NormalizeResult validate(NormalizeResult.Normalized normalized) {
+    return limits
+        .validate(normalized.event())
+        .<NormalizeResult>map(problem -> new Unreadable(RejectReason.COLUMN_LIMIT, problem))
+        .orElse(normalized);
   }
 
   private static NormalizeResult unreadable(DecodeResult.Rejected rejected) {

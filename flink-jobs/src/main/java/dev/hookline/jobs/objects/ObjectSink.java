@@ -38,6 +38,7 @@ public record ObjectSink(Map<String, Sink<ModelObject>> tables) implements Sink<
     return new Writer(tables, context);
   }
 
+  @SuppressWarnings("try") // SinkWriter.close() throws Exception
   private static final class Writer implements SinkWriter<NormalizedEvent> {
     private final Map<String, Sink<ModelObject>> tables;
     private final WriterInitContext init;

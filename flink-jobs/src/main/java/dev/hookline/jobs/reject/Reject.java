@@ -42,6 +42,9 @@ public record Reject(
 
   private static final byte[] NO_BODY = {};
 
+  /** Kafka writes two lengths of up to 5 bytes for each header. */
+  private static final int HEADER_OVERHEAD_BYTES = 10;
+
   /** Checks the required fields and truncates the detail. */
   public Reject {
     Objects.requireNonNull(reason, "reason");
@@ -72,10 +75,10 @@ public record Reject(
       String contentHash) {}
 
   /**
-   * Returns the reject for a record that cannot be decoded or normalized, with the whole record.
+   * Returns the reject for a record that cannot be decoded or normalized. It has the whole record,
+   * unless that is too large for a dead letter. Kafka limits only a record's compressed size.
    */
   public static Reject ofRecord(KafkaRecord record, RejectReason reason, String detail) {
-    byte[] value = record.wire().value();
     return new Reject(
         reason,
         detail,
@@ -83,8 +86,10 @@ public record Reject(
         record.partition(),
         record.offset(),
         metadataOf(record.wire()),
-        record.wire(),
-        value == null ? 0 : value.length);
+        size(record.wire()) <= Topics.MAX_RECORD_BYTES
+            ? record.wire()
+            : new WireRecord(null, Map.of(), NO_BODY),
+        length(record.wire().value()));
   }
 
   /**
@@ -122,6 +127,20 @@ public record Reject(
   /** Returns the position of the original record as {@code topic/partition/offset}. */
   public String origin() {
     return topic + "/" + partition + "/" + offset;
+  }
+
+  /** Returns an upper bound of a record's uncompressed size, in bytes. */
+  private static long size(WireRecord wire) {
+    long size = (long) length(wire.key()) + length(wire.value());
+    for (Map.Entry<String, byte[]> header : wire.headers().entrySet()) {
+      size += HEADER_OVERHEAD_BYTES + header.getKey().getBytes(UTF_8).length;
+      size += length(header.getValue());
+    }
+    return size;
+  }
+
+  private static int length(byte[] bytes) {
+    return bytes == null ? 0 : bytes.length;
   }
 
   private static Metadata metadataOf(WireRecord wire) {

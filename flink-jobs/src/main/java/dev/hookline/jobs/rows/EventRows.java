@@ -57,6 +57,15 @@ public final class EventRows {
 
   /** Writes the row of an event, in the order of {@link #SCHEMA}. */
   public static void write(NormalizedEvent event, RowWriter row) {
+    write(event, payload(event), row);
+  }
+
+  /** Writes the row with NULL as its payload. Any payload fits, and cleaning it takes time. */
+  static void writeWithoutPayload(NormalizedEvent event, RowWriter row) {
+    write(event, null, row);
+  }
+
+  private static void write(NormalizedEvent event, byte[] payload, RowWriter row) {
     NormalizedEvent.Receipt receipt = event.receipt();
     NormalizedEvent.Subject subject = event.subject();
     NormalizedEvent.EventTime time = event.time();
@@ -84,7 +93,7 @@ public final class EventRows {
         .string("person_id", event.credit().personId())
         .string("person_login", event.credit().personLogin())
         .map("contributions", contributions(event))
-        .value("payload", payload(event))
+        .value("payload", payload)
         .integer("payload_size", event.payload().size())
         .integer("version", version(receipt.receivedAt()));
   }

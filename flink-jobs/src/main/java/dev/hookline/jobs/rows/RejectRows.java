@@ -14,6 +14,9 @@ public final class RejectRows {
   /** The table's name. */
   public static final String TABLE = "rejected_events";
 
+  /** Holds the largest row: a body whose every byte is replaced by U+FFFD, and cut headers. */
+  public static final int MAX_BLOCK_BYTES = 4 * NormalizedEvent.Payload.MAX_STORED_BYTES;
+
   /** The table's columns. */
   public static final TableSchema SCHEMA =
       TableSchema.of(

@@ -7,15 +7,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.contract.Headers;
 import dev.hookline.contract.RejectReason;
+import dev.hookline.contract.Topics;
 import dev.hookline.contract.WireRecord;
 import dev.hookline.jobs.MetricsEnvironment;
 import dev.hookline.jobs.TestEvent;
 import dev.hookline.jobs.reject.Reject;
+import dev.hookline.jobs.rows.RejectRows;
 import dev.hookline.jobs.source.KafkaRecord;
+import dev.hookline.model.ModelObject;
+import dev.hookline.model.Origin;
+import dev.hookline.model.Repository;
+import dev.hookline.model.Tag;
+import dev.hookline.provider.NormalizeResult;
 import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.provider.Normalizer;
 import dev.hookline.provider.WebhookNormalizer;
+import dev.hookline.sink.clickhouse.RowValidator;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -133,6 +142,71 @@ class DecodeWebhookTest {
     assertThat(reject.reason()).isEqualTo(RejectReason.UNREADABLE_PAYLOAD);
     assertThat(reject.detail()).contains("a bug");
     assertThat(decode(event("b").kafkaRecord())).isNotNull();
+  }
+
+  @Test
+  void rejectsAnEventWithAnObjectThatDoesNotFitItsColumn() throws Exception {
+    Origin origin = new Origin("acme", "github", "a", 1);
+    Reject reject = rejectOf("closed", new Tag(origin, 5, "v1", "a1", Instant.MAX));
+    assertThat(reject.reason()).isEqualTo(RejectReason.COLUMN_LIMIT);
+    assertThat(reject.detail())
+        .startsWith("table tags: column '")
+        .endsWith("out of range 1900-01-01T00:00:00Z to 2300-01-01T00:00:00Z (exclusive)");
+    assertThat(rejectOf("closed", new Repository(origin, -1, "a", "main")).detail())
+        .startsWith("table repositories: column 'repo_id' UInt64 cannot hold -1");
+  }
+
+  @Test
+  void rejectsAnEventWhoseRowIsTooLarge() throws Exception {
+    Reject reject = rejectOf("x".repeat(100_000));
+    assertThat(reject.reason()).isEqualTo(RejectReason.COLUMN_LIMIT);
+    assertThat(reject.detail()).startsWith("table normalized_events: the row has 100");
+  }
+
+  @Test
+  void omitsARecordThatIsTooLargeForADeadLetter() throws Exception {
+    byte[] huge = new byte[Topics.MAX_DLQ_RECORD_BYTES];
+    for (WireRecord wire :
+        List.of(
+            new WireRecord(huge, Map.of(), null),
+            new WireRecord(null, Map.of(Headers.ORG, huge), null),
+            new WireRecord(null, Map.of(), huge))) {
+      Reject reject = reject(new KafkaRecord("webhook-events", 0, 0, 0, wire));
+      assertThat(reject.wire().key()).isNull();
+      assertThat(reject.wire().headers()).isEmpty();
+      assertThat(reject.wire().value()).isEmpty();
+    }
+  }
+
+  @Test
+  void theLargestRejectFitsItsTable() throws Exception {
+    byte[] notUtf8 = new byte[NormalizedEvent.Payload.MAX_STORED_BYTES];
+    Arrays.fill(notUtf8, (byte) 0xFF);
+    Map<String, byte[]> headers = new LinkedHashMap<>(event("a").kafkaRecord().wire().headers());
+    headers.replaceAll((name, value) -> notUtf8);
+    Reject reject =
+        reject(
+            new KafkaRecord("webhook-events", 0, 0, 0, new WireRecord(notUtf8, headers, notUtf8)));
+    RowValidator.of(RejectRows.SCHEMA, RejectRows::write, RejectRows.MAX_BLOCK_BYTES)
+        .validate(reject);
+    assertThat(reject.size()).isEqualTo(notUtf8.length);
+  }
+
+  /** Returns the reject for an event of a provider that applies no limits. */
+  private Reject rejectOf(String action, ModelObject... objects) throws Exception {
+    NormalizedEvent valid = event("a").normalized();
+    NormalizedEvent event =
+        new NormalizedEvent(
+            valid.identity(),
+            valid.receipt(),
+            new NormalizedEvent.Subject(action, 5, "", valid.subject().actor(), ""),
+            valid.time(),
+            valid.credit(),
+            valid.payload(),
+            List.of(objects));
+    harness.close();
+    startWith((record, partition, offset) -> new NormalizeResult.Normalized(event));
+    return reject(event("a").kafkaRecord());
   }
 
   private void startWith(Normalizer normalizer) throws Exception {

@@ -16,6 +16,8 @@ public enum RejectReason {
   MALFORMED_BODY("malformed_body"),
   /** The JSON is well-formed, but a required field cannot be read. */
   UNREADABLE_PAYLOAD("unreadable_payload"),
+  /** A value of the event or of one of its objects does not fit its column. */
+  COLUMN_LIMIT("column_limit"),
   /** The same webhook sent a different body with the same identity. The first one counts. */
   IDENTITY_CONFLICT("identity_conflict"),
   /** The event is stored and was not late, but its hourly window had expired. This is a bug. */

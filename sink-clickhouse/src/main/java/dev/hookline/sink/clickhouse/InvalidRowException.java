@@ -7,6 +7,7 @@ public final class InvalidRowException extends RuntimeException {
   private static final int MAX_ROW_CHARS = 400;
 
   private final String column;
+  private final String problem;
 
   /**
    * Reports an invalid value in a column. The message truncates value and row.
@@ -16,15 +17,11 @@ public final class InvalidRowException extends RuntimeException {
    * @param row the stream's value
    */
   public InvalidRowException(String column, String type, Object value, String reason, Object row) {
-    super(
-        "column '%s' %s cannot hold %s: %s; row: %s"
-            .formatted(
-                column,
-                type,
-                truncate(value, MAX_VALUE_CHARS),
-                reason,
-                truncate(row, MAX_ROW_CHARS)));
-    this.column = column;
+    this(
+        column,
+        "column '%s' %s cannot hold %s: %s"
+            .formatted(column, type, truncate(value, MAX_VALUE_CHARS), reason),
+        row);
   }
 
   /**
@@ -35,11 +32,22 @@ public final class InvalidRowException extends RuntimeException {
    * @param row the stream's value
    */
   public InvalidRowException(long bytes, long limit, Object row) {
-    super(
-        ("the row has %d bytes and a block holds at most %d: shorten the row or raise"
-                + " maxBlockBytes; row: %s")
-            .formatted(bytes, limit, truncate(row, MAX_ROW_CHARS)));
-    this.column = "";
+    this(
+        "",
+        "the row has %d bytes and a block holds at most %d: shorten the row or raise maxBlockBytes"
+            .formatted(bytes, limit),
+        row);
+  }
+
+  private InvalidRowException(String column, String problem, Object row) {
+    super(problem + "; row: " + truncate(row, MAX_ROW_CHARS));
+    this.column = column;
+    this.problem = problem;
+  }
+
+  /** The message without the row. */
+  public String problem() {
+    return problem;
   }
 
   /** The column with the invalid value; empty if the whole row is too large. */

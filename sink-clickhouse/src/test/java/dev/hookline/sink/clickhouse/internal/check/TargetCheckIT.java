@@ -146,6 +146,18 @@ class TargetCheckIT {
   }
 
   @Test
+  void aVersionedTableNeedsAWindowOnlyIfAViewReadsIt() throws Exception {
+    server.run(
+        "CREATE TABLE %s (id String, at DateTime64(3, 'UTC'), ingest_block UUID)".formatted(name())
+            + " ENGINE = ReplacingMergeTree(at) ORDER BY id");
+    check(SCHEMA, "");
+
+    server.run(
+        "CREATE MATERIALIZED VIEW %1$s_v ENGINE = Null AS SELECT id FROM %1$s".formatted(name()));
+    assertThat(fixed(SCHEMA, "")).startsWith("non_replicated_deduplication_window is 0");
+  }
+
+  @Test
   void rejectsAnotherPartitionKeyAndReportsTheRightOne() {
     create("id String, at DateTime64(3, 'UTC'), ingest_block UUID", "toYYYYMM(at)", 5);
 

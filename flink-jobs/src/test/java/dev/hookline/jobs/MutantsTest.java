@@ -1,0 +1,68 @@
+package dev.hookline.jobs;
+
+import static java.util.stream.Collectors.toSet;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.management.ThreadMXBean;
+import dev.hookline.contract.WebhookRecord;
+import dev.hookline.jobs.rows.ColumnLimits;
+import dev.hookline.model.Limits;
+import dev.hookline.model.ObjectTypes;
+import dev.hookline.provider.NormalizeResult;
+import dev.hookline.provider.NormalizeResult.Normalized;
+import dev.hookline.provider.NormalizedEvent;
+import dev.hookline.provider.Normalizer;
+import dev.hookline.provider.Providers;
+import dev.hookline.provider.WebhookNormalizer;
+import java.lang.management.ManagementFactory;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Providers turn any body into values that fit their columns. No server is needed for that. */
+class MutantsTest {
+
+  private static final Normalizer NORMALIZER = new WebhookNormalizer(TestEvent.LATENESS);
+  private static final int MUTANTS = Integer.getInteger("mutants", 2_000);
+
+  /** The limit counts garbage too, so it also finds work that grows faster than the body. */
+  private static final long MAX_ALLOCATED_PER_BYTE = 100;
+
+  private static final long MAX_ALLOCATED_FOR_ANY_BODY = 32 << 20;
+
+  @Test
+  void theSeedsCoverEveryProviderAndEveryObjectType() {
+    List<NormalizedEvent> events =
+        Mutants.seeds().stream()
+            .map(seed -> ((Normalized) NORMALIZER.normalize(seed, 0, 0)).event())
+            .toList();
+
+    assertThat(events.stream().map(event -> event.identity().source()).collect(toSet()))
+        .as("the providers in seeds.jsonl")
+        .containsAll(Providers.all().keySet());
+    assertThat(events.stream().flatMap(event -> event.objects().stream()).map(ObjectTypes::of))
+        .as("the objects of seeds.jsonl")
+        .containsAll(ObjectTypes.all());
+  }
+
+  @Test
+  void everyMutantIsRejectedOrFitsItsColumnsWithinBoundedMemory() {
+    ThreadMXBean thread = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+    ColumnLimits limits = new ColumnLimits();
+    Mutants.seeds().forEach(seed -> NORMALIZER.normalize(seed, 0, 0)); // loads the classes
+    int events = 0;
+    for (int number = 0; number < MUTANTS; number++) {
+      WebhookRecord mutant = Mutants.of(number, number % 199 == 0 ? 20_000_000 : 200_000);
+      long before = thread.getCurrentThreadAllocatedBytes();
+      NormalizeResult result = NORMALIZER.normalize(mutant, 0, number);
+      assertThat(thread.getCurrentThreadAllocatedBytes() - before)
+          .as("bytes allocated for %s", mutant)
+          .isLessThan(MAX_ALLOCATED_FOR_ANY_BODY + MAX_ALLOCATED_PER_BYTE * mutant.body().length);
+      if (result instanceof Normalized normalized) {
+        events++;
+        assertThat(limits.validate(normalized.event())).as("%s", mutant).isEmpty();
+        assertThat(normalized.event().objects().size()).isLessThanOrEqualTo(Limits.MAX_OBJECTS);
+      }
+    }
+    assertThat(events).isBetween(MUTANTS / 2, MUTANTS - 1);
+  }
+}

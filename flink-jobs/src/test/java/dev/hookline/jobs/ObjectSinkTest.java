@@ -1,0 +1,88 @@
+package dev.hookline.jobs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.hookline.jobs.objects.ObjectSink;
+import dev.hookline.model.ModelObject;
+import dev.hookline.model.ObjectTypes;
+import dev.hookline.provider.NormalizeResult.Normalized;
+import dev.hookline.provider.NormalizedEvent;
+import dev.hookline.provider.WebhookNormalizer;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.apache.flink.api.connector.sink2.Sink;
+import org.apache.flink.api.connector.sink2.SinkWriter;
+import org.apache.flink.streaming.runtime.operators.sink.SinkWriterOperatorFactory;
+import org.apache.flink.streaming.util.OneInputStreamOperatorTestHarness;
+import org.junit.jupiter.api.Test;
+
+class ObjectSinkTest {
+
+  private static final List<NormalizedEvent> EVENTS =
+      Mutants.seeds().stream()
+          .map(seed -> new WebhookNormalizer(TestEvent.LATENESS).normalize(seed, 0, 0))
+          .map(result -> ((Normalized) result).event())
+          .toList();
+
+  private final List<ModelObject> flushed = new CopyOnWriteArrayList<>();
+
+  @Test
+  void flushesEveryObjectBeforeTheBarrier() throws Exception {
+    writeAndCheckpoint("");
+
+    assertThat(flushed)
+        .containsExactlyInAnyOrderElementsOf(
+            EVENTS.stream().flatMap(event -> event.objects().stream()).toList());
+  }
+
+  @Test
+  void failsTheCheckpointIfOneTableFails() {
+    assertThatThrownBy(() -> writeAndCheckpoint("commits")).hasMessage("commits is down");
+  }
+
+  private void writeAndCheckpoint(String failingTable) throws Exception {
+    Map<String, Sink<ModelObject>> tables = new HashMap<>();
+    ObjectTypes.all()
+        .forEach(type -> tables.put(type.table(), context -> writer(type.table(), failingTable)));
+    var harness =
+        new OneInputStreamOperatorTestHarness<>(
+            new SinkWriterOperatorFactory<>(new ObjectSink(tables)));
+    try {
+      harness.open();
+      for (NormalizedEvent event : EVENTS) {
+        harness.processElement(event, 0);
+      }
+      harness.prepareSnapshotPreBarrier(1);
+    } finally {
+      harness.close();
+    }
+  }
+
+  private SinkWriter<ModelObject> writer(String table, String failingTable) {
+    List<ModelObject> buffered = new ArrayList<>();
+    return new SinkWriter<>() {
+      @Override
+      public void write(ModelObject object, Context context) {
+        assertThat(ObjectTypes.of(object).table()).isEqualTo(table);
+        buffered.add(object);
+      }
+
+      @Override
+      public void flush(boolean endOfInput) throws IOException {
+        if (table.equals(failingTable)) {
+          throw new IOException(table + " is down");
+        }
+        flushed.addAll(buffered);
+        buffered.clear();
+      }
+
+      @Override
+      public void close() {}
+    };
+  }
+}
