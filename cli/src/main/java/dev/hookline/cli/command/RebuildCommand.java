@@ -67,7 +67,7 @@ public final class RebuildCommand implements Callable<Integer> {
     terminal.print(
         String.format(
             Locale.ROOT,
-            "rebuilt the objects of %d events in %.1f s (%d events/s); %d rows were replaced or removed",
+            "rebuilt the objects of %d events in %.1f s (%d events/s); %d outdated rows were replaced or removed",
             result.events(),
             result.duration().toMillis() / 1e3,
             result.eventsPerSecond(),
