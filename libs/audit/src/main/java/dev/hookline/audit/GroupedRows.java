@@ -11,6 +11,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -42,7 +43,7 @@ final class GroupedRows implements AutoCloseable {
   record Row(Side side, String label, long version, long checksum) {}
 
   private static final int FILE_BITS = 8;
-  private static final Side[] SIDES = Side.values();
+  private static final List<Side> SIDES = List.of(Side.values());
 
   private static final class Bucket {
     final FileChannel file;
@@ -72,7 +73,7 @@ final class GroupedRows implements AutoCloseable {
         buckets.put(index, bucket);
       }
       bucket.out.writeUTF(group);
-      bucket.out.writeByte(row.side.ordinal());
+      bucket.out.writeByte(SIDES.indexOf(row.side));
       bucket.out.writeUTF(row.label);
       bucket.out.writeLong(row.version);
       bucket.out.writeLong(row.checksum);
@@ -94,7 +95,7 @@ final class GroupedRows implements AutoCloseable {
         for (long i = 0; i < bucket.rows; i++) {
           S state = groups.computeIfAbsent(in.readUTF(), group -> start.get());
           step.accept(
-              state, new Row(SIDES[in.readByte()], in.readUTF(), in.readLong(), in.readLong()));
+              state, new Row(SIDES.get(in.readByte()), in.readUTF(), in.readLong(), in.readLong()));
         }
         groups.forEach(result);
       }
