@@ -10,6 +10,7 @@ import dev.hookline.jobs.JobConfig;
 import dev.hookline.jobs.WebhookAnalyticsMain;
 import dev.hookline.jobs.WebhookPipeline;
 import dev.hookline.jobs.WebhookSinks;
+import dev.hookline.jobs.objects.ObjectTypeInfo;
 import dev.hookline.jobs.source.KafkaRecord;
 import dev.hookline.jobs.source.WebhookSource;
 import dev.hookline.provider.Actor;
@@ -41,7 +42,7 @@ public final class PartialJobs {
           env.fromSource(
                   WebhookSource.of(config.kafka()), WatermarkStrategy.noWatermarks(), "source")
               .map(PartialJobs::unparsed)
-              .returns(NormalizedEvent.class)
+              .returns(ObjectTypeInfo.event())
               .sinkTo(WebhookSinks.of(config).events())
               .uid("sink");
       case WITHOUT_CLICKHOUSE ->
