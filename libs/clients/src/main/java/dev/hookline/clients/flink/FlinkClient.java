@@ -98,9 +98,9 @@ public final class FlinkClient {
   /**
    * A metric of one subtask.
    *
-   * @param operator the operator's name, as Flink writes it in metrics
+   * @param group the operator's name, and any metric groups below it
    */
-  public record Metric(String operator, String name, String value) {}
+  public record Metric(String group, String name, String value) {}
 
   private interface Call<T> {
     T run() throws IOException;
@@ -277,7 +277,7 @@ public final class FlinkClient {
         });
   }
 
-  /** The id of an operator's metric is subtask.operator.name. */
+  /** The id of an operator's metric is subtask.group.name. */
   private List<Metric> metrics(String path, Set<String> names) throws IOException {
     List<String> ids =
         get(path).findValuesAsText("id").stream()
@@ -288,8 +288,10 @@ public final class FlinkClient {
     for (int from = 0; from < ids.size(); from += MAX_METRICS_PER_REQUEST) {
       List<String> some = ids.subList(from, Math.min(ids.size(), from + MAX_METRICS_PER_REQUEST));
       for (JsonNode metric : get(path + "?get=" + String.join(",", some))) {
-        String[] id = metric.path("id").asText().split("\\.", -1);
-        metrics.add(new Metric(id[1], id[id.length - 1], metric.path("value").asText()));
+        String id = metric.path("id").asText();
+        int name = id.lastIndexOf('.');
+        String group = id.substring(id.indexOf('.') + 1, name);
+        metrics.add(new Metric(group, id.substring(name + 1), metric.path("value").asText()));
       }
     }
     return metrics;

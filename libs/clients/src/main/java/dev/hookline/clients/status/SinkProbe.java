@@ -79,8 +79,7 @@ record SinkProbe(FlinkClient flink) {
     Map<String, Long> bySink = new HashMap<>();
     metrics.stream()
         .filter(metric -> metric.name().equals(SKIPPED))
-        .forEach(
-            metric -> bySink.merge(metric.operator(), Long.valueOf(metric.value()), Math::max));
+        .forEach(metric -> bySink.merge(metric.group(), Long.valueOf(metric.value()), Math::max));
     long skipped = bySink.values().stream().mapToLong(count -> Math.max(0, count)).sum();
     if (skipped > 0) {
       status.warnings.add(Completeness.skippedBlocks(skipped));

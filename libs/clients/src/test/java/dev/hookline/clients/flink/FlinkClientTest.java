@@ -85,7 +85,7 @@ class FlinkClientTest {
   @Test
   void asksForManyMetricsInSeveralRequests() {
     String path = "/jobs/j1/vertices/v1/metrics";
-    List<String> ids = IntStream.range(0, 26).mapToObj(i -> i + ".sink.wanted").toList();
+    List<String> ids = IntStream.range(0, 26).mapToObj(i -> i + ".sink.t.wanted").toList();
     server.stub("/jobs/j1", "{\"vertices\":[{\"id\":\"v1\",\"name\":\"a -> sink: Writer\"}]}");
     server.stub(path, metrics(Stream.concat(ids.stream(), Stream.of("0.sink.other"))));
     for (List<String> some : List.of(ids.subList(0, 25), ids.subList(25, 26))) {
@@ -94,7 +94,7 @@ class FlinkClientTest {
 
     assertThat(client.sinkMetrics(Set.of("wanted")).value().orElseThrow())
         .hasSize(26)
-        .containsOnly(new FlinkClient.Metric("sink", "wanted", "7"));
+        .containsOnly(new FlinkClient.Metric("sink.t", "wanted", "7"));
   }
 
   private static String metrics(Stream<String> ids) {
