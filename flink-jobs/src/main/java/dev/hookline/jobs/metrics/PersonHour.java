@@ -8,7 +8,7 @@ package dev.hookline.jobs.metrics;
  */
 public record PersonHour(String org, String source, String personId, long hour, HourTotals totals) {
 
-  /** The epoch of the running job. A rebuild of closed hours would use a higher one. */
+  /** Always 0. Higher epochs are reserved for rows that must replace those of the job. */
   private static final long EPOCH = 0;
 
   private static final int EVENT_BITS = 48;

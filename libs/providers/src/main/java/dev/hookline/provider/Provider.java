@@ -67,7 +67,7 @@ public interface Provider {
 
   /**
    * Returns the fields that {@link #extract} and {@link #objects} read. A payload need not contain
-   * them, and the event type may be unknown.
+   * them, and the event type may be unknown. A field that is not listed reads as absent.
    */
   PathTree requiredFields(String eventType);
 
