@@ -50,20 +50,38 @@ public final class StoredEvents {
    */
   public void read(UnaryOperator<String> filter, Consumer<StoredEvent> reader) {
     UnaryOperator<String> filtered = page -> page + " AND " + filter.apply(page);
-    List<String> months = new ArrayList<>();
-    clickHouse.rows(
-        "SELECT DISTINCT toYYYYMM(payload_time) AS month FROM normalized_events WHERE %s ORDER BY month"
-            .formatted(filtered.apply("true")),
-        row -> months.add("toYYYYMM(payload_time) = " + row.get(0).asInt()));
-    for (String month : months) {
-      String rest = month;
+    for (String months : monthRanges(filtered.apply("true"))) {
+      String rest = months;
       for (List<String> last = lastKey(filtered.apply(rest));
           !last.isEmpty();
           last = lastKey(filtered.apply(rest))) {
         readPage(filtered.apply(rest + " AND NOT " + after(last, 0)), reader);
-        rest = month + " AND " + after(last, 0);
+        rest = months + " AND " + after(last, 0);
       }
     }
+  }
+
+  /**
+   * Returns SQL conditions that cover the months with such events. Small months share one, about a
+   * page at a time: each condition costs three queries, and one sender can fill 1,560 months.
+   */
+  List<String> monthRanges(String condition) {
+    List<String> ranges = new ArrayList<>();
+    clickHouse.rows(
+        """
+        SELECT min(month) AS first, max(month) FROM (
+            SELECT month, sum(events) OVER (ORDER BY month) AS total
+            FROM (SELECT toYYYYMM(payload_time) AS month, count() AS events
+                  FROM normalized_events WHERE %s GROUP BY month))
+        GROUP BY intDiv(total - 1, %d) ORDER BY first"""
+            .formatted(condition, maxPageRows),
+        row ->
+            ranges.add(
+                "toYYYYMM(payload_time) BETWEEN "
+                    + row.get(0).asInt()
+                    + " AND "
+                    + row.get(1).asInt()));
+    return ranges;
   }
 
   /** Returns the last key of the next page as SQL literals; empty if no row is left. */

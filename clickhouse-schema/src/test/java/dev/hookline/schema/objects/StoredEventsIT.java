@@ -83,6 +83,16 @@ class StoredEventsIT {
   }
 
   @Test
+  void smallMonthsShareTheirQueries() {
+    String months = "SELECT uniqExact(toYYYYMM(payload_time)) FROM normalized_events";
+    assertThat(Integer.parseInt(writer.text(months, "TSV").strip())).isGreaterThan(10);
+
+    assertThat(new StoredEvents(writer).monthRanges("true")).hasSize(1);
+    assertThat(new StoredEvents(writer, 7).monthRanges("true")).hasSizeGreaterThan(1);
+    assertThat(new StoredEvents(writer).monthRanges("false")).isEmpty();
+  }
+
+  @Test
   void aWrittenObjectHasTheDigestOfItsRow() {
     Map<ObjectType, ObjectTable> tables = ObjectTable.all(writer);
     Map<ObjectTable, ModelObject> examples = new HashMap<>();
