@@ -32,7 +32,11 @@ public final class AuditText {
     for (AuditReport.Example example : report.examples()) {
       lines.add("  " + example.field() + ": " + example.detail());
     }
-    if (!failed.isEmpty() && REPLAY_FIELDS.containsAll(failed)) {
+    if (report.views().fewer() > 0) {
+      lines.add(
+          "  events_by_hour lacks events, which no replay explains; fill it again as"
+              + " docs/guides/materialized-views.md says");
+    } else if (!failed.isEmpty() && REPLAY_FIELDS.containsAll(failed)) {
       lines.add(
           "  the events that readers see are exact; after a start without state or from an older"
               + " savepoint use --after-replay");

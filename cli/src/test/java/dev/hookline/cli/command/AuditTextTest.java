@@ -30,6 +30,13 @@ class AuditTextTest {
   }
 
   @Test
+  void aViewWithTooFewEventsSuggestsFillingItAndNotAfterReplay() {
+    assertThat(AuditText.of(report(0, 0, new AuditReport.Views(8, 2, 2), false)))
+        .anyMatch(line -> line.contains("fill it again"))
+        .noneMatch(line -> line.contains(HINT));
+  }
+
+  @Test
   void afterAReplayTheNumbersAreShownAndNotMarked() {
     List<String> lines = AuditText.of(report(0, 4, 2, true));
     assertThat(lines)
@@ -47,13 +54,18 @@ class AuditTextTest {
 
   private static AuditReport report(
       long lost, long duplicates, long differing, boolean afterReplay) {
+    return report(lost, duplicates, new AuditReport.Views(8, differing, 0), afterReplay);
+  }
+
+  private static AuditReport report(
+      long lost, long duplicates, AuditReport.Views views, boolean afterReplay) {
     return new AuditReport(
         true,
         Optional.empty(),
         new OffsetRanges(Map.of(0, new OffsetRanges.Range(0, 9))),
         new Findings(9, 0, 0, 9 - lost, lost, 0, 0, 0, duplicates, 0),
         new AuditReport.Aggregates(8, 0, 0),
-        new AuditReport.Views(8, differing, 0),
+        views,
         new AuditReport.Objects(0, 0, 0),
         afterReplay,
         List.of());
