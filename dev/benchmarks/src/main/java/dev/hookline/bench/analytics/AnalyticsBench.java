@@ -25,55 +25,35 @@ import java.util.stream.LongStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Measures inserts, refreshes and panels on the history of a large organisation. */
+/** Measures refreshes and panels on the history of a large organisation. */
 @Command(
     name = "analytics",
     description = {
-      "Measure what the metrics add to inserts, their refresh, and the panels.",
+      "Measure the refresh of the metrics, and the panels.",
       "It generates two years of an organisation with 500 people and 200 repositories."
     })
 public final class AnalyticsBench extends Benchmark {
-  private static final String WITH_VIEWS = MigrationSettings.DEFAULT_DATABASE;
-  private static final String WITHOUT_VIEWS = "hookline_without_views";
+  private static final String DATABASE = MigrationSettings.DEFAULT_DATABASE;
   private static final long PROGRESS_ROWS = 500_000;
   private static final int BLOCK_ROWS = 10_000;
+  private static final int BLOCK_BYTES = 32_000_000;
   private static final int REFRESH_RUNS = 3;
   private static final int PANEL_RUNS = 9;
 
   @Option(names = "--events", paramLabel = "N", description = "Approximate number of events.")
   private long events = 10_000_000;
 
-  @Option(
-      names = "--full-bodies",
-      description = "Give GitHub's bodies their real size, about 10 kB instead of 1 kB.")
-  private boolean fullBodies;
-
-  @Option(
-      names = "--block-bytes",
-      paramLabel = "N",
-      description = "A block ends at this size or at 10,000 rows. The sink's default is 8000000.")
-  private int blockBytes = 128_000_000;
-
   @Override
   protected void measure(DataDirectory directory) throws IOException, InterruptedException {
     requireAtLeast("--events", events, 1);
     try (EmbeddedClickHouse clickHouse =
         EmbeddedClickHouse.startForTests(directory.data("clickhouse"))) {
-      ClickHouseClient server = BenchDatabase.create(clickHouse, WITH_VIEWS);
-      ClickHouseClient baseline = BenchDatabase.create(clickHouse, WITHOUT_VIEWS);
-      // Both databases keep fill_events_by_hour, which is no object view.
-      String views =
-          "SELECT name FROM system.tables WHERE engine = 'MaterializedView'"
-              + " AND name <> 'fill_events_by_hour' AND database = currentDatabase()";
-      for (String view : baseline.text(views, "TSV").lines().toList()) {
-        baseline.text("DROP TABLE " + view + " SYNC", "TSV");
-      }
+      ClickHouseClient server = BenchDatabase.create(clickHouse, DATABASE);
       // Scheduled refreshes would disturb the measurements.
       for (String view : RefreshableViews.names()) {
         server.text("ALTER TABLE " + view + " MODIFY REFRESH EVERY 1 YEAR", "TSV");
       }
-      insert(clickHouse);
-      server.text("DROP DATABASE " + WITHOUT_VIEWS + " SYNC", "TSV");
+      insert(clickHouse, server);
       refresh(server);
       report.add(
           "pull requests",
@@ -82,48 +62,26 @@ public final class AnalyticsBench extends Benchmark {
     }
   }
 
-  /** Each block goes into both databases, so that changes of the machine's speed affect both. */
-  private void insert(EmbeddedClickHouse clickHouse) throws IOException, InterruptedException {
-    try (BareInserter with = inserter(clickHouse, WITH_VIEWS);
-        BareInserter without = inserter(clickHouse, WITHOUT_VIEWS)) {
-      GeneratedHistory history = new GeneratedHistory(fullBodies);
-      Blocks blocks = new Blocks(history.events(events), BlockLimits.of(BLOCK_ROWS, blockBytes));
+  private void insert(EmbeddedClickHouse clickHouse, ClickHouseClient server)
+      throws IOException, InterruptedException {
+    try (BareInserter inserter =
+        new BareInserter(clickHouse.httpUrl(), clickHouse.writerPassword(), DATABASE)) {
+      ObjectInserter objects = new ObjectInserter(server);
+      Blocks blocks =
+          new Blocks(
+              new GeneratedHistory().events(events).peek(objects::add),
+              BlockLimits.of(BLOCK_ROWS, BLOCK_BYTES));
       long rows = 0;
-      long nanosWith = 0;
-      long nanosWithout = 0;
-      long count = 0;
       for (SealedBlock block = blocks.next(); block != null; block = blocks.next()) {
-        if (count++ % 2 == 0) {
-          nanosWithout += timeInsert(without, block);
-          nanosWith += timeInsert(with, block);
-        } else {
-          nanosWith += timeInsert(with, block);
-          nanosWithout += timeInsert(without, block);
-        }
+        inserter.insert(EventRows.TABLE, block.token().toString(), block.frame());
         rows += block.rows();
         if (rows % PROGRESS_ROWS < block.rows()) {
           progress("inserted %,d events".formatted(rows));
         }
       }
+      objects.flush();
       report.add("events", (double) rows);
-      report.add("rows per block", (double) rows / count);
-      report.add("bytes per body", (double) history.bodyBytes() / rows);
-      report.add("inserts without the object views, events/s", rows * 1e9 / nanosWithout);
-      report.add("inserts with the object views, events/s", rows * 1e9 / nanosWith);
-      report.atMost(
-          "insert time added by the object views, %", 100.0 * nanosWith / nanosWithout - 100, 60);
     }
-  }
-
-  private static BareInserter inserter(EmbeddedClickHouse clickHouse, String database) {
-    return new BareInserter(clickHouse.httpUrl(), clickHouse.writerPassword(), database);
-  }
-
-  private static long timeInsert(BareInserter inserter, SealedBlock block)
-      throws IOException, InterruptedException {
-    long start = System.nanoTime();
-    inserter.insert(EventRows.TABLE, block.token().toString(), block.frame());
-    return System.nanoTime() - start;
   }
 
   private void refresh(ClickHouseClient server) {
@@ -139,7 +97,7 @@ public final class AnalyticsBench extends Benchmark {
 
   private static long refreshMillis(ClickHouseClient server, String view) {
     for (String action : List.of("REFRESH", "WAIT")) {
-      server.text("SYSTEM " + action + " VIEW " + WITH_VIEWS + "." + view, "TSV");
+      server.text("SYSTEM " + action + " VIEW " + DATABASE + "." + view, "TSV");
     }
     return BenchDatabase.queryLong(
         server,
@@ -158,7 +116,7 @@ public final class AnalyticsBench extends Benchmark {
             URI.create(clickHouse.httpUrl()),
             MigrationSettings.ANALYST,
             clickHouse.analystPassword(),
-            WITH_VIEWS);
+            DATABASE);
     for (Panel panel : Panels.all().values()) {
       long nanos =
           median(

@@ -5,10 +5,8 @@ import dev.hookline.contract.EventIdentity;
 import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.simulator.organisation.OrganisationHistory;
 import dev.hookline.simulator.organisation.Webhook;
-import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Generates two years of events of an organisation with 500 people and 200 repositories. */
@@ -26,13 +24,7 @@ final class GeneratedHistory {
   /** With 6 jobs in a build, 10 million events have about 150,000 pull requests. */
   private static final int JOBS_PER_BUILD = 6;
 
-  private final Function<Webhook, byte[]> bodies;
   private long offset;
-  private long bodyBytes;
-
-  GeneratedHistory(boolean fullBodies) throws IOException {
-    this.bodies = fullBodies ? new FullBodies()::of : Webhook::body;
-  }
 
   Stream<NormalizedEvent> events(long approximateCount) {
     return new OrganisationHistory(1, END)
@@ -43,16 +35,9 @@ final class GeneratedHistory {
         .map(this::normalize);
   }
 
-  /** Returns the size of all bodies that were generated so far. */
-  long bodyBytes() {
-    return bodyBytes;
-  }
-
   private NormalizedEvent normalize(Webhook webhook) {
-    byte[] body = bodies.apply(webhook);
-    bodyBytes += body.length;
     EventIdentity identity = new EventIdentity(ORG, webhook.source(), webhook.deliveryId());
     return Events.normalize(
-        identity, webhook.eventType(), body, webhook.at().plusSeconds(1), offset++);
+        identity, webhook.eventType(), webhook.body(), webhook.at().plusSeconds(1), offset++);
   }
 }
