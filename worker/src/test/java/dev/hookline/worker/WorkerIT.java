@@ -7,7 +7,6 @@ import dev.hookline.clients.Http;
 import dev.hookline.clients.status.Health;
 import dev.hookline.importer.EventTables;
 import dev.hookline.importer.standin.ApiStandIn;
-import dev.hookline.schema.Migrator;
 import dev.hookline.simulator.organisation.Organisation;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.standalone.servers.LoopbackPort;
@@ -55,8 +54,7 @@ class WorkerIT {
       assertThat(Http.get(address.resolve("/metrics"), TIMEOUT).body())
           .contains("{task=\"reconcile\",state=\"failing\"} 1", "{task=\"rules\",state=\"off\"} 1");
 
-      try (EventTables tables =
-          new EventTables(SERVERS.clickHouse(), "reconciled", Migrator::withoutObjects)) {
+      try (EventTables tables = new EventTables(SERVERS.clickHouse(), "reconciled")) {
         await().atMost(TIMEOUT).until(() -> readiness().isUp());
         assertThat(api.hooks.requested).contains(webhooks.get(0));
       }

@@ -15,7 +15,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /** Real tables, filled by the job's normalizer. Nothing drops duplicates on the way. */
 public final class EventTables implements AutoCloseable {
@@ -25,11 +24,9 @@ public final class EventTables implements AutoCloseable {
   private final String database;
   private final EventRows rows = new EventRows();
 
-  public EventTables(
-      EmbeddedClickHouse server, String database, Function<MigrationSettings, Migrator> migrator) {
+  public EventTables(EmbeddedClickHouse server, String database) {
     URI url = URI.create(server.httpUrl());
-    migrator
-        .apply(
+    new Migrator(
             MigrationSettings.of(
                     url,
                     EmbeddedClickHouse.WRITER,

@@ -13,7 +13,6 @@ import dev.hookline.importer.jira.JiraImport;
 import dev.hookline.importer.standin.ApiDescriptions;
 import dev.hookline.importer.standin.ApiStandIn;
 import dev.hookline.schema.MigrationSettings;
-import dev.hookline.schema.Migrator;
 import dev.hookline.schema.Panel;
 import dev.hookline.schema.Panels;
 import dev.hookline.schema.RefreshableViews;
@@ -62,7 +61,7 @@ class ImportedNumbersIT {
     api.pageSize = Math.min(100, REPOSITORIES);
     api.graphQl.maxPageSize = 20;
     api.requestsPerHour = Math.min(5_000, WEBHOOKS / 10);
-    tables = new EventTables(STACK.clickHouse(), "imported_numbers", Migrator::new);
+    tables = new EventTables(STACK.clickHouse(), "imported_numbers");
     Random random = new Random(1);
     new OrganisationHistory(1, END)
         .span(SPAN)

@@ -2,7 +2,6 @@ package dev.hookline.importer;
 
 import dev.hookline.importer.github.GitHubImport;
 import dev.hookline.importer.standin.ApiStandIn;
-import dev.hookline.schema.Migrator;
 import dev.hookline.simulator.organisation.Organisation;
 import dev.hookline.simulator.organisation.Repository;
 import dev.hookline.simulator.organisation.User;
@@ -52,7 +51,7 @@ public abstract class SmallOrganisation {
 
   @BeforeAll
   static void migrate() {
-    tables = new EventTables(STACK.clickHouse(), "small_organisation", Migrator::withoutObjects);
+    tables = new EventTables(STACK.clickHouse(), "small_organisation");
   }
 
   @AfterAll
