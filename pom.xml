@@ -34,6 +34,8 @@
     <module>flink-jobs</module>
     <module>libs/audit</module>
     <module>libs/rebuild</module>
+    <module>libs/facts</module>
+    <module>libs/fact-store</module>
     <module>libs/importer</module>
     <module>worker</module>
     <module>console</module>
@@ -122,6 +124,8 @@
       <dependency><groupId>dev.hookline</groupId><artifactId>flink-jobs</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>audit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>rebuild</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hookline</groupId><artifactId>facts</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hookline</groupId><artifactId>fact-store</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>importer</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>worker</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>console</artifactId><version>${project.version}</version></dependency>
@@ -439,7 +443,7 @@
                     <RestrictImports>
                       <includeTestCode>false</includeTestCode>
                       <reason>These libraries do no I/O.</reason>
-                      <basePackages><basePackage>dev.hookline.contract.**</basePackage><basePackage>dev.hookline.model.**</basePackage><basePackage>dev.hookline.config.**</basePackage><basePackage>dev.hookline.provider.**</basePackage></basePackages>
+                      <basePackages><basePackage>dev.hookline.contract.**</basePackage><basePackage>dev.hookline.model.**</basePackage><basePackage>dev.hookline.facts.**</basePackage><basePackage>dev.hookline.config.**</basePackage><basePackage>dev.hookline.provider.**</basePackage></basePackages>
                       <bannedImports><bannedImport>org.apache.kafka.**</bannedImport><bannedImport>org.apache.flink.**</bannedImport><bannedImport>com.clickhouse.**</bannedImport><bannedImport>io.javalin.**</bannedImport><bannedImport>redis.clients.**</bannedImport><bannedImport>java.net.http.**</bannedImport></bannedImports>
                     </RestrictImports>
                     <RestrictImports>
@@ -464,7 +468,7 @@
                     <RestrictImports>
                       <includeTestCode>false</includeTestCode>
                       <reason>Use libs/clients to reach Flink and ClickHouse. Other modules' internals are private.</reason>
-                      <basePackages><basePackage>dev.hookline.audit.**</basePackage><basePackage>dev.hookline.rebuild.**</basePackage><basePackage>dev.hookline.importer.**</basePackage><basePackage>dev.hookline.worker.**</basePackage><basePackage>dev.hookline.console.**</basePackage><basePackage>dev.hookline.cli.**</basePackage><basePackage>dev.hookline.standalone.supervisor.**</basePackage><basePackage>dev.hookline.simulator.**</basePackage></basePackages>
+                      <basePackages><basePackage>dev.hookline.audit.**</basePackage><basePackage>dev.hookline.rebuild.**</basePackage><basePackage>dev.hookline.factstore.**</basePackage><basePackage>dev.hookline.importer.**</basePackage><basePackage>dev.hookline.worker.**</basePackage><basePackage>dev.hookline.console.**</basePackage><basePackage>dev.hookline.cli.**</basePackage><basePackage>dev.hookline.standalone.supervisor.**</basePackage><basePackage>dev.hookline.simulator.**</basePackage></basePackages>
                       <bannedImports><bannedImport>org.apache.flink.**</bannedImport><bannedImport>com.clickhouse.**</bannedImport><bannedImport>redis.clients.**</bannedImport><bannedImport>dev.hookline.jobs.**</bannedImport><bannedImport>dev.hookline.sink.**</bannedImport><bannedImport>dev.hookline.schema.internal.**</bannedImport></bannedImports>
                     </RestrictImports>
                     <RestrictImports>
