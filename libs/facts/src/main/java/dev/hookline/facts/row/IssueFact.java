@@ -1,0 +1,52 @@
+package dev.hookline.facts.row;
+
+import java.time.Instant;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An issue: a row of {@code fact_issues}.
+ *
+ * @param source provider, such as github or jira
+ * @param issueKey such as acme/shop#12 or SHOP-12
+ * @param id the provider's id, as in the entity_id of events
+ * @param repoId GitHub: repository; Jira: project
+ * @param project GitHub: newest name of the repository; Jira: project key
+ * @param type such as Bug; null if it has none
+ * @param priority such as High; null if it has none
+ * @param status GitHub: open or closed; Jira: name of the status
+ * @param category new, indeterminate (in progress) or done
+ * @param labels labels
+ * @param createdAt when it was created
+ * @param dueAt when it is due; GitHub: its milestone
+ * @param resolvedAt when it was resolved last; null while it is open
+ * @param reopened how often it was reopened
+ * @param leadSeconds from its creation to its last resolution
+ * @param assigneeId account that it is assigned to; null if there is none
+ * @param namedDeployment deployment that its text names, as deployment: 123
+ * @param url its page
+ * @param whyNot why the metrics of issues leave it out; null if they do not
+ */
+public record IssueFact(
+    String org,
+    String source,
+    String issueKey,
+    long id,
+    long repoId,
+    String project,
+    String title,
+    @Nullable String type,
+    @Nullable String priority,
+    String status,
+    String category,
+    List<String> labels,
+    Instant createdAt,
+    @Nullable Instant dueAt,
+    @Nullable Instant resolvedAt,
+    long reopened,
+    @Nullable Long leadSeconds,
+    @Nullable String assigneeId,
+    @Nullable String namedDeployment,
+    String url,
+    @Nullable String whyNot)
+    implements Fact {}

@@ -1,0 +1,28 @@
+package dev.hookline.facts.row;
+
+import java.time.Instant;
+import java.util.List;
+
+/**
+ * A review by a human: a row of {@code fact_reviews}.
+ *
+ * @param source provider, such as github
+ * @param repoId repository
+ * @param number number of the pull request
+ * @param id the provider's id of the review
+ * @param submittedAt when it was submitted
+ * @param state approved, changes_requested, commented or dismissed
+ * @param person reviewer, as in v_accounts
+ * @param teams teams of the reviewer at that time
+ */
+public record ReviewFact(
+    String org,
+    String source,
+    long repoId,
+    long number,
+    long id,
+    Instant submittedAt,
+    String state,
+    String person,
+    List<String> teams)
+    implements Fact {}

@@ -1,0 +1,42 @@
+package dev.hookline.facts.row;
+
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An attempt of a workflow run: a row of {@code fact_workflow_runs}.
+ *
+ * @param source provider, such as github
+ * @param repoId repository
+ * @param repoName newest name of the repository
+ * @param runId run; a re-run keeps the id
+ * @param attempt number of the attempt, from 1
+ * @param workflow name of the workflow
+ * @param event what started it, such as push or pull_request
+ * @param branch branch that it ran for
+ * @param conclusion such as success, failure, cancelled or action_required; null until it is
+ *     completed
+ * @param startedAt when the attempt was requested
+ * @param finishedAt when it was completed; null while it runs
+ * @param queuedSeconds from the request until the first job started; null without events about jobs
+ * @param runSeconds from then (or from the request) until it was completed, unless the provider
+ *     reports the duration
+ * @param url its page
+ */
+public record WorkflowRunFact(
+    String org,
+    String source,
+    long repoId,
+    String repoName,
+    long runId,
+    long attempt,
+    String workflow,
+    String event,
+    String branch,
+    @Nullable String conclusion,
+    Instant startedAt,
+    @Nullable Instant finishedAt,
+    @Nullable Long queuedSeconds,
+    @Nullable Long runSeconds,
+    String url)
+    implements Fact {}
