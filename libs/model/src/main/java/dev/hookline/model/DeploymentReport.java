@@ -1,0 +1,41 @@
+package dev.hookline.model;
+
+import java.time.Instant;
+
+/**
+ * The deciding report of a deployment to the API. Of several about one id, it is a void one, or
+ * else the one that was first received last.
+ *
+ * @param id the sender's id, unique in the organisation
+ * @param repository full name, such as acme/orders; empty if not reported
+ * @param commit deployed commit, 7 to 64 lower-case hex digits; empty if not reported
+ * @param environment as reported, or production
+ * @param status success, failure or void
+ * @param at when the deployment ended; the time of receipt if not reported
+ * @param deployedVersion the report's {@code version}, such as 1.4.2; may be empty
+ * @param url its page; may be empty
+ */
+public record DeploymentReport(
+    Origin origin,
+    String id,
+    String service,
+    String repository,
+    String commit,
+    String environment,
+    String status,
+    Instant at,
+    String deployedVersion,
+    String url)
+    implements ModelObject {
+
+  public DeploymentReport {
+    id = Limits.id(id);
+    service = Limits.text(service);
+    repository = Limits.text(repository);
+    commit = Limits.id(commit);
+    environment = Limits.text(environment);
+    status = Limits.text(status);
+    deployedVersion = Limits.text(deployedVersion);
+    url = Limits.url(url);
+  }
+}
