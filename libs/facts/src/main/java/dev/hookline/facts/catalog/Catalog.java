@@ -1,0 +1,134 @@
+package dev.hookline.facts.catalog;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An organisation's catalog, with the defaults filled in. A text that is not set is empty.
+ *
+ * @param deployments what counts as a deployment; never empty
+ * @param production production environments in lower case; if empty, the provider's mark or the
+ *     environment's name decides
+ * @param services sorted by name
+ * @param people each person's accounts in lower case, such as {@code github:octocat}
+ * @param teams each team's members as written: persons or accounts
+ * @param agents accounts or logins of coding agents in lower case, beside the well-known ones
+ * @param bots accounts or logins of bots in lower case, beside those that the provider marks
+ */
+public record Catalog(
+    List<Rule> deployments,
+    List<String> production,
+    Incidents incidents,
+    List<Service> services,
+    Map<String, List<String>> people,
+    Map<String, List<String>> teams,
+    List<String> agents,
+    List<String> bots) {
+
+  /** The catalog of an organisation that has applied none. */
+  public static final Catalog DEFAULT = of(Map.of());
+
+  /**
+   * Reads a parsed catalog file, or a parsed document of the table {@code catalogs}.
+   *
+   * @param document maps, lists and scalars, as a YAML or JSON parser returns them
+   * @throws IllegalArgumentException if a key is unknown or a value is wrong; it names the key
+   */
+  public static Catalog of(Map<String, ?> document) {
+    return CatalogReader.read(document);
+  }
+
+  /** Returns the rules that name this repository, or else those that name none. */
+  public List<Rule> rulesFor(String repository) {
+    List<Rule> own = rulesNaming(repository);
+    if (!own.isEmpty()) {
+      return own;
+    }
+    List<Rule> general = rulesNaming("");
+    return general.isEmpty() ? List.of(Rule.DEFAULT) : general;
+  }
+
+  private List<Rule> rulesNaming(String repository) {
+    return deployments.stream().filter(r -> r.repository().equalsIgnoreCase(repository)).toList();
+  }
+
+  /** The kind of event that is a deployment. The catalog writes it in lower case. */
+  public enum By {
+    DEPLOYMENT_STATUS,
+    WORKFLOW,
+    RELEASE,
+    TAG,
+    MERGE
+  }
+
+  /**
+   * One kind of deployment.
+   *
+   * @param name the workflow's name
+   * @param job the workflow's job that must succeed; if empty, the whole run
+   * @param environment where it deploys to, if the events do not say
+   * @param repository the only repository that it applies to
+   * @param branch the branch whose merges deploy; if empty, the default branch
+   * @param pattern the tags that deploy, with {@code *} for any text; if empty, all
+   */
+  public record Rule(
+      By by,
+      String name,
+      String job,
+      String environment,
+      String repository,
+      String branch,
+      String pattern) {
+
+    /** The rule of a repository that has no other. */
+    public static final Rule DEFAULT = new Rule(By.DEPLOYMENT_STATUS, "", "", "", "", "", "");
+  }
+
+  /**
+   * Which issues are incidents, and how long a rollout is blamed for them.
+   *
+   * @param labels in lower case; never empty
+   * @param types in lower case; never empty
+   * @param matchAll whether an issue needs both a label and a type, not just either
+   * @param window the longest time from a rollout to its incident or revert
+   */
+  public record Incidents(
+      List<String> labels, List<String> types, boolean matchAll, Duration window) {
+
+    /** Returns whether an issue with this type and these labels is an incident. Ignores case. */
+    public boolean matches(String type, List<String> issueLabels) {
+      boolean hasType = types.stream().anyMatch(type::equalsIgnoreCase);
+      boolean hasLabel =
+          issueLabels.stream().anyMatch(label -> labels.stream().anyMatch(label::equalsIgnoreCase));
+      return matchAll ? hasType && hasLabel : hasType || hasLabel;
+    }
+  }
+
+  /**
+   * A service.
+   *
+   * @param repository where its code is, such as {@code acme/shop}
+   * @param paths its directories, each ending in a slash; if empty, the whole repository
+   * @param environment the only one that counts for it
+   * @param project its Jira project, for incidents
+   * @param tags its tags and releases, with {@code *} for any text; if empty, all
+   * @param deployedFrom its manifests, if another repository deploys it (GitOps)
+   */
+  public record Service(
+      String name,
+      String repository,
+      List<String> paths,
+      String environment,
+      String project,
+      String tags,
+      @Nullable DeployedFrom deployedFrom) {}
+
+  /**
+   * Where a service's manifests are.
+   *
+   * @param path a directory ending in a slash; if empty, the whole repository
+   */
+  public record DeployedFrom(String repository, String path) {}
+}

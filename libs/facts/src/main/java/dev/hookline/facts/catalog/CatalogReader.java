@@ -1,0 +1,152 @@
+package dev.hookline.facts.catalog;
+
+import dev.hookline.facts.catalog.Catalog.By;
+import dev.hookline.facts.catalog.Catalog.DeployedFrom;
+import dev.hookline.facts.catalog.Catalog.Incidents;
+import dev.hookline.facts.catalog.Catalog.Rule;
+import dev.hookline.facts.catalog.Catalog.Service;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Validates a parsed catalog and fills in the defaults. */
+final class CatalogReader {
+
+  private static final Duration DEFAULT_WINDOW = Duration.ofHours(48);
+  private static final Pattern DURATION = Pattern.compile("([1-9]\\d{0,4}) ?([mhd])");
+  private static final String REPOSITORY = "a repository, such as acme/shop";
+
+  private CatalogReader() {}
+
+  static Catalog read(Map<String, ?> document) {
+    Section root = Section.of("", document);
+    // The stored document has these two at the top.
+    List<String> labels = root.lowerCase("incident_labels");
+    List<String> types = root.lowerCase("incident_types");
+    root.values().keySet().removeAll(List.of("incident_labels", "incident_types"));
+    root.allow(
+        "organisation",
+        "deployments",
+        "production",
+        "incidents",
+        "services",
+        "people",
+        "teams",
+        "agents",
+        "bots");
+    List<Rule> rules = root.sections("deployments").stream().map(CatalogReader::rule).toList();
+    Section services = root.byName("services", "");
+    return new Catalog(
+        rules.isEmpty() ? List.of(Rule.DEFAULT) : rules,
+        root.lowerCase("production"),
+        incidents(root.section("incidents"), labels, types),
+        services.values().keySet().stream().map(n -> service(n, services.section(n))).toList(),
+        lists(root.byName("people", "accounts"), Section::lowerCase),
+        lists(root.byName("teams", "members"), Section::texts),
+        root.lowerCase("agents"),
+        root.lowerCase("bots"));
+  }
+
+  private static Rule rule(Section rule) {
+    String kinds = "one of deployment_status, workflow, release, tag, merge";
+    String kind = rule.required("by", kinds);
+    By by =
+        Stream.of(By.values())
+            .filter(value -> value.name().toLowerCase(Locale.ROOT).equals(kind))
+            .findFirst()
+            .orElseThrow(() -> rule.error("by", "must be " + kinds + "; got '" + kind + "'"));
+    rule.allow("by", "name", "job", "environment", "repository", "branch", "pattern");
+    requireKind(rule, "job", by == By.WORKFLOW, "workflow");
+    requireKind(rule, "branch", by == By.MERGE || by == By.WORKFLOW, "merge or workflow");
+    requireKind(rule, "pattern", by == By.TAG || by == By.RELEASE, "tag or release");
+    return new Rule(
+        by,
+        by == By.WORKFLOW ? rule.required("name", "the name of the workflow") : rule.text("name"),
+        rule.text("job"),
+        rule.text("environment"),
+        rule.text("repository"),
+        rule.text("branch"),
+        rule.text("pattern"));
+  }
+
+  private static void requireKind(Section rule, String key, boolean applies, String kinds) {
+    if (rule.has(key) && !applies) {
+      throw rule.error(key, "applies only if 'by' is " + kinds + "; remove it");
+    }
+  }
+
+  private static Incidents incidents(
+      Section incidents, List<String> storedLabels, List<String> storedTypes) {
+    incidents.allow("labels", "types", "match", "window");
+    List<String> labels = incidents.has("labels") ? incidents.lowerCase("labels") : storedLabels;
+    List<String> types = incidents.has("types") ? incidents.lowerCase("types") : storedTypes;
+    String match = incidents.text("match");
+    if (!List.of("", "any", "all").contains(match)) {
+      throw incidents.error("match", "must be any or all; got '" + match + "'");
+    }
+    if (match.equals("all") && (labels.isEmpty() || types.isEmpty())) {
+      throw incidents.error("match", "is all, which needs both labels and types; set both");
+    }
+    return new Incidents(
+        labels.isEmpty() ? List.of("incident") : labels,
+        types.isEmpty() ? List.of("incident") : types,
+        match.equals("all"),
+        incidents.has("window") ? window(incidents) : DEFAULT_WINDOW);
+  }
+
+  private static Duration window(Section incidents) {
+    String text = incidents.text("window");
+    Matcher duration = DURATION.matcher(text);
+    if (!duration.matches()) {
+      throw incidents.error(
+          "window", "must be 1 to 99999 with a unit, such as 90m, 48h or 7d; got '" + text + "'");
+    }
+    long amount = Long.parseLong(duration.group(1));
+    return switch (duration.group(2)) {
+      case "m" -> Duration.ofMinutes(amount);
+      case "h" -> Duration.ofHours(amount);
+      default -> Duration.ofDays(amount);
+    };
+  }
+
+  private static Service service(String name, Section service) {
+    service.allow("repository", "path", "paths", "environment", "project", "tags", "deployed_from");
+    if (service.has("path") && service.has("paths")) {
+      throw service.error("path", "cannot stand beside paths; move its value into paths");
+    }
+    List<String> paths =
+        (service.has("path") ? List.of(service.text("path")) : service.texts("paths"))
+            .stream().map(CatalogReader::directory).toList();
+    Section from = service.section("deployed_from").allow("repository", "path");
+    return new Service(
+        name,
+        service.required("repository", REPOSITORY),
+        paths.contains("") ? List.of() : paths,
+        service.text("environment"),
+        service.text("project"),
+        service.text("tags"),
+        service.has("deployed_from")
+            ? new DeployedFrom(
+                from.required("repository", REPOSITORY), directory(from.text("path")))
+            : null);
+  }
+
+  /** Ends a path with a slash, so that apps/cart does not hold apps/cart-api. The root is empty. */
+  private static String directory(String path) {
+    return (path.endsWith("/") ? path : path + "/").replaceFirst("^\\.?/", "");
+  }
+
+  private static Map<String, List<String>> lists(
+      Section named, BiFunction<Section, String, List<String>> read) {
+    Map<String, List<String>> lists = new TreeMap<>();
+    named.values().keySet().forEach(name -> lists.put(name, read.apply(named, name)));
+    return Collections.unmodifiableMap(lists);
+  }
+}

@@ -1,0 +1,17 @@
+package dev.hookline.facts.people;
+
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A span in which a person was in a team.
+ *
+ * @param from inclusive; 1970 for a member from before the first event
+ * @param until exclusive; null for a current member
+ */
+public record Membership(String team, String person, Instant from, @Nullable Instant until) {
+
+  boolean covers(Instant at) {
+    return !at.isBefore(from) && (until == null || at.isBefore(until));
+  }
+}

@@ -1,0 +1,100 @@
+package dev.hookline.facts.people;
+
+import dev.hookline.facts.catalog.Catalog;
+import dev.hookline.model.TeamChange;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Works out who was in which team, and when, from the provider's events and the catalog. */
+final class Memberships {
+
+  private static final Comparator<TeamChange> BY_TIME =
+      Comparator.comparing(TeamChange::at)
+          .thenComparing(change -> change.origin().eventId())
+          .thenComparing(TeamChange::joined)
+          .thenComparing(TeamChange::team);
+
+  private static final Comparator<Membership> BY_PERSON =
+      Comparator.comparing(Membership::person)
+          .thenComparing(Membership::team)
+          .thenComparing(Membership::from)
+          .thenComparing(Membership::until, Comparator.nullsLast(Comparator.naturalOrder()));
+
+  /** An account in a team. Team 0 stands for every team, an empty account for every member. */
+  private record Seat(String source, long teamId, String accountId) {
+
+    Seat wholeTeam() {
+      return new Seat(source, teamId, "");
+    }
+
+    Seat everyTeam() {
+      return new Seat(source, 0, accountId);
+    }
+  }
+
+  private Memberships() {}
+
+  static Set<Membership> of(Catalog catalog, Collection<TeamChange> changes, People people) {
+    Set<Membership> memberships = fromEvents(changes, people);
+    Map<List<String>, Instant> firstLeft = new HashMap<>();
+    for (Membership span : memberships) {
+      Instant until = span.until();
+      if (until != null) {
+        firstLeft.merge(
+            List.of(span.team(), span.person()), until, (a, b) -> a.isBefore(b) ? a : b);
+      }
+    }
+    // A member from the catalog stays until an event ends the membership.
+    for (Map.Entry<String, List<String>> team : catalog.teams().entrySet()) {
+      for (String member : team.getValue()) {
+        String person = people.personOf(member);
+        Instant until = firstLeft.get(List.of(team.getKey(), person));
+        memberships.add(new Membership(team.getKey(), person, Instant.EPOCH, until));
+      }
+    }
+    return memberships;
+  }
+
+  private static Set<Membership> fromEvents(Collection<TeamChange> changes, People people) {
+    Map<Seat, List<TeamChange>> bySeat = new HashMap<>();
+    Map<Seat, String> newestNames = new HashMap<>();
+    for (TeamChange change : changes.stream().sorted(BY_TIME).toList()) {
+      Seat seat = new Seat(change.origin().source(), change.teamId(), change.accountId());
+      bySeat.computeIfAbsent(seat, key -> new ArrayList<>()).add(change);
+      if (!change.team().isEmpty()) {
+        newestNames.put(seat.wholeTeam(), change.team());
+      }
+    }
+    Set<Membership> memberships = new TreeSet<>(BY_PERSON);
+    for (Map.Entry<Seat, List<TeamChange>> entry : bySeat.entrySet()) {
+      Seat seat = entry.getKey();
+      if (seat.teamId() == 0 || seat.accountId().isEmpty()) {
+        continue;
+      }
+      List<TeamChange> steps = new ArrayList<>(entry.getValue());
+      steps.addAll(bySeat.getOrDefault(seat.wholeTeam(), List.of()));
+      steps.addAll(bySeat.getOrDefault(seat.everyTeam(), List.of()));
+      steps.sort(BY_TIME);
+      String team = newestNames.getOrDefault(seat.wholeTeam(), "");
+      String person = people.byId(seat.source(), seat.accountId()).person();
+      for (int i = 0; i < steps.size(); i++) {
+        TeamChange step = steps.get(i);
+        if (step.joined()) {
+          Instant until = i + 1 < steps.size() ? steps.get(i + 1).at() : null;
+          memberships.add(new Membership(team, person, step.at(), until));
+        } else if (i == 0) {
+          // If the first event is about leaving, the account was a member before.
+          memberships.add(new Membership(team, person, Instant.EPOCH, step.at()));
+        }
+      }
+    }
+    return memberships;
+  }
+}

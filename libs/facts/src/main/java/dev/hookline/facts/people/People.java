@@ -1,0 +1,152 @@
+package dev.hookline.facts.people;
+
+import dev.hookline.facts.catalog.Catalog;
+import dev.hookline.model.Account;
+import dev.hookline.model.TeamChange;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** Says who is behind an organisation's accounts, and in which teams they were. Immutable. */
+public final class People {
+
+  /** Bots that write or review code. Logins without the suffix {@code [bot]}. */
+  private static final Set<String> KNOWN_AGENTS =
+      Set.of(
+          "amazon-q-developer",
+          "chatgpt-codex-connector",
+          "claude",
+          "coderabbitai",
+          "codex",
+          "copilot",
+          "copilot-pull-request-reviewer",
+          "copilot-swe-agent",
+          "cursor",
+          "devin-ai-integration",
+          "gemini-code-assist",
+          "google-labs-jules",
+          "openhands-agent",
+          "sweep-ai");
+
+  /**
+   * Who is behind an account.
+   *
+   * @param login the newest login; empty if no event named the account
+   * @param kind human, bot or agent (a coding agent such as Copilot)
+   * @param person the name in the catalog, or else such as {@code github:583231}
+   */
+  public record Identity(String login, String kind, String person) {}
+
+  private final Set<String> bots;
+  private final Set<String> agents;
+  private final Map<String, String> personByAccount = new HashMap<>();
+  private final Map<String, Identity> byId = new HashMap<>();
+  private final Map<String, Identity> byLogin = new HashMap<>();
+  private final Map<String, List<Membership>> membershipsByPerson = new TreeMap<>();
+
+  private People(Catalog catalog) {
+    bots = Set.copyOf(catalog.bots());
+    agents = Set.copyOf(catalog.agents());
+    new TreeMap<>(catalog.people())
+        .forEach((name, list) -> list.forEach(key -> personByAccount.putIfAbsent(key, name)));
+  }
+
+  /** Builds the directory of one organisation from the newest version of each object. */
+  public static People of(
+      Catalog catalog, Collection<Account> accounts, Collection<TeamChange> teamChanges) {
+    People people = new People(catalog);
+    // A login can pass to another account: the one that used it last has it.
+    accounts.stream()
+        .sorted(
+            Comparator.comparingLong((Account account) -> account.origin().version())
+                .thenComparing(Account::accountId))
+        .forEach(people::add);
+    for (Membership membership : Memberships.of(catalog, teamChanges, people)) {
+      people
+          .membershipsByPerson
+          .computeIfAbsent(membership.person(), person -> new ArrayList<>())
+          .add(membership);
+    }
+    return people;
+  }
+
+  /** Returns who has this account. An unknown account is a human, unless the catalog lists it. */
+  public Identity byId(String source, String accountId) {
+    Identity known = byId.get(source + ":" + accountId);
+    return known != null ? known : identify(source, accountId, "", false);
+  }
+
+  /**
+   * Returns who has this login, such as a commit's author. Ignores case.
+   *
+   * @param markedAsBot whether the provider calls it a bot; used if no account has the login
+   */
+  public Identity byLogin(String source, String login, boolean markedAsBot) {
+    Identity known = byLogin.get(lower(source + ":" + login));
+    return known != null ? known : identify(source, lower(login), login, markedAsBot);
+  }
+
+  /** Returns the sorted names of the teams that someone was in at a time. */
+  public List<String> teams(Identity identity, Instant at) {
+    return membershipsByPerson.getOrDefault(identity.person(), List.of()).stream()
+        .filter(membership -> membership.covers(at))
+        .map(Membership::team)
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  /** Returns all memberships, sorted by person, team and time. */
+  public List<Membership> memberships() {
+    return membershipsByPerson.values().stream().flatMap(List::stream).toList();
+  }
+
+  /** Returns the person that the catalog means by a team's member: a person or an account. */
+  String personOf(String member) {
+    int colon = member.indexOf(':');
+    if (colon < 0) {
+      return member;
+    }
+    String source = lower(member.substring(0, colon));
+    String name = member.substring(colon + 1);
+    Identity known = byId.get(source + ":" + name);
+    return (known != null ? known : byLogin(source, name, false)).person();
+  }
+
+  private void add(Account account) {
+    String source = account.origin().source();
+    Identity identity =
+        identify(source, account.accountId(), account.login(), account.kind().equals("bot"));
+    byId.put(source + ":" + account.accountId(), identity);
+    if (!account.login().isEmpty()) {
+      byLogin.put(lower(source + ":" + account.login()), identity);
+    }
+  }
+
+  private Identity identify(String source, String accountId, String login, boolean markedAsBot) {
+    String id = source + ":" + accountId;
+    String name = lower(login);
+    List<String> names = List.of(lower(id), source + ":" + name, name);
+    String kind = markedAsBot ? "bot" : "human";
+    if (names.stream().anyMatch(bots::contains)) {
+      kind = "bot";
+    } else if (names.stream().anyMatch(agents::contains)
+        || (markedAsBot && KNOWN_AGENTS.contains(name.replace("[bot]", "")))) {
+      kind = "agent";
+    }
+    String person =
+        personByAccount.getOrDefault(names.get(0), personByAccount.getOrDefault(names.get(1), id));
+    return new Identity(login, kind, person);
+  }
+
+  private static String lower(String text) {
+    return text.toLowerCase(Locale.ROOT);
+  }
+}
