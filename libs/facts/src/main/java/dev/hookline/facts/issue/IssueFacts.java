@@ -1,0 +1,181 @@
+package dev.hookline.facts.issue;
+
+import dev.hookline.facts.row.IssueFact;
+import dev.hookline.facts.row.IssueTransitionFact;
+import dev.hookline.model.Issue;
+import dev.hookline.model.IssueTransition;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rows about the issues of one repository or project.
+ *
+ * @param issues sorted by id
+ * @param transitions sorted by issue and time
+ */
+public record IssueFacts(List<IssueFact> issues, List<IssueTransitionFact> transitions) {
+
+  private static final String DONE = "done";
+  private static final Set<String> CATEGORIES = Set.of("new", "indeterminate", DONE);
+
+  private static final Comparator<IssueTransition> BY_TIME =
+      Comparator.comparing(IssueTransition::at)
+          .thenComparing(IssueTransition::fromId)
+          .thenComparing(IssueTransition::toId)
+          .thenComparing(IssueTransition::field)
+          .thenComparingLong(IssueTransition::issueId);
+
+  /**
+   * Computes the rows of one repository or project. Deleted issues have none.
+   *
+   * @param project its newest name; empty if it is not known
+   * @param transitions those of the issues, also from before an issue moved here; others are
+   *     ignored
+   */
+  public static IssueFacts compute(
+      String project, Collection<Issue> issues, Collection<IssueTransition> transitions) {
+    Map<Long, List<IssueTransition>> byIssue = new HashMap<>();
+    issues.forEach(issue -> byIssue.put(issue.id(), new ArrayList<>()));
+    // An event names only the category of the status after a change.
+    Map<String, String> categories = new HashMap<>(Map.of("open", "new", "closed", DONE));
+    for (IssueTransition transition : transitions.stream().sorted(BY_TIME).toList()) {
+      List<IssueTransition> history = byIssue.get(transition.issueId());
+      if (history != null) {
+        history.add(transition);
+        if (transition.field().equals("status") && CATEGORIES.contains(transition.toCategory())) {
+          categories.put(transition.toId(), transition.toCategory());
+        }
+      }
+    }
+    List<IssueFact> issueRows = new ArrayList<>();
+    List<IssueTransitionFact> transitionRows = new ArrayList<>();
+    for (Issue issue : issues.stream().sorted(Comparator.comparingLong(Issue::id)).toList()) {
+      if (!issue.deleted()) {
+        String key =
+            issue.issueKey().startsWith("#") ? project + issue.issueKey() : issue.issueKey();
+        List<IssueTransitionFact> history =
+            history(issue, key, byIssue.getOrDefault(issue.id(), List.of()), categories);
+        transitionRows.addAll(history);
+        issueRows.add(row(issue, key, project, history));
+      }
+    }
+    return new IssueFacts(List.copyOf(issueRows), List.copyOf(transitionRows));
+  }
+
+  private static List<IssueTransitionFact> history(
+      Issue issue, String key, List<IssueTransition> transitions, Map<String, String> categories) {
+    Map<String, Instant> lastChangeOfField = new HashMap<>();
+    List<IssueTransitionFact> rows = new ArrayList<>();
+    for (IssueTransition transition : transitions) {
+      boolean isStatus = transition.field().equals("status");
+      Instant since = lastChangeOfField.put(transition.field(), transition.at());
+      rows.add(
+          new IssueTransitionFact(
+              issue.origin().org(),
+              issue.origin().source(),
+              key,
+              issue.id(),
+              transition.at(),
+              transition.field(),
+              orNull(transition.fromId()),
+              orNull(transition.toId()),
+              orNull(transition.fromName()),
+              orNull(transition.toName()),
+              isStatus ? categories.get(transition.fromId()) : null,
+              isStatus ? orNull(transition.toCategory()) : null,
+              seconds(since == null ? issue.createdAt() : since, transition.at())));
+    }
+    return rows;
+  }
+
+  private static IssueFact row(
+      Issue issue, String key, String project, List<IssueTransitionFact> history) {
+    boolean hasResolution = !issue.closeReason().isEmpty() || issue.resolvedAt() != null;
+    String category =
+        hasResolution && !CATEGORIES.contains(issue.category()) ? DONE : issue.category();
+    Instant resolvedAt = issue.resolvedAt();
+    if (resolvedAt == null && category.equals(DONE)) {
+      resolvedAt = lastResolution(history);
+    }
+    String whyNot = whyNot(issue);
+    return new IssueFact(
+        issue.origin().org(),
+        issue.origin().source(),
+        key,
+        issue.id(),
+        issue.repoId(),
+        project,
+        issue.title(),
+        orNull(issue.type()),
+        orNull(issue.priority()),
+        issue.status(),
+        category,
+        issue.labels(),
+        issue.createdAt(),
+        issue.dueAt(),
+        resolvedAt,
+        reopened(history),
+        resolvedAt == null || whyNot != null ? null : seconds(issue.createdAt(), resolvedAt),
+        orNull(issue.assigneeId()),
+        orNull(issue.namedDeployment()),
+        issue.url(),
+        whyNot);
+  }
+
+  private static @Nullable String whyNot(Issue issue) {
+    return switch (issue.closeReason()) {
+      case "not_planned" -> "closed as not planned";
+      case "duplicate" -> "closed as duplicate";
+      default -> issue.isSubtask() ? "sub-task" : null;
+    };
+  }
+
+  /** Returns the last change to a done status, or else the last time that it got a resolution. */
+  private static @Nullable Instant lastResolution(List<IssueTransitionFact> history) {
+    Instant doneAt = null;
+    Instant resolutionAt = null;
+    for (IssueTransitionFact step : history) {
+      if (DONE.equals(step.toCategory()) && !DONE.equals(step.fromCategory())) {
+        doneAt = step.at();
+      } else if (step.field().equals("resolution") && step.toId() != null) {
+        resolutionAt = step.at();
+      }
+    }
+    return doneAt != null ? doneAt : resolutionAt;
+  }
+
+  /** Old Jira servers name no categories, but they take the resolution back. */
+  private static long reopened(List<IssueTransitionFact> history) {
+    long byStatus = 0;
+    long byResolution = 0;
+    for (IssueTransitionFact step : history) {
+      String to = step.toCategory();
+      if (DONE.equals(step.fromCategory())
+          && to != null
+          && CATEGORIES.contains(to)
+          && !to.equals(DONE)) {
+        byStatus++;
+      } else if (step.field().equals("resolution")
+          && step.fromId() != null
+          && step.toId() == null) {
+        byResolution++;
+      }
+    }
+    return Math.max(byStatus, byResolution);
+  }
+
+  private static long seconds(Instant from, Instant to) {
+    return to.getEpochSecond() - from.getEpochSecond();
+  }
+
+  private static @Nullable String orNull(String text) {
+    return text.isEmpty() ? null : text;
+  }
+}
