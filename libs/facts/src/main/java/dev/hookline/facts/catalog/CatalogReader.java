@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /** Validates a parsed catalog and fills in the defaults. */
 final class CatalogReader {
 
-  private static final Duration DEFAULT_WINDOW = Duration.ofHours(48);
+  private static final Duration DEFAULT_WINDOW = Duration.ofDays(2);
   private static final Pattern DURATION = Pattern.compile("([1-9]\\d{0,4}) ?([mhd])");
   private static final String REPOSITORY = "a repository, such as acme/shop";
 

@@ -9,18 +9,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** A mapping in a parsed catalog. It knows its path, so that an error can name the key. */
-record Section(String path, Map<String, Object> values) {
+record Section(String path, Map<String, @Nullable Object> values) {
 
   /** Wraps a mapping. A key without a value counts as absent. */
   static Section of(String path, @Nullable Object value) {
-    Map<String, Object> values = new TreeMap<>();
+    Map<String, @Nullable Object> values = new TreeMap<>();
     if (value instanceof Map<?, ?> map) {
-      map.forEach(
-          (key, entry) -> {
-            if (entry != null) {
-              values.put(String.valueOf(key), entry);
-            }
-          });
+      map.forEach((key, entry) -> values.put(String.valueOf(key), entry));
     } else if (value != null) {
       throw new IllegalArgumentException(
           path + " must be a mapping, such as {key: value}; got '" + value + "'");
@@ -43,11 +38,11 @@ record Section(String path, Map<String, Object> values) {
   }
 
   boolean has(String key) {
-    return values.containsKey(key);
+    return values.get(key) != null;
   }
 
   String text(String key) {
-    return scalar(key, values.getOrDefault(key, ""));
+    return has(key) ? scalar(key, values.get(key)) : "";
   }
 
   String required(String key, String example) {
@@ -86,9 +81,9 @@ record Section(String path, Map<String, Object> values) {
     if (!(values.get(key) instanceof List)) {
       return section(key);
     }
-    Map<String, Object> named = new TreeMap<>();
+    Map<String, @Nullable Object> named = new TreeMap<>();
     for (Section entry : sections(key)) {
-      Map<String, Object> rest = new LinkedHashMap<>(entry.values);
+      Map<String, @Nullable Object> rest = new LinkedHashMap<>(entry.values);
       rest.remove("name");
       named.put(
           entry.required("name", "the entry's name"),
@@ -98,7 +93,7 @@ record Section(String path, Map<String, Object> values) {
   }
 
   private List<?> list(String key) {
-    Object value = values.getOrDefault(key, List.of());
+    Object value = has(key) ? values.get(key) : List.of();
     if (value instanceof List<?> list) {
       return list;
     }
