@@ -1,0 +1,137 @@
+package dev.hookline.facts.catalog;
+
+import static dev.hookline.facts.TestCatalogs.parse;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import dev.hookline.facts.catalog.Catalog.By;
+import dev.hookline.facts.catalog.Catalog.DeployedFrom;
+import dev.hookline.facts.catalog.Catalog.Rule;
+import dev.hookline.facts.catalog.Catalog.Service;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class CatalogTest {
+
+  @Test
+  void hasDefaults() {
+    Catalog catalog = parse("organisation: acme\nservices:\n");
+
+    assertThat(catalog).isEqualTo(Catalog.DEFAULT);
+    assertThat(catalog.rulesFor("acme/shop")).containsExactly(Rule.DEFAULT);
+    assertThat(catalog.incidents().window()).isEqualTo(Duration.ofDays(2));
+    assertThat(catalog.incidents().matches("Incident", List.of())).isTrue();
+    assertThat(catalog.incidents().matches("Bug", List.of("INCIDENT"))).isTrue();
+    assertThat(catalog.incidents().matches("Bug", List.of("ui"))).isFalse();
+  }
+
+  @Test
+  void rulesThatNameARepositoryReplaceTheOthersThere() {
+    Catalog catalog =
+        parse("deployments: [{by: release}, {by: tag, repository: acme/sdk, pattern: 'v*'}]");
+
+    assertThat(catalog.rulesFor("Acme/SDK"))
+        .containsExactly(new Rule(By.TAG, "", "", "", "acme/sdk", "", "v*"));
+    assertThat(catalog.rulesFor("acme/shop")).extracting(Rule::by).containsExactly(By.RELEASE);
+    assertThat(parse("deployments: [{by: merge, repository: acme/docs}]").rulesFor("acme/shop"))
+        .containsExactly(Rule.DEFAULT);
+  }
+
+  @Test
+  void readsServicesWithPathsAsDirectories() {
+    Catalog catalog =
+        parse(
+            """
+            services:
+              orders:
+                repository: acme/orders
+                paths: [apps/orders, ./libs/money/]
+                tags: orders-v*
+                deployed_from: {repository: acme/fleet, path: /apps/orders}
+              all: {repository: acme/site, path: .}
+            """);
+
+    assertThat(catalog.services())
+        .containsExactly(
+            new Service("all", "acme/site", List.of(), "", "", "", null),
+            new Service(
+                "orders",
+                "acme/orders",
+                List.of("apps/orders/", "libs/money/"),
+                "",
+                "",
+                "orders-v*",
+                new DeployedFrom("acme/fleet", "apps/orders/")));
+  }
+
+  @Test
+  void anIncidentCanNeedBothLabelAndType() {
+    Catalog.Incidents incidents =
+        parse("incidents: {labels: [Live], types: [Bug], match: all, window: 7d}").incidents();
+
+    assertThat(incidents.matches("bug", List.of("live"))).isTrue();
+    assertThat(incidents.matches("Task", List.of("live"))).isFalse();
+    assertThat(incidents.matches("Bug", List.of())).isFalse();
+    assertThat(incidents.window()).isEqualTo(Duration.ofDays(7));
+  }
+
+  @Test
+  void theStoredDocumentMeansWhatItsFileMeans() {
+    String file =
+        """
+        organisation: acme
+        deployments: [{by: workflow, name: Deploy, environment: live}]
+        production: [Live]
+        incidents: {labels: [Outage], types: [Bug]}
+        services:
+          cart: {repository: acme/shop, path: services/cart, environment: live, project: CART}
+        people: {Ada: ["github:Ada", "jira:5b10"]}
+        teams: {core: [Ada]}
+        agents: [Helper]
+        bots: ["github:deployer"]
+        """;
+    String stored =
+        """
+        {"deployments":[{"by":"workflow","name":"Deploy","environment":"live"}],
+         "production":["Live"],"incident_labels":["Outage"],"incident_types":["Bug"],
+         "services":[{"name":"cart","repository":"acme/shop","path":"services/cart/",
+                      "environment":"live","project":"CART"}],
+         "people":[{"name":"Ada","accounts":["github:Ada","jira:5b10"]}],
+         "teams":[{"name":"core","members":["Ada"]}],
+         "agents":["Helper"],"bots":["github:deployer"]}
+        """;
+
+    assertThat(parse(stored)).isEqualTo(parse(file));
+    assertThat(parse(stored).people()).containsEntry("Ada", List.of("github:ada", "jira:5b10"));
+    assertThat(parse(stored).incidents().labels()).containsExactly("outage");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          service: {} | service is not a key here; use one of
+          production: live | production must be a list; write [live]
+          bots: [{a: b}] | bots must hold text
+          incidents: yes please | incidents must be a mapping
+          deployments: [{by: push}] | deployments[0].by must be one of deployment_status,
+          deployments: [{by: tag}, {by: workflow}] | deployments[1].name is missing; set it to
+          deployments: [{by: tag, job: ship}] | deployments[0].job applies only if
+          incidents: {window: 48} | incidents.window must be 1 to 99999 with a unit
+          incidents: {match: both} | incidents.match must be any or all
+          incidents: {match: all, types: [Bug]} | incidents.match is all, which needs both
+          services: {a: {path: x}} | services.a.repository is missing
+          services: {a: } | services.a.repository is missing
+          services: {a: {repository: r, path: x, paths: [z]}} | services.a.path cannot stand beside
+          services: {a: {repository: r, deployed_from: {}}} | services.a.deployed_from.repository is
+          """)
+  void anErrorNamesTheKey(String yaml, String message) {
+    assertThatIllegalArgumentException()
+        .isThrownBy(() -> parse(yaml))
+        .withMessageStartingWith(message);
+  }
+}
