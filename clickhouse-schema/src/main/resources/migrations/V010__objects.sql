@@ -396,3 +396,47 @@ CREATE TABLE IF NOT EXISTS ${database}.service_incidents
 ENGINE = ReplacingMergeTree(version)
 ORDER BY (org, source, id)
 SETTINGS non_replicated_deduplication_window = 0, min_free_disk_bytes_to_perform_insert = 268435456;
+
+-- The deciding report of a deployment to the API: a void one, or else the one received last.
+CREATE TABLE IF NOT EXISTS ${database}.deployment_reports
+(
+    org              LowCardinality(String) COMMENT 'organisation',
+    source           LowCardinality(String) COMMENT 'provider',
+    event_id         String COMMENT 'event that this row comes from',
+    version          UInt64 COMMENT 'the row with the highest version wins',
+    id               String COMMENT 'the sender''s id',
+    service          String COMMENT 'service, as reported',
+    repository       String COMMENT 'full name; empty if not reported',
+    commit           String COMMENT 'deployed commit, 7 to 64 hex digits; empty if not reported',
+    environment      String COMMENT 'as reported, or production',
+    status           LowCardinality(String) COMMENT 'success, failure or void',
+    at               DateTime64(3, 'UTC') COMMENT 'when it ended; the time of receipt if not reported',
+    deployed_version String COMMENT 'version that was deployed; may be empty',
+    url              String COMMENT 'its page; may be empty',
+    ingest_block     UUID COMMENT 'insert block that wrote the row'
+)
+ENGINE = ReplacingMergeTree(version)
+ORDER BY (org, source, id)
+SETTINGS non_replicated_deduplication_window = 0, min_free_disk_bytes_to_perform_insert = 268435456;
+
+-- The deciding report of an incident to the API: a void one, or else the one received last.
+CREATE TABLE IF NOT EXISTS ${database}.incident_reports
+(
+    org          LowCardinality(String) COMMENT 'organisation',
+    source       LowCardinality(String) COMMENT 'provider',
+    event_id     String COMMENT 'event that this row comes from',
+    version      UInt64 COMMENT 'the row with the highest version wins',
+    id           String COMMENT 'the sender''s id',
+    service      String COMMENT 'service, as reported',
+    title        String COMMENT 'title; may be empty',
+    severity     String COMMENT 'as reported; may be empty',
+    opened_at    DateTime64(3, 'UTC') COMMENT 'when it began',
+    resolved_at  Nullable(DateTime64(3, 'UTC')) COMMENT 'when it was resolved',
+    deployment   String COMMENT 'id of the reported deployment that caused it; may be empty',
+    is_void      Bool COMMENT 'whether the report was withdrawn',
+    url          String COMMENT 'its page; may be empty',
+    ingest_block UUID COMMENT 'insert block that wrote the row'
+)
+ENGINE = ReplacingMergeTree(version)
+ORDER BY (org, source, id)
+SETTINGS non_replicated_deduplication_window = 0, min_free_disk_bytes_to_perform_insert = 268435456;

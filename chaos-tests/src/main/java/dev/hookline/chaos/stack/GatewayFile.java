@@ -25,7 +25,7 @@ final class GatewayFile {
                 .formatted(port, adminPort, kafka, redisPort));
     for (String org : ChaosWorkload.ORGS) {
       yaml.append("  " + org + ":\n    secrets:\n");
-      for (String source : List.of("github", "jira", "pagerduty")) {
+      for (String source : List.of("github", "jira", "pagerduty", "api")) {
         yaml.append("      " + source + ": [" + StackPlan.secret(org, source) + "]\n");
       }
     }

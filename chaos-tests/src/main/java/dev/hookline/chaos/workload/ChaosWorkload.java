@@ -114,6 +114,8 @@ public final class ChaosWorkload implements Supplier<ScheduledDelivery> {
       return jira.next(id);
     } else if (kind < 38) {
       return github.objectEvent(id);
+    } else if (kind >= 94) {
+      return report(kind < 97 ? "deployment" : "incident", id);
     }
     return kind < 47 ? github.uncounted(id) : github.counted(id);
   }
@@ -134,6 +136,23 @@ public final class ChaosWorkload implements Supplier<ScheduledDelivery> {
         .put("created_at", Instant.ofEpochMilli(time).toString())
         .put("status", status);
     return ExpectedEvent.row("pagerduty", "incident." + status, body, time);
+  }
+
+  /** Generates a report to the API about one of ten ids. The API rejects a time in the future. */
+  private ExpectedEvent report(String type, String id) {
+    long time = times.next() - Duration.ofDays(4).toMillis();
+    ObjectNode body =
+        mapper
+            .createObjectNode()
+            .put("id", "R" + random.nextInt(10))
+            .put("service", "orders")
+            .put(
+                type.equals("incident") ? "opened_at" : "at", Instant.ofEpochMilli(time).toString())
+            .put("url", "https://ci.example.org/" + id);
+    if (random.nextInt(10) == 0) {
+      body.put("status", "void");
+    }
+    return ExpectedEvent.row("api", type, body, time);
   }
 
   private ScheduledDelivery invalidDelivery(int number, String org, String id) {
@@ -164,7 +183,8 @@ public final class ChaosWorkload implements Supplier<ScheduledDelivery> {
     Request request =
         delivery(org, withoutId ? "" : id, form ? FORM : JSON, event, body)
             .request(secrets.apply(org, event.source()));
-    String eventId = isJira ? sha256((event.eventType() + "\0").getBytes(UTF_8), body) : id;
+    boolean byContent = isJira || event.source().equals("api");
+    String eventId = byContent ? sha256((event.eventType() + "\0").getBytes(UTF_8), body) : id;
     DeliverySpec spec =
         new DeliverySpec(
             org + ":" + event.source() + ":" + eventId,
@@ -212,6 +232,7 @@ public final class ChaosWorkload implements Supplier<ScheduledDelivery> {
     return switch (spec.source()) {
       case "github" -> request.with("X-GitHub-Hook-ID", SECOND_HOOK);
       case "jira" -> request.with("X-Atlassian-Webhook-Identifier", "second-" + spec.bodyHash());
+      case "api" -> request.with("X-Request-Id", "second-" + spec.bodyHash());
       default -> request.with("X-Webhook-Id", "second-" + spec.bodyHash());
     };
   }

@@ -87,6 +87,8 @@ class MetricsOfHistoriesIT {
                 + " (SELECT table FROM system.columns WHERE database = currentDatabase() AND name = 'org')"
                 + " AND NOT match(name, '^fill_|^[.]inner|event|employee|hook_checks|missed|completeness')")
         .stream()
+        // Reports to the API are ordered by their receipt, so a delay does change them.
+        .filter(table -> !table.contains("_reports"))
         .map(table -> DynamicTest.dynamicTest(table, () -> compare(table)));
   }
 

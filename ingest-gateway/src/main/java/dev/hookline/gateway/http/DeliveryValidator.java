@@ -7,6 +7,7 @@ import dev.hookline.provider.Delivery;
 import dev.hookline.provider.Provider;
 import dev.hookline.provider.Providers;
 import dev.hookline.provider.RequestHeaders;
+import dev.hookline.provider.api.ApiProvider;
 import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
@@ -34,6 +35,12 @@ final class DeliveryValidator {
   Optional<WebhookResponse> validateHeaders(
       String source, String org, RequestHeaders headers, Instant receivedAt) {
     Optional<Provider> provider = Providers.find(source);
+    if (source.equals(ApiProvider.NAME) && !organisations.accepts(org, source)) {
+      return Optional.of(
+          WebhookResponse.problem(
+              Problem.NOT_FOUND,
+              "the organisation has no token; check the URL, or add one to its secrets.api"));
+    }
     if (provider.isEmpty() || !organisations.accepts(org, source)) {
       return Optional.of(
           WebhookResponse.problem(
@@ -56,12 +63,13 @@ final class DeliveryValidator {
   /** Verifies the signature of the raw body, then applies the organisation's rate limit. */
   Optional<WebhookResponse> verify(Delivery delivery) {
     if (!organisations.verify(provider(delivery), delivery)) {
+      String mismatch =
+          provider(delivery).usesBearerToken()
+              ? "the token is no current secret"
+              : "the signature does not match this body and any current secret";
       return Optional.of(
           WebhookResponse.problem(
-              Problem.INVALID_SIGNATURE,
-              "the signature does not match this body and any current secret of '"
-                  + delivery.org()
-                  + "'"));
+              Problem.INVALID_SIGNATURE, mismatch + " of '" + delivery.org() + "'"));
     }
     return organisations
         .takeToken(delivery.org())
@@ -89,6 +97,13 @@ final class DeliveryValidator {
                     + ContentType.JSON.wireName()
                     + " or "
                     + ContentType.FORM.wireName()));
+  }
+
+  /** Applies the provider's own rules for a body. */
+  Optional<WebhookResponse> validateBody(Delivery delivery) {
+    return provider(delivery)
+        .validateBody(delivery, contentType(delivery).orElseThrow())
+        .map(error -> WebhookResponse.problem(Problem.INVALID_REPORT, error));
   }
 
   /** Reserves the additional memory for decoding a form. JSON needs none. */

@@ -3,6 +3,9 @@ package dev.hookline.gateway.http;
 import dev.hookline.gateway.GatewayConfig;
 import dev.hookline.gateway.idempotency.Claims;
 import dev.hookline.gateway.publish.EventPublisher;
+import dev.hookline.provider.Provider;
+import dev.hookline.provider.Providers;
+import dev.hookline.provider.api.ApiProvider;
 import io.javalin.Javalin;
 import io.javalin.config.JavalinConfig;
 import io.javalin.http.Context;
@@ -92,9 +95,20 @@ public final class GatewayServer implements AutoCloseable {
     // Allocated for each response. The default is 32 kB.
     javalin.http.responseBufferSize = 512;
     javalin.jetty.clientAbortStatus = Problem.INTERNAL.status();
-    javalin.routes.post(WebhookEndpoint.PATH, endpoint::handle);
+    javalin.routes.post(
+        WebhookEndpoint.PATH, context -> endpoint.handle(context, context.pathParam("source"), ""));
+    Provider api = Providers.find(ApiProvider.NAME).orElseThrow();
+    for (String type : ApiProvider.EVENT_TYPES) {
+      javalin.routes.post(
+          api.path("{org}", type), context -> endpoint.handle(context, api.name(), type));
+    }
     javalin.routes.error(
-        404, context -> problem(context, Problem.NOT_FOUND, "send to /webhooks/{source}/{org}"));
+        404,
+        context ->
+            problem(
+                context,
+                Problem.NOT_FOUND,
+                "send to /webhooks/{source}/{org}, /api/{org}/deployments or /api/{org}/incidents"));
     javalin.routes.error(
         405, context -> problem(context, Problem.METHOD_NOT_ALLOWED, "send webhooks with POST"));
   }

@@ -4,6 +4,7 @@ package dev.hookline.gateway.http;
 enum Problem {
   MALFORMED_BODY(400, "malformed-body", "The body cannot be read"),
   UNIDENTIFIED(400, "unidentified", "The delivery does not identify its event"),
+  INVALID_REPORT(400, "invalid-report", "The report is not valid"),
   INTERRUPTED(400, "interrupted", "The body ended too early"),
   INVALID_SIGNATURE(401, "signature", "The signature is missing or wrong"),
   NOT_FOUND(404, "not-found", "The URL does not exist"),
@@ -45,7 +46,12 @@ enum Problem {
   /** Returns whether only a delivery with a valid signature can get this problem. */
   boolean followsValidSignature() {
     return switch (this) {
-      case MALFORMED_BODY, UNIDENTIFIED, UNSUPPORTED_MEDIA_TYPE, RATE_LIMITED, NOT_CONFIRMED ->
+      case MALFORMED_BODY,
+              UNIDENTIFIED,
+              INVALID_REPORT,
+              UNSUPPORTED_MEDIA_TYPE,
+              RATE_LIMITED,
+              NOT_CONFIRMED ->
           true;
       default -> false;
     };

@@ -54,20 +54,24 @@ final class WebhookEndpoint {
     this.metrics = metrics;
   }
 
-  void handle(Context context) {
+  /**
+   * Handles a request whose path has the parameter {@code org}.
+   *
+   * @param urlEventType empty if the URL names none
+   */
+  void handle(Context context, String source, String urlEventType) {
     Deadline deadline = Deadline.in(requestTimeout);
     Instant receivedAt = clock.instant().truncatedTo(ChronoUnit.MILLIS);
     context.future(
         () ->
-            process(context, deadline, receivedAt)
+            process(context, source, urlEventType, deadline, receivedAt)
                 .exceptionally(WebhookEndpoint::internalError)
-                .thenAccept(response -> write(context, response, receivedAt, deadline)));
+                .thenAccept(response -> write(context, source, response, receivedAt, deadline)));
   }
 
   /** A request that its headers disqualify takes no permit, so it evicts no other. */
   private CompletableFuture<WebhookResponse> process(
-      Context context, Deadline deadline, Instant receivedAt) {
-    String source = context.pathParam("source");
+      Context context, String source, String urlEventType, Deadline deadline, Instant receivedAt) {
     String org = context.pathParam("org");
     RequestHeaders headers = name -> Optional.ofNullable(context.header(name));
     int maxBodyBytes = validator.maxBodyBytes(source, org);
@@ -93,7 +97,8 @@ final class WebhookEndpoint {
                   read.match(
                       complete ->
                           dispatch(
-                              new Delivery(org, source, headers, complete.bytes(), receivedAt),
+                              new Delivery(
+                                  org, source, headers, complete.bytes(), receivedAt, urlEventType),
                               deadline,
                               permit),
                       rejected -> CompletableFuture.completedFuture(rejected.response())));
@@ -136,7 +141,11 @@ final class WebhookEndpoint {
   }
 
   private void write(
-      Context context, WebhookResponse response, Instant receivedAt, Deadline deadline) {
+      Context context,
+      String source,
+      WebhookResponse response,
+      Instant receivedAt,
+      Deadline deadline) {
     context.status(response.status()).contentType(response.contentType()).result(response.json());
     response
         .retryAfter()
@@ -144,10 +153,13 @@ final class WebhookEndpoint {
     if (!response.keepAlive() || requests.isDraining()) {
       context.header("Connection", "close");
     }
+    Optional<Provider> provider = Providers.find(source);
+    if (response.status() == 401 && provider.filter(Provider::usesBearerToken).isPresent()) {
+      context.header("WWW-Authenticate", "Bearer");
+    }
     // Senders must not create new values of a metric's label.
-    String source =
-        Providers.find(context.pathParam("source")).map(Provider::name).orElse("unknown");
-    metrics.recordResponse(source, response, requestTimeout.minus(deadline.remaining()));
+    String label = provider.map(Provider::name).orElse("unknown");
+    metrics.recordResponse(label, response, requestTimeout.minus(deadline.remaining()));
     LOG.debug("received at {}, responded {} {}", receivedAt, response.status(), response.label());
   }
 

@@ -50,6 +50,7 @@ final class WebhookHandler {
     return validator
         .verify(delivery)
         .or(() -> validator.validateMediaType(delivery))
+        .or(() -> validator.validateBody(delivery))
         .or(() -> validator.reserveBuffer(delivery, permit))
         .or(() -> validator.validateJson(delivery))
         .map(PendingResponse::of)

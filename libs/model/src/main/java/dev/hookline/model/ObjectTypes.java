@@ -24,7 +24,9 @@ public final class ObjectTypes {
           new ObjectType(WorkflowJob.class, "workflow_jobs"),
           new ObjectType(Issue.class, "issues"),
           new ObjectType(IssueTransition.class, "issue_transitions"),
-          new ObjectType(Incident.class, "service_incidents"));
+          new ObjectType(Incident.class, "service_incidents"),
+          new ObjectType(DeploymentReport.class, "deployment_reports"),
+          new ObjectType(IncidentReport.class, "incident_reports"));
 
   private static final Map<Class<?>, ObjectType> BY_CLASS =
       ALL.stream().collect(Collectors.toUnmodifiableMap(ObjectType::type, type -> type));

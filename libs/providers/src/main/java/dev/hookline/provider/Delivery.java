@@ -10,9 +10,15 @@ import java.util.Objects;
  * @param source the provider's name in the URL
  * @param body the bytes as received; must not be modified
  * @param receivedAt when its headers arrived, in whole milliseconds
+ * @param urlEventType the event type that the URL names; empty for a webhook's URL
  */
 public record Delivery(
-    String org, String source, RequestHeaders headers, byte[] body, Instant receivedAt) {
+    String org,
+    String source,
+    RequestHeaders headers,
+    byte[] body,
+    Instant receivedAt,
+    String urlEventType) {
 
   public Delivery {
     Objects.requireNonNull(org, "org");
@@ -20,5 +26,12 @@ public record Delivery(
     Objects.requireNonNull(headers, "headers");
     Objects.requireNonNull(body, "body");
     Objects.requireNonNull(receivedAt, "receivedAt");
+    Objects.requireNonNull(urlEventType, "urlEventType");
+  }
+
+  /** Creates a delivery whose URL names no event type. */
+  public Delivery(
+      String org, String source, RequestHeaders headers, byte[] body, Instant receivedAt) {
+    this(org, source, headers, body, receivedAt, "");
   }
 }

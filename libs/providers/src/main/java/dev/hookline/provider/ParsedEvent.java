@@ -37,7 +37,8 @@ public record ParsedEvent(
   /**
    * Returns an origin with which the latest state of an object wins.
    *
-   * @param changedAt from the payload; never the time of receipt, which differs between duplicates
+   * @param changedAt from the payload; the time of receipt only if nothing else orders the states,
+   *     because it differs between duplicates
    * @param rank 0 to 3; decides between states with the same time
    */
   public Origin latest(Instant changedAt, int rank) {

@@ -26,6 +26,16 @@ public interface Provider {
    */
   String name();
 
+  /** Returns the path of the gateway's URL for an event. */
+  default String path(String org, String eventType) {
+    return "/webhooks/" + name() + "/" + org;
+  }
+
+  /** Returns whether senders present the secret itself, instead of a signature of the body. */
+  default boolean usesBearerToken() {
+    return false;
+  }
+
   /**
    * Validates a configured secret, so that a gateway does not start with one that can never match.
    *
@@ -52,6 +62,16 @@ public interface Provider {
   boolean verifySignature(Delivery delivery, List<Secret> secrets);
 
   /**
+   * Validates the fields of a verified body, which may be malformed JSON. Only for senders that can
+   * fix their request: a webhook is accepted as it is.
+   *
+   * @return an error for the sender; empty if the body is valid
+   */
+  default Optional<String> validateBody(Delivery delivery, ContentType contentType) {
+    return Optional.empty();
+  }
+
+  /**
    * Identifies the event of a delivery that has a valid signature and well-formed JSON. Two
    * webhooks that send the same event must give the same event id.
    */
@@ -62,7 +82,10 @@ public interface Provider {
     return webhook.deliveryId();
   }
 
-  /** Returns the dotted path of the field that holds the event type; empty if a header holds it. */
+  /**
+   * Returns the dotted path of the field that holds the event type; empty if the body does not hold
+   * it.
+   */
   Optional<String> eventTypeField();
 
   /**

@@ -1,5 +1,6 @@
 package dev.hookline.provider;
 
+import dev.hookline.provider.api.ApiProvider;
 import dev.hookline.provider.github.GitHubProvider;
 import dev.hookline.provider.gitlab.GitLabProvider;
 import dev.hookline.provider.jira.JiraProvider;
@@ -19,7 +20,8 @@ public final class Providers {
           new GitLabProvider(),
           new JiraProvider(),
           new PagerDutyProvider(),
-          new StandardWebhooksProvider());
+          new StandardWebhooksProvider(),
+          new ApiProvider());
 
   private Providers() {}
 

@@ -41,7 +41,12 @@ class ProvidersTest {
     Map<String, String> headers = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     headers.putAll(provider.sign(webhook(body), SECRET));
     return new Delivery(
-        "acme", provider.name(), name -> Optional.ofNullable(headers.get(name)), body, NOW);
+        "acme",
+        provider.name(),
+        name -> Optional.ofNullable(headers.get(name)),
+        body,
+        NOW,
+        provider.path("acme", "some_type").contains("some_type") ? "some_type" : "");
   }
 
   private static byte[] body(Provider provider) {
@@ -91,7 +96,9 @@ class ProvidersTest {
     Delivery changed =
         new Delivery("acme", provider.name(), delivery.headers(), "{ }".getBytes(UTF_8), NOW);
 
-    assertThat(provider.verifySignature(changed, List.of(SECRET))).isFalse();
+    assertThat(provider.verifySignature(changed, List.of(SECRET)))
+        .as("only a bearer token does not cover the body")
+        .isEqualTo(provider.usesBearerToken());
     assertThat(provider.verifySignature(delivery, List.of(new Secret("othersecret1")))).isFalse();
     assertThat(provider.verifySignature(delivery, List.of())).isFalse();
     assertThat(provider.validateSignatureHeaders(name -> Optional.empty(), NOW)).isPresent();
@@ -121,7 +128,7 @@ class ProvidersTest {
         .filteredOn(section -> !section.startsWith("#"))
         .anyMatch(
             section ->
-                section.contains("/webhooks/" + provider.name() + "/my-company")
+                section.contains(provider.path("my-company", "deployment"))
                     && section.toLowerCase(Locale.ROOT).contains("secret"));
   }
 }

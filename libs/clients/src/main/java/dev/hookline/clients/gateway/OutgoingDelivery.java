@@ -42,7 +42,7 @@ public record OutgoingDelivery(
     Map<String, String> headers = new LinkedHashMap<>();
     headers.put("Content-Type", contentType);
     headers.putAll(Providers.all().get(source).sign(webhook(), new Secret(secret)));
-    return new Request("/webhooks/" + source + "/" + org, headers, body, 1);
+    return new Request(Providers.all().get(source).path(org, eventType), headers, body, 1);
   }
 
   private OutgoingWebhook webhook() {

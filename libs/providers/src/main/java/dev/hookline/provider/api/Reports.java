@@ -1,0 +1,94 @@
+package dev.hookline.provider.api;
+
+import dev.hookline.model.DeploymentReport;
+import dev.hookline.model.IncidentReport;
+import dev.hookline.model.ModelObject;
+import dev.hookline.model.Origin;
+import dev.hookline.provider.ParsedEvent;
+import dev.hookline.provider.json.Fields;
+import dev.hookline.provider.json.PathTree;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Reads a report and applies its defaults. The gateway has validated it. */
+final class Reports {
+
+  static final String DEPLOYMENT = "deployment";
+  static final String INCIDENT = "incident";
+  static final String VOID = "void";
+
+  static final PathTree FIELDS = PathTree.of(ReportValidator.fieldNames());
+
+  private Reports() {}
+
+  /** Returns the time of the newest thing that a report tells. */
+  static Optional<Instant> time(String eventType, Fields fields) {
+    return eventType.equals(INCIDENT)
+        ? fields.time("resolved_at").or(() -> fields.time("opened_at"))
+        : fields.time("at");
+  }
+
+  static List<ModelObject> read(ParsedEvent event) {
+    if (event.fields().string("id").isEmpty()) {
+      return List.of();
+    }
+    return switch (event.type()) {
+      case DEPLOYMENT -> List.of(deployment(event));
+      case INCIDENT ->
+          event
+              .fields()
+              .time("opened_at")
+              .map(at -> List.of(incident(event, at)))
+              .orElse(List.of());
+      default -> List.of();
+    };
+  }
+
+  private static ModelObject deployment(ParsedEvent event) {
+    Fields fields = event.fields();
+    String environment = fields.string("environment");
+    String status = fields.string("status");
+    return new DeploymentReport(
+        origin(event, status.equals("failure")),
+        fields.string("id"),
+        fields.string("service"),
+        fields.string("repository"),
+        fields.string("commit").toLowerCase(Locale.ROOT),
+        environment.isEmpty() ? "production" : environment,
+        status.isEmpty() ? "success" : status,
+        fields.time("at").orElse(event.receipt().receivedAt()),
+        fields.string("version"),
+        fields.text("url"));
+  }
+
+  private static ModelObject incident(ParsedEvent event, Instant openedAt) {
+    Fields fields = event.fields();
+    Optional<Instant> resolvedAt = fields.time("resolved_at");
+    return new IncidentReport(
+        origin(event, resolvedAt.isPresent()),
+        fields.string("id"),
+        fields.string("service"),
+        fields.string("title"),
+        fields.string("severity"),
+        openedAt,
+        resolvedAt.orElse(null),
+        fields.string("deployment"),
+        fields.string("status").equals(VOID),
+        fields.text("url"));
+  }
+
+  /**
+   * A void report wins, or else the one received last. A body's times cannot order reports, because
+   * a correction may move them back. The job drops a retry, so that keeps its first receipt.
+   *
+   * @param winsTie whether it wins against another report of the same millisecond
+   */
+  private static Origin origin(ParsedEvent event, boolean winsTie) {
+    Instant receivedAt = event.receipt().receivedAt();
+    return event.fields().string("status").equals(VOID)
+        ? event.earliest(receivedAt)
+        : event.latest(receivedAt, winsTie ? 1 : 0);
+  }
+}
