@@ -1,0 +1,47 @@
+package dev.hookline.facts;
+
+import dev.hookline.facts.change.Change;
+import dev.hookline.facts.graph.Request;
+import dev.hookline.facts.people.People;
+import dev.hookline.model.Commit;
+import dev.hookline.model.PullRequest;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Who made a change.
+ *
+ * @param login the newest login; null if it is unknown
+ * @param kind human, bot or agent
+ * @param teams the teams when the pull request was opened, or the commit was pushed
+ */
+record Author(@Nullable String login, String kind, List<String> teams) {
+
+  static Author of(Change change, People people) {
+    Request request = change.request();
+    if (request != null) {
+      return of(request.latest(), people);
+    }
+    Commit commit = change.commits().get(0);
+    People.Identity identity =
+        people.byLogin(commit.origin().source(), commit.author(), commit.authorIsBot());
+    return new Author(
+        identity.login().isEmpty() ? null : identity.login(),
+        identity.kind(),
+        people.teams(identity, commit.pushedAt()));
+  }
+
+  static Author of(PullRequest request, People people) {
+    String source = request.origin().source();
+    People.Identity identity = people.byId(source, request.authorId());
+    List<String> teams = people.teams(identity, request.createdAt());
+    if (identity.login().isEmpty() && identity.kind().equals("human")) {
+      identity = people.byLogin(source, request.authorLogin(), request.authorIsBot());
+    }
+    return new Author(identity.login().isEmpty() ? null : identity.login(), identity.kind(), teams);
+  }
+
+  boolean isBot() {
+    return kind.equals("bot");
+  }
+}

@@ -1,0 +1,295 @@
+package dev.hookline.facts;
+
+import dev.hookline.facts.change.Change;
+import dev.hookline.facts.change.Changes;
+import dev.hookline.facts.deployment.Delivery;
+import dev.hookline.facts.deployment.Service;
+import dev.hookline.facts.graph.RepositoryObjects;
+import dev.hookline.facts.graph.Request;
+import dev.hookline.facts.graph.Timeline;
+import dev.hookline.facts.people.People;
+import dev.hookline.facts.review.LeadTime;
+import dev.hookline.facts.review.ReviewTimes;
+import dev.hookline.facts.row.ChangeFact;
+import dev.hookline.facts.row.PullRequestFact;
+import dev.hookline.facts.row.ReviewFact;
+import dev.hookline.model.Commit;
+import dev.hookline.model.Mentions;
+import dev.hookline.model.PullRequest;
+import dev.hookline.model.Review;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Makes the rows of one repository's changes, pull requests and reviews. */
+final class ChangeRows {
+  private final String org;
+  private final People people;
+  private final Changes changes;
+  private final RepositoryObjects repository;
+  private final boolean hasManifests;
+  private final List<Service> services = new ArrayList<>();
+  private final Map<Change, Delivery> firstDeliveries = new HashMap<>();
+
+  ChangeRows(String org, People people, Changes changes, boolean hasManifests) {
+    this.org = org;
+    this.people = people;
+    this.changes = changes;
+    this.repository = changes.history().repository();
+    this.hasManifests = hasManifests;
+  }
+
+  /** The first service to deploy a change ends its lead time. */
+  void addService(Service service, Map<Change, Delivery> deliveries) {
+    services.add(service);
+    deliveries.forEach(
+        (change, delivery) ->
+            firstDeliveries.merge(change, delivery, (a, b) -> b.at().isBefore(a.at()) ? b : a));
+  }
+
+  void addTo(DeliveryFacts facts) {
+    List<Review> reviews =
+        repository
+            .all(Review.class)
+            .filter(review -> ReviewTimes.counts(review, people))
+            .sorted(
+                Comparator.comparingLong(Review::number)
+                    .thenComparingLong(Review::id)
+                    .thenComparing(Review::submittedAt))
+            .toList();
+    reviews.stream()
+        .filter(review -> review.kind().equals("review"))
+        .forEach(review -> facts.reviews().add(reviewRow(review)));
+    Map<Long, List<Review>> byNumber =
+        reviews.stream().collect(Collectors.groupingBy(Review::number));
+    Function<Request, ReviewTimes> timesOf =
+        request ->
+            ReviewTimes.of(
+                request, byNumber.getOrDefault(request.latest().number(), List.of()), people);
+    for (Change change : changes.all()) {
+      Request request = change.request();
+      if (request == null) {
+        facts.changes().add(commitRow(change));
+      } else {
+        PullRequestFact row = requestRow(request, change, timesOf.apply(request));
+        facts.pullRequests().add(row);
+        facts.changes().add(changeRow(change, row));
+      }
+    }
+    for (Request request : changes.history().requests()) {
+      if (request.mergedAt() == null) {
+        facts.pullRequests().add(requestRow(request, null, timesOf.apply(request)));
+      }
+    }
+  }
+
+  private ReviewFact reviewRow(Review review) {
+    People.Identity reviewer = ReviewTimes.reviewerOf(review, people);
+    return new ReviewFact(
+        org,
+        repository.source(),
+        repository.id(),
+        review.number(),
+        review.id(),
+        review.submittedAt(),
+        review.state(),
+        reviewer.person(),
+        people.teams(reviewer, review.submittedAt()));
+  }
+
+  private PullRequestFact requestRow(Request request, @Nullable Change change, ReviewTimes times) {
+    PullRequest latest = request.latest();
+    Author author = Author.of(latest, people);
+    Optional<Delivery> delivery = Optional.ofNullable(change).map(firstDeliveries::get);
+    Instant deployedAt = delivery.map(Delivery::at).orElse(null);
+    Instant firstCommitAt =
+        firstCommitAt(request, change == null ? changes.branchCommits(request) : change.commits());
+    Instant startedAt =
+        firstCommitAt == null
+            ? latest.createdAt()
+            : Timeline.min(firstCommitAt, latest.createdAt());
+    LeadTime lead = LeadTime.ofRequest(startedAt, times, request.mergedAt(), deployedAt);
+    List<String> names = change == null ? List.of() : servicesOf(change);
+    String whyNot = change == null ? whyNotMerged(latest, author) : whyNot(change, author, names);
+    return new PullRequestFact(
+        org,
+        repository.source(),
+        repository.id(),
+        repository.name(),
+        latest.number(),
+        latest.id(),
+        latest.title(),
+        change == null ? latest.state() : "merged",
+        latest.draft(),
+        latest.baseRef(),
+        latest.authorId().isEmpty() ? null : latest.authorId(),
+        author.login(),
+        author.kind(),
+        author.teams(),
+        latest.createdAt(),
+        times.ready().firstReadyAt(),
+        firstCommitAt,
+        times.firstReviewAt(),
+        times.approvedAt(),
+        request.mergedAt(),
+        latest.closedAt(),
+        deployedAt,
+        delivery.map(one -> one.deployment().id()).orElse(null),
+        delivery.map(Delivery::linkMethod).orElse(null),
+        latest.additions(),
+        latest.deletions(),
+        latest.changedFiles(),
+        times.reviews(),
+        lead.coding(),
+        lead.pickup(),
+        lead.review(),
+        lead.deploy(),
+        lead.total(),
+        whyNot == null,
+        whyNot,
+        latest.url(),
+        delivery.map(Delivery::service).orElse(null),
+        names);
+  }
+
+  private static ChangeFact changeRow(Change change, PullRequestFact row) {
+    return new ChangeFact(
+        row.org(),
+        row.source(),
+        row.repoId(),
+        row.repoName(),
+        "pull request",
+        row.number(),
+        Long.toString(row.id()),
+        change.sha(),
+        row.title(),
+        row.authorLogin(),
+        row.authorKind(),
+        row.teams(),
+        row.service(),
+        row.services(),
+        row.firstCommitAt(),
+        change.mergedAt(),
+        row.deployedAt(),
+        row.deploymentId(),
+        row.linkMethod(),
+        row.codingSeconds(),
+        row.pickupSeconds(),
+        row.reviewSeconds(),
+        row.deploySeconds(),
+        row.leadSeconds(),
+        issueKeys(change),
+        row.counted(),
+        row.whyNot(),
+        row.url(),
+        "pull_request:" + row.id());
+  }
+
+  private ChangeFact commitRow(Change change) {
+    Author author = Author.of(change, people);
+    Optional<Delivery> delivery = Optional.ofNullable(firstDeliveries.get(change));
+    Instant deployedAt = delivery.map(Delivery::at).orElse(null);
+    Instant writtenAt = Change.writtenAt(change.commits().get(0));
+    LeadTime lead =
+        LeadTime.ofCommit(
+            Timeline.min(writtenAt, change.mergedAt()), change.mergedAt(), deployedAt);
+    List<String> names = servicesOf(change);
+    String whyNot = whyNot(change, author, names);
+    return new ChangeFact(
+        org,
+        repository.source(),
+        repository.id(),
+        repository.name(),
+        "commit",
+        null,
+        change.sha(),
+        change.sha(),
+        change.title(),
+        author.login(),
+        author.kind(),
+        author.teams(),
+        delivery.map(Delivery::service).orElse(null),
+        names,
+        writtenAt,
+        change.mergedAt(),
+        deployedAt,
+        delivery.map(one -> one.deployment().id()).orElse(null),
+        delivery.map(Delivery::linkMethod).orElse(null),
+        lead.coding(),
+        lead.pickup(),
+        lead.review(),
+        lead.deploy(),
+        lead.total(),
+        issueKeys(change),
+        whyNot == null,
+        whyNot,
+        "",
+        "");
+  }
+
+  /** A commit that the merge itself made does not tell when the work began. */
+  private static @Nullable Instant firstCommitAt(Request request, List<Commit> commits) {
+    PullRequest latest = request.latest();
+    return commits.stream()
+        .filter(commit -> commit.isNew() || commit.onDefaultBranch())
+        .filter(
+            commit ->
+                !commit.sha().equals(request.sha())
+                    || commit.sha().equals(latest.headSha())
+                    || commit.authoredAt().isBefore(latest.createdAt()))
+        .map(Change::writtenAt)
+        .min(Comparator.naturalOrder())
+        .orElse(null);
+  }
+
+  private List<String> servicesOf(Change change) {
+    return services.stream()
+        .filter(service -> service.covers(change))
+        .map(Service::name)
+        .distinct()
+        .sorted()
+        .toList();
+  }
+
+  private static List<String> issueKeys(Change change) {
+    return change.mentions().stream()
+        .flatMap(mentions -> mentions.issueKeys().stream())
+        .distinct()
+        .limit(Mentions.MAX_ENTRIES)
+        .toList();
+  }
+
+  private @Nullable String whyNot(Change change, Author author, List<String> serviceNames) {
+    Delivery delivery = firstDeliveries.get(change);
+    if (change.whyNot() != null) {
+      return change.whyNot();
+    }
+    if (author.isBot()) {
+      return "bot";
+    }
+    if (serviceNames.isEmpty()) {
+      return hasManifests ? "change of manifests" : "in no service's paths";
+    }
+    if (delivery == null) {
+      return "not deployed yet";
+    }
+    return delivery.isOld() ? "before the first deployment" : null;
+  }
+
+  private static String whyNotMerged(PullRequest request, Author author) {
+    if (author.isBot()) {
+      return "bot";
+    }
+    if (request.state().equals("closed")) {
+      return "closed without a merge";
+    }
+    return request.draft() ? "draft" : "not merged yet";
+  }
+}

@@ -1,0 +1,95 @@
+package dev.hookline.facts;
+
+import dev.hookline.facts.catalog.Catalog;
+import dev.hookline.facts.change.Change;
+import dev.hookline.facts.change.Changes;
+import dev.hookline.facts.change.Revert;
+import dev.hookline.facts.deployment.Delivery;
+import dev.hookline.facts.deployment.Rollouts;
+import dev.hookline.facts.deployment.Services;
+import dev.hookline.facts.failure.Blame;
+import dev.hookline.facts.failure.Outcomes;
+import dev.hookline.facts.graph.History;
+import dev.hookline.facts.people.People;
+import dev.hookline.facts.row.ChangeFact;
+import dev.hookline.facts.row.DeploymentFact;
+import dev.hookline.facts.row.Fact;
+import dev.hookline.facts.row.IncidentFact;
+import dev.hookline.facts.row.PullRequestFact;
+import dev.hookline.facts.row.ReviewFact;
+import dev.hookline.model.ModelObject;
+import dev.hookline.model.Push;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** The rows from which the DORA metrics are computed. */
+public record DeliveryFacts(
+    List<ChangeFact> changes,
+    List<PullRequestFact> pullRequests,
+    List<DeploymentFact> deployments,
+    List<IncidentFact> incidents,
+    List<ReviewFact> reviews) {
+
+  /**
+   * Applies the delivery rules. The result does not depend on the order of the objects.
+   *
+   * @param objects the newest state of each object of one or more {@link Scopes scopes}, and every
+   *     {@link Repository} of the organisation. Objects that no rule needs are ignored.
+   */
+  public static DeliveryFacts compute(
+      String org, Catalog catalog, People people, Collection<? extends ModelObject> objects) {
+    ScopeObjects input = new ScopeObjects(catalog, objects);
+    Map<String, Changes> repositories = new TreeMap<>();
+    Predicate<Push> isByBot =
+        push ->
+            push.pusherIsBot()
+                || people.byId(push.origin().source(), push.pusherId()).kind().equals("bot");
+    input
+        .repositories()
+        .forEach((key, one) -> repositories.put(key, new Changes(History.of(one, isByBot))));
+
+    Services services = new Services(catalog, input.directory(), repositories);
+    Map<String, List<Rollouts>> rollouts = new TreeMap<>();
+    services
+        .assign(input.reports())
+        .forEach((key, list) -> rollouts.put(key, list.stream().map(Rollouts::new).toList()));
+
+    Duration window = catalog.incidents().window();
+    Blame blame = new Blame(rollouts.values().stream().flatMap(List::stream).toList(), window);
+    DeliveryFacts facts =
+        new DeliveryFacts(
+            new ArrayList<>(),
+            new ArrayList<>(),
+            new ArrayList<>(),
+            new ArrayList<>(),
+            new ArrayList<>());
+    input.outages().forEach(outage -> facts.incidents.add(blame.attach(org, outage)));
+
+    repositories.forEach(
+        (key, changes) -> {
+          List<Revert> reverts = Revert.allOf(changes);
+          ChangeRows rows = new ChangeRows(org, people, changes, services.hasManifests(key));
+          for (Rollouts service : rollouts.getOrDefault(key, List.of())) {
+            Map<Change, Delivery> deliveries = Delivery.claim(service);
+            Outcomes outcomes = new Outcomes(service, deliveries, reverts, blame, window);
+            facts.deployments.addAll(new DeploymentRows(org, people, service, outcomes).all());
+            rows.addService(service.service(), deliveries);
+          }
+          rows.addTo(facts);
+        });
+    return facts;
+  }
+
+  /** Returns the rows of all five tables. */
+  public List<Fact> all() {
+    return Stream.of(changes, pullRequests, deployments, incidents, reviews)
+        .<Fact>flatMap(List::stream)
+        .toList();
+  }
+}

@@ -1,0 +1,144 @@
+package dev.hookline.facts;
+
+import dev.hookline.facts.catalog.Catalog;
+import dev.hookline.facts.deployment.ServiceDirectory;
+import dev.hookline.facts.failure.Outage;
+import dev.hookline.facts.failure.Suspects;
+import dev.hookline.facts.graph.RepositoryObjects;
+import dev.hookline.facts.issue.IssueFacts;
+import dev.hookline.facts.row.IssueFact;
+import dev.hookline.model.Commit;
+import dev.hookline.model.DeploymentReport;
+import dev.hookline.model.DeploymentStatus;
+import dev.hookline.model.Incident;
+import dev.hookline.model.IncidentReport;
+import dev.hookline.model.Issue;
+import dev.hookline.model.IssueTransition;
+import dev.hookline.model.ModelObject;
+import dev.hookline.model.PullRequest;
+import dev.hookline.model.PullRequestChange;
+import dev.hookline.model.Push;
+import dev.hookline.model.Release;
+import dev.hookline.model.Repository;
+import dev.hookline.model.Review;
+import dev.hookline.model.Tag;
+import dev.hookline.model.WorkflowJob;
+import dev.hookline.model.WorkflowRun;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The input of the delivery rules, sorted by repository. */
+final class ScopeObjects {
+  private final SortedMap<String, RepositoryObjects> repositories = new TreeMap<>();
+  private final RepositoryObjects others = new RepositoryObjects("", 0);
+  private final Catalog catalog;
+  private final ServiceDirectory directory;
+
+  ScopeObjects(Catalog catalog, Collection<? extends ModelObject> objects) {
+    this.catalog = catalog;
+    repositories.put(ServiceDirectory.UNKNOWN, new RepositoryObjects("", 0));
+    for (ModelObject object : objects) {
+      Long repoId = repoIdOf(object);
+      String source = object.origin().source();
+      if (repoId == null) {
+        others.add(object);
+      } else {
+        repositories
+            .computeIfAbsent(
+                ServiceDirectory.key(source, repoId), key -> new RepositoryObjects(source, repoId))
+            .add(object);
+      }
+    }
+    directory = new ServiceDirectory(catalog, named(), reports());
+  }
+
+  /** Returns the repository of an object; null for incidents, reports, issues and people. */
+  static @Nullable Long repoIdOf(ModelObject object) {
+    if (object instanceof Commit one) {
+      return one.repoId();
+    } else if (object instanceof Push one) {
+      return one.repoId();
+    } else if (object instanceof PullRequestChange one) {
+      return one.repoId();
+    } else if (object instanceof PullRequest one) {
+      return one.repoId();
+    } else if (object instanceof Review one) {
+      return one.repoId();
+    } else if (object instanceof DeploymentStatus one) {
+      return one.repoId();
+    } else if (object instanceof WorkflowRun one) {
+      return one.repoId();
+    } else if (object instanceof WorkflowJob one) {
+      return one.repoId();
+    } else if (object instanceof Release one) {
+      return one.repoId();
+    } else if (object instanceof Tag one) {
+      return one.repoId();
+    } else if (object instanceof Repository one) {
+      return one.repoId();
+    }
+    return null;
+  }
+
+  /** Returns the objects by the key of their repository, with an empty unknown repository. */
+  SortedMap<String, RepositoryObjects> repositories() {
+    return repositories;
+  }
+
+  ServiceDirectory directory() {
+    return directory;
+  }
+
+  List<DeploymentReport> reports() {
+    return others.all(DeploymentReport.class).toList();
+  }
+
+  /** Returns the incidents of all sources, oldest first. */
+  List<Outage> outages() {
+    List<Outage> outages = new ArrayList<>();
+    Map<Long, List<IssueTransition>> transitions =
+        others.all(IssueTransition.class).collect(Collectors.groupingBy(IssueTransition::issueId));
+    for (Issue issue :
+        others.all(Issue.class).filter(one -> Outage.isIncident(one, catalog)).toList()) {
+      String source = issue.origin().source();
+      Repository project =
+          directory.repositories().get(ServiceDirectory.key(source, issue.repoId()));
+      List<IssueTransition> own =
+          transitions.getOrDefault(issue.id(), List.of()).stream()
+              .filter(one -> one.origin().source().equals(source))
+              .toList();
+      for (IssueFact fact :
+          IssueFacts.compute(project == null ? "" : project.name(), List.of(issue), own).issues()) {
+        outages.add(Outage.of(issue, fact, Suspects.ofIssue(issue, catalog, directory)));
+      }
+    }
+    Map<String, Incident> byId = new HashMap<>();
+    others.all(Incident.class).forEach(incident -> byId.put(incident.id(), incident));
+    others
+        .all(Incident.class)
+        .forEach(
+            one -> outages.add(Outage.of(one, byId, Suspects.ofService(one.service(), directory))));
+    others
+        .all(IncidentReport.class)
+        .filter(report -> !report.isVoid())
+        .forEach(one -> outages.add(Outage.of(one, Suspects.ofService(one.service(), directory))));
+    outages.sort(
+        Comparator.comparing(Outage::openedAt)
+            .thenComparing(Outage::source)
+            .thenComparing(Outage::id)
+            .thenComparing(Outage::key));
+    return outages;
+  }
+
+  private List<Repository> named() {
+    return repositories.values().stream().flatMap(one -> one.all(Repository.class)).toList();
+  }
+}

@@ -1,0 +1,102 @@
+package dev.hookline.facts.change;
+
+import dev.hookline.facts.graph.BranchPush;
+import dev.hookline.facts.graph.History;
+import dev.hookline.facts.graph.Request;
+import dev.hookline.facts.graph.Timeline;
+import dev.hookline.model.Commit;
+import dev.hookline.model.PullRequest;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Tells which pushes belong to a pull request, and whether it is a promotion. */
+final class Branches {
+  private final History history;
+  private final Map<String, List<Request>> byBranch = new HashMap<>();
+  private final Map<String, List<Request>> byBase = new HashMap<>();
+  private final Map<String, List<Request>> byMergeCommit = new HashMap<>();
+
+  Branches(History history) {
+    this.history = history;
+    for (Request request : history.merged()) {
+      if (!request.isFromFork()) {
+        add(byBranch, request.latest().headRef(), request);
+      }
+      add(byBase, request.latest().baseRef(), request);
+      add(byMergeCommit, request.sha(), request);
+    }
+  }
+
+  boolean isMergeCommit(String sha) {
+    return byMergeCommit.containsKey(sha);
+  }
+
+  /** Returns the pushes to its branch since the previous merge from it, or its later creation. */
+  List<BranchPush> pushesOf(Request request) {
+    if (request.isFromFork()) {
+      return List.of();
+    }
+    String branch = request.latest().headRef();
+    List<Request> merges = byBranch.getOrDefault(branch, List.of());
+    int earlier = Timeline.countBefore(merges, Request::end, request.end());
+    Instant since = earlier == 0 ? Instant.MIN : merges.get(earlier - 1).end();
+    List<BranchPush> line = history.log().to(branch);
+    int first = Timeline.countUntil(line, BranchPush::at, since);
+    int end = Timeline.countUntil(line, BranchPush::at, request.end());
+    int start = Math.max(first, end - 1);
+    while (start > first && !line.get(start).created()) {
+      start--;
+    }
+    return line.subList(start, end);
+  }
+
+  /** Returns the commits that were first pushed to its branch, without others' merge commits. */
+  Stream<Commit> commitsOf(Request request) {
+    return pushesOf(request).stream()
+        .flatMap(push -> push.firstSeen().stream())
+        .filter(commit -> !isMergeCommit(commit.sha()) || commit.sha().equals(request.sha()));
+  }
+
+  /** Returns whether it only moves merged changes on, such as from develop to main. */
+  boolean isPromotion(Request request) {
+    PullRequest latest = request.latest();
+    if (request.isFromFork()) {
+      return false;
+    }
+    if (latest.headRef().equals(history.defaultBranch())) {
+      return true;
+    }
+    return !startsWithOwnWork(pushesOf(request))
+        && (hasEarlier(byBase.get(latest.headRef()), request)
+            || hasEarlier(byMergeCommit.get(latest.headSha()), request));
+  }
+
+  /** The lowest pull request of a stack has others merged into it, but is a change of its own. */
+  private boolean startsWithOwnWork(List<BranchPush> pushes) {
+    return !pushes.isEmpty()
+        && pushes.get(0).created()
+        && pushes.stream()
+            .filter(push -> !push.firstSeen().isEmpty())
+            .limit(1)
+            .anyMatch(push -> push.created() || !isMergeCommit(push.after()));
+  }
+
+  private static boolean hasEarlier(@Nullable List<Request> merged, Request request) {
+    return merged != null
+        && merged.stream()
+            .filter(other -> other.latest().number() != request.latest().number())
+            .limit(1)
+            .anyMatch(other -> !other.end().isAfter(request.end()));
+  }
+
+  private static void add(Map<String, List<Request>> index, String key, Request request) {
+    if (!key.isEmpty()) {
+      index.computeIfAbsent(key, unused -> new ArrayList<>(1)).add(request);
+    }
+  }
+}

@@ -1,0 +1,89 @@
+package dev.hookline.facts.change;
+
+import dev.hookline.facts.graph.Request;
+import dev.hookline.model.Commit;
+import dev.hookline.model.Mentions;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A merged pull request or a direct commit. Two changes are equal only if they are the same. */
+public final class Change {
+  private static final Duration MAX_COMMIT_AGE = Duration.ofDays(365);
+
+  private final @Nullable Request request;
+  private final List<Commit> commits;
+  private final List<String> paths;
+  private @Nullable String whyNot;
+
+  Change(@Nullable Request request, List<Commit> commits, List<String> paths) {
+    this.request = request;
+    this.commits = commits;
+    this.paths = paths;
+  }
+
+  /** Returns when a commit was written. A date over a year before its push is not believed. */
+  public static Instant writtenAt(Commit commit) {
+    return commit.authoredAt().isAfter(commit.pushedAt().minus(MAX_COMMIT_AGE))
+        ? commit.authoredAt()
+        : commit.pushedAt();
+  }
+
+  /** Returns its pull request; null for a direct commit. */
+  public @Nullable Request request() {
+    return request;
+  }
+
+  /** Returns its own commits, as far as pushes list them. A direct commit has exactly one. */
+  public List<Commit> commits() {
+    return commits;
+  }
+
+  /** Returns the changed files, as {@link Commit#paths}; empty if they are unknown. */
+  public List<String> paths() {
+    return paths;
+  }
+
+  /** Returns its merge commit, or the direct commit; empty if it is unknown. */
+  public String sha() {
+    return request == null ? commits.get(0).sha() : request.sha();
+  }
+
+  /** Returns the branch that it went into. */
+  public String base() {
+    return request == null ? commits.get(0).branch() : request.latest().baseRef();
+  }
+
+  /** Returns the title of the pull request, or the subject of the commit. */
+  public String title() {
+    return request == null ? commits.get(0).subject() : request.latest().title();
+  }
+
+  /** Returns when it was merged or pushed. */
+  public Instant mergedAt() {
+    return request == null ? commits.get(0).pushedAt() : request.end();
+  }
+
+  /** Returns what its description and then its commits refer to. */
+  public List<Mentions> mentions() {
+    return Stream.concat(
+            Stream.ofNullable(request).map(one -> one.latest().mentions()),
+            commits.stream().map(Commit::mentions))
+        .toList();
+  }
+
+  /** Returns promotion or backport if it only moves other changes, or else null. */
+  public @Nullable String whyNot() {
+    return whyNot;
+  }
+
+  boolean isPromotion() {
+    return "promotion".equals(whyNot);
+  }
+
+  void exclude(String reason) {
+    whyNot = reason;
+  }
+}

@@ -1,0 +1,97 @@
+package dev.hookline.facts.deployment;
+
+import dev.hookline.facts.change.Change;
+import dev.hookline.facts.change.Changes;
+import dev.hookline.facts.graph.History;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * The first deployment of a service that contains a change.
+ *
+ * @param linkMethod commit, or time if a guess led to the change
+ * @param isOld whether an unreported deployment probably brought the change earlier
+ */
+public record Delivery(
+    String service, Deployment deployment, Rollout rollout, String linkMethod, boolean isOld) {
+
+  /** The first known deployment may bring changes of this age, however often a team deploys. */
+  private static final Duration MIN_USUAL_GAP = Duration.ofDays(7);
+
+  private static final int ROLLOUTS_FOR_USUAL_GAP = 5;
+
+  /** Lets the successes of a service, oldest first, claim the changes that they contain. */
+  public static Map<Change, Delivery> claim(Rollouts rollouts) {
+    Service service = rollouts.service();
+    Changes changes = service.changes();
+    History history = changes.history();
+    Instant oldBefore = oldBefore(rollouts.all());
+    Map<Change, Delivery> deliveries = new HashMap<>();
+    BitSet seen = new BitSet();
+    for (Rollouts.Success success : rollouts.successes()) {
+      Deployment deployment = success.deployment();
+      String sha = deployment.code().sha();
+      boolean isKnown = history.graph().isKnown(sha);
+      boolean isFirst = success.rollout().equals(rollouts.all().get(0));
+      Map<Change, String> found = new LinkedHashMap<>();
+      changes.withHead(sha).forEach(change -> found.put(change, "commit"));
+      Function<String, Consumer<String>> collect =
+          method ->
+              commit -> {
+                for (Change change : changes.deliveredBy(commit)) {
+                  if (service.covers(change)) {
+                    found.putIfAbsent(change, method);
+                  }
+                }
+              };
+      history
+          .graph()
+          .visitNew(
+              isKnown ? sha : guessCommit(deployment, history),
+              seen,
+              collect.apply(isKnown ? "commit" : "time"),
+              collect.apply("time"));
+      found.forEach(
+          (change, method) -> {
+            if (!deliveries.containsKey(change) && service.covers(change)) {
+              boolean isOld = isFirst && change.mergedAt().isBefore(oldBefore);
+              deliveries.put(
+                  change,
+                  new Delivery(service.name(), deployment, success.rollout(), method, isOld));
+              if (!isOld && change.whyNot() == null) {
+                success.rollout().changes().add(change);
+              }
+            }
+          });
+    }
+    return deliveries;
+  }
+
+  /** Returns when the deployment succeeded. */
+  public Instant at() {
+    return deployment.liveAt();
+  }
+
+  /** An unknown commit has its branch, or else the default branch, as at the creation. */
+  private static String guessCommit(Deployment deployment, History history) {
+    String ref = deployment.code().ref();
+    String branch = history.log().to(ref).isEmpty() ? history.defaultBranch() : ref;
+    return history.log().tip(branch, deployment.createdAt());
+  }
+
+  private static Instant oldBefore(List<Rollout> rollouts) {
+    Duration usualGap = MIN_USUAL_GAP;
+    for (int i = 1; i < Math.min(rollouts.size(), ROLLOUTS_FOR_USUAL_GAP); i++) {
+      Duration gap = Duration.between(rollouts.get(i - 1).at(), rollouts.get(i).at());
+      usualGap = gap.compareTo(usualGap) > 0 ? gap : usualGap;
+    }
+    return rollouts.isEmpty() ? Instant.MIN : rollouts.get(0).at().minus(usualGap);
+  }
+}

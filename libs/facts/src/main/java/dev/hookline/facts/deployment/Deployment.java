@@ -1,0 +1,89 @@
+package dev.hookline.facts.deployment;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+
+/**
+ * An attempt to deploy a commit, found by any rule.
+ *
+ * @param method deployment_status, workflow, release, tag, merge or api
+ * @param environment may be empty
+ * @param createdAt when it began
+ */
+public record Deployment(
+    String source,
+    String method,
+    String id,
+    String environment,
+    boolean isProduction,
+    Code code,
+    Instant createdAt,
+    Progress progress,
+    String url,
+    String entityId) {
+
+  /** By success; those without one come last. Ids of digits sort like numbers. */
+  static final Comparator<Deployment> ORDER =
+      Comparator.comparing(Deployment::liveAt)
+          .thenComparing(Deployment::createdAt)
+          .thenComparing(deployment -> deployment.id().length())
+          .thenComparing(Deployment::id)
+          .thenComparing(Deployment::method)
+          .thenComparing(Deployment::environment);
+
+  /**
+   * What was deployed. Each text may be empty.
+   *
+   * @param ref the branch that was requested
+   * @param hashes possible commits of another repository, for GitOps
+   */
+  public record Code(String sha, String ref, String tag, List<String> hashes) {
+    static Code of(String sha, String ref) {
+      return new Code(sha, ref, "", List.of());
+    }
+  }
+
+  /**
+   * How it went.
+   *
+   * @param state the last state; may be empty
+   * @param successes when it reported success, oldest first
+   * @param failures when it reported a failure, oldest first
+   */
+  public record Progress(String state, List<Instant> successes, List<Instant> failures) {
+    static Progress success(Instant at) {
+      return new Progress("success", List.of(at), List.of());
+    }
+  }
+
+  /** Returns when it succeeded first; {@link Instant#MAX} if it did not. */
+  public Instant liveAt() {
+    return progress.successes().isEmpty() ? Instant.MAX : progress.successes().get(0);
+  }
+
+  /** Returns whether it succeeded in production. */
+  public boolean isLive() {
+    return isProduction && !progress.successes().isEmpty();
+  }
+
+  /** Returns the environment in lower case. One without a name is production. */
+  String target() {
+    return environment.isEmpty() ? "production" : environment.toLowerCase(Locale.ROOT);
+  }
+
+  Deployment ofCode(String codeSource, String sha) {
+    return new Deployment(
+        codeSource,
+        method,
+        id,
+        environment,
+        isProduction,
+        Code.of(sha, ""),
+        createdAt,
+        progress,
+        url,
+        entityId);
+  }
+}

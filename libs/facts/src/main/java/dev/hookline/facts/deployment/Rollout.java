@@ -1,0 +1,71 @@
+package dev.hookline.facts.deployment;
+
+import dev.hookline.facts.change.Change;
+import dev.hookline.facts.graph.Timeline;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** One commit of a service going live, in one or several environments. It counts once. */
+public final class Rollout {
+  private final Deployment first;
+  private final Set<String> environments = new HashSet<>();
+  private final List<Change> changes = new ArrayList<>();
+  private boolean isRollback;
+  private Instant rolledBackAt = Instant.MAX;
+  private Instant failedAt = Instant.MAX;
+
+  Rollout(Deployment first) {
+    this.first = first;
+  }
+
+  /** Returns its first success. */
+  public Deployment first() {
+    return first;
+  }
+
+  /** Returns the time of its first success. */
+  public Instant at() {
+    return first.liveAt();
+  }
+
+  /** Returns the changes that it brought to its service, without promotions and backports. */
+  public List<Change> changes() {
+    return changes;
+  }
+
+  /** Returns whether it brought back an older commit. */
+  public boolean isRollback() {
+    return isRollback;
+  }
+
+  /** Returns when a rollback replaced it first; {@link Instant#MAX} if none did. */
+  public Instant rolledBackAt() {
+    return rolledBackAt;
+  }
+
+  /** Returns its first failure status after a success; {@link Instant#MAX} if there is none. */
+  public Instant failedAt() {
+    return failedAt;
+  }
+
+  boolean hasReached(String environment) {
+    return environments.contains(environment);
+  }
+
+  void add(Deployment deployment) {
+    environments.add(deployment.target());
+    for (Instant failure : deployment.progress().failures()) {
+      if (failure.isAfter(deployment.liveAt())) {
+        failedAt = Timeline.min(failedAt, failure);
+      }
+    }
+  }
+
+  void rollBack(Rollout replaced, Instant at) {
+    isRollback = true;
+    replaced.rolledBackAt = Timeline.min(replaced.rolledBackAt, at);
+  }
+}

@@ -1,0 +1,176 @@
+package dev.hookline.facts.deployment;
+
+import dev.hookline.facts.catalog.Catalog;
+import dev.hookline.facts.change.Changes;
+import dev.hookline.model.DeploymentReport;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Gives each deployment to its services. */
+public final class Services {
+  private record Listed(Catalog.Service entry, Service service) {}
+
+  private final Catalog catalog;
+  private final ServiceDirectory directory;
+  private final Map<String, Changes> repositories;
+  private final Map<String, List<Deployment>> deployments = new HashMap<>();
+
+  /**
+   * Finds the deployments of some repositories.
+   *
+   * @param repositories by key, with {@link ServiceDirectory#UNKNOWN}
+   */
+  public Services(Catalog catalog, ServiceDirectory directory, Map<String, Changes> repositories) {
+    this.catalog = catalog;
+    this.directory = directory;
+    this.repositories = repositories;
+    repositories.forEach(
+        (key, changes) ->
+            deployments.put(key, new DeploymentRules(catalog, changes.history()).find()));
+  }
+
+  /** Returns whether a repository has the manifests from which services are deployed (GitOps). */
+  public boolean hasManifests(String key) {
+    return catalog.services().stream()
+        .flatMap(entry -> Stream.ofNullable(entry.deployedFrom()))
+        .anyMatch(from -> directory.withName(from.repository()).equals(key));
+  }
+
+  /** Returns the services of each repository by its key. */
+  public Map<String, List<Service>> assign(Collection<DeploymentReport> reports) {
+    Map<String, List<DeploymentReport>> reported =
+        reports.stream()
+            .filter(report -> !report.status().equals("void"))
+            .sorted(Comparator.comparing(DeploymentReport::at).thenComparing(DeploymentReport::id))
+            .collect(Collectors.groupingBy(directory::repositoryOf));
+    Map<String, List<Service>> all = new TreeMap<>();
+    repositories.forEach(
+        (key, changes) -> {
+          List<Service> services = of(key, changes, reported.getOrDefault(key, List.of()));
+          services.forEach(service -> service.deployments().sort(Deployment.ORDER));
+          all.put(key, services);
+        });
+    return all;
+  }
+
+  private List<Service> of(String key, Changes changes, List<DeploymentReport> reports) {
+    List<Catalog.Service> entries =
+        catalog.services().stream()
+            .filter(entry -> directory.withName(entry.repository()).equals(key))
+            .toList();
+    List<Listed> listed =
+        key.equals(ServiceDirectory.UNKNOWN) ? List.of() : group(entries, changes);
+    Service rest = new Service(changes.history().repository().name(), List.of(), changes);
+    boolean hasManifests = hasManifests(key);
+    for (Deployment deployment : deployments.getOrDefault(key, List.of())) {
+      List<Service> owners = ownersOf(deployment, listed);
+      owners.forEach(service -> service.deployments().add(deployment));
+      if (owners.isEmpty() && !hasManifests) {
+        rest.deployments().add(deployment);
+      }
+    }
+    List<Service> services = new ArrayList<>();
+    for (Listed one : listed) {
+      addFromManifests(one);
+      services.add(one.service());
+    }
+    addReports(reports, entries, changes, services);
+    if (!rest.deployments().isEmpty()
+        || (services.isEmpty() && !hasManifests && !key.equals(ServiceDirectory.UNKNOWN))) {
+      services.add(rest);
+    }
+    return services;
+  }
+
+  /** Services that no deployment tells apart count as one. */
+  private static List<Listed> group(List<Catalog.Service> entries, Changes changes) {
+    Map<List<Object>, List<Catalog.Service>> groups = new LinkedHashMap<>();
+    for (Catalog.Service entry : entries) {
+      List<Object> key =
+          List.of(
+              ServiceDirectory.lower(entry.environment()),
+              entry.tags(),
+              Optional.ofNullable(entry.deployedFrom()));
+      groups.computeIfAbsent(key, unused -> new ArrayList<>()).add(entry);
+    }
+    List<Listed> listed = new ArrayList<>();
+    for (List<Catalog.Service> group : groups.values()) {
+      String name = group.size() == 1 ? group.get(0).name() : changes.history().repository().name();
+      listed.add(new Listed(group.get(0), new Service(name, group, changes)));
+    }
+    return listed;
+  }
+
+  /** Services that name its tag or environment win over those that name none. */
+  private static List<Service> ownersOf(Deployment deployment, List<Listed> listed) {
+    String tag = deployment.code().tag();
+    List<Service> named = new ArrayList<>();
+    List<Service> general = new ArrayList<>();
+    for (Listed one : listed) {
+      Catalog.Service entry = one.entry();
+      if (entry.deployedFrom() != null) {
+        continue;
+      }
+      if (!tag.isEmpty() && !entry.tags().isEmpty()) {
+        if (Glob.matches(entry.tags(), tag)) {
+          named.add(one.service());
+        }
+      } else if (entry.environment().isEmpty()) {
+        general.add(one.service());
+      } else if (entry.environment().equalsIgnoreCase(deployment.target())) {
+        named.add(one.service());
+      }
+    }
+    return named.isEmpty() ? general : named;
+  }
+
+  private void addFromManifests(Listed listed) {
+    Catalog.DeployedFrom from = listed.entry().deployedFrom();
+    String key = from == null ? ServiceDirectory.UNKNOWN : directory.withName(from.repository());
+    Changes manifests = repositories.get(key);
+    if (from != null && manifests != null) {
+      GitOps gitOps =
+          new GitOps(manifests.history(), from.path(), listed.service().changes().history());
+      String environment = listed.entry().environment();
+      for (Deployment deployment : deployments.getOrDefault(key, List.of())) {
+        if (deployment.isLive()
+            && (environment.isEmpty() || environment.equalsIgnoreCase(deployment.target()))) {
+          gitOps.next(deployment).ifPresent(listed.service().deployments()::add);
+        }
+      }
+    }
+  }
+
+  /** A report names its service, so that one stands alone even if others are deployed with it. */
+  private void addReports(
+      List<DeploymentReport> reports,
+      List<Catalog.Service> entries,
+      Changes changes,
+      List<Service> services) {
+    DeploymentRules rules = new DeploymentRules(catalog, changes.history());
+    Map<String, Service> byName = new HashMap<>();
+    services.forEach(service -> byName.put(ServiceDirectory.lower(service.name()), service));
+    for (DeploymentReport report : reports) {
+      Service service = byName.get(ServiceDirectory.lower(report.service()));
+      if (service == null) {
+        List<Catalog.Service> own =
+            entries.stream()
+                .filter(entry -> entry.name().equalsIgnoreCase(report.service()))
+                .toList();
+        service = new Service(own.isEmpty() ? report.service() : own.get(0).name(), own, changes);
+        byName.put(ServiceDirectory.lower(report.service()), service);
+        services.add(service);
+      }
+      service.deployments().add(rules.fromReport(report));
+    }
+  }
+}

@@ -1,0 +1,96 @@
+package dev.hookline.facts.failure;
+
+import dev.hookline.facts.catalog.Catalog;
+import dev.hookline.facts.row.IssueFact;
+import dev.hookline.model.Incident;
+import dev.hookline.model.IncidentReport;
+import dev.hookline.model.Issue;
+import java.time.Instant;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An incident from any source: an issue, an on-call tool or the API.
+ *
+ * @param key such as acme/shop#12 or SHOP-12
+ * @param namedDeployment id of the deployment that it blames; may be empty
+ * @param whyNot why it fails no deployment, whatever was deployed; null if it may
+ */
+public record Outage(
+    String source,
+    String id,
+    String key,
+    String title,
+    Suspects suspects,
+    Instant openedAt,
+    @Nullable Instant resolvedAt,
+    String namedDeployment,
+    @Nullable String whyNot,
+    String url,
+    String entityId) {
+
+  private static final int MAX_MERGES = 10;
+
+  /** Returns whether the catalog calls an issue an incident. A deleted one is none. */
+  public static boolean isIncident(Issue issue, Catalog catalog) {
+    return !issue.deleted() && catalog.incidents().matches(issue.type(), Suspects.labelsOf(issue));
+  }
+
+  /** Returns the incident that an issue stands for, with the key and resolution of its fact. */
+  public static Outage of(Issue issue, IssueFact fact, Suspects suspects) {
+    String whyNot =
+        switch (issue.closeReason()) {
+          case "duplicate" -> "duplicate";
+          case "not_planned" -> "not planned";
+          default -> null;
+        };
+    return new Outage(
+        issue.origin().source(),
+        Long.toString(issue.id()),
+        fact.issueKey(),
+        issue.title(),
+        suspects,
+        issue.createdAt(),
+        fact.resolvedAt(),
+        issue.namedDeployment(),
+        whyNot,
+        issue.url(),
+        "issue:" + issue.id());
+  }
+
+  /** Returns the incident of an on-call tool. One that was merged ends with its target. */
+  public static Outage of(Incident incident, Map<String, Incident> byId, Suspects suspects) {
+    Incident target = incident;
+    for (int i = 0; i < MAX_MERGES && target != null && !target.mergedInto().isEmpty(); i++) {
+      target = byId.get(target.mergedInto());
+    }
+    return new Outage(
+        incident.origin().source(),
+        incident.id(),
+        incident.service() + "#" + incident.number(),
+        incident.title(),
+        suspects,
+        incident.createdAt(),
+        target == null ? null : target.resolvedAt(),
+        "",
+        incident.urgency().equals("low") ? "low urgency" : null,
+        incident.url(),
+        "incident:" + incident.number());
+  }
+
+  /** Returns the incident that a report to the API stands for. */
+  public static Outage of(IncidentReport report, Suspects suspects) {
+    return new Outage(
+        report.origin().source(),
+        report.id(),
+        report.id(),
+        report.title(),
+        suspects,
+        report.openedAt(),
+        report.resolvedAt(),
+        report.deployment(),
+        null,
+        report.url(),
+        "incident:" + report.id());
+  }
+}

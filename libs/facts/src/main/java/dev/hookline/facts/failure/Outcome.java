@@ -1,0 +1,18 @@
+package dev.hookline.facts.failure;
+
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What came of a rollout.
+ *
+ * @param failure incident, rolled back, reverted or failure status; null if it did not fail
+ * @param recoveredAt null unless it failed and recovered
+ * @param isRework whether it repaired an earlier rollout
+ */
+public record Outcome(
+    @Nullable String failure, @Nullable Instant recoveredAt, long incidents, boolean isRework) {
+
+  /** The outcome of a deployment that is in no rollout. */
+  public static final Outcome NONE = new Outcome(null, null, 0, false);
+}

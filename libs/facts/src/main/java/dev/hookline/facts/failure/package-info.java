@@ -1,0 +1,5 @@
+/** Which rollouts failed, when they recovered, and which are rework. */
+@NullMarked
+package dev.hookline.facts.failure;
+
+import org.jspecify.annotations.NullMarked;

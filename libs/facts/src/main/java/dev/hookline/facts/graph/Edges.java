@@ -1,0 +1,98 @@
+package dev.hookline.facts.graph;
+
+import dev.hookline.model.Commit;
+import dev.hookline.model.PullRequestChange;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Derives the edges of the commit graph from pushes and pull requests. */
+final class Edges {
+  private final CommitGraph graph = new CommitGraph();
+  private final List<CommitGraph.Gap> gaps = new ArrayList<>();
+  private final Map<String, List<PullRequestChange>> statesByBranch = new HashMap<>();
+  private final Set<String> tips = new HashSet<>();
+  private final PushLog log;
+  private final String defaultBranch;
+
+  private Edges(PushLog log, String defaultBranch) {
+    this.log = log;
+    this.defaultBranch = defaultBranch;
+  }
+
+  static CommitGraph graphOf(PushLog log, List<Request> requests, String defaultBranch) {
+    Edges edges = new Edges(log, defaultBranch);
+    for (BranchPush push : log.pushes()) {
+      // Commits enter the graph in the order of time, which keeps searches short.
+      edges.graph.addEdge(push.after(), "");
+      if (!push.commits().isEmpty()) {
+        edges.tips.add(push.after());
+      }
+    }
+    requests.forEach(edges::addRequest);
+    edges
+        .statesByBranch
+        .values()
+        .forEach(states -> states.sort(Comparator.comparing(PullRequestChange::at)));
+    for (List<BranchPush> line : log.branches()) {
+      String previous = "";
+      for (BranchPush push : line) {
+        edges.addPush(push, previous);
+        previous = push.after();
+      }
+    }
+    edges.gaps.sort(Comparator.comparing(CommitGraph.Gap::at));
+    edges.graph.complete(edges.gaps);
+    return edges.graph;
+  }
+
+  private void addRequest(Request request) {
+    if (request.mergedAt() != null) {
+      graph.addEdge(request.sha(), request.latest().headSha());
+    }
+    if (!request.isFromFork()) {
+      statesByBranch
+          .computeIfAbsent(request.latest().headRef(), branch -> new ArrayList<>())
+          .addAll(request.states());
+    }
+  }
+
+  private void addPush(BranchPush push, String previous) {
+    boolean isNewBranch = push.created() || (push.before().isEmpty() && previous.isEmpty());
+    String parent = "";
+    if (!isNewBranch && !push.forced()) {
+      parent = push.before().isEmpty() ? previous : push.before();
+      if (!previous.isEmpty() && !parent.equals(previous)) {
+        gaps.add(new CommitGraph.Gap(push.at(), parent, previous));
+      }
+    } else if (!push.commits().isEmpty() && !push.onDefaultBranch()) {
+      parent = branchPoint(push, isNewBranch);
+    }
+    graph.addEdge(push.after(), parent);
+    push.commits().forEach(commit -> graph.addEdge(push.after(), commit.sha()));
+    for (Commit commit : push.firstSeen()) {
+      if (!tips.contains(commit.sha())) {
+        graph.addEdge(commit.sha(), parent);
+      }
+      parent = commit.sha();
+    }
+  }
+
+  /** Returns the base of the branch's next pull request event. Without one, it adds a guess. */
+  private String branchPoint(BranchPush push, boolean isNewBranch) {
+    List<PullRequestChange> states = statesByBranch.getOrDefault(push.branch(), List.of());
+    int next = Timeline.countBefore(states, PullRequestChange::at, push.at());
+    if (next < states.size()) {
+      PullRequestChange state = states.get(next);
+      return state.baseSha().isEmpty() ? log.tip(state.baseRef(), push.at()) : state.baseSha();
+    }
+    if (isNewBranch) {
+      graph.addGuess(push.commits().get(0).sha(), log.tip(defaultBranch, push.at()));
+    }
+    return "";
+  }
+}

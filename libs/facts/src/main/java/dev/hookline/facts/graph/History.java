@@ -1,0 +1,36 @@
+package dev.hookline.facts.graph;
+
+import dev.hookline.model.Push;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+
+/**
+ * What happened in a repository.
+ *
+ * @param requests all pull requests, by number
+ * @param merged the merged ones, in the order of their merges
+ */
+public record History(
+    RepositoryObjects repository,
+    String defaultBranch,
+    PushLog log,
+    List<Request> requests,
+    List<Request> merged,
+    CommitGraph graph) {
+
+  /** Derives the history from a repository's objects. */
+  public static History of(RepositoryObjects objects, Predicate<Push> isByBot) {
+    PushLog log = new PushLog(objects, isByBot);
+    List<Request> requests = Request.allOf(objects, log);
+    List<Request> merged =
+        requests.stream()
+            .filter(request -> request.mergedAt() != null)
+            .sorted(Comparator.comparing(Request::end))
+            .toList();
+    log.addMissingPushes(merged);
+    String defaultBranch = objects.defaultBranch();
+    return new History(
+        objects, defaultBranch, log, requests, merged, Edges.graphOf(log, requests, defaultBranch));
+  }
+}

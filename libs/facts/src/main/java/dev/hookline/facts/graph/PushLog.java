@@ -1,0 +1,151 @@
+package dev.hookline.facts.graph;
+
+import dev.hookline.model.Commit;
+import dev.hookline.model.Push;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** The pushes to a repository's branches, in the order in which they happened. */
+public final class PushLog {
+  private record Key(String branch, Instant at, String after) {}
+
+  private final List<BranchPush> pushes = new ArrayList<>();
+  private final Map<String, Commit> commits = new LinkedHashMap<>();
+  private final SortedMap<String, List<BranchPush>> branches = new TreeMap<>();
+
+  PushLog(RepositoryObjects objects, Predicate<Push> isByBot) {
+    for (BranchPush listed : inOrder(read(objects, isByBot))) {
+      List<Commit> firstSeen = new ArrayList<>();
+      for (Commit commit : listed.commits()) {
+        if (commits.putIfAbsent(commit.sha(), commit) == null) {
+          firstSeen.add(commit);
+        }
+      }
+      BranchPush push = listed.withFirstSeen(List.copyOf(firstSeen));
+      pushes.add(push);
+      branches.computeIfAbsent(push.branch(), branch -> new ArrayList<>()).add(push);
+    }
+  }
+
+  /** Returns the reported pushes, oldest first. */
+  public List<BranchPush> pushes() {
+    return pushes;
+  }
+
+  /** Returns each commit as its first push lists it, by hash and oldest first. */
+  public Map<String, Commit> commits() {
+    return commits;
+  }
+
+  /** Returns the pushes to a branch, oldest first. A merge without a push stands for one. */
+  public List<BranchPush> to(String branch) {
+    return branches.getOrDefault(branch, List.of());
+  }
+
+  /** Returns the commit of a branch at a time; empty if it is unknown. */
+  public String tip(String branch, Instant at) {
+    List<BranchPush> line = to(branch);
+    int count = Timeline.countUntil(line, BranchPush::at, at);
+    return count == 0 ? "" : line.get(count - 1).after();
+  }
+
+  Collection<List<BranchPush>> branches() {
+    return branches.values();
+  }
+
+  /** Adds a push for each merge whose own push was not reported. */
+  void addMissingPushes(List<Request> merged) {
+    Set<List<String>> pushed = new HashSet<>();
+    for (BranchPush push : pushes) {
+      pushed.add(List.of(push.branch(), push.after()));
+      push.commits().forEach(commit -> pushed.add(List.of(push.branch(), commit.sha())));
+    }
+    for (Request request : merged) {
+      String base = request.latest().baseRef();
+      if (!request.sha().isEmpty() && !pushed.contains(List.of(base, request.sha()))) {
+        branches
+            .computeIfAbsent(base, branch -> new ArrayList<>())
+            .add(BranchPush.ofMerge(base, request.end(), request.sha()));
+      }
+    }
+    branches.values().forEach(line -> line.sort(Comparator.comparing(BranchPush::at)));
+  }
+
+  private static Map<Key, BranchPush> read(RepositoryObjects objects, Predicate<Push> isByBot) {
+    Map<String, List<Commit>> byEvent =
+        objects.all(Commit.class).collect(Collectors.groupingBy(c -> c.origin().eventId()));
+    Map<Key, BranchPush> found = new LinkedHashMap<>();
+    for (Push push :
+        objects
+            .all(Push.class)
+            .filter(one -> !one.isTag() && !one.deleted())
+            .sorted(Comparator.comparing(one -> one.origin().eventId()))
+            .toList()) {
+      List<Commit> listed =
+          byEvent.getOrDefault(push.origin().eventId(), List.of()).stream()
+              .filter(commit -> !commit.sha().equals(push.beforeSha()))
+              .sorted(Comparator.comparingLong(Commit::position).thenComparing(Commit::sha))
+              .toList();
+      String after =
+          push.afterSha().isEmpty() && !listed.isEmpty()
+              ? listed.get(listed.size() - 1).sha()
+              : push.afterSha();
+      if (!after.isEmpty()) {
+        found.putIfAbsent(
+            new Key(push.ref(), push.pushedAt(), after),
+            new BranchPush(
+                push.ref(),
+                push.pushedAt(),
+                push.beforeSha(),
+                after,
+                push.created(),
+                push.forced(),
+                push.onDefaultBranch(),
+                isByBot.test(push),
+                listed,
+                List.of()));
+      }
+    }
+    return found;
+  }
+
+  /** Sorts by time. Pushes with the same time follow the chain from before to after. */
+  private static List<BranchPush> inOrder(Map<Key, BranchPush> pushes) {
+    Map<Key, Integer> depths = new HashMap<>();
+    for (Key last : pushes.keySet()) {
+      Deque<Key> chain = new ArrayDeque<>();
+      Key key = last;
+      while (pushes.containsKey(key) && depths.putIfAbsent(key, 0) == null) {
+        chain.push(key);
+        key = new Key(key.branch(), key.at(), pushes.get(key).before());
+      }
+      int depth = depths.getOrDefault(key, -1);
+      for (Key next : chain) {
+        depths.put(next, ++depth);
+      }
+    }
+    return pushes.keySet().stream()
+        .sorted(
+            Comparator.comparing(Key::at)
+                .thenComparing(depths::get)
+                .thenComparing(key -> pushes.get(key).commits().stream().noneMatch(Commit::isNew))
+                .thenComparing(Key::branch)
+                .thenComparing(Key::after))
+        .map(pushes::get)
+        .toList();
+  }
+}

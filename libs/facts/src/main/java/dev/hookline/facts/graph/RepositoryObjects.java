@@ -1,0 +1,66 @@
+package dev.hookline.facts.graph;
+
+import dev.hookline.model.ModelObject;
+import dev.hookline.model.Push;
+import dev.hookline.model.Repository;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The objects of one repository, by type. */
+public final class RepositoryObjects {
+  private final String source;
+  private final long id;
+  private final Map<Class<?>, List<ModelObject>> byType = new HashMap<>();
+  private String name = "";
+  private String defaultBranch = "";
+
+  /** Creates a repository without objects. */
+  public RepositoryObjects(String source, long id) {
+    this.source = source;
+    this.id = id;
+  }
+
+  /** Adds an object of this repository. */
+  public void add(ModelObject object) {
+    if (object instanceof Repository repository) {
+      name = repository.name();
+      defaultBranch = repository.defaultBranch();
+    }
+    byType.computeIfAbsent(object.getClass(), type -> new ArrayList<>()).add(object);
+  }
+
+  /** Returns the objects of a type, in no particular order. */
+  public <T extends ModelObject> Stream<T> all(Class<T> type) {
+    return byType.getOrDefault(type, List.of()).stream().map(type::cast);
+  }
+
+  /** Returns the provider, such as github. */
+  public String source() {
+    return source;
+  }
+
+  /** Returns the provider's id; 0 stands for a repository that is not known. */
+  public long id() {
+    return id;
+  }
+
+  /** Returns the newest name; empty if no event names it. */
+  public String name() {
+    return name;
+  }
+
+  /** Returns the default branch: that of the newest event, or else of the newest push to it. */
+  public String defaultBranch() {
+    return !defaultBranch.isEmpty()
+        ? defaultBranch
+        : all(Push.class)
+            .filter(push -> push.onDefaultBranch() && !push.isTag())
+            .max(Comparator.comparing(Push::pushedAt).thenComparing(Push::ref))
+            .map(Push::ref)
+            .orElse("");
+  }
+}

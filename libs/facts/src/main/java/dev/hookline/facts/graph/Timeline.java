@@ -1,0 +1,45 @@
+package dev.hookline.facts.graph;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** Binary searches in lists that are sorted by time. */
+public final class Timeline {
+  private Timeline() {}
+
+  /** Returns the number of items at or before a time, which is the index of the first later one. */
+  public static <T> int countUntil(List<T> items, Function<T, Instant> timeOf, Instant time) {
+    return firstMatch(items, item -> timeOf.apply(item).isAfter(time));
+  }
+
+  /** Returns the number of items before a time. */
+  public static <T> int countBefore(List<T> items, Function<T, Instant> timeOf, Instant time) {
+    return firstMatch(items, item -> !timeOf.apply(item).isBefore(time));
+  }
+
+  /** Returns the earlier of two times. */
+  public static Instant min(Instant one, Instant other) {
+    return one.isAfter(other) ? other : one;
+  }
+
+  /** Returns the later of two times. */
+  public static Instant max(Instant one, Instant other) {
+    return one.isAfter(other) ? one : other;
+  }
+
+  private static <T> int firstMatch(List<T> items, Predicate<T> isLate) {
+    int low = 0;
+    int high = items.size();
+    while (low < high) {
+      int middle = (low + high) >>> 1;
+      if (isLate.test(items.get(middle))) {
+        high = middle;
+      } else {
+        low = middle + 1;
+      }
+    }
+    return low;
+  }
+}

@@ -1,0 +1,69 @@
+package dev.hookline.facts.review;
+
+import dev.hookline.facts.graph.Request;
+import dev.hookline.facts.graph.Timeline;
+import dev.hookline.model.PullRequestChange;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The spans in which a pull request was open and not a draft. */
+public final class ReadyTime {
+  private record Span(Instant from, Instant until) {}
+
+  private final List<Span> spans = new ArrayList<>();
+
+  /** Follows the states of a pull request from its creation to its end. */
+  public ReadyTime(Request request) {
+    Instant end = request.end();
+    Instant since = Timeline.min(request.latest().createdAt(), end);
+    boolean isReady = !wasOpenedAsDraft(request);
+    for (PullRequestChange state : request.states()) {
+      // The end of a draft is dated by the last change of the pull request, which may be later.
+      Instant at = Timeline.max(since, Timeline.min(state.at(), end));
+      boolean isNowReady = state.state().equals("open") && !state.draft();
+      if (isReady != isNowReady) {
+        if (isReady) {
+          spans.add(new Span(since, at));
+        }
+        since = at;
+        isReady = isNowReady;
+      }
+    }
+    if (isReady) {
+      spans.add(new Span(since, end));
+    } else if (spans.isEmpty() && request.mergedAt() != null) {
+      spans.add(new Span(end, end));
+    }
+  }
+
+  /** Returns when it was ready first; null if it was a draft all the time. */
+  public @Nullable Instant firstReadyAt() {
+    return spans.isEmpty() ? null : spans.get(0).from();
+  }
+
+  boolean includes(Instant at) {
+    return spans.stream().anyMatch(span -> !at.isBefore(span.from()) && !at.isAfter(span.until()));
+  }
+
+  /** Returns for how many seconds it was ready before a time. */
+  long secondsUntil(Instant at) {
+    return spans.stream()
+        .filter(span -> span.from().isBefore(at))
+        .mapToLong(
+            span -> Timeline.min(span.until(), at).getEpochSecond() - span.from().getEpochSecond())
+        .sum();
+  }
+
+  private static boolean wasOpenedAsDraft(Request request) {
+    if (request.states().isEmpty()) {
+      return request.latest().draft() && request.mergedAt() == null;
+    }
+    PullRequestChange first = request.states().get(0);
+    return first.action().equals("ready_for_review")
+        || (first.draft()
+            && !first.action().equals("converted_to_draft")
+            && !first.state().equals("merged"));
+  }
+}
