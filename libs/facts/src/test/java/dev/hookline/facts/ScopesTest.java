@@ -1,0 +1,153 @@
+package dev.hookline.facts;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import dev.hookline.facts.catalog.Catalog;
+import dev.hookline.facts.people.People;
+import dev.hookline.facts.row.DeploymentFact;
+import dev.hookline.facts.row.IncidentFact;
+import dev.hookline.model.DeploymentReport;
+import dev.hookline.model.IncidentReport;
+import dev.hookline.model.Issue;
+import dev.hookline.model.ModelObject;
+import dev.hookline.model.Origin;
+import dev.hookline.model.Repository;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class ScopesTest {
+  private static final Instant NOON = Instant.parse("2026-11-02T12:00:00Z");
+  private static final Catalog CATALOG =
+      TestCatalogs.parse(
+          """
+          services:
+            orders: {repository: acme/orders, deployed_from: {repository: acme/fleet, path: orders}}
+            web: {repository: acme/web, project: SHOP}
+            app: {repository: acme/app, project: SHOP}
+          """);
+  private static final List<Repository> REPOSITORIES =
+      List.of(
+          new Repository(from("github"), 1, "acme/fleet", "main"),
+          new Repository(from("github"), 2, "acme/orders", "main"),
+          new Repository(from("github"), 3, "acme/web", "main"),
+          new Repository(from("github"), 4, "acme/app", "main"),
+          new Repository(from("github"), 5, "acme/docs", "main"),
+          new Repository(from("jira"), 6, "SHOP", ""));
+  private static final List<DeploymentReport> REPORTS =
+      List.of(
+          deployed("d1", "orders", "", "success"),
+          deployed("d2", "search", "acme/docs", "success"),
+          deployed("d3", "mainframe", "", "success"),
+          deployed("d4", "web", "", "void"),
+          deployed("d5", "app", "", "success"));
+  private static final Scopes SCOPES = Scopes.of(CATALOG, REPOSITORIES, REPORTS);
+
+  @Test
+  void tiesRepositoriesByManifestsAndByJiraProject() {
+    assertThat(REPOSITORIES)
+        .extracting(SCOPES::ofObject)
+        .containsExactly("github:1", "github:1", "github:3", "github:3", "github:5", "jira:6");
+  }
+
+  @Test
+  void routesAnIssueByLabelThenProjectThenRepository() {
+    assertThat(SCOPES.ofObject(issue("jira", 6, "Orders"))).isEqualTo("github:1");
+    assertThat(SCOPES.ofObject(issue("jira", 6, "urgent"))).isEqualTo("github:3");
+    assertThat(SCOPES.ofObject(issue("github", 5, "urgent"))).isEqualTo("github:5");
+    assertThat(SCOPES.ofObject(issue("jira", 7, "urgent"))).isEqualTo(Scopes.UNMATCHED);
+  }
+
+  @Test
+  void scopesOneByOneGiveTheRowsOfTheWholeOrganisation() {
+    List<ModelObject> routed = new ArrayList<>(REPORTS);
+    routed.addAll(
+        List.of(
+            incident("search", 1),
+            incident("mainframe", 1),
+            incident("nothing", 1),
+            incident("orders", 49)));
+    routed.addAll(List.of(issue("jira", 6, "urgent"), issue("github", 5, "orders")));
+
+    DeliveryFacts whole = compute(routed.stream());
+
+    assertThat(
+            SCOPES.all().stream()
+                .flatMap(
+                    scope ->
+                        compute(routed.stream().filter(one -> SCOPES.ofObject(one).equals(scope)))
+                            .all()
+                            .stream()))
+        .containsExactlyInAnyOrderElementsOf(whole.all());
+    assertThat(whole.deployments())
+        .extracting(DeploymentFact::service, DeploymentFact::repoId, DeploymentFact::failure)
+        .containsExactlyInAnyOrder(
+            tuple("orders", 2L, "incident"),
+            tuple("search", 5L, "incident"),
+            tuple("mainframe", 0L, "incident"),
+            tuple("app", 4L, "incident"));
+    assertThat(whole.incidents())
+        .filteredOn(row -> !row.counted())
+        .extracting(IncidentFact::incidentId, IncidentFact::whyNot)
+        .containsExactly(
+            tuple("nothing", "no deployed service of this name"),
+            tuple("orders", "no deployment within the incident window"));
+  }
+
+  private static DeliveryFacts compute(Stream<ModelObject> routed) {
+    People people = People.of(CATALOG, List.of(), List.of());
+    return DeliveryFacts.compute(
+        "acme", CATALOG, people, Stream.concat(REPOSITORIES.stream(), routed).toList());
+  }
+
+  private static DeploymentReport deployed(
+      String id, String service, String repository, String status) {
+    return new DeploymentReport(
+        from("api"), id, service, repository, "", "production", status, NOON, "", "");
+  }
+
+  private static IncidentReport incident(String service, int hoursLater) {
+    return new IncidentReport(
+        from("api"),
+        service,
+        service,
+        "",
+        "",
+        NOON.plus(Duration.ofHours(hoursLater)),
+        null,
+        "",
+        false,
+        "");
+  }
+
+  private static Issue issue(String source, long repoId, String label) {
+    return new Issue(
+        from(source),
+        1,
+        repoId,
+        "#1",
+        "",
+        "",
+        false,
+        "",
+        "open",
+        "new",
+        "",
+        List.of("incident", label),
+        "",
+        NOON,
+        null,
+        null,
+        "",
+        false,
+        "");
+  }
+
+  private static Origin from(String source) {
+    return new Origin("acme", source, "event", 1);
+  }
+}
