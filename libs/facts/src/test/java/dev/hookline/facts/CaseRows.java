@@ -1,0 +1,171 @@
+package dev.hookline.facts;
+
+import static dev.hookline.facts.TestObjects.ORG;
+import static dev.hookline.facts.TestObjects.only;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hookline.facts.TestObjects.Delivery;
+import dev.hookline.facts.catalog.Catalog;
+import dev.hookline.facts.ci.WorkflowRunFacts;
+import dev.hookline.facts.issue.IssueFacts;
+import dev.hookline.facts.people.People;
+import dev.hookline.facts.row.ChangeFact;
+import dev.hookline.facts.row.DeploymentFact;
+import dev.hookline.facts.row.Fact;
+import dev.hookline.facts.row.PullRequestFact;
+import dev.hookline.model.Account;
+import dev.hookline.model.DeploymentReport;
+import dev.hookline.model.Issue;
+import dev.hookline.model.IssueTransition;
+import dev.hookline.model.ModelObject;
+import dev.hookline.model.Repository;
+import dev.hookline.model.TeamChange;
+import dev.hookline.model.WorkflowJob;
+import dev.hookline.model.WorkflowRun;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Random;
+import org.jspecify.annotations.Nullable;
+
+/** The facts that a file of resources/cases gives. */
+record CaseRows(List<Fact> facts) {
+
+  private static final int SHUFFLES = 5;
+
+  /** Computes a case, and checks that other orders of arrival give the same rows. */
+  static CaseRows of(String name) {
+    JsonNode json = read(name);
+    Catalog catalog = TestCatalogs.parse(json.path("catalog").asText());
+    List<Delivery> deliveries = TestObjects.readCase(json);
+    List<Fact> facts = compute(catalog, TestObjects.of(deliveries));
+    for (int seed = 0; seed < SHUFFLES; seed++) {
+      assertThat(compute(catalog, TestObjects.of(shuffle(deliveries, new Random(seed)))))
+          .as("%s, shuffled with seed %d", name, seed)
+          .containsExactlyElementsOf(facts);
+    }
+    return new CaseRows(facts);
+  }
+
+  static @Nullable Double hours(@Nullable Long seconds) {
+    return seconds == null ? null : Math.round(seconds / 36.0) / 100.0;
+  }
+
+  <T extends Fact> List<T> all(Class<T> type) {
+    return facts.stream().filter(type::isInstance).map(type::cast).toList();
+  }
+
+  /** Returns the changes, pull requests and deployments of one repository. */
+  CaseRows in(long repoId) {
+    List<Fact> rows = new ArrayList<>();
+    all(ChangeFact.class).stream().filter(row -> row.repoId() == repoId).forEach(rows::add);
+    all(PullRequestFact.class).stream().filter(row -> row.repoId() == repoId).forEach(rows::add);
+    all(DeploymentFact.class).stream().filter(row -> row.repoId() == repoId).forEach(rows::add);
+    return new CaseRows(rows);
+  }
+
+  PullRequestFact pullRequest(long number) {
+    List<PullRequestFact> found =
+        all(PullRequestFact.class).stream().filter(row -> row.number() == number).toList();
+    assertThat(found).as("pull request %d", number).hasSize(1);
+    return found.get(0);
+  }
+
+  @Nullable Double leadHoursOf(long number) {
+    return hours(pullRequest(number).leadSeconds());
+  }
+
+  /** Returns the lead times of the counted changes, shortest first. */
+  List<Double> leadHours() {
+    return all(ChangeFact.class).stream()
+        .filter(ChangeFact::counted)
+        .map(change -> requireNonNull(hours(change.leadSeconds())))
+        .sorted()
+        .toList();
+  }
+
+  /** Returns the counted deployments, oldest first. */
+  List<DeploymentFact> rollouts() {
+    return all(DeploymentFact.class).stream()
+        .filter(DeploymentFact::counted)
+        .sorted(Comparator.comparing(DeploymentFact::succeededAt))
+        .toList();
+  }
+
+  List<Double> recoveryHours() {
+    return rollouts().stream()
+        .filter(rollout -> rollout.recoverySeconds() != null)
+        .map(rollout -> hours(rollout.recoverySeconds()))
+        .toList();
+  }
+
+  private static JsonNode read(String name) {
+    try (var in = CaseRows.class.getResourceAsStream("/cases/" + name + ".json")) {
+      return new ObjectMapper().readTree(requireNonNull(in, name));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** GitLab's events keep their time of receipt, because some have no other time. */
+  private static List<Delivery> shuffle(List<Delivery> deliveries, Random random) {
+    List<Delivery> shuffled = new ArrayList<>(deliveries);
+    Collections.shuffle(shuffled, random);
+    for (int i = 0; i < shuffled.size(); i++) {
+      Delivery one = shuffled.get(i);
+      if (!one.source().equals("gitlab")) {
+        shuffled.set(
+            i,
+            new Delivery(
+                one.source(), one.eventType(), one.body(), deliveries.get(i).receivedAt()));
+      }
+    }
+    return shuffled;
+  }
+
+  /** Computes scope by scope, as the fact store does. */
+  private static List<Fact> compute(Catalog catalog, List<ModelObject> objects) {
+    People people =
+        People.of(catalog, only(Account.class, objects), only(TeamChange.class, objects));
+    List<Repository> repositories = only(Repository.class, objects);
+    Scopes scopes = Scopes.of(catalog, repositories, only(DeploymentReport.class, objects));
+    List<Fact> facts = new ArrayList<>();
+    for (String scope : scopes.all()) {
+      List<ModelObject> input =
+          objects.stream()
+              .filter(
+                  one ->
+                      one instanceof Repository
+                          || one instanceof IssueTransition
+                          || scopes.ofObject(one).equals(scope))
+              .toList();
+      facts.addAll(DeliveryFacts.compute(ORG, catalog, people, input).all());
+      scopes.repositories(scope).forEach(one -> facts.addAll(issuesAndRuns(one, objects)));
+    }
+    return facts;
+  }
+
+  /** The repositories of a case have different ids, whatever their source. */
+  private static List<Fact> issuesAndRuns(Repository repository, List<ModelObject> objects) {
+    long id = repository.repoId();
+    IssueFacts issues =
+        IssueFacts.compute(
+            repository.name(),
+            only(Issue.class, objects).stream().filter(issue -> issue.repoId() == id).toList(),
+            only(IssueTransition.class, objects));
+    List<Fact> facts = new ArrayList<>(issues.issues());
+    facts.addAll(issues.transitions());
+    facts.addAll(
+        WorkflowRunFacts.compute(
+            repository.name(),
+            only(WorkflowRun.class, objects).stream().filter(run -> run.repoId() == id).toList(),
+            only(WorkflowJob.class, objects)));
+    return facts;
+  }
+}
