@@ -35,6 +35,7 @@ public record Delivery(
     Instant oldBefore = oldBefore(rollouts.all());
     Map<Change, Delivery> deliveries = new HashMap<>();
     BitSet seen = new BitSet();
+    boolean shipsOtherBranches = shipsOtherBranches(rollouts, history);
     for (Rollouts.Success success : rollouts.successes()) {
       Deployment deployment = success.deployment();
       String sha = deployment.code().sha();
@@ -54,7 +55,7 @@ public record Delivery(
       history
           .graph()
           .visitNew(
-              isKnown ? sha : guessCommit(deployment, history),
+              isKnown ? sha : guessCommit(deployment, history, shipsOtherBranches),
               seen,
               collect.apply(isKnown ? "commit" : "time"),
               collect.apply("time"));
@@ -79,11 +80,27 @@ public record Delivery(
     return deployment.liveAt();
   }
 
-  /** An unknown commit has its branch, or else the default branch, as at the creation. */
-  private static String guessCommit(Deployment deployment, History history) {
-    String ref = deployment.code().ref();
-    String branch = history.log().to(ref).isEmpty() ? history.defaultBranch() : ref;
+  /**
+   * An unknown commit has its branch, or else the default branch, as at the creation. If the
+   * service also ships other branches, the commit may be a hotfix that lacks most of the default
+   * branch. Then that branch is only guessed if a push to it may be missing.
+   */
+  private static String guessCommit(
+      Deployment deployment, History history, boolean shipsOtherBranches) {
+    String branch = deployment.code().ref();
+    if (history.log().to(branch).isEmpty()) {
+      branch = history.defaultBranch();
+      if (shipsOtherBranches && !history.log().hasGap(branch, deployment.createdAt())) {
+        return "";
+      }
+    }
     return history.log().tip(branch, deployment.createdAt());
+  }
+
+  private static boolean shipsOtherBranches(Rollouts rollouts, History history) {
+    return rollouts.successes().stream()
+        .map(success -> history.log().commits().get(success.deployment().code().sha()))
+        .anyMatch(commit -> commit != null && commit.isNew() && !commit.onDefaultBranch());
   }
 
   private static Instant oldBefore(List<Rollout> rollouts) {

@@ -74,12 +74,28 @@ final class Edges {
     }
     graph.addEdge(push.after(), parent);
     push.commits().forEach(commit -> graph.addEdge(push.after(), commit.sha()));
+    String previousForeign = "";
     for (Commit commit : push.firstSeen()) {
+      // Its first push was lost. A rebase or merge brought it here, so it lacks this branch's work.
+      boolean isForeign = !commit.isNew() && !push.onDefaultBranch();
       if (!tips.contains(commit.sha())) {
-        graph.addEdge(commit.sha(), parent);
+        graph.addEdge(commit.sha(), isForeign ? previousForeign : parent);
       }
       parent = commit.sha();
+      if (isForeign) {
+        if (!tips.contains(commit.sha())) {
+          graph.addGuess(commit.sha(), log.tip(baseOf(push), commit.authoredAt()));
+        }
+        previousForeign = commit.sha();
+      }
     }
+  }
+
+  /** Returns the base branch of the branch's next pull request event, if there is one. */
+  private String baseOf(BranchPush push) {
+    List<PullRequestChange> states = statesByBranch.getOrDefault(push.branch(), List.of());
+    int next = Timeline.countBefore(states, PullRequestChange::at, push.at());
+    return next < states.size() ? states.get(next).baseRef() : "";
   }
 
   /** Returns the base of the branch's next pull request event. Without one, it adds a guess. */

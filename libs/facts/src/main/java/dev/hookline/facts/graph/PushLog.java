@@ -63,6 +63,13 @@ public final class PushLog {
     return count == 0 ? "" : line.get(count - 1).after();
   }
 
+  /** Returns whether the branch's next push after a time does not start at its known commit. */
+  public boolean hasGap(String branch, Instant at) {
+    List<BranchPush> line = to(branch);
+    int next = Timeline.countUntil(line, BranchPush::at, at);
+    return next < line.size() && !line.get(next).before().equals(tip(branch, at));
+  }
+
   Collection<List<BranchPush>> branches() {
     return branches.values();
   }
