@@ -98,6 +98,7 @@
     <junit.version>5.14.4</junit.version>
     <jqwik.version>1.9.3</jqwik.version>
     <assertj.version>3.27.7</assertj.version>
+    <jgit.version>7.6.0.202603022253-r</jgit.version>
     <awaitility.version>4.3.0</awaitility.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <errorprone.version>2.42.0</errorprone.version>
@@ -179,6 +180,8 @@
       <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><version>${jqwik.version}</version></dependency>
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version></dependency>
       <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><version>${awaitility.version}</version></dependency>
+      <!-- Real git histories in tests, without a git program. -->
+      <dependency><groupId>org.eclipse.jgit</groupId><artifactId>org.eclipse.jgit</artifactId><version>${jgit.version}</version></dependency>
       <dependency><groupId>org.testcontainers</groupId><artifactId>testcontainers-clickhouse</artifactId><version>${testcontainers.version}</version></dependency>
       <dependency><groupId>org.testcontainers</groupId><artifactId>testcontainers-kafka</artifactId><version>${testcontainers.version}</version></dependency>
 

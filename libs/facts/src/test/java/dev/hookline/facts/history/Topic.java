@@ -1,0 +1,44 @@
+package dev.hookline.facts.history;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.eclipse.jgit.revwalk.RevCommit;
+import org.jspecify.annotations.Nullable;
+
+/** A pull request and its branch. */
+final class Topic {
+
+  final long number;
+  final boolean isFork;
+  final Instant createdAt;
+
+  /** The commits that its author wrote or picked, which a rebase copies. */
+  final List<RevCommit> own = new ArrayList<>();
+
+  /** The commits that its merge added to the first-parent line of its base. */
+  final List<RevCommit> landed = new ArrayList<>();
+
+  String base;
+  RevCommit head;
+  @Nullable RevCommit mergeCommit;
+
+  /** Whether another pull request was merged into its branch. */
+  boolean carriesOthers;
+
+  Topic(long number, boolean isFork, Instant createdAt, String base, RevCommit head) {
+    this.number = number;
+    this.isFork = isFork;
+    this.createdAt = createdAt;
+    this.base = base;
+    this.head = head;
+  }
+
+  String branch() {
+    return "topic-" + number;
+  }
+
+  String title() {
+    return "Change " + number;
+  }
+}
