@@ -30,7 +30,7 @@ class MigrationTest {
       assertThat(migration.statements())
           .as(migration.fileName())
           .allMatch(
-              statement -> statement.contains(" IF NOT EXISTS ") || statement.contains("GRANT "));
+              statement -> statement.matches("(?s).*( IF NOT EXISTS |GRANT | MODIFY SETTING ).*"));
     }
   }
 

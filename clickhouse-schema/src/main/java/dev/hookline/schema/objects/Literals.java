@@ -7,7 +7,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Formats the values of columns as SQL. */
-final class Literals {
+public final class Literals {
 
   /** As ClickHouse prints a DateTime64(3, 'UTC'). */
   private static final DateTimeFormatter TIME =
@@ -15,7 +15,8 @@ final class Literals {
 
   private Literals() {}
 
-  static String of(@Nullable Object value) {
+  /** Returns the literal of a string, unsigned number, time, list or null. */
+  public static String of(@Nullable Object value) {
     if (value instanceof String text) {
       return "'" + text.replace("\\", "\\\\").replace("'", "\\'") + "'";
     } else if (value instanceof Instant time) {

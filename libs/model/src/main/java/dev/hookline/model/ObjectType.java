@@ -39,6 +39,11 @@ public record ObjectType(Class<? extends ModelObject> type, String table) {
 
   /** Returns the columns in the order of the components, without {@code ingest_block}. */
   public List<Column> columns() {
+    return columnsOf(type);
+  }
+
+  /** Returns the columns of any record, such as a fact. */
+  public static List<Column> columnsOf(Class<?> type) {
     List<Column> columns = new ArrayList<>();
     addColumns(type, columns);
     return List.copyOf(columns);
@@ -46,8 +51,13 @@ public record ObjectType(Class<? extends ModelObject> type, String table) {
 
   /** Returns an object's values by column name, in the order of {@link #columns}. */
   public Map<String, @Nullable Object> row(ModelObject object) {
+    return rowOf(type.cast(object));
+  }
+
+  /** Returns the values of any record, in the order of {@link #columnsOf}. */
+  public static Map<String, @Nullable Object> rowOf(Object record) {
     Map<String, @Nullable Object> row = new LinkedHashMap<>();
-    addValues(type.cast(object), row);
+    addValues(record, row);
     return row;
   }
 
