@@ -1,0 +1,93 @@
+package dev.hookline.factstore;
+
+import dev.hookline.facts.row.ChangeFact;
+import dev.hookline.facts.row.DeploymentFact;
+import dev.hookline.facts.row.Fact;
+import dev.hookline.facts.row.IncidentFact;
+import dev.hookline.facts.row.IssueFact;
+import dev.hookline.facts.row.IssueTransitionFact;
+import dev.hookline.facts.row.PullRequestFact;
+import dev.hookline.facts.row.ReviewFact;
+import dev.hookline.facts.row.TeamFact;
+import dev.hookline.facts.row.WorkflowRunFact;
+import dev.hookline.model.ObjectType;
+import dev.hookline.schema.objects.RowBinary;
+import java.io.ByteArrayOutputStream;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** A table of facts, with the columns of its record. */
+record FactTable(
+    Class<? extends Fact> type, String name, List<ObjectType.Column> columns, Set<String> key) {
+
+  static final List<FactTable> ALL =
+      List.of(
+          table(ChangeFact.class, "changes", "source", "repo_id", "id"),
+          table(PullRequestFact.class, "pull_requests", "source", "repo_id", "number"),
+          table(DeploymentFact.class, "deployments", "source", "deployment_id", "service"),
+          table(IncidentFact.class, "incidents", "source", "incident_id"),
+          table(ReviewFact.class, "reviews", "source", "repo_id", "id"),
+          table(IssueFact.class, "issues", "id"),
+          table(IssueTransitionFact.class, "issue_transitions", "id", "at", "field"),
+          table(WorkflowRunFact.class, "workflow_runs", "run_id", "attempt"),
+          table(TeamFact.class, "teams", "team", "person", "member_from"));
+
+  /** A fact in RowBinary: the columns that identify it, and all columns. */
+  record Row(byte[] key, byte[] content) {}
+
+  private static FactTable table(Class<? extends Fact> type, String name, String... key) {
+    return new FactTable(type, "fact_" + name, ObjectType.columnsOf(type), Set.of(key));
+  }
+
+  String columnNames() {
+    return columns.stream().map(ObjectType.Column::name).collect(Collectors.joining(", "));
+  }
+
+  Row encode(Fact fact) {
+    Map<String, @Nullable Object> values = ObjectType.rowOf(fact);
+    ByteArrayOutputStream identity = new ByteArrayOutputStream();
+    ByteArrayOutputStream content = new ByteArrayOutputStream();
+    for (ObjectType.Column column : columns) {
+      Object value = values.get(column.name());
+      write(column, value, content);
+      if (key.contains(column.name())) {
+        write(column, value, identity);
+      }
+    }
+    return new Row(identity.toByteArray(), content.toByteArray());
+  }
+
+  /** Returns the content of a row that deletes a fact. */
+  byte[] tombstone(String org) {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    for (ObjectType.Column column : columns) {
+      write(column, column.name().equals("org") ? org : empty(column), out);
+    }
+    return out.toByteArray();
+  }
+
+  private static @Nullable Object empty(ObjectType.Column column) {
+    if (column.nullable()) {
+      return null;
+    } else if (column.type() == long.class || column.type() == Instant.class) {
+      return 0L;
+    }
+    // A zero byte is also an empty string and an empty array.
+    return false;
+  }
+
+  private void write(ObjectType.Column column, @Nullable Object value, ByteArrayOutputStream out) {
+    if (column.nullable()) {
+      RowBinary.write(value == null, out);
+    } else if (value == null) {
+      throw new IllegalArgumentException(name + "." + column.name() + " must not be null");
+    }
+    if (value != null) {
+      RowBinary.write(value, out);
+    }
+  }
+}

@@ -1,0 +1,68 @@
+package dev.hookline.factstore;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.facts.catalog.Catalog;
+import dev.hookline.model.ModelObject;
+import dev.hookline.model.ObjectType;
+import dev.hookline.model.ObjectTypes;
+import dev.hookline.schema.objects.Literals;
+import dev.hookline.schema.objects.RowBinary;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Reads the newest version of an organisation's objects. */
+record ObjectReader(ClickHouseClient clickHouse, String org) {
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  static ObjectType type(Class<? extends ModelObject> record) {
+    return ObjectTypes.all().stream().filter(t -> t.type() == record).findFirst().orElseThrow();
+  }
+
+  static boolean hasRepository(ObjectType type) {
+    return type.columns().stream().anyMatch(column -> column.name().equals("repo_id"));
+  }
+
+  /** Returns a query for some columns of the objects that meet an SQL condition. */
+  String select(String columns, Class<? extends ModelObject> record, String condition) {
+    return "SELECT %s FROM %s FINAL WHERE org = %s AND (%s)"
+        .formatted(columns, type(record).table(), Literals.of(org), condition);
+  }
+
+  <T extends ModelObject> List<T> read(Class<T> record, String condition) {
+    String columns =
+        type(record).columns().stream()
+            .map(ObjectType.Column::name)
+            .collect(Collectors.joining(", "));
+    List<T> objects = new ArrayList<>();
+    BinaryRows.forEach(
+        clickHouse,
+        select(columns, record, condition),
+        in -> objects.add(RowBinary.read(record, in)));
+    return objects;
+  }
+
+  /**
+   * Reads the catalog.
+   *
+   * @throws IllegalArgumentException if it is not valid
+   */
+  Catalog catalog() {
+    String document =
+        clickHouse.text(
+            "SELECT document FROM catalogs FINAL WHERE org = " + Literals.of(org), "RawBLOB");
+    try {
+      return document.isEmpty()
+          ? Catalog.DEFAULT
+          : Catalog.of(JSON.readValue(document, new TypeReference<Map<String, Object>>() {}));
+    } catch (JsonProcessingException e) {
+      throw new IllegalArgumentException(
+          "the catalog of " + org + " is not JSON; run 'hookline catalog apply' again", e);
+    }
+  }
+}

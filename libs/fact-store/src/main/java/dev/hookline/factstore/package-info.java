@@ -1,0 +1,5 @@
+/** Keeps the fact tables equal to what the objects give. See docs/internals/fact-store.md. */
+@NullMarked
+package dev.hookline.factstore;
+
+import org.jspecify.annotations.NullMarked;
