@@ -23,7 +23,7 @@ public final class Changes {
   private final Map<String, Change> byNumber = new HashMap<>();
   private final Map<String, Change> byCommit = new HashMap<>();
   private final Map<String, List<Change>> byHead = new HashMap<>();
-  private final Map<String, List<Change>> deliveredBy = new HashMap<>();
+  private final List<List<Change>> deliveredByIndex;
 
   /** Finds the changes in a history. */
   public Changes(History history) {
@@ -37,6 +37,7 @@ public final class Changes {
     for (Request request : history.merged()) {
       addRequest(request, cameWithMerge.getOrDefault(request.sha(), List.of()));
     }
+    Map<String, List<Change>> deliveredBy = new HashMap<>();
     for (Change change : all) {
       if (!change.isPromotion()) {
         change.commits().forEach(commit -> byCommit.putIfAbsent(commit.sha(), change));
@@ -47,6 +48,10 @@ public final class Changes {
     for (Commit commit : history.log().commits().values()) {
       originalsOf(commit).forEach(original -> add(deliveredBy, commit.sha(), original));
     }
+    deliveredByIndex =
+        history.graph().hashes().stream()
+            .map(sha -> List.copyOf(deliveredBy.getOrDefault(sha, List.of())))
+            .toList();
     for (Change change : all) {
       if (!change.isPromotion() && isBackport(change)) {
         change.exclude("backport");
@@ -65,8 +70,8 @@ public final class Changes {
   }
 
   /** Returns the changes whose merge commit this is, or that it is a cherry-pick of. */
-  public List<Change> deliveredBy(String sha) {
-    return deliveredBy.getOrDefault(sha, List.of());
+  public List<Change> deliveredBy(int commitIndex) {
+    return deliveredByIndex.get(commitIndex);
   }
 
   /** Returns the merged pull requests with this final head. */

@@ -10,8 +10,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 
 /**
  * The first deployment of a service that contains a change.
@@ -43,7 +43,7 @@ public record Delivery(
       boolean isFirst = success.rollout().equals(rollouts.all().get(0));
       Map<Change, String> found = new LinkedHashMap<>();
       changes.withHead(sha).forEach(change -> found.put(change, "commit"));
-      Function<String, Consumer<String>> collect =
+      Function<String, IntConsumer> collect =
           method ->
               commit -> {
                 for (Change change : changes.deliveredBy(commit)) {

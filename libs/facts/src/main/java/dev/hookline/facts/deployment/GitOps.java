@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 
 /** Turns deployments of a repository with manifests into deployments of one service's code. */
@@ -22,12 +22,14 @@ final class GitOps {
 
   private final History manifests;
   private final List<String> paths;
+  private final List<String> hashes;
   private final History code;
   private final Map<String, BitSet> seenByEnvironment = new HashMap<>();
 
   GitOps(History manifests, String path, History code) {
     this.manifests = manifests;
     this.paths = List.of(path);
+    this.hashes = manifests.graph().hashes();
     this.code = code;
   }
 
@@ -35,9 +37,9 @@ final class GitOps {
   Optional<Deployment> next(Deployment deployment) {
     List<Commit> touching = new ArrayList<>();
     BitSet seen = seenByEnvironment.computeIfAbsent(deployment.target(), unused -> new BitSet());
-    Consumer<String> collect =
-        sha -> {
-          Commit commit = manifests.log().commits().get(sha);
+    IntConsumer collect =
+        index -> {
+          Commit commit = manifests.log().commits().get(hashes.get(index));
           if (commit != null && Service.touches(commit.paths(), paths)) {
             touching.add(commit);
           }

@@ -113,6 +113,7 @@ public final class Services {
   /** Services that name its tag or environment win over those that name none. */
   private static List<Service> ownersOf(Deployment deployment, List<Listed> listed) {
     String tag = deployment.code().tag();
+    String target = deployment.target();
     List<Service> named = new ArrayList<>();
     List<Service> general = new ArrayList<>();
     for (Listed one : listed) {
@@ -126,7 +127,7 @@ public final class Services {
         }
       } else if (entry.environment().isEmpty()) {
         general.add(one.service());
-      } else if (entry.environment().equalsIgnoreCase(deployment.target())) {
+      } else if (entry.environment().equalsIgnoreCase(target)) {
         named.add(one.service());
       }
     }

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Consumer;
+import java.util.function.IntConsumer;
 
 /**
  * Commits with edges "contains". An edge is certain or a guess. The graph may have cycles, because
@@ -28,7 +28,6 @@ public final class CommitGraph {
   record Gap(Instant at, String later, String earlier) {}
 
   static final class Node {
-    final String sha;
     final int index;
     final List<Node> contained = new ArrayList<>(2);
     List<Node> guessed = List.of();
@@ -38,8 +37,7 @@ public final class CommitGraph {
 
     long lastSearch;
 
-    Node(String sha, int index) {
-      this.sha = sha;
+    Node(int index) {
       this.index = index;
     }
   }
@@ -50,6 +48,11 @@ public final class CommitGraph {
   private long visits;
 
   CommitGraph() {}
+
+  /** Returns a new list of the known commits. A commit's position in it is its index. */
+  public List<String> hashes() {
+    return List.copyOf(nodes.keySet());
+  }
 
   /** Returns whether an event told where this commit is. */
   public boolean isKnown(String sha) {
@@ -96,11 +99,10 @@ public final class CommitGraph {
    * Visits the commits that one contains, itself included, and adds them to those seen.
    *
    * @param seen commits of earlier calls, which are not visited again
-   * @param certain gets the commits that certain edges lead to
+   * @param certain gets the {@link #hashes indexes} of the commits that certain edges lead to
    * @param guessed then gets those that only a guess leads to
    */
-  public void visitNew(
-      String sha, BitSet seen, Consumer<String> certain, Consumer<String> guessed) {
+  public void visitNew(String sha, BitSet seen, IntConsumer certain, IntConsumer guessed) {
     Node start = nodes.get(sha);
     if (start != null) {
       Deque<Node> guesses = new ArrayDeque<>();
@@ -110,12 +112,12 @@ public final class CommitGraph {
   }
 
   private static void visit(
-      Deque<Node> open, Deque<Node> guesses, BitSet seen, Consumer<String> visitor) {
+      Deque<Node> open, Deque<Node> guesses, BitSet seen, IntConsumer visitor) {
     while (!open.isEmpty()) {
       Node node = open.remove();
       if (!seen.get(node.index)) {
         seen.set(node.index);
-        visitor.accept(node.sha);
+        visitor.accept(node.index);
         for (Node next : node.contained) {
           open.add(next);
         }
@@ -165,6 +167,6 @@ public final class CommitGraph {
   }
 
   private Node node(String sha) {
-    return nodes.computeIfAbsent(sha, key -> new Node(key, nodes.size()));
+    return nodes.computeIfAbsent(sha, key -> new Node(nodes.size()));
   }
 }
