@@ -32,7 +32,7 @@ final class Inserts {
       (
           SELECT table, max_block_number AS block, toUInt64(0) AS mutation, min_block_number AS oldest
           FROM system.parts
-          WHERE database = currentDatabase() AND table IN %1$s AND active
+          WHERE database = currentDatabase() AND table IN %1$s AND active AND rows > 0
           UNION ALL
           SELECT table, 0, cityHash64(mutation_id, is_done), 0 FROM system.mutations
           WHERE database = currentDatabase() AND table IN %1$s
@@ -46,7 +46,7 @@ final class Inserts {
     boolean continues(Head earlier) {
       return block >= earlier.block
           && mutations.equals(earlier.mutations)
-          && (earlier.oldest == 0 || oldest == earlier.oldest);
+          && (earlier.oldest == 0 || oldest <= earlier.oldest);
     }
   }
 
