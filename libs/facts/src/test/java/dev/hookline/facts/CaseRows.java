@@ -130,7 +130,7 @@ record CaseRows(List<Fact> facts) {
   }
 
   /** Computes scope by scope, as the fact store does. */
-  private static List<Fact> compute(Catalog catalog, List<ModelObject> objects) {
+  static List<Fact> compute(Catalog catalog, List<ModelObject> objects) {
     People people =
         People.of(catalog, only(Account.class, objects), only(TeamChange.class, objects));
     List<Repository> repositories = only(Repository.class, objects);

@@ -1,0 +1,110 @@
+package dev.hookline.simulator.shipping;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.simulator.organisation.Webhook;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Random;
+import java.util.UUID;
+import java.util.function.Predicate;
+
+/** The clock and the dice of one history, with what was sent and what really happened. */
+final class Journal {
+
+  static final ObjectMapper JSON = new ObjectMapper();
+
+  private record Landed(Revision commit, Revision work, String title, boolean isNewWork) {}
+
+  private record Live(Revision version, Predicate<String> isBuiltFrom, Instant at) {
+    boolean runs(Revision work) {
+      return version.holds().contains(work.sha()) && isBuiltFrom.test(work.path());
+    }
+  }
+
+  private final Random random;
+  private final List<Webhook> webhooks = new ArrayList<>();
+  private final List<Landed> landed = new ArrayList<>();
+  private final List<Live> versions = new ArrayList<>();
+  private final List<Shipped.Rollout> rollouts = new ArrayList<>();
+  private Instant now = Instant.parse("2026-03-02T08:00:00Z");
+  private long lastId;
+
+  Journal(long seed) {
+    random = new Random(seed);
+  }
+
+  Instant now() {
+    return now;
+  }
+
+  /** Lets at least one minute pass, and at most the given number. */
+  Instant pass(int maxMinutes) {
+    now = now.plusSeconds(60L * (1 + below(maxMinutes)));
+    return now;
+  }
+
+  int below(int bound) {
+    return random.nextInt(bound);
+  }
+
+  boolean oneIn(int times) {
+    return below(times) == 0;
+  }
+
+  long nextId() {
+    return ++lastId;
+  }
+
+  String nextSha() {
+    byte[] bytes = new byte[20];
+    random.nextBytes(bytes);
+    return HexFormat.of().formatHex(bytes);
+  }
+
+  void send(String eventType, ObjectNode body) {
+    String deliveryId = new UUID(random.nextLong(), random.nextLong()).toString();
+    byte[] bytes = body.toString().getBytes(StandardCharsets.UTF_8);
+    webhooks.add(new Webhook("github", eventType, deliveryId, now, bytes));
+  }
+
+  /**
+   * Notes a change. Promotions, backports and manifests are no new work.
+   *
+   * @param commit what its merge or push made
+   * @param work the last commit of the work that it brings
+   */
+  void land(Revision commit, Revision work, String title, boolean isNewWork) {
+    landed.add(new Landed(commit, work, title, isNewWork));
+  }
+
+  /** Notes that a version of a service, which is built from some paths, is live from now on. */
+  void goLive(Revision version, Predicate<String> isBuiltFrom) {
+    rollouts.add(new Shipped.Rollout(now, false));
+    versions.add(new Live(version, isBuiltFrom, now));
+  }
+
+  /** Notes that the last rollout broke production. */
+  void breakProduction() {
+    int last = rollouts.size() - 1;
+    rollouts.set(last, new Shipped.Rollout(rollouts.get(last).succeededAt(), true));
+  }
+
+  Shipped close(String catalog) {
+    List<Shipped.Change> changes = new ArrayList<>();
+    for (Landed change : landed) {
+      String sha = change.commit().sha();
+      Instant at =
+          versions.stream()
+              .filter(live -> live.runs(change.work()))
+              .map(Live::at)
+              .findFirst()
+              .orElse(null);
+      changes.add(new Shipped.Change(sha, change.title(), at, change.isNewWork() && at != null));
+    }
+    return new Shipped(catalog, List.copyOf(webhooks), List.copyOf(changes), List.copyOf(rollouts));
+  }
+}

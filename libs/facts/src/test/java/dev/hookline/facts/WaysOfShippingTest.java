@@ -1,0 +1,48 @@
+package dev.hookline.facts;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hookline.facts.TestObjects.Delivery;
+import dev.hookline.facts.row.ChangeFact;
+import dev.hookline.simulator.organisation.Webhook;
+import dev.hookline.simulator.shipping.Shipped;
+import dev.hookline.simulator.shipping.Way;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The rules see only webhooks. The simulator knows what each commit holds. They must agree. */
+class WaysOfShippingTest {
+
+  private static final int SEEDS = 5;
+
+  @ParameterizedTest
+  @EnumSource(Way.class)
+  void theRulesFindWhatReallyHappened(Way way) {
+    for (int seed = 0; seed < SEEDS; seed++) {
+      Shipped shipped = way.simulate(seed);
+      CaseRows rows =
+          new CaseRows(
+              CaseRows.compute(
+                  TestCatalogs.parse(shipped.catalog()),
+                  TestObjects.of(
+                      shipped.webhooks().stream().map(WaysOfShippingTest::delivery).toList())));
+
+      assertThat(shipped.changes()).anyMatch(Shipped.Change::counted);
+      assertThat(rows.all(ChangeFact.class))
+          .map(row -> new Shipped.Change(row.sha(), row.title(), row.deployedAt(), row.counted()))
+          .as("changes of %s with seed %d", way, seed)
+          .containsExactlyInAnyOrderElementsOf(shipped.changes());
+      assertThat(rows.rollouts())
+          .map(row -> new Shipped.Rollout(requireNonNull(row.succeededAt()), row.failed()))
+          .as("rollouts of %s with seed %d", way, seed)
+          .containsExactlyElementsOf(shipped.rollouts());
+    }
+  }
+
+  private static Delivery delivery(Webhook webhook) {
+    return new Delivery(
+        webhook.source(), webhook.eventType(), new String(webhook.body(), UTF_8), webhook.at());
+  }
+}
