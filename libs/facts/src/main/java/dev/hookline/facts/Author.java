@@ -1,7 +1,7 @@
 package dev.hookline.facts;
 
 import dev.hookline.facts.change.Change;
-import dev.hookline.facts.graph.Request;
+import dev.hookline.facts.graph.PullRequestHistory;
 import dev.hookline.facts.people.People;
 import dev.hookline.model.Commit;
 import dev.hookline.model.PullRequest;
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 record Author(@Nullable String login, String kind, List<String> teams) {
 
   static Author of(Change change, People people) {
-    Request request = change.request();
+    PullRequestHistory request = change.request();
     if (request != null) {
       return of(request.latest(), people);
     }

@@ -2,10 +2,10 @@ package dev.hookline.facts;
 
 import dev.hookline.facts.change.Change;
 import dev.hookline.facts.change.Changes;
-import dev.hookline.facts.deployment.Delivery;
+import dev.hookline.facts.deployment.DeploymentLink;
 import dev.hookline.facts.deployment.Service;
+import dev.hookline.facts.graph.PullRequestHistory;
 import dev.hookline.facts.graph.RepositoryObjects;
-import dev.hookline.facts.graph.Request;
 import dev.hookline.facts.graph.Timeline;
 import dev.hookline.facts.people.People;
 import dev.hookline.facts.review.LeadTime;
@@ -36,7 +36,7 @@ final class ChangeRows {
   private final RepositoryObjects repository;
   private final boolean hasManifests;
   private final List<Service> services = new ArrayList<>();
-  private final Map<Change, Delivery> firstDeliveries = new HashMap<>();
+  private final Map<Change, DeploymentLink> firstDeliveries = new HashMap<>();
 
   ChangeRows(String org, People people, Changes changes, boolean hasManifests) {
     this.org = org;
@@ -47,11 +47,11 @@ final class ChangeRows {
   }
 
   /** The first service to deploy a change ends its lead time. */
-  void addService(Service service, Map<Change, Delivery> deliveries) {
+  void addService(Service service, Map<Change, DeploymentLink> links) {
     services.add(service);
-    deliveries.forEach(
-        (change, delivery) ->
-            firstDeliveries.merge(change, delivery, (a, b) -> b.at().isBefore(a.at()) ? b : a));
+    links.forEach(
+        (change, link) ->
+            firstDeliveries.merge(change, link, (a, b) -> b.at().isBefore(a.at()) ? b : a));
   }
 
   void addTo(DeliveryFacts facts) {
@@ -69,12 +69,12 @@ final class ChangeRows {
         .forEach(review -> facts.reviews().add(reviewRow(review)));
     Map<Long, List<Review>> byNumber =
         reviews.stream().collect(Collectors.groupingBy(Review::number));
-    Function<Request, ReviewTimes> timesOf =
+    Function<PullRequestHistory, ReviewTimes> timesOf =
         request ->
             ReviewTimes.of(
                 request, byNumber.getOrDefault(request.latest().number(), List.of()), people);
     for (Change change : changes.all()) {
-      Request request = change.request();
+      PullRequestHistory request = change.request();
       if (request == null) {
         facts.changes().add(commitRow(change));
       } else {
@@ -83,7 +83,7 @@ final class ChangeRows {
         facts.changes().add(changeRow(change, row));
       }
     }
-    for (Request request : changes.history().requests()) {
+    for (PullRequestHistory request : changes.history().requests()) {
       if (request.mergedAt() == null) {
         facts.pullRequests().add(requestRow(request, null, timesOf.apply(request)));
       }
@@ -104,11 +104,12 @@ final class ChangeRows {
         people.teams(reviewer, review.submittedAt()));
   }
 
-  private PullRequestFact requestRow(Request request, @Nullable Change change, ReviewTimes times) {
+  private PullRequestFact requestRow(
+      PullRequestHistory request, @Nullable Change change, ReviewTimes times) {
     PullRequest latest = request.latest();
     Author author = Author.of(latest, people);
-    Optional<Delivery> delivery = Optional.ofNullable(change).map(firstDeliveries::get);
-    Instant deployedAt = delivery.map(Delivery::at).orElse(null);
+    Optional<DeploymentLink> link = Optional.ofNullable(change).map(firstDeliveries::get);
+    Instant deployedAt = link.map(DeploymentLink::at).orElse(null);
     Instant firstCommitAt =
         firstCommitAt(request, change == null ? changes.branchCommits(request) : change.commits());
     Instant startedAt =
@@ -141,8 +142,8 @@ final class ChangeRows {
         request.mergedAt(),
         latest.closedAt(),
         deployedAt,
-        delivery.map(one -> one.deployment().id()).orElse(null),
-        delivery.map(Delivery::linkMethod).orElse(null),
+        link.map(one -> one.deployment().id()).orElse(null),
+        link.map(DeploymentLink::linkMethod).orElse(null),
         latest.additions(),
         latest.deletions(),
         latest.changedFiles(),
@@ -155,7 +156,7 @@ final class ChangeRows {
         whyNot == null,
         whyNot,
         latest.url(),
-        delivery.map(Delivery::service).orElse(null),
+        link.map(DeploymentLink::service).orElse(null),
         names);
   }
 
@@ -194,8 +195,8 @@ final class ChangeRows {
 
   private ChangeFact commitRow(Change change) {
     Author author = Author.of(change, people);
-    Optional<Delivery> delivery = Optional.ofNullable(firstDeliveries.get(change));
-    Instant deployedAt = delivery.map(Delivery::at).orElse(null);
+    Optional<DeploymentLink> link = Optional.ofNullable(firstDeliveries.get(change));
+    Instant deployedAt = link.map(DeploymentLink::at).orElse(null);
     Instant writtenAt = Change.writtenAt(change.commits().get(0));
     LeadTime lead =
         LeadTime.ofCommit(
@@ -215,13 +216,13 @@ final class ChangeRows {
         author.login(),
         author.kind(),
         author.teams(),
-        delivery.map(Delivery::service).orElse(null),
+        link.map(DeploymentLink::service).orElse(null),
         names,
         writtenAt,
         change.mergedAt(),
         deployedAt,
-        delivery.map(one -> one.deployment().id()).orElse(null),
-        delivery.map(Delivery::linkMethod).orElse(null),
+        link.map(one -> one.deployment().id()).orElse(null),
+        link.map(DeploymentLink::linkMethod).orElse(null),
         lead.coding(),
         lead.pickup(),
         lead.review(),
@@ -235,7 +236,7 @@ final class ChangeRows {
   }
 
   /** A commit that the merge itself made does not tell when the work began. */
-  private static @Nullable Instant firstCommitAt(Request request, List<Commit> commits) {
+  private static @Nullable Instant firstCommitAt(PullRequestHistory request, List<Commit> commits) {
     PullRequest latest = request.latest();
     return commits.stream()
         .filter(commit -> commit.isNew() || commit.onDefaultBranch())
@@ -267,7 +268,7 @@ final class ChangeRows {
   }
 
   private @Nullable String whyNot(Change change, Author author, List<String> serviceNames) {
-    Delivery delivery = firstDeliveries.get(change);
+    DeploymentLink link = firstDeliveries.get(change);
     if (change.whyNot() != null) {
       return change.whyNot();
     }
@@ -277,10 +278,10 @@ final class ChangeRows {
     if (serviceNames.isEmpty()) {
       return hasManifests ? "change of manifests" : "in no service's paths";
     }
-    if (delivery == null) {
+    if (link == null) {
       return "not deployed yet";
     }
-    return delivery.isOld() ? "before the first deployment" : null;
+    return link.isOld() ? "before the first deployment" : null;
   }
 
   private static String whyNotMerged(PullRequest request, Author author) {

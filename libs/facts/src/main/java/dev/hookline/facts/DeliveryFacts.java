@@ -4,7 +4,7 @@ import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.facts.change.Change;
 import dev.hookline.facts.change.Changes;
 import dev.hookline.facts.change.Revert;
-import dev.hookline.facts.deployment.Delivery;
+import dev.hookline.facts.deployment.DeploymentLink;
 import dev.hookline.facts.deployment.Rollouts;
 import dev.hookline.facts.deployment.Services;
 import dev.hookline.facts.failure.Blame;
@@ -69,17 +69,19 @@ public record DeliveryFacts(
             new ArrayList<>(),
             new ArrayList<>(),
             new ArrayList<>());
-    input.outages().forEach(outage -> facts.incidents.add(blame.attach(org, outage)));
+    input
+        .incidentCandidates()
+        .forEach(candidate -> facts.incidents.add(blame.attach(org, candidate)));
 
     repositories.forEach(
         (key, changes) -> {
           List<Revert> reverts = Revert.allOf(changes);
           ChangeRows rows = new ChangeRows(org, people, changes, services.hasManifests(key));
           for (Rollouts service : rollouts.getOrDefault(key, List.of())) {
-            Map<Change, Delivery> deliveries = Delivery.claim(service);
-            Outcomes outcomes = new Outcomes(service, deliveries, reverts, blame, window);
+            Map<Change, DeploymentLink> links = DeploymentLink.claim(service);
+            Outcomes outcomes = new Outcomes(service, links, reverts, blame, window);
             facts.deployments.addAll(new DeploymentRows(org, people, service, outcomes).all());
-            rows.addService(service.service(), deliveries);
+            rows.addService(service.service(), links);
           }
           rows.addTo(facts);
         });

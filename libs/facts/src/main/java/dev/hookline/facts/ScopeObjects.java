@@ -2,7 +2,7 @@ package dev.hookline.facts;
 
 import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.facts.deployment.ServiceDirectory;
-import dev.hookline.facts.failure.Outage;
+import dev.hookline.facts.failure.IncidentCandidate;
 import dev.hookline.facts.failure.Suspects;
 import dev.hookline.facts.graph.RepositoryObjects;
 import dev.hookline.facts.issue.IssueFacts;
@@ -102,12 +102,15 @@ final class ScopeObjects {
   }
 
   /** Returns the incidents of all sources, oldest first. */
-  List<Outage> outages() {
-    List<Outage> outages = new ArrayList<>();
+  List<IncidentCandidate> incidentCandidates() {
+    List<IncidentCandidate> incidentCandidates = new ArrayList<>();
     Map<Long, List<IssueTransition>> transitions =
         others.all(IssueTransition.class).collect(Collectors.groupingBy(IssueTransition::issueId));
     for (Issue issue :
-        others.all(Issue.class).filter(one -> Outage.isIncident(one, catalog)).toList()) {
+        others
+            .all(Issue.class)
+            .filter(one -> IncidentCandidate.isIncident(one, catalog))
+            .toList()) {
       String source = issue.origin().source();
       Repository project =
           directory.repositories().get(ServiceDirectory.key(source, issue.repoId()));
@@ -117,7 +120,8 @@ final class ScopeObjects {
               .toList();
       for (IssueFact fact :
           IssueFacts.compute(project == null ? "" : project.name(), List.of(issue), own).issues()) {
-        outages.add(Outage.of(issue, fact, Suspects.ofIssue(issue, catalog, directory)));
+        incidentCandidates.add(
+            IncidentCandidate.of(issue, fact, Suspects.ofIssue(issue, catalog, directory)));
       }
     }
     Map<String, Incident> byId = new HashMap<>();
@@ -125,17 +129,22 @@ final class ScopeObjects {
     others
         .all(Incident.class)
         .forEach(
-            one -> outages.add(Outage.of(one, byId, Suspects.ofService(one.service(), directory))));
+            one ->
+                incidentCandidates.add(
+                    IncidentCandidate.of(one, byId, Suspects.ofService(one.service(), directory))));
     others
         .all(IncidentReport.class)
         .filter(report -> !report.isVoid())
-        .forEach(one -> outages.add(Outage.of(one, Suspects.ofService(one.service(), directory))));
-    outages.sort(
-        Comparator.comparing(Outage::openedAt)
-            .thenComparing(Outage::source)
-            .thenComparing(Outage::id)
-            .thenComparing(Outage::key));
-    return outages;
+        .forEach(
+            one ->
+                incidentCandidates.add(
+                    IncidentCandidate.of(one, Suspects.ofService(one.service(), directory))));
+    incidentCandidates.sort(
+        Comparator.comparing(IncidentCandidate::openedAt)
+            .thenComparing(IncidentCandidate::source)
+            .thenComparing(IncidentCandidate::id)
+            .thenComparing(IncidentCandidate::key));
+    return incidentCandidates;
   }
 
   private List<Repository> named() {

@@ -2,7 +2,7 @@ package dev.hookline.facts;
 
 import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.facts.deployment.ServiceDirectory;
-import dev.hookline.facts.failure.Outage;
+import dev.hookline.facts.failure.IncidentCandidate;
 import dev.hookline.facts.failure.Suspects;
 import dev.hookline.model.DeploymentReport;
 import dev.hookline.model.Incident;
@@ -69,7 +69,7 @@ public final class Scopes {
 
   /** Returns whether an issue is an incident. No other issue affects the delivery facts. */
   public boolean isIncident(Issue issue) {
-    return Outage.isIncident(issue, catalog);
+    return IncidentCandidate.isIncident(issue, catalog);
   }
 
   /** Returns the scope of an object; {@link #UNMATCHED} if it has no repository or service. */

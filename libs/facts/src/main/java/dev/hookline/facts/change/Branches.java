@@ -2,7 +2,7 @@ package dev.hookline.facts.change;
 
 import dev.hookline.facts.graph.BranchPush;
 import dev.hookline.facts.graph.History;
-import dev.hookline.facts.graph.Request;
+import dev.hookline.facts.graph.PullRequestHistory;
 import dev.hookline.facts.graph.Timeline;
 import dev.hookline.model.Commit;
 import dev.hookline.model.PullRequest;
@@ -17,13 +17,13 @@ import org.jspecify.annotations.Nullable;
 /** Tells which pushes belong to a pull request, and whether it is a promotion. */
 final class Branches {
   private final History history;
-  private final Map<String, List<Request>> byBranch = new HashMap<>();
-  private final Map<String, List<Request>> byBase = new HashMap<>();
-  private final Map<String, List<Request>> byMergeCommit = new HashMap<>();
+  private final Map<String, List<PullRequestHistory>> byBranch = new HashMap<>();
+  private final Map<String, List<PullRequestHistory>> byBase = new HashMap<>();
+  private final Map<String, List<PullRequestHistory>> byMergeCommit = new HashMap<>();
 
   Branches(History history) {
     this.history = history;
-    for (Request request : history.merged()) {
+    for (PullRequestHistory request : history.merged()) {
       if (!request.isFromFork()) {
         add(byBranch, request.latest().headRef(), request);
       }
@@ -37,13 +37,13 @@ final class Branches {
   }
 
   /** Returns the pushes to its branch since the previous merge from it, or its later creation. */
-  List<BranchPush> pushesOf(Request request) {
+  List<BranchPush> pushesOf(PullRequestHistory request) {
     if (request.isFromFork()) {
       return List.of();
     }
     String branch = request.latest().headRef();
-    List<Request> merges = byBranch.getOrDefault(branch, List.of());
-    int earlier = Timeline.countBefore(merges, Request::end, request.end());
+    List<PullRequestHistory> merges = byBranch.getOrDefault(branch, List.of());
+    int earlier = Timeline.countBefore(merges, PullRequestHistory::end, request.end());
     Instant since = earlier == 0 ? Instant.MIN : merges.get(earlier - 1).end();
     List<BranchPush> line = history.log().to(branch);
     int first = Timeline.countUntil(line, BranchPush::at, since);
@@ -56,14 +56,14 @@ final class Branches {
   }
 
   /** Returns the commits that were first pushed to its branch, without others' merge commits. */
-  Stream<Commit> commitsOf(Request request) {
+  Stream<Commit> commitsOf(PullRequestHistory request) {
     return pushesOf(request).stream()
         .flatMap(push -> push.firstSeen().stream())
         .filter(commit -> !isMergeCommit(commit.sha()) || commit.sha().equals(request.sha()));
   }
 
   /** Returns whether it only moves merged changes on, such as from develop to main. */
-  boolean isPromotion(Request request) {
+  boolean isPromotion(PullRequestHistory request) {
     PullRequest latest = request.latest();
     if (request.isFromFork()) {
       return false;
@@ -86,7 +86,8 @@ final class Branches {
             .anyMatch(push -> push.created() || !isMergeCommit(push.after()));
   }
 
-  private static boolean hasEarlier(@Nullable List<Request> merged, Request request) {
+  private static boolean hasEarlier(
+      @Nullable List<PullRequestHistory> merged, PullRequestHistory request) {
     return merged != null
         && merged.stream()
             .filter(other -> other.latest().number() != request.latest().number())
@@ -94,7 +95,8 @@ final class Branches {
             .anyMatch(other -> !other.end().isAfter(request.end()));
   }
 
-  private static void add(Map<String, List<Request>> index, String key, Request request) {
+  private static void add(
+      Map<String, List<PullRequestHistory>> index, String key, PullRequestHistory request) {
     if (!key.isEmpty()) {
       index.computeIfAbsent(key, unused -> new ArrayList<>(1)).add(request);
     }

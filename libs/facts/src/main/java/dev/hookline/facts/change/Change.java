@@ -1,6 +1,6 @@
 package dev.hookline.facts.change;
 
-import dev.hookline.facts.graph.Request;
+import dev.hookline.facts.graph.PullRequestHistory;
 import dev.hookline.model.Commit;
 import dev.hookline.model.Mentions;
 import java.time.Duration;
@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
 public final class Change {
   private static final Duration MAX_COMMIT_AGE = Duration.ofDays(365);
 
-  private final @Nullable Request request;
+  private final @Nullable PullRequestHistory request;
   private final List<Commit> commits;
   private final List<String> paths;
   private @Nullable String whyNot;
 
-  Change(@Nullable Request request, List<Commit> commits, List<String> paths) {
+  Change(@Nullable PullRequestHistory request, List<Commit> commits, List<String> paths) {
     this.request = request;
     this.commits = commits;
     this.paths = paths;
@@ -32,7 +32,7 @@ public final class Change {
   }
 
   /** Returns its pull request; null for a direct commit. */
-  public @Nullable Request request() {
+  public @Nullable PullRequestHistory request() {
     return request;
   }
 

@@ -2,7 +2,7 @@ package dev.hookline.facts.change;
 
 import dev.hookline.facts.graph.BranchPush;
 import dev.hookline.facts.graph.History;
-import dev.hookline.facts.graph.Request;
+import dev.hookline.facts.graph.PullRequestHistory;
 import dev.hookline.model.Commit;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,7 +34,7 @@ public final class Changes {
     for (BranchPush push : history.log().pushes()) {
       readPush(push, cameWithMerge, onDefaultBranch);
     }
-    for (Request request : history.merged()) {
+    for (PullRequestHistory request : history.merged()) {
       addRequest(request, cameWithMerge.getOrDefault(request.sha(), List.of()));
     }
     Map<String, List<Change>> deliveredBy = new HashMap<>();
@@ -80,7 +80,7 @@ public final class Changes {
   }
 
   /** Returns the commits that were first pushed to the branch of a pull request. */
-  public List<Commit> branchCommits(Request request) {
+  public List<Commit> branchCommits(PullRequestHistory request) {
     return branches.commitsOf(request).toList();
   }
 
@@ -122,7 +122,7 @@ public final class Changes {
     }
   }
 
-  private void addRequest(Request request, List<Commit> cameWithMerge) {
+  private void addRequest(PullRequestHistory request, List<Commit> cameWithMerge) {
     String head = request.latest().headSha();
     List<Commit> own = Stream.concat(branches.commitsOf(request), cameWithMerge.stream()).toList();
     // A true merge lists the branch's own commits. A rebase or squash lists new ones.

@@ -1,6 +1,6 @@
 package dev.hookline.facts.change;
 
-import dev.hookline.facts.graph.Request;
+import dev.hookline.facts.graph.PullRequestHistory;
 import dev.hookline.facts.graph.Timeline;
 import dev.hookline.model.Mentions;
 import java.util.ArrayList;
@@ -56,7 +56,7 @@ public record Revert(Change change, Change original) {
   }
 
   private static List<String> titlesOf(Change change) {
-    Request request = change.request();
+    PullRequestHistory request = change.request();
     if (change.title().isEmpty()) {
       return List.of();
     }

@@ -20,7 +20,7 @@ public final class Blame {
   private final List<Rollouts> services;
   private final Duration window;
   private final Map<Rollouts, Map<String, Rollout>> byDeploymentId = new HashMap<>();
-  private final Map<Rollout, List<Outage>> outages = new HashMap<>();
+  private final Map<Rollout, List<IncidentCandidate>> incidentCandidates = new HashMap<>();
 
   /** Blames a rollout for incidents that open at most this long after it. */
   public Blame(List<Rollouts> services, Duration window) {
@@ -34,69 +34,70 @@ public final class Blame {
   }
 
   /** Records an incident with its rollout, if it has one, and returns its row. */
-  public IncidentFact attach(String org, Outage outage) {
+  public IncidentFact attach(String org, IncidentCandidate candidate) {
     List<Rollouts> suspects =
-        services.stream().filter(one -> outage.suspects().include(one.service())).toList();
+        services.stream().filter(one -> candidate.suspects().include(one.service())).toList();
     List<String> names =
         suspects.stream().map(one -> one.service().name()).distinct().sorted().toList();
-    Cause cause = causeOf(outage, suspects);
-    String whyNot = outage.whyNot();
+    Cause cause = causeOf(candidate, suspects);
+    String whyNot = candidate.whyNot();
     if (whyNot == null) {
-      whyNot = whyNot(outage, cause, names);
+      whyNot = whyNot(candidate, cause, names);
     }
     if (whyNot != null || cause == null) {
       return new IncidentFact(
           org,
-          outage.source(),
-          outage.id(),
-          outage.key(),
-          outage.title(),
+          candidate.source(),
+          candidate.id(),
+          candidate.key(),
+          candidate.title(),
           names,
-          outage.openedAt(),
-          outage.resolvedAt(),
+          candidate.openedAt(),
+          candidate.resolvedAt(),
           null,
           "",
           null,
           false,
           whyNot,
-          outage.url(),
-          outage.entityId(),
+          candidate.url(),
+          candidate.entityId(),
           names.size() == 1 ? names.get(0) : null);
     }
-    outages.computeIfAbsent(cause.rollout(), unused -> new ArrayList<>()).add(outage);
+    incidentCandidates.computeIfAbsent(cause.rollout(), unused -> new ArrayList<>()).add(candidate);
     Deployment deployment = cause.rollout().first();
     return new IncidentFact(
         org,
-        outage.source(),
-        outage.id(),
-        outage.key(),
-        outage.title(),
+        candidate.source(),
+        candidate.id(),
+        candidate.key(),
+        candidate.title(),
         names,
-        outage.openedAt(),
-        outage.resolvedAt(),
+        candidate.openedAt(),
+        candidate.resolvedAt(),
         deployment.id(),
         deployment.source(),
         cause.linkMethod(),
         true,
         null,
-        outage.url(),
-        outage.entityId(),
+        candidate.url(),
+        candidate.entityId(),
         cause.service().name());
   }
 
-  List<Outage> outagesOf(Rollout rollout) {
-    return outages.getOrDefault(rollout, List.of());
+  List<IncidentCandidate> outagesOf(Rollout rollout) {
+    return incidentCandidates.getOrDefault(rollout, List.of());
   }
 
   /** Returns the rollout that it names, or else the last one before it, however old. */
-  private @Nullable Cause causeOf(Outage outage, List<Rollouts> suspects) {
+  private @Nullable Cause causeOf(IncidentCandidate candidate, List<Rollouts> suspects) {
     Cause last = null;
     for (Rollouts suspect : suspects) {
-      Rollout named = byDeploymentId.getOrDefault(suspect, Map.of()).get(outage.namedDeployment());
+      Rollout named =
+          byDeploymentId.getOrDefault(suspect, Map.of()).get(candidate.namedDeployment());
       if (named != null) {
         return new Cause(suspect.service(), named, "named");
       }
-      int count = Timeline.countUntil(suspect.all(), Rollout::at, outage.openedAt());
+      int count = Timeline.countUntil(suspect.all(), Rollout::at, candidate.openedAt());
       Rollout rollout = count == 0 ? null : suspect.all().get(count - 1);
       if (rollout != null && (last == null || rollout.at().isAfter(last.rollout().at()))) {
         last = new Cause(suspect.service(), rollout, "time");
@@ -105,9 +106,10 @@ public final class Blame {
     return last;
   }
 
-  private @Nullable String whyNot(Outage outage, @Nullable Cause cause, List<String> services) {
+  private @Nullable String whyNot(
+      IncidentCandidate candidate, @Nullable Cause cause, List<String> services) {
     if (cause != null) {
-      boolean isLate = cause.rollout().at().plus(window).isBefore(outage.openedAt());
+      boolean isLate = cause.rollout().at().plus(window).isBefore(candidate.openedAt());
       return isLate && cause.linkMethod().equals("time")
           ? "no deployment within the incident window"
           : null;
@@ -115,7 +117,7 @@ public final class Blame {
     if (!services.isEmpty()) {
       return "no production deployment before it";
     }
-    return outage.entityId().startsWith("issue:")
+    return candidate.entityId().startsWith("issue:")
         ? "project has no service"
         : "no deployed service of this name";
   }

@@ -2,7 +2,7 @@ package dev.hookline.facts.failure;
 
 import dev.hookline.facts.change.Change;
 import dev.hookline.facts.change.Revert;
-import dev.hookline.facts.deployment.Delivery;
+import dev.hookline.facts.deployment.DeploymentLink;
 import dev.hookline.facts.deployment.Rollout;
 import dev.hookline.facts.deployment.Rollouts;
 import dev.hookline.facts.graph.Timeline;
@@ -35,15 +35,15 @@ public final class Outcomes {
    */
   public Outcomes(
       Rollouts rollouts,
-      Map<Change, Delivery> deliveries,
+      Map<Change, DeploymentLink> links,
       List<Revert> reverts,
       Blame blame,
       Duration window) {
     this.blame = blame;
     rollouts.successes().forEach(one -> successes.addAll(one.deployment().progress().successes()));
     for (Revert revert : reverts) {
-      Delivery bad = deliveries.get(revert.original());
-      Delivery fix = deliveries.get(revert.change());
+      DeploymentLink bad = links.get(revert.original());
+      DeploymentLink fix = links.get(revert.change());
       if (bad != null && fix != null && bad.rollout().at().isBefore(fix.rollout().at())) {
         rework.add(fix.rollout());
         if (!bad.rollout().at().plus(window).isBefore(fix.rollout().at())) {
@@ -83,7 +83,7 @@ public final class Outcomes {
   private Instant recoveredAt(Rollout rollout) {
     Instant resolvedAt =
         blame.outagesOf(rollout).stream()
-            .map(outage -> Objects.requireNonNullElse(outage.resolvedAt(), NEVER))
+            .map(candidate -> Objects.requireNonNullElse(candidate.resolvedAt(), NEVER))
             .max(Comparator.naturalOrder())
             .orElseGet(
                 () -> Objects.requireNonNullElse(successes.higher(rollout.failedAt()), NEVER));
@@ -103,7 +103,7 @@ public final class Outcomes {
       }
       Instant noticedAt =
           blame.outagesOf(rollout).stream()
-              .map(Outage::openedAt)
+              .map(IncidentCandidate::openedAt)
               .reduce(rollout.failedAt(), Timeline::min);
       int from = Math.max(i + 1, Timeline.countBefore(rollouts, Rollout::at, noticedAt));
       int until = Timeline.countUntil(rollouts, Rollout::at, recoveredAt(rollout));

@@ -24,7 +24,7 @@ final class Edges {
     this.defaultBranch = defaultBranch;
   }
 
-  static CommitGraph graphOf(PushLog log, List<Request> requests, String defaultBranch) {
+  static CommitGraph graphOf(PushLog log, List<PullRequestHistory> requests, String defaultBranch) {
     Edges edges = new Edges(log, defaultBranch);
     for (BranchPush push : log.pushes()) {
       // Commits enter the graph in the order of time, which keeps searches short.
@@ -50,7 +50,7 @@ final class Edges {
     return edges.graph;
   }
 
-  private void addRequest(Request request) {
+  private void addRequest(PullRequestHistory request) {
     if (request.mergedAt() != null) {
       graph.addEdge(request.sha(), request.latest().headSha());
     }

@@ -15,18 +15,18 @@ public record History(
     RepositoryObjects repository,
     String defaultBranch,
     PushLog log,
-    List<Request> requests,
-    List<Request> merged,
+    List<PullRequestHistory> requests,
+    List<PullRequestHistory> merged,
     CommitGraph graph) {
 
   /** Derives the history from a repository's objects. */
   public static History of(RepositoryObjects objects, Predicate<Push> isByBot) {
     PushLog log = new PushLog(objects, isByBot);
-    List<Request> requests = Request.allOf(objects, log);
-    List<Request> merged =
+    List<PullRequestHistory> requests = PullRequestHistory.allOf(objects, log);
+    List<PullRequestHistory> merged =
         requests.stream()
             .filter(request -> request.mergedAt() != null)
-            .sorted(Comparator.comparing(Request::end))
+            .sorted(Comparator.comparing(PullRequestHistory::end))
             .toList();
     log.addMissingPushes(merged);
     String defaultBranch = objects.defaultBranch();

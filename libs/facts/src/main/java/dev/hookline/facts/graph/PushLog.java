@@ -75,13 +75,13 @@ public final class PushLog {
   }
 
   /** Adds a push for each merge whose own push was not reported. */
-  void addMissingPushes(List<Request> merged) {
+  void addMissingPushes(List<PullRequestHistory> merged) {
     Set<List<String>> pushed = new HashSet<>();
     for (BranchPush push : pushes) {
       pushed.add(List.of(push.branch(), push.after()));
       push.commits().forEach(commit -> pushed.add(List.of(push.branch(), commit.sha())));
     }
-    for (Request request : merged) {
+    for (PullRequestHistory request : merged) {
       String base = request.latest().baseRef();
       if (!request.sha().isEmpty() && !pushed.contains(List.of(base, request.sha()))) {
         branches

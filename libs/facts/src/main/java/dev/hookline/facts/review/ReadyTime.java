@@ -1,6 +1,6 @@
 package dev.hookline.facts.review;
 
-import dev.hookline.facts.graph.Request;
+import dev.hookline.facts.graph.PullRequestHistory;
 import dev.hookline.facts.graph.Timeline;
 import dev.hookline.model.PullRequestChange;
 import java.time.Instant;
@@ -15,7 +15,7 @@ public final class ReadyTime {
   private final List<Span> spans = new ArrayList<>();
 
   /** Follows the states of a pull request from its creation to its end. */
-  public ReadyTime(Request request) {
+  public ReadyTime(PullRequestHistory request) {
     Instant end = request.end();
     Instant since = Timeline.min(request.latest().createdAt(), end);
     boolean isReady = !wasOpenedAsDraft(request);
@@ -56,7 +56,7 @@ public final class ReadyTime {
         .sum();
   }
 
-  private static boolean wasOpenedAsDraft(Request request) {
+  private static boolean wasOpenedAsDraft(PullRequestHistory request) {
     if (request.states().isEmpty()) {
       return request.latest().draft() && request.mergedAt() == null;
     }

@@ -1,6 +1,6 @@
 package dev.hookline.facts.review;
 
-import dev.hookline.facts.graph.Request;
+import dev.hookline.facts.graph.PullRequestHistory;
 import dev.hookline.facts.graph.Timeline;
 import dev.hookline.facts.people.People;
 import dev.hookline.model.Review;
@@ -33,7 +33,7 @@ public record ReviewTimes(
   }
 
   /** Works out the times from the reviews of a pull request that {@link #counts count}. */
-  public static ReviewTimes of(Request request, List<Review> reviews, People people) {
+  public static ReviewTimes of(PullRequestHistory request, List<Review> reviews, People people) {
     ReadyTime ready = new ReadyTime(request);
     String author =
         people.byId(request.latest().origin().source(), request.latest().authorId()).person();

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param mergedAt when it was merged, also by a bot's push; null if it was not
  * @param sha its merge commit; empty if there is none or it is unknown
  */
-public record Request(
+public record PullRequestHistory(
     PullRequest latest, List<PullRequestChange> states, @Nullable Instant mergedAt, String sha) {
 
   private static final Comparator<PullRequestChange> STATE_ORDER =
@@ -47,24 +47,25 @@ public record Request(
   }
 
   /** Returns the pull requests of a repository by number. */
-  static List<Request> allOf(RepositoryObjects objects, PushLog log) {
+  static List<PullRequestHistory> allOf(RepositoryObjects objects, PushLog log) {
     Map<Long, List<PullRequestChange>> states =
         objects
             .all(PullRequestChange.class)
             .sorted(STATE_ORDER)
             .collect(Collectors.groupingBy(PullRequestChange::number));
     Map<List<String>, Commit> landed = landedByBots(log);
-    List<Request> requests = new ArrayList<>();
+    List<PullRequestHistory> requests = new ArrayList<>();
     for (PullRequest request : objects.all(PullRequest.class).toList()) {
       List<PullRequestChange> past = states.getOrDefault(request.number(), List.of());
       Commit commit = landed.get(List.of(request.baseRef(), Long.toString(request.number())));
       requests.add(
           commit != null && request.state().equals("closed")
-              ? new Request(request, past, commit.pushedAt(), commit.sha())
-              : new Request(request, past, request.mergedAt(), request.mergeCommitSha()));
+              ? new PullRequestHistory(request, past, commit.pushedAt(), commit.sha())
+              : new PullRequestHistory(
+                  request, past, request.mergedAt(), request.mergeCommitSha()));
     }
     requests.sort(
-        Comparator.comparingLong((Request request) -> request.latest().number())
+        Comparator.comparingLong((PullRequestHistory request) -> request.latest().number())
             .thenComparingLong(request -> request.latest().id()));
     return requests;
   }

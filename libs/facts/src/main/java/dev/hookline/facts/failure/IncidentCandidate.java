@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param namedDeployment id of the deployment that it blames; may be empty
  * @param whyNot why it fails no deployment, whatever was deployed; null if it may
  */
-public record Outage(
+public record IncidentCandidate(
     String source,
     String id,
     String key,
@@ -37,14 +37,14 @@ public record Outage(
   }
 
   /** Returns the incident that an issue stands for, with the key and resolution of its fact. */
-  public static Outage of(Issue issue, IssueFact fact, Suspects suspects) {
+  public static IncidentCandidate of(Issue issue, IssueFact fact, Suspects suspects) {
     String whyNot =
         switch (issue.closeReason()) {
           case "duplicate" -> "duplicate";
           case "not_planned" -> "not planned";
           default -> null;
         };
-    return new Outage(
+    return new IncidentCandidate(
         issue.origin().source(),
         Long.toString(issue.id()),
         fact.issueKey(),
@@ -59,12 +59,13 @@ public record Outage(
   }
 
   /** Returns the incident of an on-call tool. One that was merged ends with its target. */
-  public static Outage of(Incident incident, Map<String, Incident> byId, Suspects suspects) {
+  public static IncidentCandidate of(
+      Incident incident, Map<String, Incident> byId, Suspects suspects) {
     Incident target = incident;
     for (int i = 0; i < MAX_MERGES && target != null && !target.mergedInto().isEmpty(); i++) {
       target = byId.get(target.mergedInto());
     }
-    return new Outage(
+    return new IncidentCandidate(
         incident.origin().source(),
         incident.id(),
         incident.service() + "#" + incident.number(),
@@ -79,8 +80,8 @@ public record Outage(
   }
 
   /** Returns the incident that a report to the API stands for. */
-  public static Outage of(IncidentReport report, Suspects suspects) {
-    return new Outage(
+  public static IncidentCandidate of(IncidentReport report, Suspects suspects) {
+    return new IncidentCandidate(
         report.origin().source(),
         report.id(),
         report.id(),

@@ -19,7 +19,7 @@ import java.util.function.IntConsumer;
  * @param linkMethod commit, or time if a guess led to the change
  * @param isOld whether an unreported deployment probably brought the change earlier
  */
-public record Delivery(
+public record DeploymentLink(
     String service, Deployment deployment, Rollout rollout, String linkMethod, boolean isOld) {
 
   /** The first known deployment may bring changes of this age, however often a team deploys. */
@@ -28,12 +28,12 @@ public record Delivery(
   private static final int ROLLOUTS_FOR_USUAL_GAP = 5;
 
   /** Lets the successes of a service, oldest first, claim the changes that they contain. */
-  public static Map<Change, Delivery> claim(Rollouts rollouts) {
+  public static Map<Change, DeploymentLink> claim(Rollouts rollouts) {
     Service service = rollouts.service();
     Changes changes = service.changes();
     History history = changes.history();
     Instant oldBefore = oldBefore(rollouts.all());
-    Map<Change, Delivery> deliveries = new HashMap<>();
+    Map<Change, DeploymentLink> links = new HashMap<>();
     BitSet seen = new BitSet();
     boolean shipsOtherBranches = shipsOtherBranches(rollouts, history);
     for (Rollouts.Success success : rollouts.successes()) {
@@ -61,18 +61,18 @@ public record Delivery(
               collect.apply("time"));
       found.forEach(
           (change, method) -> {
-            if (!deliveries.containsKey(change) && service.covers(change)) {
+            if (!links.containsKey(change) && service.covers(change)) {
               boolean isOld = isFirst && change.mergedAt().isBefore(oldBefore);
-              deliveries.put(
+              links.put(
                   change,
-                  new Delivery(service.name(), deployment, success.rollout(), method, isOld));
+                  new DeploymentLink(service.name(), deployment, success.rollout(), method, isOld));
               if (!isOld && change.whyNot() == null) {
                 success.rollout().changes().add(change);
               }
             }
           });
     }
-    return deliveries;
+    return links;
   }
 
   /** Returns when the deployment succeeded. */
