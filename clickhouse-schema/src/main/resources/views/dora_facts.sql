@@ -1,6 +1,5 @@
 -- What the DORA metrics add up: the rows of v_deployments and v_pull_requests with counted = 1.
-CREATE MATERIALIZED VIEW ${database}.dora_facts
-REFRESH EVERY 30 SECOND DEPENDS ON ${database}.v_deployments, ${database}.v_pull_requests
+CREATE VIEW ${database}.dora_facts
 (
     org              LowCardinality(String) COMMENT 'organisation',
     fact             LowCardinality(String) COMMENT 'deployment or change (a deployed pull request)',
@@ -12,16 +11,10 @@ REFRESH EVERY 30 SECOND DEPENDS ON ${database}.v_deployments, ${database}.v_pull
     failed           Bool COMMENT 'whether the deployment failed',
     recovery_seconds Nullable(Int64) COMMENT 'time to the recovery of a failed deployment',
     is_rework        Bool COMMENT 'whether the deployment is rework'
-)
-ENGINE = MergeTree ORDER BY (org, at) EMPTY AS
+) AS
 SELECT org, 'deployment' AS fact, deployment_id AS id, assumeNotNull(succeeded_at) AS at, repo_id, teams, NULL AS lead_seconds,
     failed, recovery_seconds, is_rework
 FROM ${database}.v_deployments
-LEFT JOIN
-(
-    SELECT org, source, assumeNotNull(deployment_id) AS deployment_id, groupUniqArrayArray(pull_request.teams) AS teams
-    FROM ${database}.v_pull_requests AS pull_request WHERE counted GROUP BY org, source, deployment_id
-) AS delivered USING (org, source, deployment_id)
 WHERE counted
 UNION ALL
 SELECT org, 'change', toString(id), assumeNotNull(deployed_at), repo_id, teams, lead_seconds, false, NULL, false

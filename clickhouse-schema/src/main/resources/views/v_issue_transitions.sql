@@ -1,5 +1,5 @@
 -- Changes of the status and of the resolution of issues.
-CREATE MATERIALIZED VIEW ${database}.v_issue_transitions REFRESH EVERY 30 SECOND
+CREATE VIEW ${database}.v_issue_transitions
 (
     org           LowCardinality(String) COMMENT 'organisation',
     source        LowCardinality(String) COMMENT 'provider, such as github or jira',
@@ -14,43 +14,5 @@ CREATE MATERIALIZED VIEW ${database}.v_issue_transitions REFRESH EVERY 30 SECOND
     from_category LowCardinality(Nullable(String)) COMMENT 'category of the status before: new, indeterminate (in progress) or done; NULL if unknown',
     to_category   LowCardinality(Nullable(String)) COMMENT 'category of the status after',
     from_seconds  Int64 COMMENT 'how long it had the value before'
-)
-ENGINE = MergeTree ORDER BY (org, at, id) EMPTY AS
-WITH
-    changes AS
-    (
-        SELECT
-            * REPLACE (
-                org::String AS org, source::String AS source, field::String AS field, to_category::String AS to_category),
-            cityHash64(org, source, issue_id) AS issue, cityHash64(org, source, from_id) AS from_status
-        FROM ${database}.issue_transitions FINAL
-    )
-SELECT
-    org, source, issue_key, id, at, field,
-    nullIf(from_id, '') AS from_id, nullIf(to_id, '') AS to_id,
-    nullIf(from_name, '') AS from_name, nullIf(to_name, '') AS to_name,
-    multiIf(
-        field <> 'status', NULL,
-        source <> 'jira', if(from_id = 'open', 'new', 'done'),
-        nullIf(category, '')) AS from_category,
-    if(field = 'status', nullIf(to_category, ''), NULL) AS to_category,
-    dateDiff('second', lagInFrame(at, 1, created_at) OVER earlier, at) AS from_seconds
-FROM changes
-INNER JOIN
-(
-    SELECT cityHash64(org, source, id) AS issue, id, created_at,
-        concat(if(source <> 'jira', repository.name, ''), issue_key) AS issue_key
-    FROM (SELECT * FROM ${database}.issues FINAL WHERE NOT deleted) AS issue
-    LEFT JOIN
-    (
-        SELECT org, source, repo_id, name FROM ${database}.repositories FINAL
-    ) AS repository USING (org, source, repo_id)
-) AS issue USING (issue)
-LEFT JOIN
-(
-    -- Jira names only the category of the status after a change.
-    SELECT cityHash64(org, source, to_id) AS from_status, argMax(to_category, at) AS category
-    FROM changes WHERE field = 'status' GROUP BY from_status
-) AS status USING (from_status)
-WINDOW earlier AS (PARTITION BY issue, field ORDER BY at, from_id, to_id ROWS BETWEEN 1 PRECEDING AND CURRENT ROW)
-SETTINGS query_plan_join_swap_table = 'false';
+) AS
+SELECT * EXCEPT (scope, row_id, version, writer, is_deleted) FROM ${database}.fact_issue_transitions FINAL;
