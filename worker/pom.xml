@@ -8,7 +8,7 @@
   </parent>
 
   <artifactId>worker</artifactId>
-  <description>The background tasks: alert rules, outbox dispatch, reconcile.</description>
+  <description>The background tasks: facts, alert rules, outbox dispatch, reconcile.</description>
 
   <properties>
     <hookline.lib>worker</hookline.lib>
@@ -17,6 +17,7 @@
   <dependencies>
     <dependency><groupId>dev.hookline</groupId><artifactId>clients</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>clickhouse-schema</artifactId></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>fact-store</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>outbox</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>importer</artifactId></dependency>
     <dependency><groupId>io.javalin</groupId><artifactId>javalin</artifactId></dependency>

@@ -1,5 +1,6 @@
 package dev.hookline.worker;
 
+import dev.hookline.factstore.FactStore;
 import dev.hookline.importer.api.ApiConfig;
 import dev.hookline.outbox.DestinationQueue;
 import dev.hookline.outbox.Outbox;
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
  * configured. The worker itself keeps no state.
  *
  * <ul>
+ *   <li>{@code facts} and {@code large-facts} keep the facts current ({@link FactStore}).
  *   <li>{@code rules} turns query results into messages in the outbox ({@link RuleRunner}).
  *   <li>{@code send-<destination>} sends them ({@link MessageSender}). One of these destinations is
  *       Kafka, for events that the gateway accepted during an outage.
@@ -30,6 +32,9 @@ import java.util.stream.Stream;
  * </ul>
  */
 public final class Worker implements AutoCloseable {
+
+  /** A round without new objects is one query of ClickHouse's metadata. */
+  private static final Duration FACTS_INTERVAL = Duration.ofMillis(500);
 
   private static final Duration CLEANUP_INTERVAL = Duration.ofMinutes(1);
 
@@ -45,8 +50,15 @@ public final class Worker implements AutoCloseable {
         database.map(
             outbox ->
                 new OutboxReport(new OutboxAdmin(outbox), config.activeDestinations().keySet()));
+    Optional<FactStore> facts = config.clickhouse().writer().map(FactStore::new);
     // First, so that no task is running if the port is taken.
-    server = new WorkerServer(config.listen(), this::tasks, report);
+    server = new WorkerServer(config.listen(), this::tasks, facts, report);
+    if (facts.isPresent()) {
+      start("facts", () -> facts.get()::update, FACTS_INTERVAL);
+      start("large-facts", () -> facts.get()::updateLarge, FACTS_INTERVAL);
+    } else {
+      off.add(new TaskStatus("facts", TaskStatus.OFF, "clickhouse.writerPassword is not set"));
+    }
     if (database.isPresent()) {
       startOutboxTasks(config, database.get(), report.get());
     } else {

@@ -1,5 +1,6 @@
 package dev.hookline.worker;
 
+import dev.hookline.factstore.FactStore;
 import dev.hookline.outbox.OutboxException;
 import io.javalin.Javalin;
 import io.javalin.http.Context;
@@ -19,11 +20,16 @@ final class WorkerServer implements AutoCloseable {
       "Alerts are off. Start the stack with “hookline up --with outbox”, or set the worker's outbox.url.";
 
   private final Supplier<List<TaskStatus>> tasks;
+  private final Optional<FactStore> facts;
   private final Optional<OutboxReport> outbox;
   private final Javalin server;
 
   WorkerServer(
-      InetSocketAddress listen, Supplier<List<TaskStatus>> tasks, Optional<OutboxReport> outbox) {
+      InetSocketAddress listen,
+      Supplier<List<TaskStatus>> tasks,
+      Optional<FactStore> facts,
+      Optional<OutboxReport> outbox) {
+    this.facts = facts;
     this.tasks = tasks;
     this.outbox = outbox;
     server =
@@ -72,9 +78,13 @@ final class WorkerServer implements AutoCloseable {
                     "hookline_worker_task{task=\"%s\",state=\"%s\"} 1\n"
                         .formatted(task.name(), task.state()))
             .collect(Collectors.joining());
+    String failed =
+        facts
+            .map(store -> "hookline_worker_failed_scopes " + store.failedScopes() + "\n")
+            .orElse("");
     request
         .contentType("text/plain; version=0.0.4")
-        .result(states + outbox.map(OutboxReport::scrape).orElse(""));
+        .result(states + failed + outbox.map(OutboxReport::scrape).orElse(""));
   }
 
   @Override

@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -45,6 +46,7 @@ public final class FactStore {
   private final Consumer<String> beforeStep;
   private final Backlog backlog = new Backlog(System::nanoTime);
   private final ChangedScopes changes;
+  private final Set<Scope> failed = ConcurrentHashMap.newKeySet();
   private volatile long writer = RANDOM.nextLong();
   private Instant published = Instant.EPOCH;
 
@@ -109,6 +111,11 @@ public final class FactStore {
     forEachBatch(true, false, batch -> write(batch, new HashMap<>()));
   }
 
+  /** Returns how many scopes keep old facts, because they could not be computed. Thread-safe. */
+  public int failedScopes() {
+    return failed.size();
+  }
+
   /** Updates all changed scopes at once, and returns why some failed. */
   Map<Scope, String> catchUp() {
     Instant polledAt = changes.poll(writer);
@@ -144,6 +151,8 @@ public final class FactStore {
       throw e;
     }
     errors.putAll(result.errors());
+    batch.stream().filter(scope -> !result.errors().containsKey(scope)).forEach(failed::remove);
+    failed.addAll(result.errors().keySet());
     long took = System.nanoTime() - start;
     batch.forEach(scope -> backlog.done(scope, result.sizes().getOrDefault(scope, 0), took));
   }

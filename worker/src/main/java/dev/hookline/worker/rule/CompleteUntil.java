@@ -6,10 +6,9 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.clients.progress.CatchUp;
+import dev.hookline.clients.progress.FactProgress;
 import dev.hookline.clients.progress.JobProgress;
-import dev.hookline.clients.progress.ViewRefreshes;
 import dev.hookline.outbox.Outbox;
-import dev.hookline.schema.RefreshableViews;
 import dev.hookline.worker.WorkerConfig;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds a recent time up to which every accepted event is in the views. It follows a marker through
- * the pipeline: the outbox holds no event, the job has caught up with Kafka, and every view was
- * refreshed after that. Not thread-safe.
+ * the pipeline: the outbox holds no event, the job has caught up with Kafka, and the facts include
+ * what it wrote. Not thread-safe.
  */
 final class CompleteUntil implements AutoCloseable {
 
@@ -29,7 +28,7 @@ final class CompleteUntil implements AutoCloseable {
 
   private final WorkerConfig config;
   private final Outbox outbox;
-  private final ViewRefreshes views;
+  private final FactProgress facts;
   private @Nullable WebhookLog log;
   private @Nullable Marker marker;
   private String waitingFor = "the first check";
@@ -37,13 +36,13 @@ final class CompleteUntil implements AutoCloseable {
   private static final class Marker {
     final Instant at = Instant.now();
     @Nullable CatchUp catchUp;
-    long writtenAtSeconds;
+    @Nullable Instant writtenAt;
   }
 
   CompleteUntil(WorkerConfig config, Outbox outbox, ClickHouseClient clickHouse) {
     this.config = config;
     this.outbox = outbox;
-    this.views = new ViewRefreshes(clickHouse, RefreshableViews.names());
+    this.facts = new FactProgress(clickHouse);
   }
 
   /** Advances the marker. Once it has passed every step, returns its time and starts a new one. */
@@ -51,7 +50,7 @@ final class CompleteUntil implements AutoCloseable {
     if (marker == null || marker.at.plus(MAX_MARKER_AGE).isBefore(Instant.now())) {
       marker = new Marker();
     }
-    if (!(isInKafka() && isWritten() && isRefreshed())) {
+    if (!(isInKafka() && isWritten() && isInFacts())) {
       return Optional.empty();
     }
     Instant complete = marker.at;
@@ -81,17 +80,17 @@ final class CompleteUntil implements AutoCloseable {
   private boolean isWritten() {
     boolean written = marker.catchUp.poll();
     waitingFor = marker.catchUp.waitingFor();
-    marker.writtenAtSeconds = written ? marker.writtenAtSeconds : 0;
+    marker.writtenAt = written ? marker.writtenAt : null;
     return written;
   }
 
-  private boolean isRefreshed() {
-    waitingFor = "ClickHouse to refresh the views";
-    ViewRefreshes.Reading reading = views.read();
-    if (marker.writtenAtSeconds == 0) {
-      marker.writtenAtSeconds = reading.now();
+  private boolean isInFacts() {
+    waitingFor = "the worker to update the facts";
+    FactProgress.Reading reading = facts.read();
+    if (marker.writtenAt == null) {
+      marker.writtenAt = reading.now();
     }
-    return reading.oldestStart() > marker.writtenAtSeconds;
+    return reading.includes(marker.writtenAt);
   }
 
   @Override
