@@ -19,6 +19,7 @@
   <dependencies>
     <dependency><groupId>dev.hookline</groupId><artifactId>clients</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>clickhouse-schema</artifactId></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>facts</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>audit</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>rebuild</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>importer</artifactId></dependency>
@@ -32,6 +33,7 @@
     <dependency><groupId>dev.hookline</groupId><artifactId>providers</artifactId><scope>test</scope><type>test-jar</type></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>audit</artifactId><scope>test</scope><type>test-jar</type></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>importer</artifactId><scope>test</scope><type>test-jar</type></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>fact-store</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>simulator-organisation</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>test-support</artifactId><scope>test</scope></dependency>
   </dependencies>

@@ -2,14 +2,18 @@
 # Each part is optional. docs/guides/catalog.md has the defaults.
 organisation: acme
 
-# What counts as a deployment. Without this part: GitHub's deployment statuses.
-# A deployment that matches two entries counts twice.
+# What counts as a deployment. Without this part: the deployment statuses of GitHub and GitLab.
+# Rules that name a repository replace the others there. Reports to the API always count.
 deployments:
   - by: deployment_status
-# - by: workflow               # each successful run of a workflow
-#   name: Deploy
-#   environment: production
-# - by: release                # each published release
+  - by: workflow               # each successful run of a workflow
+    name: Deliver
+    job: to-production         # optional: counts when this job succeeded
+    environment: production    # optional: for events that name none
+    repository: acme/billing
+  - {by: release, repository: acme/app}
+  - {by: tag, repository: acme/sdk, pattern: "v*"}
+  - {by: merge, repository: acme/docs, branch: main}
 
 # Without this part: environments that GitHub marks, and names such as production, prod-eu and live.
 production: [production, prod-eu]
@@ -18,13 +22,20 @@ production: [production, prod-eu]
 incidents:
   labels: [incident, outage]
   types: [Incident]
+  match: any                   # all: an issue needs a label and a type
+  window: 48h                  # the longest time from a rollout to its incident or revert
 
-# Services that share a repository, or whose incidents are in Jira.
+# Services that share a repository, are deployed from another one, or have their incidents in Jira.
 services:
   checkout:
     repository: acme/shop
-    path: services/checkout/
-    project: SHOP
+    paths: [services/checkout/, libs/money/]
+    tags: "checkout-v*"        # its tags and releases
+    project: SHOP              # its Jira project
+  orders:
+    repository: acme/orders
+    environment: prod-eu       # the only one that counts for it
+    deployed_from: {repository: acme/fleet, path: apps/orders/}
 
 # People with several accounts, each as source:login or source:id.
 people:

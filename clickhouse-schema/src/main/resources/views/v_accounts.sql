@@ -9,18 +9,19 @@ CREATE VIEW ${database}.v_accounts
     person     String COMMENT 'the same for all accounts of a person: the name in the catalog, otherwise such as github:583231'
 ) AS
 WITH
-    lower(account.login) AS name,
+    lowerUTF8(account.login) AS name,
     concat(account.source, ':', account.account_id) AS own_id,
     [lower(own_id), concat(account.source, ':', name)] AS names,
-    arrayFirst(person -> hasAny(person.accounts, names), catalog.people).name AS known_person
+    listed -> arrayMap(text -> lowerUTF8(text), listed) AS lower_case,
+    arrayFirst(entry -> hasAny(lower_case(entry.2), names), catalog.people).1 AS known_person
 SELECT
     account.org AS org,
     account.source AS source,
     account.account_id AS account_id,
     account.login AS login,
     multiIf(
-        hasAny(catalog.bots, arrayPushBack(names, name)), 'bot',
-        hasAny(catalog.agents, arrayPushBack(names, name))
+        hasAny(lower_case(catalog.bots), arrayPushBack(names, name)), 'bot',
+        hasAny(lower_case(catalog.agents), arrayPushBack(names, name))
             OR (account.kind = 'bot' AND replaceRegexpOne(name, '\\[bot\\]$', '') IN (
                 'amazon-q-developer', 'chatgpt-codex-connector', 'claude', 'coderabbitai', 'codex', 'copilot',
                 'copilot-pull-request-reviewer', 'copilot-swe-agent', 'cursor', 'devin-ai-integration',
@@ -29,4 +30,12 @@ SELECT
         'human') AS kind,
     if(known_person <> '', known_person, own_id) AS person
 FROM (SELECT * FROM ${database}.accounts FINAL) AS account
-INNER JOIN ${database}.v_catalog AS catalog ON account.org = catalog.org;
+LEFT JOIN
+(
+    SELECT
+        org,
+        JSONExtractKeysAndValues(document, 'people', 'Array(String)') AS people,
+        JSONExtract(document, 'agents', 'Array(String)') AS agents,
+        JSONExtract(document, 'bots', 'Array(String)') AS bots
+    FROM ${database}.catalogs FINAL
+) AS catalog ON account.org = catalog.org;

@@ -18,11 +18,10 @@ final class SimulatedDatabase {
 
   private static final String CATALOG =
       """
-      {"people": [{"name": "ada", "accounts": ["github:ada", "jira:ada"]},
-                  {"name": "barbara", "accounts": ["github:barbara", "jira:barbara"]},
-                  {"name": "clara", "accounts": ["github:clara", "jira:clara"]}],
-       "teams": [{"name": "search", "members": ["barbara"]},
-                 {"name": "shop", "members": ["ada", "clara"]}]}
+      {"people": {"ada": ["github:ada", "jira:ada"],
+                  "barbara": ["github:barbara", "jira:barbara"],
+                  "clara": ["github:clara", "jira:clara"]},
+       "teams": {"search": ["barbara"], "shop": ["ada", "clara"]}}
       """;
 
   private SimulatedDatabase() {}

@@ -2,6 +2,7 @@ package dev.hookline.cli.catalog;
 
 import dev.hookline.config.NearestName;
 import dev.hookline.console.panel.KnownNames;
+import dev.hookline.facts.catalog.Catalog;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -20,21 +21,26 @@ public final class CatalogCheck {
    * @return a line for each unknown account, repository, project or team, with the nearest known
    *     name
    */
-  public static List<String> warnings(Catalog catalog, KnownNames names) {
+  public static List<String> warnings(CatalogDocument document, KnownNames names) {
     CatalogCheck check = new CatalogCheck();
-    String org = catalog.organisation();
+    Catalog catalog = document.catalog();
+    String org = document.organisation();
     check.name("organisation", org, names.organisations());
     Set<String> repositories = names.repositories(org).keySet();
     Set<String> accounts = names.accounts(org);
-    catalog
-        .services()
-        .forEach(
-            (name, service) -> {
-              check.name("services." + name + ".repository", service.repository(), repositories);
-              service
-                  .project()
-                  .ifPresent(key -> check.name("services." + name + ".project", key, repositories));
-            });
+    for (int i = 0; i < catalog.deployments().size(); i++) {
+      String repository = catalog.deployments().get(i).repository();
+      check.name("deployments[" + i + "].repository", repository, repositories);
+    }
+    for (Catalog.Service service : catalog.services()) {
+      String path = "services." + service.name();
+      check.name(path + ".repository", service.repository(), repositories);
+      check.name(path + ".project", service.project(), repositories);
+      Catalog.DeployedFrom from = service.deployedFrom();
+      if (from != null) {
+        check.name(path + ".deployed_from.repository", from.repository(), repositories);
+      }
+    }
     catalog.people().forEach((name, list) -> check.names("people." + name, list, accounts));
     Set<String> teams = names.teams(org);
     catalog
@@ -57,7 +63,7 @@ public final class CatalogCheck {
   }
 
   private void name(String path, String name, Collection<String> known) {
-    if (known.stream().noneMatch(name::equalsIgnoreCase)) {
+    if (!name.isEmpty() && known.stream().noneMatch(name::equalsIgnoreCase)) {
       warnings.add(
           path
               + ": no event mentions '"

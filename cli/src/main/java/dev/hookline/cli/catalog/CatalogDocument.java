@@ -1,70 +1,79 @@
 package dev.hookline.cli.catalog;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import dev.hookline.config.SettingException;
+import dev.hookline.config.Settings;
+import dev.hookline.facts.catalog.Catalog;
+import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 
 /**
- * A catalog as the table {@code catalogs} stores it. The same catalog has the same JSON.
+ * A catalog file as the table {@code catalogs} stores it.
  *
- * @param json the fields that the view {@code v_catalog} reads
+ * @param organisation the name used in the URL of its webhooks
+ * @param json the file's other keys, sorted
  */
-public record CatalogDocument(JsonNode json) {
+public record CatalogDocument(String organisation, JsonNode json) {
 
-  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final ObjectMapper JSON =
+      new ObjectMapper().enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS);
 
-  /** An empty catalog, so the defaults apply. */
-  public static final CatalogDocument EMPTY = new CatalogDocument(JSON.createObjectNode());
-
-  /** Converts a catalog to its stored form. */
-  public static CatalogDocument of(Catalog catalog) {
-    ObjectNode json = JSON.createObjectNode();
-    ArrayNode deployments = json.putArray("deployments");
-    for (Catalog.Deployment deployment : catalog.deployments()) {
-      ObjectNode row = deployments.addObject().put("by", deployment.by());
-      put(row, "name", deployment.name());
-      put(row, "environment", deployment.environment());
-    }
-    add(json.putArray("production"), catalog.production());
-    add(json.putArray("incident_labels"), catalog.incidents().labels());
-    add(json.putArray("incident_types"), catalog.incidents().types());
-    ArrayNode services = json.putArray("services");
-    new TreeMap<>(catalog.services())
-        .forEach(
-            (name, service) -> {
-              ObjectNode row = services.addObject().put("name", name);
-              row.put("repository", service.repository());
-              // services/cart must not hold services/cart-api
-              put(row, "path", service.path().map(path -> path.replaceFirst("([^/])$", "$1/")));
-              put(row, "environment", service.environment());
-              put(row, "project", service.project());
-            });
-    addNamed(json.putArray("people"), "accounts", catalog.people());
-    addNamed(json.putArray("teams"), "members", catalog.teams());
-    add(json.putArray("agents"), catalog.agents());
-    add(json.putArray("bots"), catalog.bots());
-    return new CatalogDocument(json);
+  /**
+   * Loads and validates a file.
+   *
+   * @throws SettingException with the file, the key, the error and the fix
+   */
+  public static CatalogDocument load(Path file) {
+    return Settings.read(
+        file,
+        values -> {
+          Catalog.of(values);
+          if (!(values.remove("organisation") instanceof String name) || name.isBlank()) {
+            throw new IllegalArgumentException(
+                "organisation is missing; set it to the name in your webhooks' URL, such as acme");
+          }
+          return new CatalogDocument(name, JSON.valueToTree(values));
+        });
   }
 
   /** Parses a stored document. */
-  static CatalogDocument read(String document) {
+  static CatalogDocument read(String organisation, String document) {
     try {
-      return new CatalogDocument(JSON.readTree(document));
+      return new CatalogDocument(organisation, JSON.readTree(document));
     } catch (JsonProcessingException e) {
       throw new IllegalStateException("the stored catalog is not JSON: " + document, e);
     }
+  }
+
+  /** Returns what the document means, with the defaults filled in. */
+  public Catalog catalog() {
+    return Catalog.of(JSON.convertValue(json, new TypeReference<Map<String, Object>>() {}));
+  }
+
+  /** Returns the lines of a file that {@link #load} reads as this document. */
+  public List<String> yaml() {
+    List<String> lines = new ArrayList<>(List.of("organisation: " + YamlText.of(organisation)));
+    for (Map.Entry<String, JsonNode> section : json.properties()) {
+      JsonNode value = section.getValue();
+      if (value.isObject() && !value.isEmpty()) {
+        lines.add(section.getKey() + ":");
+        value.forEachEntry(
+            (key, entry) -> lines.add("  " + YamlText.of(key) + ": " + YamlText.of(entry)));
+      } else {
+        lines.add(section.getKey() + ": " + YamlText.of(value));
+      }
+    }
+    return lines;
   }
 
   /**
@@ -94,43 +103,21 @@ public record CatalogDocument(JsonNode json) {
   /** Returns the non-empty values by path. */
   private Map<String, String> entries() {
     Map<String, String> entries = new LinkedHashMap<>();
-    put(entries, "deployments", json.path("deployments"));
-    put(entries, "production", json.path("production"));
-    put(entries, "incidents.labels", json.path("incident_labels"));
-    put(entries, "incidents.types", json.path("incident_types"));
-    for (JsonNode service : json.path("services")) {
-      ObjectNode rest = service.deepCopy();
-      rest.remove("name");
-      put(entries, "services." + YamlText.of(service.path("name")), rest);
-    }
-    for (JsonNode person : json.path("people")) {
-      put(entries, "people." + YamlText.of(person.path("name")), person.path("accounts"));
-    }
-    for (JsonNode team : json.path("teams")) {
-      put(entries, "teams." + YamlText.of(team.path("name")), team.path("members"));
-    }
-    put(entries, "agents", json.path("agents"));
-    put(entries, "bots", json.path("bots"));
+    json.forEachEntry(
+        (section, value) -> {
+          if (value.isObject()) {
+            value.forEachEntry(
+                (key, entry) -> put(entries, section + "." + YamlText.of(key), entry));
+          } else {
+            put(entries, section, value);
+          }
+        });
     return entries;
   }
 
   private static void put(Map<String, String> entries, String path, JsonNode value) {
-    if (!value.isEmpty()) {
+    if (!value.isEmpty() || !value.asText().isEmpty()) {
       entries.put(path, YamlText.of(value));
     }
-  }
-
-  private static void put(ObjectNode row, String field, Optional<String> value) {
-    value.ifPresent(text -> row.put(field, text));
-  }
-
-  private static void add(ArrayNode array, Collection<String> values) {
-    values.forEach(array::add);
-  }
-
-  private static void addNamed(ArrayNode array, String field, Map<String, List<String>> lists) {
-    new TreeMap<>(lists)
-        .forEach(
-            (name, values) -> add(array.addObject().put("name", name).putArray(field), values));
   }
 }

@@ -36,8 +36,8 @@ public record CatalogTable(Installation installation) {
       select.setString(1, org);
       try (ResultSet row = select.executeQuery()) {
         return row.next()
-            ? new Stored(CatalogDocument.read(row.getString(1)), row.getLong(2))
-            : new Stored(CatalogDocument.EMPTY, 0);
+            ? new Stored(CatalogDocument.read(org, row.getString(1)), row.getLong(2))
+            : new Stored(CatalogDocument.read(org, "{}"), 0);
       }
     } catch (SQLException e) {
       throw failure(e);
@@ -50,13 +50,13 @@ public record CatalogTable(Installation installation) {
    * @param before what {@link #read} returned
    * @throws HooklineException if the writer's password is not set, or the insert fails
    */
-  public void replace(String org, Stored before, CatalogDocument document) {
+  public void replace(Stored before, CatalogDocument document) {
     String password = installation.requireWriterPassword().reveal();
     try (Connection connection = connect(MigrationSettings.WRITER, password);
         PreparedStatement insert =
             connection.prepareStatement(
                 "INSERT INTO catalogs (org, document, version) VALUES (?, ?, ?)")) {
-      insert.setString(1, org);
+      insert.setString(1, document.organisation());
       insert.setString(2, document.json().toString());
       insert.setLong(3, before.version() + 1);
       insert.executeUpdate();

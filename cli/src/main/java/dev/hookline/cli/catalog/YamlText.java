@@ -1,6 +1,7 @@
 package dev.hookline.cli.catalog;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -24,6 +25,10 @@ final class YamlText {
       node.properties().forEach(field -> parts.add(field.getKey() + ": " + of(field.getValue())));
       return "{" + String.join(", ", parts) + "}";
     }
-    return PLAIN.matcher(node.asText()).matches() ? node.asText() : node.toString();
+    return of(node.asText());
+  }
+
+  static String of(String text) {
+    return PLAIN.matcher(text).matches() ? text : TextNode.valueOf(text).toString();
   }
 }

@@ -2,13 +2,12 @@ package dev.hookline.cli.command;
 
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Terminal;
-import dev.hookline.cli.catalog.Catalog;
 import dev.hookline.cli.catalog.CatalogCheck;
 import dev.hookline.cli.catalog.CatalogDocument;
 import dev.hookline.cli.catalog.CatalogTable;
 import dev.hookline.cli.installation.Installation;
+import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.config.Settings;
 import dev.hookline.console.panel.KnownNames;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,15 +38,14 @@ public final class CatalogCommand {
       @Option(names = "--dry-run", description = "Only print what it would change.") boolean dryRun,
       @Mixin InstallationOption installationOption) {
     Terminal terminal = context.terminal(false);
-    Catalog catalog = Settings.load(file, Catalog.class, context.environment());
+    CatalogDocument document = CatalogDocument.load(file);
     Installation installation = installationOption.load(context);
     CatalogTable table = new CatalogTable(installation);
     ClickHouseClient analyst = installation.analyst();
-    CatalogCheck.warnings(catalog, new KnownNames(analyst))
+    CatalogCheck.warnings(document, new KnownNames(analyst))
         .forEach(warning -> terminal.log("warning: " + warning));
 
-    CatalogTable.Stored before = table.read(catalog.organisation());
-    CatalogDocument document = CatalogDocument.of(catalog);
+    CatalogTable.Stored before = table.read(document.organisation());
     List<String> changes = before.document().changesTo(document);
     if (changes.isEmpty()) {
       terminal.print("nothing to change");
@@ -58,7 +56,30 @@ public final class CatalogCommand {
       terminal.print("not applied, because of --dry-run");
       return;
     }
-    table.replace(catalog.organisation(), before, document);
-    terminal.print("applied; the metrics are updated within a minute");
+    table.replace(before, document);
+    terminal.print("applied; the worker now computes the metrics again");
+  }
+
+  @Command(
+      description = "Validate a catalog's keys and values. Needs no installation.",
+      mixinStandardHelpOptions = true)
+  void check(
+      @Parameters(paramLabel = "FILE", description = "Such as conf/catalog.yaml.") Path file) {
+    CatalogDocument.load(file);
+    context.terminal(false).print(file + " is valid");
+  }
+
+  @Command(description = "Print the applied catalog as YAML.", mixinStandardHelpOptions = true)
+  void show(
+      @Parameters(paramLabel = "ORG", description = "The organisation, such as acme.") String org,
+      @Mixin InstallationOption installationOption) {
+    CatalogTable.Stored stored = new CatalogTable(installationOption.load(context)).read(org);
+    if (stored.version() == 0) {
+      throw HooklineException.error(
+          "'"
+              + org
+              + "' has no catalog, so the defaults apply; see 'hookline catalog apply --help'");
+    }
+    stored.document().yaml().forEach(context.terminal(false)::print);
   }
 }

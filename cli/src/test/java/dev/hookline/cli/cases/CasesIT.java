@@ -4,14 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.hookline.cli.catalog.Catalog;
 import dev.hookline.cli.catalog.CatalogDocument;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.config.Settings;
+import dev.hookline.factstore.FactStore;
 import dev.hookline.provider.EventRows;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
-import dev.hookline.schema.RefreshableViews;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.testsupport.junit.ServersExtension;
@@ -22,7 +20,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -32,8 +29,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Checks every {@link Case} below {@code src/test/resources/cases}. All share one database, and
- * each has its own organisation.
+ * Checks every {@link Case} of this module and of libs/facts through the views. All share one
+ * database, and each has its own organisation.
  */
 class CasesIT {
 
@@ -42,8 +39,7 @@ class CasesIT {
 
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final String DATABASE = "cases";
-  private static final Path DIRECTORY =
-      Path.of(System.getProperty("hookline.root"), "cli/src/test/resources/cases");
+  private static final Path ROOT = Path.of(System.getProperty("hookline.root"));
   private static final List<Case> CASES = new ArrayList<>();
 
   private static ClickHouseClient writer;
@@ -67,8 +63,10 @@ class CasesIT {
         new ClickHouseClient(url, EmbeddedClickHouse.ANALYST, server.analystPassword(), DATABASE);
     EventRows rows = new EventRows();
     StringBuilder catalogs = new StringBuilder("INSERT INTO catalogs FORMAT JSONEachRow\n");
-    try (Stream<Path> files = Files.walk(DIRECTORY)) {
-      for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
+    try (Stream<Path> providers = Files.walk(ROOT.resolve("cli/src/test/resources/cases"));
+        Stream<Path> delivery = Files.walk(ROOT.resolve("libs/facts/src/test/resources/cases"))) {
+      for (Path file :
+          Stream.concat(providers, delivery).filter(Files::isRegularFile).sorted().toList()) {
         Case one = Case.read(file, "case-" + CASES.size());
         CASES.add(one);
         one.events().forEach(rows::add);
@@ -77,10 +75,9 @@ class CasesIT {
     }
     rows.flush(CasesIT::run);
     run(catalogs.toString());
-    RefreshableViews.refresh(DATABASE).forEach(CasesIT::run);
+    FactStore.updateAll(writer);
   }
 
-  /** Otherwise its views would be refreshed during later tests. */
   @AfterAll
   static void drop() {
     run("DROP DATABASE " + DATABASE);
@@ -117,7 +114,7 @@ class CasesIT {
     JsonNode yaml = one.json().path("catalog");
     Files.writeString(
         file, "organisation: " + one.org() + "\n" + (yaml.isTextual() ? yaml.asText() : ""));
-    CatalogDocument document = CatalogDocument.of(Settings.load(file, Catalog.class, Map.of()));
+    CatalogDocument document = CatalogDocument.load(file);
     return JSON.createObjectNode()
         .put("org", one.org())
         .put("document", document.json().toString());

@@ -3,28 +3,46 @@ package dev.hookline.cli.catalog;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.hookline.config.Settings;
+import dev.hookline.config.SettingException;
+import dev.hookline.facts.catalog.Catalog;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
+import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CatalogDocumentTest {
 
-  private static final Path EXAMPLE =
-      Path.of(System.getProperty("hookline.root"), "conf", "catalog.yaml");
+  private static final Path ROOT = Path.of(System.getProperty("hookline.root"));
 
   @TempDir private Path directory;
 
   @Test
-  void theExampleHasEverySection() throws Exception {
-    CatalogDocument example = read(EXAMPLE);
+  void theExampleHasEverySectionAndIsShownAsItWasApplied() throws Exception {
+    CatalogDocument example = CatalogDocument.load(ROOT.resolve("conf/catalog.yaml"));
 
-    assertThat(example.changesTo(read(EXAMPLE))).isEmpty();
-    assertThat(example.json().fieldNames()).toIterable().hasSize(9);
-    assertThat(example.json().path("bots")).hasToString("[\"github:acme-ci\"]");
-    assertThat(example.json().path("deployments")).hasSize(1);
+    assertThat(example.json()).hasSize(Catalog.class.getRecordComponents().length);
+    assertThat(read(String.join("\n", example.yaml()))).isEqualTo(example);
+  }
+
+  @Test
+  void eachRecipeOfTheGuideIsValidAndChangesSomething() throws Exception {
+    List<String> recipes =
+        Pattern.compile("(?s)```yaml\n(.*?)```")
+            .matcher(Files.readString(ROOT.resolve("docs/guides/catalog.md")))
+            .results()
+            .map(block -> block.group(1))
+            .toList();
+
+    assertThat(recipes).hasSizeGreaterThan(5);
+    for (String recipe : recipes) {
+      assertThat(read("organisation: acme\n" + recipe).catalog())
+          .as(recipe)
+          .isNotEqualTo(Catalog.DEFAULT);
+    }
   }
 
   @Test
@@ -49,30 +67,33 @@ class CatalogDocumentTest {
   }
 
   @Test
-  void aDirectoryEndsWithASlash() throws Exception {
-    assertThat(
-            read("organisation: acme\nservices: {cart: {repository: acme/shop, path: cart}}")
-                .json()
-                .at("/services/0/path")
-                .asText())
-        .isEqualTo("cart/");
+  void aValueStaysAsWrittenAndAnEmptyKeyIsNoChange() throws Exception {
+    CatalogDocument before = read("organisation: acme");
+    CatalogDocument after =
+        read("organisation: acme\nservices:\nproduction: [007, no]\nincidents: {window: 7d}");
+
+    assertThat(after.catalog().production()).containsExactly("007", "no");
+    assertThat(before.changesTo(after))
+        .containsExactly("+ incidents.window: \"7d\"", "+ production: [\"007\", no]");
   }
 
-  @Test
-  void anInvalidDeploymentIsReportedWithItsPath() {
-    assertThatThrownBy(() -> read("organisation: acme\ndeployments: [{by: tag}]"))
-        .hasMessageContaining(
-            "deployments[0].by: must be one of deployment_status, workflow, release; got 'tag'");
-    assertThatThrownBy(() -> read("organisation: acme\ndeployments: [{by: workflow}]"))
-        .hasMessageContaining(
-            "deployments[0].name: is missing; set it to the name of the workflow");
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          {organisation: a, deployments: [{by: push}]} | deployments[0].by must be one of
+          production: [live] | organisation is missing; set it to
+          [acme] | has no keys
+          {organisation: a, organisation: b} | line 1: cannot be used: Duplicate field
+          """)
+  void anErrorNamesTheFileAndTheKey(String yaml, String message) {
+    assertThatThrownBy(() -> read(yaml))
+        .isInstanceOf(SettingException.class)
+        .hasMessageContaining("catalog.yaml: " + message);
   }
 
   private CatalogDocument read(String yaml) throws Exception {
-    return read(Files.writeString(directory.resolve("catalog.yaml"), yaml));
-  }
-
-  private static CatalogDocument read(Path file) {
-    return CatalogDocument.of(Settings.load(file, Catalog.class, Map.of()));
+    return CatalogDocument.load(Files.writeString(directory.resolve("catalog.yaml"), yaml));
   }
 }

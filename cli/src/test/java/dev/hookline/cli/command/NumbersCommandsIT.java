@@ -173,6 +173,10 @@ class NumbersCommandsIT {
                 + " the nearest one is github:ada\n");
     assertThat(run("catalog", "apply", file.toString()).out()).startsWith(change + "applied");
     assertThat(run("catalog", "apply", file.toString()).out()).isEqualTo("nothing to change\n");
+    assertThat(run("catalog", "check", file.toString()).out()).isEqualTo(file + " is valid\n");
+    assertThat(run("catalog", "show", "umbrella").out())
+        .isEqualTo("organisation: umbrella\npeople:\n  Ada: [github:ada, github:adda]\n");
+    assertFails("'umbrela' has no catalog", "catalog", "show", "umbrela");
     assertFails("Missing required subcommand", "catalog");
   }
 

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 
 /**
@@ -59,6 +60,27 @@ public final class Settings {
           .map(found -> type.cast(new Binder(references).record(section, type, found)));
     } catch (SettingException e) {
       throw e.withFile(file);
+    }
+  }
+
+  /**
+   * Loads a file whose keys the caller validates. References are not resolved.
+   *
+   * @param reader gets maps, lists and strings; a key without a value has an empty string
+   * @throws SettingException with the file, if it is no YAML mapping or the reader throws an {@link
+   *     IllegalArgumentException}
+   */
+  public static <T> T read(Path file, Function<Map<String, Object>, T> reader) {
+    String yaml = SettingFile.read("", file);
+    try {
+      if (!(tree(yaml) instanceof Map<?, ?> tree)) {
+        throw new SettingException("", "has no keys; write lines such as 'key: value'");
+      }
+      Map<String, Object> values = new LinkedHashMap<>();
+      tree.forEach((key, value) -> values.put(key.toString(), value));
+      return reader.apply(values);
+    } catch (IllegalArgumentException e) {
+      throw new SettingException(file.toString(), String.valueOf(e.getMessage()));
     }
   }
 

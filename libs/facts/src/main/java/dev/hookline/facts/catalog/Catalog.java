@@ -31,7 +31,7 @@ public record Catalog(
   public static final Catalog DEFAULT = of(Map.of());
 
   /**
-   * Reads a parsed catalog file, or a parsed document of the table {@code catalogs}.
+   * Reads a parsed catalog file. The table {@code catalogs} stores the same keys as JSON.
    *
    * @param document maps, lists and scalars, as a YAML or JSON parser returns them
    * @throws IllegalArgumentException if a key is unknown or a value is wrong; it names the key

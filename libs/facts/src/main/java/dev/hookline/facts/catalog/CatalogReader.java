@@ -27,10 +27,6 @@ final class CatalogReader {
 
   static Catalog read(Map<String, ?> document) {
     Section root = Section.of("", document);
-    // The stored document has these two at the top.
-    List<String> labels = root.lowerCase("incident_labels");
-    List<String> types = root.lowerCase("incident_types");
-    root.values().keySet().removeAll(List.of("incident_labels", "incident_types"));
     root.allow(
         "organisation",
         "deployments",
@@ -42,14 +38,14 @@ final class CatalogReader {
         "agents",
         "bots");
     List<Rule> rules = root.sections("deployments").stream().map(CatalogReader::rule).toList();
-    Section services = root.byName("services", "");
+    Section services = root.section("services");
     return new Catalog(
         rules.isEmpty() ? List.of(Rule.DEFAULT) : rules,
         root.lowerCase("production"),
-        incidents(root.section("incidents"), labels, types),
+        incidents(root.section("incidents")),
         services.values().keySet().stream().map(n -> service(n, services.section(n))).toList(),
-        lists(root.byName("people", "accounts"), Section::lowerCase),
-        lists(root.byName("teams", "members"), Section::texts),
+        lists(root.section("people"), Section::lowerCase),
+        lists(root.section("teams"), Section::texts),
         root.lowerCase("agents"),
         root.lowerCase("bots"));
   }
@@ -82,11 +78,10 @@ final class CatalogReader {
     }
   }
 
-  private static Incidents incidents(
-      Section incidents, List<String> storedLabels, List<String> storedTypes) {
+  private static Incidents incidents(Section incidents) {
     incidents.allow("labels", "types", "match", "window");
-    List<String> labels = incidents.has("labels") ? incidents.lowerCase("labels") : storedLabels;
-    List<String> types = incidents.has("types") ? incidents.lowerCase("types") : storedTypes;
+    List<String> labels = incidents.lowerCase("labels");
+    List<String> types = incidents.lowerCase("types");
     String match = incidents.text("match");
     if (!List.of("", "any", "all").contains(match)) {
       throw incidents.error("match", "must be any or all; got '" + match + "'");
@@ -121,9 +116,10 @@ final class CatalogReader {
     if (service.has("path") && service.has("paths")) {
       throw service.error("path", "cannot stand beside paths; move its value into paths");
     }
+    String key = service.has("path") ? "path" : "paths";
     List<String> paths =
-        (service.has("path") ? List.of(service.text("path")) : service.texts("paths"))
-            .stream().map(CatalogReader::directory).toList();
+        (service.has("path") ? List.of(service.text(key)) : service.texts(key))
+            .stream().map(path -> directory(service, key, path)).toList();
     Section from = service.section("deployed_from").allow("repository", "path");
     return new Service(
         name,
@@ -134,12 +130,16 @@ final class CatalogReader {
         service.text("tags"),
         service.has("deployed_from")
             ? new DeployedFrom(
-                from.required("repository", REPOSITORY), directory(from.text("path")))
+                from.required("repository", REPOSITORY), directory(from, "path", from.text("path")))
             : null);
   }
 
   /** Ends a path with a slash, so that apps/cart does not hold apps/cart-api. The root is empty. */
-  private static String directory(String path) {
+  private static String directory(Section section, String key, String path) {
+    if (path.contains("*")) {
+      throw section.error(
+          key, "cannot hold a pattern; name a directory, such as apps/cart/; got '" + path + "'");
+    }
     return (path.endsWith("/") ? path : path + "/").replaceFirst("^\\.?/", "");
   }
 

@@ -1,7 +1,6 @@
 package dev.hookline.facts.catalog;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -11,11 +10,11 @@ import org.jspecify.annotations.Nullable;
 /** A mapping in a parsed catalog. It knows its path, so that an error can name the key. */
 record Section(String path, Map<String, @Nullable Object> values) {
 
-  /** Wraps a mapping. A key without a value counts as absent. */
+  /** Wraps a mapping. A key with no value or an empty text counts as absent. */
   static Section of(String path, @Nullable Object value) {
     Map<String, @Nullable Object> values = new TreeMap<>();
     if (value instanceof Map<?, ?> map) {
-      map.forEach((key, entry) -> values.put(String.valueOf(key), entry));
+      map.forEach((key, entry) -> values.put(String.valueOf(key), "".equals(entry) ? null : entry));
     } else if (value != null) {
       throw new IllegalArgumentException(
           path + " must be a mapping, such as {key: value}; got '" + value + "'");
@@ -70,26 +69,6 @@ record Section(String path, Map<String, @Nullable Object> values) {
       sections.add(of(pathOf(key) + "[" + sections.size() + "]", value));
     }
     return sections;
-  }
-
-  /**
-   * Returns a mapping by name. The stored document has a list of named entries in its place.
-   *
-   * @param field the field of a stored entry that holds the value; if empty, all but the name
-   */
-  Section byName(String key, String field) {
-    if (!(values.get(key) instanceof List)) {
-      return section(key);
-    }
-    Map<String, @Nullable Object> named = new TreeMap<>();
-    for (Section entry : sections(key)) {
-      Map<String, @Nullable Object> rest = new LinkedHashMap<>(entry.values);
-      rest.remove("name");
-      named.put(
-          entry.required("name", "the entry's name"),
-          field.isEmpty() ? rest : entry.allow("name", field).texts(field));
-    }
-    return new Section(pathOf(key), named);
   }
 
   private List<?> list(String key) {

@@ -79,34 +79,11 @@ class CatalogTest {
   }
 
   @Test
-  void theStoredDocumentMeansWhatItsFileMeans() {
-    String file =
-        """
-        organisation: acme
-        deployments: [{by: workflow, name: Deploy, environment: live}]
-        production: [Live]
-        incidents: {labels: [Outage], types: [Bug]}
-        services:
-          cart: {repository: acme/shop, path: services/cart, environment: live, project: CART}
-        people: {Ada: ["github:Ada", "jira:5b10"]}
-        teams: {core: [Ada]}
-        agents: [Helper]
-        bots: ["github:deployer"]
-        """;
-    String stored =
-        """
-        {"deployments":[{"by":"workflow","name":"Deploy","environment":"live"}],
-         "production":["Live"],"incident_labels":["Outage"],"incident_types":["Bug"],
-         "services":[{"name":"cart","repository":"acme/shop","path":"services/cart/",
-                      "environment":"live","project":"CART"}],
-         "people":[{"name":"Ada","accounts":["github:Ada","jira:5b10"]}],
-         "teams":[{"name":"core","members":["Ada"]}],
-         "agents":["Helper"],"bots":["github:deployer"]}
-        """;
+  void accountsAndLabelsIgnoreCase() {
+    Catalog catalog = parse("people: {Ada: [github:Ada]}\nincidents: {labels: [Outage]}");
 
-    assertThat(parse(stored)).isEqualTo(parse(file));
-    assertThat(parse(stored).people()).containsEntry("Ada", List.of("github:ada", "jira:5b10"));
-    assertThat(parse(stored).incidents().labels()).containsExactly("outage");
+    assertThat(catalog.people()).containsEntry("Ada", List.of("github:ada"));
+    assertThat(catalog.incidents().labels()).containsExactly("outage");
   }
 
   @ParameterizedTest
@@ -125,6 +102,7 @@ class CatalogTest {
           incidents: {match: both} | incidents.match must be any or all
           incidents: {match: all, types: [Bug]} | incidents.match is all, which needs both
           services: {a: {path: x}} | services.a.repository is missing
+          services: {a: {repository: r, paths: [apps/*]}} | services.a.paths cannot hold a pattern
           services: {a: } | services.a.repository is missing
           services: {a: {repository: r, path: x, paths: [z]}} | services.a.path cannot stand beside
           services: {a: {repository: r, deployed_from: {}}} | services.a.deployed_from.repository is

@@ -8,12 +8,10 @@ import dev.hookline.audit.AuditReport;
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
-import dev.hookline.cli.catalog.Catalog;
 import dev.hookline.cli.catalog.CatalogDocument;
 import dev.hookline.cli.catalog.CatalogTable;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.HooklineException;
-import dev.hookline.config.Settings;
 import dev.hookline.provider.github.GitHubProvider;
 import dev.hookline.provider.jira.JiraProvider;
 import dev.hookline.simulator.traffic.Attempt;
@@ -165,7 +163,7 @@ public final class Demo {
     CatalogTable.Stored stored = table.read(ORG);
     if (stored.version() == 0) {
       Path file = context.root().resolve("conf/demo-catalog.yaml");
-      table.replace(ORG, stored, CatalogDocument.of(Settings.load(file, Catalog.class, Map.of())));
+      table.replace(stored, CatalogDocument.load(file));
     }
   }
 

@@ -1,6 +1,6 @@
-package dev.hookline.schema.history;
+package dev.hookline.factstore.history;
 
-import static dev.hookline.schema.history.GoldenHistory.at;
+import static dev.hookline.factstore.history.GoldenHistory.at;
 
 import dev.hookline.simulator.organisation.Issue;
 import dev.hookline.simulator.organisation.JiraIssue;
@@ -77,7 +77,7 @@ final class IssueHistories {
         "an incident in Jira belongs to the service of its project",
         h -> {
           h.catalog(
-              "{'services': [{'name': 'cart', 'repository': '%s/shop', 'project': 'OPS'}]}"
+              "{'services': {'cart': {'repository': '%s/shop', 'project': 'OPS'}}}"
                   .formatted(h.org()));
           h.deploy("2 09:00", h.push("2 08:00"));
           h.company

@@ -1,4 +1,4 @@
-package dev.hookline.schema.history;
+package dev.hookline.factstore.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -63,7 +63,7 @@ class MetricsOfHistoriesIT {
       }
     }
     database.insert("catalogs", catalogs);
-    database.refreshFacts();
+    database.updateFacts();
   }
 
   @AfterAll

@@ -1,6 +1,6 @@
-package dev.hookline.schema.history;
+package dev.hookline.factstore.history;
 
-import static dev.hookline.schema.history.GoldenHistory.at;
+import static dev.hookline.factstore.history.GoldenHistory.at;
 
 import dev.hookline.simulator.organisation.Deployment;
 import dev.hookline.simulator.organisation.PullRequest;
@@ -184,9 +184,7 @@ final class PullRequestHistories {
         "the second account of the author is not another human",
         h -> {
           User work = h.company.user("ada-at-work");
-          h.catalog(
-              "{'people': [{'name': 'Ada', 'accounts': ['github:ada', 'github:%d']}]}"
-                  .formatted(work.id()));
+          h.catalog("{'people': {'Ada': ['github:ada', 'github:%d']}}".formatted(work.id()));
           h.open("2 09:00", "fix").review(work, at("2 10:00"), "approved");
           h.expect("SELECT first_review_at, reviews FROM v_pull_requests", "- 0");
           h.expect(
@@ -323,7 +321,7 @@ final class PullRequestHistories {
     histories.add(
         "a member from the catalog can leave the team",
         h -> {
-          h.catalog("{'teams': [{'name': 'core', 'members': ['github:ada']}]}");
+          h.catalog("{'teams': {'core': ['github:ada']}}");
           h.open("2 09:00", "one");
           h.company.team("core").remove(h.ada, at("3 08:00"));
           h.open("4 09:00", "two");
@@ -334,8 +332,7 @@ final class PullRequestHistories {
         "the catalog knows members from before the first event",
         h -> {
           h.catalog(
-              "{'teams': [{'name': 'core', 'members': ['Ada', 'github:bob']}],"
-                  + "'people': [{'name': 'Ada', 'accounts': ['github:ada']}]}");
+              "{'teams': {'core': ['Ada', 'github:bob']}," + "'people': {'Ada': ['github:ada']}}");
           h.open("2 09:00", "one");
           h.company.team("web").remove(h.ada, at("3 08:00"));
           h.open("4 09:00", "two");

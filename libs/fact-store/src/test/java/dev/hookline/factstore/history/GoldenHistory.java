@@ -1,4 +1,4 @@
-package dev.hookline.schema.history;
+package dev.hookline.factstore.history;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -50,7 +50,7 @@ final class GoldenHistory {
   private final String org;
   private final List<Webhook> webhooks = new ArrayList<>();
   private final Map<String, List<String>> expected = new LinkedHashMap<>();
-  private String catalog = "";
+  private String catalog = "{}";
 
   /**
    * Starts a history.

@@ -1,6 +1,6 @@
-package dev.hookline.schema.history;
+package dev.hookline.factstore.history;
 
-import static dev.hookline.schema.history.GoldenHistory.at;
+import static dev.hookline.factstore.history.GoldenHistory.at;
 
 import dev.hookline.simulator.organisation.Commit;
 import dev.hookline.simulator.organisation.Deployment;
@@ -270,7 +270,7 @@ final class DeploymentHistories {
         "the catalog names production environments and incidents",
         h -> {
           h.catalog(
-              "{'production': ['Blue'], 'incident_labels': ['Sev1'], 'incident_types': ['outage']}");
+              "{'production': ['Blue'], 'incidents': {'labels': ['Sev1'], 'types': ['outage']}}");
           String sha = h.push("2 08:00");
           h.deploy("2 09:00", sha, "blue");
           h.deploy("2 10:00", sha, "production");
@@ -324,8 +324,8 @@ final class DeploymentHistories {
         "services that are deployed together keep their changes and incidents",
         h -> {
           h.catalog(
-              ("{'services': [{'name': 'api', 'repository': '%1$s/shop', 'path': 'api'},"
-                      + "{'name': 'web', 'repository': '%1$s/shop', 'path': 'web', 'project': 'WEB'}]}")
+              ("{'services': {'api': {'repository': '%1$s/shop', 'path': 'api'},"
+                      + "'web': {'repository': '%1$s/shop', 'path': 'web', 'project': 'WEB'}}}")
                   .formatted(h.org()));
           h.merged("2 08:00", "2 09:00", "one", "api/Cart.java");
           h.merged("2 08:00", "2 09:10", "two", "web/cart.ts");
@@ -338,8 +338,8 @@ final class DeploymentHistories {
         "the service that names the environment wins, in upper or lower case",
         h -> {
           h.catalog(
-              ("{'services': [{'name': 'api', 'repository': '%1$s/shop'},"
-                      + "{'name': 'web', 'repository': '%1$s/shop', 'environment': 'prod-web'}]}")
+              ("{'services': {'api': {'repository': '%1$s/shop'},"
+                      + "'web': {'repository': '%1$s/shop', 'environment': 'prod-web'}}}")
                   .formatted(h.org()));
           h.deploy("2 09:00", h.push("2 08:00"));
           h.deploy("2 10:00", h.shop.head(), "prod-web");
@@ -351,9 +351,9 @@ final class DeploymentHistories {
         h -> {
           String repository = h.org() + "/shop";
           h.catalog(
-              "{'services': [{'name': 'api', 'repository': '%s', 'path': 'api', 'environment': 'production-api'},"
+              "{'services': {'api': {'repository': '%s', 'path': 'api', 'environment': 'production-api'},"
                       .formatted(repository)
-                  + "{'name': 'web', 'repository': '%s', 'path': 'web/', 'environment': 'production-web'}]}"
+                  + "'web': {'repository': '%s', 'path': 'web/', 'environment': 'production-web'}}}"
                       .formatted(repository));
           h.merged("2 08:00", "2 09:00", "one", "api/Cart.java");
           h.merged("2 08:00", "2 09:10", "two", "web/cart.ts");

@@ -1,4 +1,4 @@
-package dev.hookline.schema.history;
+package dev.hookline.factstore.history;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Objects with unexpected values must fit their tables, and must not break the views. */
+/** Objects with unexpected values must fit their tables, and must not break the facts. */
 class BrokenPayloadsIT {
 
   @RegisterExtension
@@ -62,6 +62,9 @@ class BrokenPayloadsIT {
   /** One value in this many is replaced. */
   private static final int RARITY = 25;
 
+  /** Variants of one body replace each other within an organisation, so there are many. */
+  private static final int ORGANISATIONS = 32;
+
   private static final int ROWS_AT_ONCE = 1000;
 
   private static EventDatabase database;
@@ -81,7 +84,7 @@ class BrokenPayloadsIT {
   }
 
   @Test
-  void noViewThrowsAndEachEventKeepsItsRow() throws IOException {
+  void noScopeFailsAndEachEventKeepsItsRow() throws IOException {
     for (Bodies.Example example : Bodies.githubExamples()) {
       addBroken("github", example.eventType(), example.body(), FAULTS.size());
     }
@@ -103,7 +106,7 @@ class BrokenPayloadsIT {
     assertThat(accepted).isGreaterThan(5000);
     assertThat(database.run("SELECT count() FROM normalized_events"))
         .containsExactly(Integer.toString(accepted));
-    database.refreshFacts();
+    database.updateFacts();
     assertThat(database.run("SELECT count() > 100 FROM v_pull_requests")).containsExactly("1");
   }
 
@@ -113,8 +116,8 @@ class BrokenPayloadsIT {
       JsonNode copy = body.deepCopy();
       spoil(copy, fault);
       byte[] bytes = copy.toString().replace("\"FAULT\"", fault).getBytes(UTF_8);
-      String org = "org" + accepted;
-      Webhook webhook = new Webhook(source, eventType, "e", NOW, bytes);
+      String org = "org" + accepted % ORGANISATIONS;
+      Webhook webhook = new Webhook(source, eventType, "e" + accepted, NOW, bytes);
       NormalizeResult result = GoldenHistory.normalize(org, webhook, NOW);
       result.match(
           event -> {

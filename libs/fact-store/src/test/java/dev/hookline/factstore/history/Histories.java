@@ -1,4 +1,4 @@
-package dev.hookline.schema.history;
+package dev.hookline.factstore.history;
 
 import java.util.LinkedHashMap;
 import java.util.Map;

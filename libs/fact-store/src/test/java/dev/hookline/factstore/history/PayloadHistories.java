@@ -1,6 +1,6 @@
-package dev.hookline.schema.history;
+package dev.hookline.factstore.history;
 
-import static dev.hookline.schema.history.GoldenHistory.at;
+import static dev.hookline.factstore.history.GoldenHistory.at;
 
 import dev.hookline.provider.Bodies;
 import dev.hookline.simulator.organisation.PullRequest.MergeMethod;

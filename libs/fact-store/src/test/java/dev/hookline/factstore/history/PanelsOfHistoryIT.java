@@ -1,4 +1,4 @@
-package dev.hookline.schema.history;
+package dev.hookline.factstore.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
@@ -63,7 +63,7 @@ class PanelsOfHistoryIT {
             .map(webhook -> GoldenHistory.normalize("acme", webhook, webhook.at()))
             .map(Bodies::event)
             .toList());
-    database.refreshFacts();
+    database.updateFacts();
   }
 
   @AfterAll

@@ -1,13 +1,14 @@
-package dev.hookline.schema.history;
+package dev.hookline.factstore.history;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.factstore.FactStore;
 import dev.hookline.provider.EventRows;
 import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
-import dev.hookline.schema.RefreshableViews;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -53,12 +54,17 @@ public final class EventDatabase {
     ask("INSERT INTO " + table + " FORMAT JSONEachRow", String.join("\n", rows));
   }
 
-  /** Brings the tables up to date that are refreshed from time to time. */
-  public void refreshFacts() {
-    RefreshableViews.refresh(name).forEach(this::run);
+  /** Computes the facts, as the worker does. */
+  public void updateFacts() {
+    FactStore.updateAll(
+        new ClickHouseClient(
+            URI.create(server.httpUrl()),
+            EmbeddedClickHouse.WRITER,
+            server.writerPassword(),
+            name));
   }
 
-  /** Drops the database, so that its views are not refreshed during later tests. */
+  /** Drops the database. */
   public void drop() {
     run("DROP DATABASE " + name);
   }

@@ -1,4 +1,4 @@
-package dev.hookline.schema.history;
+package dev.hookline.factstore.history;
 
 /** Incidents of PagerDuty, and the deployments that they fail. */
 final class PagerDutyHistories {
@@ -27,7 +27,7 @@ final class PagerDutyHistories {
     histories.add(
         "the catalog's name of a service wins over that of a repository",
         h -> {
-          h.catalog("{'services':[{'name':'shop','repository':'group/api'}]}");
+          h.catalog("{'services': {'shop': {'repository':'group/api'}}}");
           deployBothWithOneId(h);
           incident(h, "3 09:00", "Shop", "triggered", "triggered");
           h.expect(DEPLOYMENTS, "github false -", "gitlab true -");

@@ -1,4 +1,4 @@
-package dev.hookline.schema.history;
+package dev.hookline.factstore.history;
 
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;

@@ -1,4 +1,4 @@
-package dev.hookline.schema.history;
+package dev.hookline.factstore.history;
 
 /** Merge requests, pipelines, deployments and issues of GitLab. */
 final class GitLabHistories {
