@@ -4,12 +4,11 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.model.ModelObject;
 import dev.hookline.model.ObjectType;
 import dev.hookline.model.ObjectTypes;
+import dev.hookline.schema.objects.BufferedInserts;
 import dev.hookline.schema.objects.ObjectTable;
 import dev.hookline.schema.objects.RowBinary;
 import dev.hookline.schema.objects.StoredEvent;
 import dev.hookline.schema.objects.StoredEvents;
-import java.io.ByteArrayOutputStream;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -22,7 +21,6 @@ import java.util.UUID;
 final class Staging {
 
   private static final String ANY_PREFIX = "rebuild_[0-9a-f]{12}_";
-  private static final int MAX_BUFFERED_BYTES = 8 << 20;
   private static final String IDENTITY = "sipHash64(org, source, event_id)";
 
   /** As in the migrations: on a full disk, an insert must fail. */
@@ -33,12 +31,13 @@ final class Staging {
   private final Map<ObjectType, ObjectTable> tables;
   private final String prefix = "rebuild_" + UUID.randomUUID().toString().substring(24) + "_";
   private final String events;
-  private final Map<String, ByteArrayOutputStream> buffers = new HashMap<>();
+  private final BufferedInserts inserts;
 
   Staging(ClickHouseClient writer, Map<ObjectType, ObjectTable> tables) {
     this.writer = writer;
     this.tables = tables;
     this.events = staged("events");
+    this.inserts = new BufferedInserts(writer);
   }
 
   /** Drops what other rebuilds have staged, whether they were killed or still run. */
@@ -63,21 +62,26 @@ final class Staging {
 
   /** Stages an event and its objects. They are in the tables after {@link #flush}. */
   void add(StoredEvent event) {
-    ByteArrayOutputStream row = buffer(events);
-    List.of(event.org(), event.source(), event.eventType(), event.payloadTime(), event.eventId())
-        .forEach(value -> RowBinary.write(value, row));
-    RowBinary.write(event.objects().isPresent(), row);
-    flushIfFull(events);
+    inserts.add(
+        events,
+        row -> {
+          List.of(
+                  event.org(),
+                  event.source(),
+                  event.eventType(),
+                  event.payloadTime(),
+                  event.eventId())
+              .forEach(value -> RowBinary.write(value, row));
+          RowBinary.write(event.objects().isPresent(), row);
+        });
     for (ModelObject object : event.objects().orElse(List.of())) {
       ObjectTable table = tables.get(ObjectTypes.of(object));
-      String staged = staged(table.name());
-      table.write(object, buffer(staged));
-      flushIfFull(staged);
+      inserts.add(staged(table.name()), row -> table.write(object, row));
     }
   }
 
   void flush() {
-    List.copyOf(buffers.keySet()).forEach(this::send);
+    inserts.flush();
   }
 
   /** Returns a filter for {@link StoredEvents}: the events that were not scanned yet. */
@@ -150,20 +154,6 @@ final class Staging {
 
   private String staged(String table) {
     return writer.database() + "." + prefix + table;
-  }
-
-  private ByteArrayOutputStream buffer(String table) {
-    return buffers.computeIfAbsent(table, name -> new ByteArrayOutputStream());
-  }
-
-  private void flushIfFull(String table) {
-    if (buffer(table).size() >= MAX_BUFFERED_BYTES) {
-      send(table);
-    }
-  }
-
-  private void send(String table) {
-    writer.insert(table, "RowBinary", buffers.remove(table).toByteArray());
   }
 
   private String run(String sql) {

@@ -1,15 +1,25 @@
 package dev.hookline.bench.analytics;
 
-import dev.hookline.bench.rows.Events;
-import dev.hookline.contract.EventIdentity;
-import dev.hookline.provider.NormalizedEvent;
+import dev.hookline.bench.rows.Blocks;
+import dev.hookline.bench.sink.BareInserter;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.jobs.rows.EventRows;
+import dev.hookline.model.ObjectTypes;
 import dev.hookline.simulator.organisation.OrganisationHistory;
-import dev.hookline.simulator.organisation.Webhook;
+import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
+import dev.hookline.sink.clickhouse.internal.settings.BlockLimits;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.stream.Stream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.StringJoiner;
 
-/** Generates two years of events of an organisation with 500 people and 200 repositories. */
+/**
+ * Loads two years of an organisation with 480 people and 200 repositories. The simulator plays a
+ * 40th of it, the seed. ClickHouse then stores 40 copies, each with ids and names of its own.
+ */
 final class GeneratedHistory {
 
   static final String ORG = "acme";
@@ -18,26 +28,94 @@ final class GeneratedHistory {
   /** A fixed end gives the same events in each run. */
   static final Instant END = Instant.parse("2026-03-01T00:00:00Z");
 
-  private static final int PEOPLE = 500;
-  private static final int REPOSITORIES = 200;
+  private static final int COPIES = 40;
+  private static final int SEED_PEOPLE = 12;
+  private static final int SEED_REPOSITORIES = 5;
 
   /** With 6 jobs in a build, 10 million events have about 150,000 pull requests. */
   private static final int JOBS_PER_BUILD = 6;
 
-  private long offset;
+  private static final String SEED = "seed_";
+  private static final BlockLimits BLOCK_LIMITS = BlockLimits.of(10_000, 32_000_000);
+  private static final Set<String> NAMES =
+      Set.of(
+          "event_id",
+          "delivery_id",
+          "entity_id",
+          "deployment_id",
+          "named_deployment",
+          "repo_name",
+          "team");
+  private static final String ACCOUNT =
+      "(account|actor|assignee|author|person|pusher|reviewer)_id|.*login|author";
 
-  Stream<NormalizedEvent> events(long approximateCount) {
-    return new OrganisationHistory(1, END)
-        .span(SPAN)
-        .size(PEOPLE, REPOSITORIES)
-        .events(approximateCount, JOBS_PER_BUILD)
-        .webhooks()
-        .map(this::normalize);
+  private final ClickHouseClient writer;
+
+  GeneratedHistory(ClickHouseClient writer) {
+    this.writer = writer;
   }
 
-  private NormalizedEvent normalize(Webhook webhook) {
-    EventIdentity identity = new EventIdentity(ORG, webhook.source(), webhook.deliveryId());
-    return Events.normalize(
-        identity, webhook.eventType(), webhook.body(), webhook.at().plusSeconds(1), offset++);
+  void load(long approximateEvents, BareInserter events) throws IOException, InterruptedException {
+    List<String> tables = new ArrayList<>(List.of(EventRows.TABLE));
+    ObjectTypes.all().forEach(type -> tables.add(type.table()));
+    tables.forEach(table -> run("CREATE TABLE %s%2$s AS %2$s".formatted(SEED, table)));
+    insertSeed(Math.max(1, approximateEvents / COPIES), events);
+    tables.forEach(this::copy);
+    tables.forEach(table -> run("DROP TABLE " + SEED + table + " SYNC"));
+  }
+
+  private void insertSeed(long count, BareInserter events)
+      throws IOException, InterruptedException {
+    OrganisationHistory history =
+        new OrganisationHistory(1, END)
+            .span(SPAN)
+            .size(SEED_PEOPLE, SEED_REPOSITORIES)
+            .events(count, JOBS_PER_BUILD);
+    try (ObjectInserter objects = new ObjectInserter(writer, SEED)) {
+      Blocks blocks = new Blocks(history.webhooks().map(objects::add), BLOCK_LIMITS);
+      for (SealedBlock block = blocks.next(); block != null; block = blocks.next()) {
+        events.insert(SEED + EventRows.TABLE, block.token().toString(), block.frame());
+      }
+    }
+  }
+
+  private void copy(String table) {
+    StringJoiner values = new StringJoiner(", ");
+    writer.rows(
+        "SELECT name, type FROM system.columns WHERE database = currentDatabase() AND table = '%s' ORDER BY position"
+            .formatted(table),
+        column -> values.add(inCopy(table, column.get(0).asText(), column.get(1).asText())));
+    run(
+        """
+        INSERT INTO %2$s
+        WITH concat('X', toString(copy)) AS suffix,
+            (SELECT groupArrayArray([account_id, login]) FROM %1$saccounts FINAL WHERE kind = 'bot') AS bots
+        SELECT %3$s FROM %1$s%2$s FINAL ARRAY JOIN range(%4$d) AS copy
+        SETTINGS max_block_size = 2000, min_insert_block_size_rows = 400000, max_threads = 1"""
+            .formatted(SEED, table, values, COPIES));
+  }
+
+  /** Returns the SQL for a column's value in one copy. All copies share the bots. */
+  private static String inCopy(String table, String column, String type) {
+    if (type.equals("UInt64") && column.matches("(.*_)?id")) {
+      // Interleaved, so that ids still grow with time across all repositories.
+      return "if(%1$s = 0, 0, %1$s * %2$d + copy)".formatted(column, COPIES);
+    } else if (NAMES.contains(column) || (table + "." + column).equals("repositories.name")) {
+      return "if(%1$s = '', '', concat(%1$s, suffix))".formatted(column);
+    } else if (column.matches(ACCOUNT)) {
+      return "if(%1$s = '' OR has(bots, %1$s), %1$s, concat(%1$s, suffix))".formatted(column);
+    }
+    return switch (column) {
+      case "issue_key" -> "replaceOne(issue_key, '-', concat(suffix, '-'))";
+      case "issue_keys" -> "arrayMap(key -> replaceOne(key, '-', concat(suffix, '-')), issue_keys)";
+      case "ingest_block" -> "reinterpretAsUUID(sipHash128(blockNumber()))";
+      // Neither facts nor panels read payloads, and compressing them would take minutes.
+      case "payload" -> "NULL";
+      default -> column;
+    };
+  }
+
+  private void run(String sql) {
+    writer.text(sql, "TSV");
   }
 }

@@ -1,47 +1,48 @@
 package dev.hookline.bench.analytics;
 
+import dev.hookline.bench.rows.Events;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.contract.EventIdentity;
 import dev.hookline.model.ModelObject;
 import dev.hookline.model.ObjectType;
 import dev.hookline.model.ObjectTypes;
 import dev.hookline.provider.NormalizedEvent;
+import dev.hookline.schema.objects.BufferedInserts;
 import dev.hookline.schema.objects.ObjectTable;
-import java.io.ByteArrayOutputStream;
-import java.util.HashMap;
-import java.util.List;
+import dev.hookline.simulator.organisation.Webhook;
 import java.util.Map;
 
-/** Inserts the objects of events into their tables, without the job. */
-final class ObjectInserter {
+/** Inserts the objects of webhooks, without the job. Closing it inserts the last ones. */
+final class ObjectInserter implements AutoCloseable {
 
-  private static final int MAX_BUFFERED_BYTES = 16 << 20;
-
-  private final ClickHouseClient server;
   private final Map<ObjectType, ObjectTable> tables;
-  private final Map<ObjectTable, ByteArrayOutputStream> buffers = new HashMap<>();
+  private final BufferedInserts inserts;
+  private final String tablePrefix;
+  private long offset;
 
-  ObjectInserter(ClickHouseClient server) {
-    this.server = server;
-    this.tables = ObjectTable.all(server);
+  ObjectInserter(ClickHouseClient writer, String tablePrefix) {
+    this.tables = ObjectTable.all(writer);
+    this.inserts = new BufferedInserts(writer);
+    this.tablePrefix = tablePrefix;
   }
 
-  void add(NormalizedEvent event) {
+  /** Adds the objects of a webhook, and returns its event. */
+  NormalizedEvent add(Webhook webhook) {
+    EventIdentity identity =
+        new EventIdentity(GeneratedHistory.ORG, webhook.source(), webhook.deliveryId());
+    NormalizedEvent event =
+        Events.normalize(
+            identity, webhook.eventType(), webhook.body(), webhook.at().plusSeconds(1), offset++);
     for (ModelObject object : event.objects()) {
       ObjectTable table = tables.get(ObjectTypes.of(object));
-      ByteArrayOutputStream rows = buffers.computeIfAbsent(table, t -> new ByteArrayOutputStream());
-      table.write(object, rows);
-      if (rows.size() >= MAX_BUFFERED_BYTES) {
-        send(table);
-      }
+      String target = tablePrefix + table.name() + " (" + table.columns() + ")";
+      inserts.add(target, row -> table.write(object, row));
     }
+    return event;
   }
 
-  void flush() {
-    List.copyOf(buffers.keySet()).forEach(this::send);
-  }
-
-  private void send(ObjectTable table) {
-    String target = "%s (%s)".formatted(table.name(), table.columns());
-    server.insert(target, "RowBinary", buffers.remove(table).toByteArray());
+  @Override
+  public void close() {
+    inserts.flush();
   }
 }

@@ -1,4 +1,4 @@
-/** Inserts, refreshes and panels on the history of a large organisation. */
+/** Facts and panels on the history of a large organisation. */
 @NullMarked
 package dev.hookline.bench.analytics;
 

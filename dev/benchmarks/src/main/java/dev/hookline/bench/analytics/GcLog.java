@@ -1,0 +1,43 @@
+package dev.hookline.bench.analytics;
+
+import dev.hookline.bench.BenchException;
+import dev.hookline.standalone.servers.process.Jvm;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+
+/** The log of another JVM's garbage collections. */
+record GcLog(Path file) {
+
+  private static final Pattern HEAP_AFTER = Pattern.compile("M->(\\d+)M");
+
+  /** Makes a running JVM start the log. */
+  static GcLog start(long pid, Path file) throws IOException, InterruptedException {
+    String jcmd = Jvm.JAVA.resolveSibling("jcmd").toString();
+    Process process =
+        new ProcessBuilder(jcmd, Long.toString(pid), "VM.log", "what=gc", "output=" + file)
+            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+            .redirectError(ProcessBuilder.Redirect.INHERIT)
+            .start();
+    if (!process.waitFor(1, TimeUnit.MINUTES) || !Files.exists(file)) {
+      process.destroyForcibly();
+      throw new BenchException(jcmd + " did not start " + file);
+    }
+    return new GcLog(file);
+  }
+
+  /**
+   * Returns the largest heap use after a collection, in MiB; empty if there was none. It is an
+   * upper limit, because a young collection leaves garbage in the old generation.
+   */
+  OptionalLong peakMebibytes() throws IOException {
+    return HEAP_AFTER
+        .matcher(Files.readString(file))
+        .results()
+        .mapToLong(match -> Long.parseLong(match.group(1)))
+        .max();
+  }
+}

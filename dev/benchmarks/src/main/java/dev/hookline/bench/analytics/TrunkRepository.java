@@ -1,0 +1,86 @@
+package dev.hookline.bench.analytics;
+
+import dev.hookline.simulator.organisation.Commit;
+import dev.hookline.simulator.organisation.Organisation;
+import dev.hookline.simulator.organisation.PullRequest;
+import dev.hookline.simulator.organisation.Repository;
+import dev.hookline.simulator.organisation.User;
+import dev.hookline.simulator.organisation.Webhook;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** A repository in which each pull request changes one service, is reviewed, and is deployed. */
+final class TrunkRepository {
+
+  private final List<Webhook> webhooks = new ArrayList<>();
+  private final Repository repository;
+  private final User author;
+  private final User reviewer;
+  private final int services;
+  private long pullRequests;
+
+  /** Creates a repository. Those with different small {@code number}s share no id. */
+  TrunkRepository(String name, int number, int services) {
+    Organisation organisation = new Organisation(GeneratedHistory.ORG, number, webhooks::add);
+    this.repository = organisation.repository(name);
+    this.author = organisation.user(name + "-author");
+    this.reviewer = organisation.user(name + "-reviewer");
+    this.services = services;
+  }
+
+  long id() {
+    return repository.id();
+  }
+
+  /** Returns the number of pull requests so far, which is also the number of the last one. */
+  long pullRequests() {
+    return pullRequests;
+  }
+
+  /** Returns the catalog with this repository's services, as the table stores it. */
+  String catalog() {
+    String service =
+        "\"s%1$d\": {\"repository\": \"%2$s/%3$s\", \"path\": \"s%1$d\", \"environment\": \"prod-%1$d\"}";
+    return IntStream.range(0, services)
+        .mapToObj(i -> service.formatted(i, GeneratedHistory.ORG, repository.name()))
+        .collect(Collectors.joining(", ", "{\"services\": {", "}}"));
+  }
+
+  /** Ships pull requests up to a number. {@code total} of them are spread evenly over two years. */
+  void shipUpTo(long number, long total, ObjectInserter objects) {
+    Duration interval = GeneratedHistory.SPAN.dividedBy(total);
+    while (pullRequests < number) {
+      Instant at = GeneratedHistory.END.minus(interval.multipliedBy(total - pullRequests));
+      merge(at).forEach(objects::add);
+      deploy(at.plusSeconds(60)).forEach(objects::add);
+    }
+  }
+
+  /** Returns the webhooks of a new pull request, up to its merge. */
+  List<Webhook> merge(Instant at) {
+    pullRequests++;
+    Instant opened = at.minusSeconds(120);
+    Commit commit = repository.commit(author, opened, "s" + pullRequests % services + "/Main.java");
+    PullRequest request = repository.pullRequest(author, opened, "change-" + pullRequests, commit);
+    request.review(reviewer, at.minusSeconds(60), "approved");
+    request.merge(author, at, PullRequest.MergeMethod.SQUASH);
+    return drain();
+  }
+
+  /** Returns the webhooks that deploy the last pull request. The last one reports the success. */
+  List<Webhook> deploy(Instant at) {
+    String environment = services == 1 ? "production" : "prod-" + pullRequests % services;
+    repository.deploy(at, environment, repository.head()).status(at, "success");
+    return drain();
+  }
+
+  private List<Webhook> drain() {
+    List<Webhook> made = List.copyOf(webhooks);
+    webhooks.clear();
+    return made;
+  }
+}
