@@ -7,11 +7,11 @@ SELECT
     issue_key AS object,
     title,
     toFloat64(lead_seconds) AS value,
-    resolved_at IS NOT NULL AS counted,
-    if(counted, '', 'not resolved yet') AS why_not,
+    lead_seconds IS NOT NULL AS counted,
+    if(counted, '', ifNull(i.why_not, 'not resolved yet')) AS why_not,
     url AS link,
     concat('issue:', toString(id)) AS entity_id
-FROM v_issues
+FROM v_issues AS i
 WHERE org = {org:String}
     AND at >= {from:DateTime64(3, 'UTC')} AND at < {to:DateTime64(3, 'UTC')}
     AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})

@@ -1,9 +1,9 @@
 -- title: Recovery time
 -- unit: seconds
 -- total: median
--- about: From a failed deployment to the resolution of its incidents, or else to the next good deployment.
+-- about: From a failed deployment to its rollback, its deployed revert or the resolution of its incidents, whichever came first.
 SELECT
-    assumeNotNull(succeeded_at) AS at,
+    at,
     service AS object,
     concat(environment, ' ', substring(ifNull(sha, ''), 1, 7), ifNull(concat(': ', failure), '')) AS title,
     toFloat64(recovery_seconds) AS value,
@@ -11,10 +11,7 @@ SELECT
     if(counted, '', 'not recovered yet') AS why_not,
     url AS link,
     entity_id
-FROM v_deployments AS d
-WHERE org = {org:String} AND d.counted AND failed
-    AND at >= {from:DateTime64(3, 'UTC')} AND at < {to:DateTime64(3, 'UTC')}
-    AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
-    AND ({team:String} = '' OR (source, deployment_id) IN (
-        SELECT source, assumeNotNull(deployment_id) FROM v_pull_requests
-        WHERE org = {org:String} AND counted AND has(teams, {team:String})))
+FROM v_dora_deployments(
+    org = {org:String}, repo_id = {repo_id:UInt64}, team = {team:String}, service = {service:String},
+    `from` = {from:DateTime64(3, 'UTC')}, `to` = {to:DateTime64(3, 'UTC')}) AS d
+WHERE d.counted AND failed

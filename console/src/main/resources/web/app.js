@@ -113,7 +113,7 @@ async function showCards(page, choices, isOutdated) {
 function showCard(panel, response) {
   const old = document.getElementById(`panel-${panel.name}`);
   if (old && (response.error || rendered.get(old) === JSON.stringify(response))) return;
-  const ignored = [["team", "team", "teams"], ["repo", "repo_id", "repositories"]]
+  const ignored = [["team", "team", "teams"], ["repo", "repo_id", "repositories"], ["service", "service", "services"]]
     .filter(([filter, name]) => parameter(filter) && !panel.parameters.includes(name))
     .map(([, , all]) => all);
   const card = panelCard(panel, { table: response.table, link, note: ignored.length > 0 && `all ${ignored.join(" and ")}` });

@@ -2,7 +2,7 @@
 import { filters, navigate, link, parameter, parameters, query } from "./url.js";
 import { get, poller } from "./api.js";
 import { capitalized, element } from "./dom.js";
-import { tableView } from "./table.js";
+import { noteViews, tableView } from "./table.js";
 
 const RETRY_MS = 2_000;
 const dialog = document.querySelector("dialog");
@@ -48,6 +48,7 @@ async function explanation() {
     title,
     element("p", {}, filter),
     element("p", { class: "total" }, capitalized(total)),
+    ...noteViews(table),
     element("p", {}, about, notCounted && ` Not counted: ${notCounted}.`,
       table.rows.length < candidates && ` Listed: ${table.rows.length} of ${candidates}, the highest values first.`),
     candidates > 0 && tableView(table, "Candidates", eventsLink),

@@ -60,6 +60,7 @@ export function showFilters(choices) {
   setOptions(fields.org, choices.orgs, choices.org);
   setOptions(fields.team, ["", ...choices.teams], filter.team);
   setOptions(fields.repo, ["", ...choices.repos], filter.repo);
+  setOptions(fields.service, ["", ...choices.services], filter.service);
   setOptions(fields.period, PERIODS, filter.period || "week");
   setOptions(fields.tz, [...fields.tz.options].map(({ value }) => value), filter.tz || "UTC");
   if (document.activeElement.type === "date") return; // the user is typing
@@ -82,6 +83,6 @@ form.addEventListener("change", ({ target: { name, type, value } }) => {
     showDays();
     if (value !== CUSTOM) navigate(link(ranges()[value]));
   } else {
-    navigate(link(name === "org" ? { org: value, team: "", repo: "" } : { [name]: value }));
+    navigate(link(name === "org" ? { org: value, team: "", repo: "", service: "" } : { [name]: value }));
   }
 });

@@ -1,7 +1,7 @@
 // Shows one panel as values, a chart or a table.
 import { chartView } from "./chart.js";
 import { capitalized, element } from "./dom.js";
-import { tableView } from "./table.js";
+import { noteViews, tableView } from "./table.js";
 
 /**
  * Creates a panel's card. Without a table it shows "Not loaded".
@@ -20,7 +20,7 @@ export function panelCard(panel, { table, link, note }) {
     card.append(element("p", { class: "empty" }, !table ? "Not loaded" : panel.chart === "table" ? "None" : "No data"));
   } else if (panel.chart === "value") {
     const start = rows[0].at(-1).value.findIndex((_, i) => rows.some((row) => row.at(-1).value[i]));
-    card.append(element("div", { class: "values" }, rows.map((row) => valueView(row, start, link))));
+    card.append(...noteViews(table), element("div", { class: "values" }, rows.map((row) => valueView(row, start, link))));
   } else if (panel.chart === "table") {
     card.append(tableView({ ...table, rows }, panel.title));
   } else {
@@ -56,13 +56,14 @@ function chartAndTable(panel, table, explainLink, actions) {
   return element("div", { class: "figure" }, chart, numbers);
 }
 
-function valueView([metric, value, before, change, band, trend], start, link) {
+function valueView([metric, value, counts, before, change, band, trend], start, link) {
   const comparison = change.value === null ? `before: ${before.text}` : `${change.text} from ${before.text}`;
   return element(link ? "a" : "div", { href: link?.({ explain: metric.value }) },
     element("span", { class: "label" }, metric.text),
     element("strong", {}, value.value === null ? "No data" : value.text),
+    element("span", { class: "label counts" }, capitalized(counts.text)),
     element("span", { class: "rating" },
-      band.value && element("span", { class: `tag ${band.value}` }, `${capitalized(band.value)} performer`),
+      band.value && element("span", { class: `tag ${band.value}` }, `${capitalized(band.value)} · DORA 2023`),
       before.value !== null && element("span", { class: "label" }, comparison)),
     sparkline(trend.value.slice(start)));
 }

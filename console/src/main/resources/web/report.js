@@ -2,13 +2,16 @@
 import { element, pageTitle } from "./dom.js";
 import { panelCard } from "./panel.js";
 
-const { filter, created, pages, tables } = JSON.parse(document.getElementById("data").textContent);
+const { filter, service, created, pages, tables } = JSON.parse(document.getElementById("data").textContent);
 const main = document.querySelector("main");
 document.title = `Hookline report · ${filter}`;
 main.append(element("p", { class: "heading" }, `Hookline report, written on ${new Date(created).toUTCString()}`));
 for (const [page, panels] of Object.entries(pages)) {
   main.append(
     element("div", { class: "heading" }, element("h1", {}, pageTitle(page)), element("p", {}, filter)),
-    element("div", { class: "cards" }, panels.map((panel) => panelCard(panel, { table: tables[panel.name] }))));
+    element("div", { class: "cards" }, panels.map((panel) => panelCard(panel, {
+      table: tables[panel.name],
+      note: service && !panel.parameters.includes("service") && "all services",
+    }))));
 }
 main.ariaBusy = false;

@@ -18,3 +18,8 @@ export function tableView({ columns, rows }, title, content = () => null) {
       element("thead", {}, line((i, { label }) => element("th", { scope: "col", class: kinds[i] }, capitalized(label)))),
       element("tbody", {}, rows.map((row) => line((i) => element("td", { class: kinds[i] }, cell(row, i)))))));
 }
+
+/** A paragraph for each note about missing data. */
+export function noteViews({ notes }) {
+  return notes.map((note) => element("p", { class: "note" }, note));
+}

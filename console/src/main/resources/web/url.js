@@ -1,6 +1,6 @@
 // The URL holds all state of the page, so a link can be shared.
 
-const FILTERS = ["org", "team", "repo", "from", "to", "period", "tz"];
+const FILTERS = ["org", "team", "repo", "service", "from", "to", "period", "tz"];
 
 export function parameter(name) {
   return new URLSearchParams(location.search).get(name) ?? "";

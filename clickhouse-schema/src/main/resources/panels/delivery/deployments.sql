@@ -2,9 +2,12 @@
 -- order: 140
 -- chart: stacked
 -- unit: deployments
--- about: Deployments that reached production. A failed one then had an incident, a rollback or a failure status.
+-- about: Rollouts that reached production. A failed one then had an incident, a rollback, a revert or a failure status.
 -- explains: deployment-frequency
 SELECT period_start, deployments - failed_deployments AS good, failed_deployments AS failed
-FROM v_dora(
-    org = {org:String}, repo_id = {repo_id:UInt64}, team = {team:String}, period = {period:String}, tz = {tz:String},
-    `from` = {from:DateTime64(3, 'UTC')}, `to` = {to:DateTime64(3, 'UTC')})
+FROM v_dora_metrics(
+    org = {org:String}, repo_id = {repo_id:UInt64}, team = {team:String}, service = {service:String},
+    period = {period:String}, tz = {tz:String},
+    before = {from:DateTime64(3, 'UTC')}, `from` = {from:DateTime64(3, 'UTC')}, `to` = {to:DateTime64(3, 'UTC')})
+WHERE span = 'period'
+ORDER BY period_start

@@ -3,14 +3,18 @@
 -- chart: table
 -- about: Deployments to production, the changes in them, their median lead time, and what failed.
 -- explains: lead-time
+WITH (SELECT count() FROM (SELECT 1 FROM v_failure_signs WHERE org = {org:String} LIMIT 1)) > 0 AS knows_failures
 SELECT
     period_start,
     deployments,
     changes,
     lead_time_median_seconds AS lead_time_seconds,
     failed_deployments,
-    change_failure_rate AS failure_rate_share,
+    if(knows_failures, change_failure_rate, NULL) AS failure_rate_share,
     recovery_median_seconds AS recovery_time_seconds
-FROM v_dora(
-    org = {org:String}, repo_id = {repo_id:UInt64}, team = {team:String}, period = {period:String}, tz = {tz:String},
-    `from` = {from:DateTime64(3, 'UTC')}, `to` = {to:DateTime64(3, 'UTC')})
+FROM v_dora_metrics(
+    org = {org:String}, repo_id = {repo_id:UInt64}, team = {team:String}, service = {service:String},
+    period = {period:String}, tz = {tz:String},
+    before = {from:DateTime64(3, 'UTC')}, `from` = {from:DateTime64(3, 'UTC')}, `to` = {to:DateTime64(3, 'UTC')})
+WHERE span = 'period'
+ORDER BY period_start

@@ -10,16 +10,15 @@ FROM v_periods(period = {period:String}, tz = {tz:String},
 LEFT JOIN
 (
     SELECT
-        toDate(dateTrunc({period:String}, deployed_at, {tz:String})) AS period_start,
-        avg(r.coding_seconds) AS coding_seconds,
-        avg(r.pickup_seconds) AS pickup_seconds,
-        avg(r.review_seconds) AS review_seconds,
-        avg(r.deploy_seconds) AS deploy_seconds
-    FROM v_pull_requests AS r
-    WHERE org = {org:String} AND counted
-        AND deployed_at >= {from:DateTime64(3, 'UTC')} AND deployed_at < {to:DateTime64(3, 'UTC')}
-        AND ({repo_id:UInt64} = 0 OR repo_id = {repo_id:UInt64})
-        AND ({team:String} = '' OR has(teams, {team:String}))
+        toDate(dateTrunc({period:String}, at, {tz:String})) AS period_start,
+        avg(c.coding_seconds) AS coding_seconds,
+        avg(c.pickup_seconds) AS pickup_seconds,
+        avg(c.review_seconds) AS review_seconds,
+        avg(c.deploy_seconds) AS deploy_seconds
+    FROM v_dora_changes(
+        org = {org:String}, repo_id = {repo_id:UInt64}, team = {team:String}, service = {service:String},
+        `from` = {from:DateTime64(3, 'UTC')}, `to` = {to:DateTime64(3, 'UTC')}) AS c
+    WHERE counted
     GROUP BY period_start
-) AS r ON p.period_start = r.period_start
+) AS c ON p.period_start = c.period_start
 ORDER BY period_start

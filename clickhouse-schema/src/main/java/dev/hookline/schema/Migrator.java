@@ -1,5 +1,6 @@
 package dev.hookline.schema;
 
+import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.schema.internal.MigrationClient;
 import dev.hookline.schema.internal.MigrationLog;
 import dev.hookline.schema.internal.Sha256;
@@ -102,7 +103,8 @@ public final class Migrator {
         LOG.info("Applied {} to {}", file, settings.database());
       }
     }
-    ViewMigrator viewMigrator = new ViewMigrator(client, template, views);
+    ViewMigrator viewMigrator =
+        new ViewMigrator(client, template.sql("optional_service", optionalService(client)), views);
     List<String> appliedViews = viewMigrator.apply(recorded.isEmpty());
     return new MigrationReport(
         settings.database(),
@@ -129,6 +131,23 @@ public final class Migrator {
         "SELECT count() AS n FROM system.user_directories"
             + " WHERE type IN ('local_directory', 'replicated', 'memory')";
     return client.run(sql, "looking for user directories").get(0).get(0).asLong() > 0;
+  }
+
+  /**
+   * Returns the SQL of v_dora's optional parameter. ClickHouse 25.8 requires every parameter of a
+   * view, so there v_dora has none for the service.
+   */
+  private static String optionalService(MigrationClient client) {
+    String sql = "ifNull({service:Nullable(String)}, '')";
+    try {
+      client.run("SELECT " + sql, "testing optional parameters");
+      return sql;
+    } catch (MigrationException e) {
+      if (e.getCause() instanceof ClickHouseException cause && cause.isRejected()) {
+        return "''";
+      }
+      throw e;
+    }
   }
 
   private void validate(Map<Integer, MigrationLog.Entry> recorded) {

@@ -15,8 +15,9 @@ import java.util.regex.Pattern;
  * of the others. {@link Unit#ofColumn} derives a column's unit from its name. A column {@code url}
  * links to the row's object. The web page hides columns that end with login or payload, unless
  * people are visible. A value panel has one row for each value, with the columns metric (an {@link
- * Explanation}), unit, value, before (the value in the preceding range of equal length), band and
- * trend (an array).
+ * Explanation}), missing (deployments, failures or empty), value, before (the value in the
+ * preceding range of equal length), band, trend (an array), and part and whole (the counts behind
+ * the value).
  *
  * @param name unique, as in the file name, such as {@code lead-time}
  * @param page the directory, such as {@code delivery}
@@ -27,8 +28,8 @@ import java.util.regex.Pattern;
  * @param unit what the vertical axis counts, such as deployments; tables and values have none
  * @param about a description of one or two sentences
  * @param explains name of the {@link Explanation} for this panel's metric
- * @param sql one SELECT with the parameters org, repo_id, team, from, to, period and tz; 0 and an
- *     empty string mean all
+ * @param sql one SELECT with the parameters org, repo_id, team, service, from, to, period and tz; 0
+ *     and an empty string mean all
  */
 public record Panel(
     String name,

@@ -210,6 +210,8 @@ class ReadingViewsIT {
             "org", "'acme'",
             "repo_id", "0",
             "team", "'core'",
+            "service", "''",
+            "before", "'2026-02-22 18:30:00'",
             "period", "'week'",
             "tz", "'Asia/Kolkata'",
             "from", "'2026-03-01 18:30:00'",
@@ -227,7 +229,10 @@ class ReadingViewsIT {
               .skip(1)
               .map(name -> "`" + name + "` = " + arguments.get(name))
               .collect(Collectors.joining(", ", "DB." + words.get(0) + "(", ")"));
-      assertThat(database.rows("SELECT * FROM " + call)).as(call).isNotEmpty();
+      // Only those that select facts have no row for an empty period.
+      assertThat(database.rows("SELECT * FROM " + call).isEmpty())
+          .as(call)
+          .isEqualTo(words.get(0).matches("v_dora_(changes|deployments)"));
     }
   }
 }

@@ -47,6 +47,8 @@ public final class HtmlReport {
                 Map.of(
                     "filter",
                     filter.toString(),
+                    "service",
+                    filter.service(),
                     "created",
                     Instant.now().truncatedTo(ChronoUnit.SECONDS).toString(),
                     "pages",

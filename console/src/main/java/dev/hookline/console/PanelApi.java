@@ -56,7 +56,8 @@ final class PanelApi {
   }
 
   /** What the filters offer. Without a given organisation, org is the first one. */
-  record Choices(String org, Set<String> orgs, Set<String> teams, Set<String> repos) {}
+  record Choices(
+      String org, Set<String> orgs, Set<String> teams, Set<String> repos, Set<String> services) {}
 
   /** A panel's rows, and the filter in words. */
   record PanelAnswer(String filter, Table table) {}
@@ -73,7 +74,8 @@ final class PanelApi {
   Choices choices(Map<String, String> parameters) {
     Set<String> orgs = names.organisations();
     String org = parameters.getOrDefault("org", orgs.stream().findFirst().orElse(""));
-    return new Choices(org, orgs, names.teams(org), names.repositories(org).keySet());
+    return new Choices(
+        org, orgs, names.teams(org), names.repositories(org).keySet(), names.services(org));
   }
 
   PanelAnswer panel(Map<String, String> parameters) {

@@ -76,6 +76,7 @@ public final class ExplainCommand implements Callable<Integer> {
       ExplanationResult result =
           new PanelReader(analyst, People.VISIBLE).explain(explanation, panelFilter, series, limit);
       terminal.print(result.title() + ": " + result.total());
+      result.table().notes().forEach(terminal::print);
       if (!result.notCounted().isEmpty()) {
         terminal.print("Not counted: " + result.notCounted());
       }

@@ -28,6 +28,12 @@ final class FilterOptions {
   private String team;
 
   @Option(
+      names = "--service",
+      defaultValue = "",
+      description = "A service of the catalog or the API, for the metrics of delivery.")
+  private String service;
+
+  @Option(
       names = "--from",
       paramLabel = "DATE",
       description = "First day, such as 2026-03-02, or how long ago, such as 7d. Default: 90d.")
@@ -50,12 +56,17 @@ final class FilterOptions {
    * Validates the options. Names must occur in the stored events.
    *
    * @param period such as week
-   * @param parameters the query's parameters; a filter needs its parameter, repo_id or team
+   * @param parameters the query's parameters; a filter needs its parameter: repo_id, team or
+   *     service
    * @throws HooklineException if an option is invalid
    */
   PanelFilter load(ClickHouseClient analyst, String period, Set<String> parameters) {
     requireSupported("--repo", repo, parameters.contains("repo_id"));
     requireSupported("--team", team, parameters.contains("team"));
+    if (!service.isEmpty() && !parameters.contains("service")) {
+      throw HooklineException.error(
+          "--service: only the metrics of delivery have a service; use --repo or leave it out");
+    }
     KnownNames names = new KnownNames(analyst);
     try {
       if (!org.isEmpty()) {
@@ -63,8 +74,8 @@ final class FilterOptions {
       }
       return PanelFilter.parse(
           Map.of(
-              "org", org, "repo", repo, "team", team, "from", from, "to", to, "period", period,
-              "tz", tz),
+              "org", org, "repo", repo, "team", team, "service", service, "from", from, "to", to,
+              "period", period, "tz", tz),
           names,
           Instant.now());
     } catch (ParameterException e) {

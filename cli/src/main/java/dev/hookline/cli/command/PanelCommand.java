@@ -58,11 +58,17 @@ public final class PanelCommand implements Callable<Integer> {
     try (Progress progress = terminal.progress("querying")) {
       progress.setStep("ClickHouse");
       PanelFilter panelFilter = filter.load(analyst, period, panel.parameters());
-      Table table = new PanelReader(analyst, People.VISIBLE).panel(panel, panelFilter);
+      PanelReader reader = new PanelReader(analyst, People.VISIBLE);
+      Table table = reader.panel(panel, panelFilter);
       terminal.print(panel.title() + " · " + panelFilter);
       terminal.print(panel.about());
       terminal.print("");
       terminal.print(table.rows().isEmpty() ? "no data" : TextTable.of(table));
+      // On the page, a chart of delivery stands below the notes of the DORA metrics.
+      boolean isChartOfDelivery =
+          panel.chart() != Panel.Chart.VALUE && panel.parameters().contains("service");
+      (isChartOfDelivery ? reader.notes(panelFilter) : table.notes())
+          .forEach(note -> terminal.print("\n" + note));
     }
     panel
         .explains()

@@ -47,7 +47,7 @@ public final class ReportCommand implements Callable<Integer> {
   public Integer call() {
     ClickHouseClient analyst = installationOption.load(context).analyst();
     try {
-      PanelFilter panelFilter = filter.load(analyst, period, Set.of("repo_id", "team"));
+      PanelFilter panelFilter = filter.load(analyst, period, Set.of("repo_id", "team", "service"));
       Files.writeString(out, HtmlReport.of(new PanelReader(analyst, People.HIDDEN), panelFilter));
       context.terminal(false).log("wrote " + out + ": " + panelFilter);
       return ExitCode.OK;

@@ -51,6 +51,18 @@ public record ExplanationResult(
         table(explanation, rows, filter.zone()));
   }
 
+  /** Returns a copy with another total, and with notes on its table. */
+  ExplanationResult with(String newTotal, List<String> notes) {
+    return new ExplanationResult(
+        title,
+        about,
+        filter,
+        newTotal,
+        notCounted,
+        candidates,
+        new Table(table.columns(), table.rows(), notes));
+  }
+
   private static String total(Explanation explanation, String series, JsonNode row) {
     long counted = row.path("counted_rows").asLong();
     if (counted == 0 && explanation.total() != Explanation.Total.SUM) {

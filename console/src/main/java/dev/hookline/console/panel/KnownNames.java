@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Looks up the organisations, repositories, teams and accounts that occur in events.
+ * Looks up the organisations, repositories, teams, services and accounts that occur in events.
  *
  * @param clickhouse reads the views
  */
@@ -54,6 +54,13 @@ public record KnownNames(ClickHouseClient clickhouse) {
   /** Teams, as the provider or the catalog names them. */
   public Set<String> teams(String org) {
     return column("SELECT DISTINCT team FROM v_teams WHERE org = {org:String}", org);
+  }
+
+  /** Services with a deployment. */
+  public Set<String> services(String org) {
+    return column(
+        "SELECT DISTINCT service FROM v_deployments WHERE org = {org:String} AND service <> ''",
+        org);
   }
 
   /** Accounts such as {@code github:octocat} and {@code github:583231}. */

@@ -24,6 +24,7 @@ import java.util.function.Function;
  * @param repo its name; empty: all
  * @param repoId 0: all
  * @param team empty: all
+ * @param service empty: all
  * @param from the start, inclusive
  * @param to the end, exclusive
  * @param period {@code day}, {@code week}, {@code month}, {@code quarter} or {@code year}
@@ -34,6 +35,7 @@ public record PanelFilter(
     String repo,
     long repoId,
     String team,
+    String service,
     Instant from,
     Instant to,
     String period,
@@ -50,11 +52,24 @@ public record PanelFilter(
       ZoneId.getAvailableZoneIds().stream().filter(zone -> !zone.startsWith("SystemV/")).toList();
   private static final int MAX_PERIODS = 1_500;
 
+  /** Creates a filter for all services. */
+  public PanelFilter(
+      String org,
+      String repo,
+      long repoId,
+      String team,
+      Instant from,
+      Instant to,
+      String period,
+      ZoneId zone) {
+    this(org, repo, repoId, team, "", from, to, period, zone);
+  }
+
   /**
    * Parses a filter from user input.
    *
-   * @param input org, repo, team, from, to, period and tz, each optional. The key at narrows the
-   *     range to the period that contains that day
+   * @param input org, repo, team, service, from, to, period and tz, each optional. The key at
+   *     narrows the range to the period that contains that day
    * @throws ParameterException if a value is invalid. An unknown organisation is valid and has no
    *     data
    */
@@ -89,16 +104,21 @@ public record PanelFilter(
             .apply("team")
             .map(name -> KnownNames.validate("team", name, names.teams(org)))
             .orElse("");
+    String service =
+        value
+            .apply("service")
+            .map(name -> KnownNames.validate("service", name, names.services(org)))
+            .orElse("");
     PanelFilter filter =
         new PanelFilter(
-            org, repo, repositories.getOrDefault(repo, 0L), team, from, to, period, zone);
+            org, repo, repositories.getOrDefault(repo, 0L), team, service, from, to, period, zone);
     return value
         .apply("at")
         .map(day -> filter.periodOf(parseTime("at", day, now, zone)))
         .orElse(filter);
   }
 
-  /** Drops the repository or the team if the query has no parameter for it. */
+  /** Drops the repository, the team or the service if the query has no parameter for it. */
   PanelFilter reducedTo(Set<String> parameters) {
     boolean byRepo = parameters.contains("repo_id");
     return new PanelFilter(
@@ -106,6 +126,7 @@ public record PanelFilter(
         byRepo ? repo : "",
         byRepo ? repoId : 0,
         parameters.contains("team") ? team : "",
+        parameters.contains("service") ? service : "",
         from,
         to,
         period,
@@ -122,7 +143,7 @@ public record PanelFilter(
       throw new ParameterException(
           "at is outside the chosen time; choose a time that includes " + first);
     }
-    return new PanelFilter(org, repo, repoId, team, start, end, period, zone);
+    return new PanelFilter(org, repo, repoId, team, service, start, end, period, zone);
   }
 
   private static LocalDate startOf(String period, Instant at, ZoneId zone) {
@@ -174,13 +195,22 @@ public record PanelFilter(
   /** The values of the panels' parameters. */
   public Map<String, String> parameters() {
     return Map.of(
-        "org", org,
-        "repo_id", Long.toString(repoId),
-        "team", team,
-        "from", clickHouse(from),
-        "to", clickHouse(to),
-        "period", period,
-        "tz", zone.getId());
+        "org",
+        org,
+        "repo_id",
+        Long.toString(repoId),
+        "team",
+        team,
+        "service",
+        service,
+        "from",
+        clickHouse(from),
+        "to",
+        clickHouse(to),
+        "period",
+        period,
+        "tz",
+        zone.getId());
   }
 
   /** One line such as {@code acme, team core, 22 Dec 2025 to 20 Mar 2026 (UTC)}. */
@@ -189,6 +219,7 @@ public record PanelFilter(
     return org
         + (repo.isEmpty() ? "" : ", " + repo)
         + (team.isEmpty() ? "" : ", team " + team)
+        + (service.isEmpty() ? "" : ", service " + service)
         + ", "
         + DAY.format(from.atZone(zone))
         + " to "

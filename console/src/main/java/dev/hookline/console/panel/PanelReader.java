@@ -2,12 +2,9 @@ package dev.hookline.console.panel;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.console.panel.Table.Column;
 import dev.hookline.schema.Explanation;
 import dev.hookline.schema.Panel;
 import dev.hookline.schema.Panels;
-import dev.hookline.schema.Unit;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +36,14 @@ public record PanelReader(ClickHouseClient clickhouse, People people) {
   /** Runs a panel's query. */
   public Table panel(Panel panel, PanelFilter filter) {
     JsonNode result = clickhouse.query(panel.sql(), filter.parameters());
-    return panel.chart() == Panel.Chart.VALUE ? values(result) : Table.of(result, filter, people);
+    return panel.chart() == Panel.Chart.VALUE
+        ? new DoraMetrics(result.path("data")).table()
+        : Table.of(result, filter, people);
+  }
+
+  /** Returns which data the DORA metrics lack, and how to supply it; empty if they lack none. */
+  public List<String> notes(PanelFilter filter) {
+    return dora(filter).notes();
   }
 
   /**
@@ -52,12 +56,16 @@ public record PanelReader(ClickHouseClient clickhouse, People people) {
       Explanation explanation, PanelFilter filter, String series, int limit) {
     Map<String, String> parameters = new HashMap<>(filter.parameters());
     parameters.put("series", series);
-    return ExplanationResult.of(
-        explanation,
-        filter.reducedTo(explanation.parameters()),
-        series,
-        clickhouse.query(explanation.totalSql(), parameters).at("/data/0"),
-        clickhouse.query(explanation.candidatesSql(limit), parameters).path("data"));
+    ExplanationResult result =
+        ExplanationResult.of(
+            explanation,
+            filter.reducedTo(explanation.parameters()),
+            series,
+            clickhouse.query(explanation.totalSql(), parameters).at("/data/0"),
+            clickhouse.query(explanation.candidatesSql(limit), parameters).path("data"));
+    return explanation.parameters().contains("service") && series.isEmpty()
+        ? dora(filter).qualify(explanation.metric(), result)
+        : result;
   }
 
   /**
@@ -79,31 +87,8 @@ public record PanelReader(ClickHouseClient clickhouse, People people) {
     return Optional.ofNullable(result.at("/data/0/payload").textValue());
   }
 
-  private static Table values(JsonNode result) {
-    List<List<Cell>> rows = new ArrayList<>();
-    for (JsonNode row : result.path("data")) {
-      Explanation metric = Panels.explanations().get(row.get("metric").asText());
-      Unit unit = metric.unit();
-      Cell value = Cell.of(row.get("value"), unit);
-      rows.add(
-          List.of(
-              new Cell(row.get("metric"), metric.title()),
-              unit == Unit.NUMBER && value.value().isNumber()
-                  ? new Cell(value.value(), value.text() + " " + row.get("unit").asText())
-                  : value,
-              Cell.of(row.get("before"), unit),
-              Cell.change(row.get("value"), row.get("before")),
-              Cell.of(row.get("band"), unit),
-              Cell.trend(row.get("trend"))));
-    }
-    return new Table(
-        List.of(
-            Column.text("metric"),
-            Column.number("value"),
-            Column.number("before"),
-            Column.number("change"),
-            Column.text("band"),
-            Column.text("trend")),
-        rows);
+  private DoraMetrics dora(PanelFilter filter) {
+    return new DoraMetrics(
+        clickhouse.query(Panels.all().get("dora").sql(), filter.parameters()).path("data"));
   }
 }

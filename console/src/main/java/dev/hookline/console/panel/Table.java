@@ -13,8 +13,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param columns the columns from left to right
  * @param rows a cell for each column
+ * @param notes which data is missing, and how to supply it
  */
-public record Table(List<Column> columns, List<List<Cell>> rows) {
+public record Table(List<Column> columns, List<List<Cell>> rows, List<String> notes) {
+
+  /** Creates a table without notes. */
+  public Table(List<Column> columns, List<List<Cell>> rows) {
+    this(columns, rows, List.of());
+  }
 
   /**
    * A column.

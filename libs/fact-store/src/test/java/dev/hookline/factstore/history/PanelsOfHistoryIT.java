@@ -38,6 +38,8 @@ class PanelsOfHistoryIT {
           "0",
           "team",
           "",
+          "service",
+          "",
           "series",
           "",
           "from",
