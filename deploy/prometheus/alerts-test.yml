@@ -14,7 +14,7 @@ tests:
       - {series: hookline_pipeline_job_blocked, values: 0x18 1 0 1x19}
       - {series: hookline_pipeline_skipped_blocks, values: 0x20 2x20}
       - {series: hookline_pipeline_lag_records, values: 0x15 20000x25}
-      - {series: 'hookline_pipeline_refresh_age_seconds{instance="b"}', values: 30x15 60+60x25}
+      - {series: 'hookline_pipeline_facts_age_seconds{instance="b"}', values: 30x15 60+60x25}
       - {series: hookline_pipeline_audit_ok, values: 1x20 0x20}
       - {series: 'hookline_outbox_failed{destination="team"}', values: 0x20 1x20}
       - {series: 'hookline_outbox_oldest_pending_seconds{destination="webhook-events"}', values: 0+40x40}

@@ -46,12 +46,12 @@ groups:
           runbook: Insert the blocks and delete their files, as docs/guides/rejected-blocks.md says.
 
       - alert: HooklineDataBehind
-        expr: hookline_pipeline_lag_records > 10000 or hookline_pipeline_refresh_age_seconds > 180
+        expr: hookline_pipeline_lag_records > 10000 or hookline_pipeline_facts_age_seconds > 180
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: The job lags, or ClickHouse does not refresh the numbers.
-          runbook: The page Pipeline says which. Check the load of ClickHouse and system.view_refreshes, then the job's parallelism.
+          summary: The job lags, or the worker does not update the facts.
+          runbook: The page Pipeline says which. Check the worker's task facts and the load of ClickHouse, then the job's parallelism.
 
       - alert: HooklineAuditFailed
         expr: hookline_pipeline_audit_ok == 0

@@ -42,5 +42,6 @@ CREATE USER IF NOT EXISTS hookline_analyst
 
 GRANT SELECT, SHOW ON ${database}.* TO hookline_analyst;
 
--- The console reports views that are no longer refreshed.
-GRANT SELECT ON system.view_refreshes TO hookline_analyst;
+-- The audit finds the scopes of the facts by them. They show only tables that the user may see.
+GRANT SELECT ON system.parts TO hookline_analyst;
+GRANT SELECT ON system.mutations TO hookline_analyst;

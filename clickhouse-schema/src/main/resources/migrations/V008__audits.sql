@@ -24,6 +24,8 @@ CREATE TABLE IF NOT EXISTS ${database}.audits
     object_rows          UInt64 COMMENT 'objects that were compared, such as pull requests',
     object_difference    UInt64 COMMENT 'those whose row is not the newest that the events give',
     unverified_objects   UInt64 COMMENT 'those whose event has no stored payload that its provider can read',
+    fact_difference      UInt64 COMMENT 'facts that are wrong, missing or surplus',
+    unverified_scopes    UInt64 COMMENT 'scopes of facts that kept changing during the comparison',
     after_replay         Bool COMMENT 'whether copies that a replay leaves were permitted',
     report               String COMMENT 'the whole report as JSON, with the offsets and examples' CODEC(ZSTD(3))
 )

@@ -36,7 +36,7 @@ export const pipelineCard = element("section", { id: "pipeline", class: "card wi
     part("job", "Flink job", "counts each once"),
     arrow({ rows_per_second: "{} rows/s", rejected: "{} rejected" }),
     part("clickhouse", "ClickHouse", "has the numbers"),
-    element("div", { class: "branch last" }, arrow({ rows: "{} rows", newest_event_age_seconds: "newest {} ago" }),
+    element("div", { class: "branch last" }, arrow({ rows: "{} rows", newest_event_age_seconds: "newest {} ago", facts_age_seconds: "facts of {} ago" }),
       part(null, "This page", "reads the views"))),
   element("p", {}, "Accepted webhooks include duplicates that only the job recognises, so there can be fewer rows. ",
     "The figures are of all organisations, those of the gateway since its last start. A webhook that never arrived is not seen."),

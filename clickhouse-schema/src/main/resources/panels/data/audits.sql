@@ -10,7 +10,7 @@ SELECT
     rows,
     lost,
     duplicates,
-    invented + payload_mismatch + aggregate_difference + view_difference + object_difference AS differences
+    invented + payload_mismatch + aggregate_difference + view_difference + object_difference + fact_difference AS differences
 FROM v_audits
 WHERE audited_at >= {from:DateTime64(3, 'UTC')} AND audited_at < {to:DateTime64(3, 'UTC')}
 ORDER BY audited_at DESC

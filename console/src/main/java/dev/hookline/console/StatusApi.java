@@ -1,11 +1,9 @@
 package dev.hookline.console;
 
-import dev.hookline.clients.progress.ViewRefreshes;
 import dev.hookline.clients.status.Completeness;
 import dev.hookline.clients.status.Status;
 import dev.hookline.clients.status.StatusReader;
 import dev.hookline.clients.status.WorkerProbe;
-import dev.hookline.schema.RefreshableViews;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -30,15 +28,13 @@ final class StatusApi {
 
   StatusApi(ConsoleConfig config) {
     // A client of its own, so that slow panels do not make ClickHouse look down.
-    ViewRefreshes views =
-        new ViewRefreshes(config.clickhouse().analyst(), RefreshableViews.names());
     reader =
         new StatusReader(
             Optional.empty(),
             config.admin(),
             Optional.empty(),
             config.flink(),
-            views,
+            config.clickhouse().analyst(),
             config.worker());
     worker = config.worker().map(WorkerProbe::new);
   }

@@ -145,7 +145,7 @@ class ConsoleServerIT {
             "\"clickhouse\"} 1",
             "_rejected 1",
             "_too_large 0",
-            "_refresh_age_seconds ")
+            "_facts_age_seconds ")
         .doesNotContain("lag");
   }
 

@@ -2,11 +2,11 @@ package dev.hookline.console;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.contract.EventIdentity;
+import dev.hookline.factstore.FactStore;
 import dev.hookline.provider.EventRows;
 import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
-import dev.hookline.schema.RefreshableViews;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import java.net.URI;
@@ -26,7 +26,7 @@ final class SimulatedDatabase {
 
   private SimulatedDatabase() {}
 
-  /** Migrates the database, inserts the events and a catalog, and refreshes the views. */
+  /** Migrates the database, inserts the events and a catalog, and computes the facts. */
   static void create(EmbeddedClickHouse server, String database, Stream<Webhook> webhooks) {
     URI url = URI.create(server.httpUrl());
     String user = EmbeddedClickHouse.WRITER;
@@ -41,7 +41,7 @@ final class SimulatedDatabase {
     rows.flush(sql -> writer.text(sql, "TSV"));
     writer.text(
         "INSERT INTO catalogs (org, document, version) SELECT 'acme', '" + CATALOG + "', 1", "TSV");
-    RefreshableViews.refresh(database).forEach(statement -> writer.text(statement, "TSV"));
+    FactStore.updateAll(writer);
   }
 
   private static NormalizedEvent event(Webhook webhook) {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.clients.progress.ViewRefreshes;
 import dev.hookline.clients.status.Component;
 import dev.hookline.clients.status.Status;
 import dev.hookline.clients.status.StatusReader;
@@ -168,7 +167,7 @@ class BlockedJobIT {
         URI.create("http://127.0.0.1:1"),
         Optional.empty(),
         flink,
-        new ViewRefreshes(clickHouse, List.of()),
+        clickHouse,
         Optional.empty());
   }
 

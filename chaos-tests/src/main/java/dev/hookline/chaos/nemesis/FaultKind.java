@@ -5,6 +5,7 @@ import static dev.hookline.chaos.nemesis.Resource.GATEWAY;
 import static dev.hookline.chaos.nemesis.Resource.JOB;
 import static dev.hookline.chaos.nemesis.Resource.KAFKA;
 import static dev.hookline.chaos.nemesis.Resource.REDIS;
+import static dev.hookline.chaos.nemesis.Resource.WORKER;
 
 import java.util.Collections;
 import java.util.Locale;
@@ -51,6 +52,7 @@ public enum FaultKind {
   RESCALE(Requirement.ANY, JOB, CLICKHOUSE, KAFKA),
   SAVEPOINT(Requirement.ANY, JOB, CLICKHOUSE, KAFKA),
   JOB_DOWN(Requirement.ANY, JOB),
+  KILL_IN_FACTS(Requirement.ANY, WORKER, JOB, CLICKHOUSE, KAFKA),
   KILL_LEADER(Requirement.THREE_BROKERS, KAFKA);
 
   /** The stack that a kind needs. */

@@ -49,6 +49,7 @@ record InjectorFactory(ChaosStack stack, HistoryLog history) {
       case RESCALE -> new JobInjectors.Rescale(stack, fault.choose(2) == 0 ? 4 : 1);
       case SAVEPOINT -> new JobInjectors.Savepoint(stack);
       case JOB_DOWN -> new JobInjectors.Down(stack);
+      case KILL_IN_FACTS -> new KillInFactsInjector(stack);
       case KILL_LEADER -> new KillLeaderInjector(stack);
     };
   }

@@ -6,5 +6,6 @@ public enum Resource {
   KAFKA,
   REDIS,
   JOB,
-  CLICKHOUSE
+  CLICKHOUSE,
+  WORKER
 }

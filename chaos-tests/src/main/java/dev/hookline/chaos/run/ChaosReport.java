@@ -46,6 +46,7 @@ public final class ChaosReport {
   private long viewDifference;
   private long aggregateDifference;
   private long objectDifference;
+  private long factDifference;
   private final Map<String, DurationStats> recoverySeconds = new TreeMap<>();
   private final Map<String, Integer> restarted = new TreeMap<>();
   private final Mutants mutants = new Mutants();
@@ -117,6 +118,7 @@ public final class ChaosReport {
     viewDifference += result.countViolations("ViewsAgree");
     aggregateDifference += result.countViolations("AggregatesAgree");
     objectDifference += result.countViolations("ObjectsAgree");
+    factDifference += result.countViolations(FactsAgree.NAME);
     result.recoverySeconds.forEach(
         (kind, time) -> recoverySeconds.computeIfAbsent(kind, k -> new DurationStats()).add(time));
     result.restarted.forEach(process -> restarted.merge(process, 1, Integer::sum));
@@ -195,14 +197,15 @@ public final class ChaosReport {
           "deliveries %d, %d acknowledged, %d unknown; %d rows%n",
           deliveries.sent, deliveries.acknowledged, deliveries.unknown, rows);
       text.format(
-          "violations %d lost, %d duplicated, %d invented, %d payloads, %d views, %d aggregates, %d objects%n",
+          "violations %d lost, %d duplicated, %d invented, %d payloads, %d views, %d aggregates, %d objects, %d facts%n",
           lost,
           duplicated,
           invented,
           payloadMismatch,
           viewDifference,
           aggregateDifference,
-          objectDifference);
+          objectDifference,
+          factDifference);
     }
     skipped.forEach((kind, reason) -> text.format("skipped    %s: %s%n", kind, reason));
     failures.forEach(finding -> text.format("%s", finding.line("FAILED")));

@@ -201,6 +201,7 @@ final class ScheduleRun {
     progress.accept("compared %d objects in %d tables".formatted(compared, objects.size()));
     violations.addAll(
         Checkers.check(Checkers.all(), new Observations(history, tables, measurements, objects)));
+    violations.addAll(FactsAgree.check(stack.sql(), DRAIN_TIMEOUT, progress));
     long blocks = new BreakableView(stack.sql()).differingBlocks();
     if (blocks != 0) {
       violations.add(

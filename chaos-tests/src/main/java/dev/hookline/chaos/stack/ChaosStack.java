@@ -22,6 +22,7 @@ import dev.hookline.standalone.supervisor.ServerProcess;
 import dev.hookline.testsupport.proxy.FaultyProxy;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,18 +35,30 @@ import java.util.function.Function;
 import redis.clients.jedis.Jedis;
 
 /**
- * Runs the product as real processes: two gateways, the job, Kafka, Redis and ClickHouse. Gateways
- * and job connect through proxies. The suite itself connects directly.
+ * Runs the product as real processes: two gateways, the job, the worker, Kafka, Redis and
+ * ClickHouse. Gateways, job and worker connect through proxies. The suite itself connects directly.
  *
  * <pre>
  *   traffic ─► gateway-1, gateway-2 ─► proxy ─► Redis
- *                        └───────────► proxy ─► Kafka ─► proxy ─► job ─► proxy ─► ClickHouse
+ *                        └───────────► proxy ─► Kafka ─► proxy ─► job ─► proxy ─► ClickHouse ◄─ proxy ◄─ worker
  * </pre>
  */
 public final class ChaosStack implements AutoCloseable {
 
   /** The number of gateways. */
   public static final int GATEWAYS = 2;
+
+  /** The worker has its own proxy to ClickHouse, so that the job's faults hit the job's inserts. */
+  public static final String WORKER_PROXY = "worker";
+
+  /** Without an outbox the worker only computes facts, and never connects to Flink. */
+  private static final String WORKER_FILE =
+      """
+      listen: 127.0.0.1:%d
+      kafka: {bootstrapServers: "%s"}
+      clickhouse: {url: "%s", analystPassword: "%s", writerPassword: "%s"}
+      flink: http://127.0.0.1:1
+      """;
 
   private static final int SMALL_DISK_MIB = 512;
 
@@ -69,6 +82,7 @@ public final class ChaosStack implements AutoCloseable {
   private SmallDisk disk;
   private JobCluster job;
   private FlinkClient flink;
+  private ServerProcess worker;
 
   private ChaosStack(StackPlan plan, Consumer<String> progress) {
     this.plan = plan;
@@ -92,6 +106,7 @@ public final class ChaosStack implements AutoCloseable {
       for (int number = 1; number <= GATEWAYS; number++) {
         stack.startGateway(number);
       }
+      stack.startWorker();
       stack.awaitJob();
       return stack;
     } catch (RuntimeException e) {
@@ -197,6 +212,32 @@ public final class ChaosStack implements AutoCloseable {
                     directory.log(name)))));
   }
 
+  private void startWorker() {
+    progress.accept("Starting the worker ...");
+    int port = directory.choosePort("worker", 0, "");
+    Path file = plan.directory().resolve("worker.yaml");
+    try {
+      Files.writeString(
+          file,
+          WORKER_FILE.formatted(
+              port,
+              kafkaForClients(),
+              proxy(WORKER_PROXY, servers.clickHouse().port()).httpUrl(),
+              servers.clickHouse().analystPassword(),
+              servers.clickHouse().writerPassword()));
+    } catch (IOException e) {
+      throw new StandaloneException("cannot write " + file, e);
+    }
+    String url = "http://127.0.0.1:" + port;
+    Path lib = plan.dist().resolve("lib/worker");
+    worker =
+        opened(
+            ServerProcess.start(
+                ServerProcess.Program.WORKER,
+                new ServerProcess.Launch(
+                    "worker", lib, file, Map.of(), url, url, directory.log("worker"))));
+  }
+
   private <T extends AutoCloseable> T opened(T resource) {
     opened.add(resource);
     return resource;
@@ -232,6 +273,11 @@ public final class ChaosStack implements AutoCloseable {
   /** Returns one of three brokers by its node id, from 1. */
   public Service broker(int node) {
     return Objects.requireNonNull(brokers, "this stack has one broker").broker(node);
+  }
+
+  /** Returns the worker's process. */
+  public Service worker() {
+    return worker;
   }
 
   /** Returns the Redis process. */
@@ -280,7 +326,10 @@ public final class ChaosStack implements AutoCloseable {
     return Objects.requireNonNull(disk, "this stack has no small disk");
   }
 
-  /** Returns the proxy in front of {@code kafka}, {@code redis} or {@code clickhouse}. */
+  /**
+   * Returns the proxy in front of {@code kafka}, {@code redis} or {@code clickhouse}, or the
+   * worker's.
+   */
   public FaultyProxy proxy(String component) {
     return Objects.requireNonNull(proxies.get(component), "no proxy for " + component);
   }
@@ -295,6 +344,7 @@ public final class ChaosStack implements AutoCloseable {
     }
     services.addAll(job.services());
     services.addAll(gateways);
+    services.add(worker);
     return services;
   }
 

@@ -48,7 +48,8 @@ public final class AuditCommand implements Callable<Integer> {
   @Option(
       names = "--wait",
       paramLabel = "SECONDS",
-      description = "How long to wait for the job to catch up. Default: ${DEFAULT-VALUE}.")
+      description =
+          "How long to wait for the job, and for the worker, to catch up. Default: ${DEFAULT-VALUE}.")
   private long wait = 120;
 
   @Option(

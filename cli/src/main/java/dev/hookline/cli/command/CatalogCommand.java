@@ -57,7 +57,8 @@ public final class CatalogCommand {
       return;
     }
     table.replace(before, document);
-    terminal.print("applied; the worker now computes the metrics again");
+    terminal.print("applied");
+    FactsWait.run(installation, terminal);
   }
 
   @Command(

@@ -114,6 +114,9 @@ public final class ImportCommand implements Callable<Integer> {
         "if a hook was missing or off since then, import again after "
             + plan.now().plus(plan.redeliveryWindow()).truncatedTo(ChronoUnit.SECONDS));
     result.skipped().forEach(step -> terminal.print("skipped " + step));
+    if (result.sent() > 0) {
+      terminal.print("the metrics follow; 'hookline status' says until when the facts are current");
+    }
     terminal.result(
         object(
             "sent",

@@ -81,6 +81,7 @@ public final class RebuildCommand implements Callable<Integer> {
           "%d payloads are unreadable for their provider; their objects are kept. Examples: %s"
               .formatted(result.unreadable(), String.join(", ", result.unreadableExamples())));
     }
+    FactsWait.run(installation, terminal);
     terminal.result(
         JsonNodeFactory.instance
             .objectNode()

@@ -5,7 +5,6 @@ import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.clients.kafka.KafkaConfig;
-import dev.hookline.clients.progress.ViewRefreshes;
 import dev.hookline.clients.status.Component;
 import dev.hookline.clients.status.Status;
 import dev.hookline.clients.status.StatusReader;
@@ -16,7 +15,6 @@ import dev.hookline.config.Settings;
 import dev.hookline.gateway.GatewayConfig;
 import dev.hookline.outbox.OutboxConfig;
 import dev.hookline.schema.MigrationSettings;
-import dev.hookline.schema.RefreshableViews;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -125,8 +123,7 @@ public record Installation(
             clickhouse.analystPassword.reveal(),
             clickhouse.database,
             Duration.ofSeconds(10));
-    ViewRefreshes views = new ViewRefreshes(client, RefreshableViews.names());
-    return new StatusReader(Optional.of(gateway), admin, Optional.of(kafka), flink, views, worker)
+    return new StatusReader(Optional.of(gateway), admin, Optional.of(kafka), flink, client, worker)
         .read();
   }
 

@@ -5,10 +5,12 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.LocalInstallation.LocalProcess;
 import dev.hookline.cli.installation.Installation;
+import dev.hookline.clients.progress.FactProgress;
 import dev.hookline.clients.status.Completeness;
 import dev.hookline.clients.status.Component;
 import dev.hookline.clients.status.Status;
 import dev.hookline.importer.reconcile.HookCompleteness;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -103,6 +105,7 @@ public record StatusReport(
     List<String> lines = new ArrayList<>();
     lines.add("data        " + Completeness.of(status).title());
     lines.add("job         " + String.join(", ", status.jobState(), lag, checkpoint));
+    status.facts().ifPresent(facts -> lines.add("facts       " + factsLine(facts)));
     Map<String, List<String>> tasksByState = new TreeMap<>();
     status
         .workerTasks()
@@ -119,6 +122,16 @@ public record StatusReport(
                   .collect(Collectors.joining("; ")));
     }
     return lines;
+  }
+
+  private String factsLine(FactProgress.Reading facts) {
+    if (!facts.hasFacts()) {
+      return "none yet; the worker's task 'facts' computes them";
+    }
+    return "current until %s, %s ago"
+            .formatted(
+                facts.currentAt().truncatedTo(ChronoUnit.SECONDS), status.text("facts_age_seconds"))
+        + (facts.failedScopes() == 0 ? "" : "; failed scopes: " + facts.failedScopes());
   }
 
   private void addOrganisations(List<String> lines, boolean all) {
@@ -168,6 +181,13 @@ public record StatusReport(
     result.put("lag_records", lag == null ? null : Long.valueOf(lag.longValue()));
     result.put("lag_seconds", status.figures().get("lag_seconds"));
     result.put("last_checkpoint_age_seconds", status.figures().get("checkpoint_age_seconds"));
+    result.put(
+        "facts_current_at",
+        status
+            .facts()
+            .filter(FactProgress.Reading::hasFacts)
+            .map(facts -> facts.currentAt().toString())
+            .orElse(null));
     result.set("last_delivery", json.valueToTree(organisations.lastDelivery()));
     organisations.hooks().stream()
         .map(HookCompleteness::json)

@@ -67,6 +67,7 @@ class AuditTextTest {
         new AuditReport.Aggregates(8, 0, 0),
         views,
         new AuditReport.Objects(0, 0, 0),
+        new AuditReport.Facts(0, 0),
         afterReplay,
         List.of());
   }

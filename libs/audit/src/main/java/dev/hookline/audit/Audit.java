@@ -33,7 +33,7 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
 /**
  * Compares Kafka with ClickHouse. It records the topic's offset ranges, reads their records and
  * waits until the job has processed them. Then it recounts the aggregates and compares the rows
- * with the records.
+ * with the records, and the facts with a fresh computation.
  */
 public final class Audit {
 
@@ -66,7 +66,7 @@ public final class Audit {
    * @param connections what to audit; a read-only ClickHouse user is enough
    * @param since only the records from this time on, and the numbers that they changed; empty for
    *     all
-   * @param timeout how long to wait for the job to settle
+   * @param timeout how long to wait for the job to settle, and for the worker's facts
    * @param afterReplay whether the job was started without its state, from an older savepoint, or
    *     so long after its savepoint that its blocks have left the server's deduplication window.
    *     Then physical duplicates and view counts that are too high are reported, but are not errors
@@ -152,6 +152,8 @@ public final class Audit {
             FIRING_AND_FLUSH,
             progress);
     boolean settled = settling.await(offsets, timeout);
+    FactComparison factComparison = new FactComparison(clickHouse, timeout, sleeper);
+    Instant settledAt = factComparison.now();
     Recounts recounts =
         new Recounts(clickHouse, () -> hasGrown(log, offsets), FIRING_AND_FLUSH, progress);
     progress.accept(RECOUNTING);
@@ -169,6 +171,11 @@ public final class Audit {
       objects = compared.compare();
     }
 
+    progress.accept("waiting for the facts, and computing them again");
+    FactComparison.Result facts =
+        unsettled.isEmpty() ? factComparison.run(settledAt) : FactComparison.Result.NONE;
+    unsettled = unsettled.or(facts::unsettled);
+
     AuditComparison comparison = records.get();
     progress.accept(COMPARING);
     compare(log, queries, comparison);
@@ -179,18 +186,14 @@ public final class Audit {
     List<AuditReport.Example> examples = new ArrayList<>();
     unsettled.ifPresent(reason -> examples.add(new AuditReport.Example("settled", reason)));
     if (findings.accepted() == 0) {
-      examples.add(
-          new AuditReport.Example(
-              "accepted",
-              "the log holds no record"
-                  + since.map(time -> " since " + time).orElse("")
-                  + ": nothing was compared"));
+      examples.add(nothingCompared());
     }
     examples.addAll(comparison.examples());
     examples.addAll(physicalDuplicates);
     examples.addAll(cells("aggregate_difference", hours.differing()));
     examples.addAll(cells("view_difference", view.differing()));
     examples.addAll(examples(objects));
+    facts.examples().forEach(one -> examples.add(new AuditReport.Example("fact_difference", one)));
     return new AuditReport(
         unsettled.isEmpty(),
         since,
@@ -199,8 +202,15 @@ public final class Audit {
         new AuditReport.Aggregates(hours.cells(), hours.unverified(), hours.differing().count()),
         new AuditReport.Views(view.cells(), view.differing().count(), view.fewer().count()),
         AuditReport.Objects.of(objects),
+        facts.facts(),
         afterReplay,
         examples);
+  }
+
+  private AuditReport.Example nothingCompared() {
+    String range = since.map(time -> " since " + time).orElse("");
+    return new AuditReport.Example(
+        "accepted", "the log holds no record" + range + ": nothing was compared");
   }
 
   private static List<AuditReport.Example> examples(List<ObjectFindings> tables) {

@@ -11,13 +11,14 @@ import java.util.Optional;
 /**
  * What the audit found. docs/reference/audit.md defines each number.
  *
- * @param settled whether the job had finished processing the offset ranges when the rows were read
+ * @param settled whether the job and the worker had finished processing the offset ranges
  * @param since the time from which records were compared; empty for all
  * @param offsets the offsets that were compared
  * @param findings from the comparison, identity by identity
  * @param aggregates from the recount of the hourly activity per person
  * @param views from the recount of what a materialized view counts while rows are inserted
  * @param objects from the comparison of the tables of objects with the events
+ * @param facts from the comparison of the facts with a fresh computation
  * @param afterReplay whether physical duplicates and view counts that are too high are permitted
  * @param examples a few examples for each failed field
  */
@@ -29,6 +30,7 @@ public record AuditReport(
     Aggregates aggregates,
     Views views,
     Objects objects,
+    Facts facts,
     boolean afterReplay,
     List<Example> examples) {
 
@@ -66,6 +68,14 @@ public record AuditReport(
           tables.stream().mapToLong(ObjectFindings::unverified).sum());
     }
   }
+
+  /**
+   * The comparison of the facts.
+   *
+   * @param differing rows that are wrong, missing or surplus
+   * @param unverifiedScopes scopes that kept changing during the comparison
+   */
+  public record Facts(long differing, long unverifiedScopes) {}
 
   /**
    * An example of a difference.
@@ -119,6 +129,7 @@ public record AuditReport(
     addIf(failed, "aggregate_difference", aggregates.differing());
     addIf(failed, "view_difference", afterReplay ? views.fewer() : views.differing());
     addIf(failed, "object_difference", objects.differing());
+    addIf(failed, "fact_difference", facts.differing());
     return failed;
   }
 
@@ -165,6 +176,8 @@ public record AuditReport(
     json.put("object_rows", objects.rows());
     json.put("object_difference", objects.differing());
     json.put("unverified_objects", objects.unverified());
+    json.put("fact_difference", facts.differing());
+    json.put("unverified_scopes", facts.unverifiedScopes());
     json.put("after_replay", afterReplay);
     var list = json.putArray("examples");
     for (Example example : examples) {

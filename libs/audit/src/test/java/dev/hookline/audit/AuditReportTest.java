@@ -43,6 +43,8 @@ class AuditReportTest {
             "object_rows",
             "object_difference",
             "unverified_objects",
+            "fact_difference",
+            "unverified_scopes",
             "after_replay",
             "examples");
   }
@@ -146,6 +148,7 @@ class AuditReportTest {
         new AuditReport.Aggregates(8, 0, differing),
         views,
         new AuditReport.Objects(7, differingObjects, 2),
+        new AuditReport.Facts(0, 0),
         afterReplay,
         List.of(new AuditReport.Example("lost", "x")));
   }

@@ -18,6 +18,7 @@ import dev.hookline.contract.RecordCodec;
 import dev.hookline.contract.Topics;
 import dev.hookline.contract.WebhookRecord;
 import dev.hookline.contract.WireRecord;
+import dev.hookline.factstore.FactStore;
 import dev.hookline.provider.EventRows;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
@@ -190,6 +191,9 @@ public abstract class AuditedLog {
     new StoredEvents(connections(STACK.clickHouse().httpUrl()).clickHouse())
         .read(event -> event.objects().ifPresent(objects::addObjects));
     objects.flush(sql -> writer().text(sql, "TSV"));
+    FactStore.updateAll(writer());
+    // No worker runs, so the audit must not wait for one.
+    run("INSERT INTO fact_progress VALUES ('2100-01-01 00:00:00')");
     commit(5, 2);
   }
 

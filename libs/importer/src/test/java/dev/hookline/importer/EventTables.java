@@ -2,6 +2,7 @@ package dev.hookline.importer;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.gateway.OutgoingDelivery;
+import dev.hookline.factstore.FactStore;
 import dev.hookline.provider.EventRows;
 import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.schema.MigrationSettings;
@@ -62,6 +63,12 @@ public final class EventTables implements AutoCloseable {
 
   public void flush() {
     rows.flush(sql -> writer.text(sql, "TSV"));
+  }
+
+  /** Does the worker's part. */
+  void updateFacts() {
+    flush();
+    FactStore.updateAll(writer);
   }
 
   /** Imports into these tables. The listener sees each event after it is stored. */

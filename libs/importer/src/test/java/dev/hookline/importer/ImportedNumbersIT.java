@@ -15,7 +15,6 @@ import dev.hookline.importer.standin.ApiStandIn;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Panel;
 import dev.hookline.schema.Panels;
-import dev.hookline.schema.RefreshableViews;
 import dev.hookline.simulator.organisation.OrganisationHistory;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
@@ -81,7 +80,7 @@ class ImportedNumbersIT {
     for (String org : ORGS) {
       assertThat(importAll(org)).isPositive();
     }
-    RefreshableViews.refresh("imported_numbers").forEach(tables::lines);
+    tables.updateFacts();
     System.out.println(
         "repositories, pull requests: "
             + tables.lines(
@@ -115,6 +114,7 @@ class ImportedNumbersIT {
   @ParameterizedTest
   @ValueSource(
       strings = {
+        "v_changes",
         "v_pull_requests",
         "v_deployments",
         "v_incidents",

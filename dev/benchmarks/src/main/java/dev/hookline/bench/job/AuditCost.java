@@ -5,8 +5,12 @@ import dev.hookline.audit.AuditReport;
 import dev.hookline.bench.BenchException;
 import dev.hookline.bench.Report;
 import dev.hookline.cli.installation.Installation;
+import dev.hookline.factstore.FactStore;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 
 /** Measures an audit. It also proves that the measured job was exact. */
 final class AuditCost {
@@ -15,6 +19,20 @@ final class AuditCost {
   private AuditCost() {}
 
   static void measure(Installation installation, Report report) throws InterruptedException {
+    // The benchmark's stack has no worker, and the audit waits for the facts.
+    FactStore facts = new FactStore(installation.requireWriter());
+    facts.update();
+    facts.updateLarge();
+    ScheduledExecutorService worker = Executors.newSingleThreadScheduledExecutor();
+    try {
+      var unused = worker.scheduleWithFixedDelay(facts::update, 0, 1, TimeUnit.SECONDS);
+      audit(installation, report);
+    } finally {
+      worker.shutdownNow();
+    }
+  }
+
+  private static void audit(Installation installation, Report report) throws InterruptedException {
     AuditCost cost = new AuditCost();
     long heapBefore = liveHeap();
     long start = System.nanoTime();

@@ -13,10 +13,13 @@ import java.util.Map;
 /** Reads how far the worker has computed the facts. The analyst's client is enough. */
 public record FactProgress(ClickHouseClient clickHouse) {
 
+  /** What to do if the facts do not advance. */
+  public static final String ADVICE =
+      "The worker computes them: check with 'hookline status' that its task 'facts' runs.";
+
   private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
   private static final int MAX_NAMED_FAILURES = 5;
 
-  /** The failures are read second, so that they include all those before the progress. */
   private static final String PROGRESS =
       """
       SELECT toUnixTimestamp64Milli(now64(3)) AS now,
@@ -66,6 +69,7 @@ public record FactProgress(ClickHouseClient clickHouse) {
 
   /** Queries the server. */
   public Reading read() {
+    // In this order, no failure before the progress is missed.
     JsonNode row = clickHouse.query(PROGRESS, Map.of()).at("/data/0");
     JsonNode failed = clickHouse.query(FAILURES, Map.of()).path("data");
     List<String> failures = new ArrayList<>();

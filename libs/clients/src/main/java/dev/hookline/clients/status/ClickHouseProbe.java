@@ -1,13 +1,14 @@
 package dev.hookline.clients.status;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
-import dev.hookline.clients.progress.ViewRefreshes;
+import dev.hookline.clients.progress.FactProgress;
 import java.io.IOException;
 import java.util.Map;
 
-/** Reads the row counts, the age of the views and the latest audit. */
-record ClickHouseProbe(ViewRefreshes views) {
+/** Reads the row counts, the progress of the facts and the latest audit. */
+record ClickHouseProbe(ClickHouseClient clickHouse) {
 
   private static final String STORED =
       """
@@ -40,6 +41,7 @@ record ClickHouseProbe(ViewRefreshes views) {
   void readInto(Status status) {
     try {
       readFigures(status.figures());
+      readFacts(status);
       status.components().put(Component.CLICKHOUSE, Health.UP);
     } catch (ClickHouseException e) {
       boolean unreachable = e.getCause() instanceof IOException;
@@ -51,17 +53,26 @@ record ClickHouseProbe(ViewRefreshes views) {
     }
   }
 
+  private void readFacts(Status status) {
+    FactProgress.Reading facts = new FactProgress(clickHouse).read();
+    status.facts = facts;
+    if (facts.hasFacts()) {
+      status.figures().put("facts_age_seconds", facts.age().toMillis() / 1000.0);
+    }
+    status.figures().put("failed_scopes", (double) facts.failedScopes());
+    status.warnings.addAll(facts.failures());
+  }
+
   private void readFigures(Map<String, Double> figures) {
-    JsonNode stored = views.clickHouse().query(STORED, Map.of()).at("/data/0");
+    JsonNode stored = clickHouse.query(STORED, Map.of()).at("/data/0");
     figures.put("rows", stored.path("rows").asDouble());
     figures.put("rejected", stored.path("rejected").asDouble());
     figures.put("missing", stored.path("missing").asDouble());
     figures.put("too_large", stored.path("too_large").asDouble());
-    figures.put("refresh_age_seconds", (double) views.read().ageSeconds());
     if (stored.path("rows").asLong() > 0) {
       figures.put("newest_event_age_seconds", stored.path("age").asDouble());
     }
-    for (JsonNode audit : views.clickHouse().query(AUDIT, Map.of()).path("data")) {
+    for (JsonNode audit : clickHouse.query(AUDIT, Map.of()).path("data")) {
       if (audit.hasNonNull("span")) {
         figures.put("audit_span_seconds", audit.path("span").asDouble());
       }

@@ -6,8 +6,10 @@ import static dev.hookline.clients.status.Component.GATEWAY;
 import static dev.hookline.clients.status.Component.JOB;
 import static dev.hookline.clients.status.Component.KAFKA;
 import static dev.hookline.clients.status.Component.OUTBOX;
+import static dev.hookline.clients.status.Component.WORKER;
 
 import dev.hookline.clients.Numbers;
+import dev.hookline.clients.progress.FactProgress;
 import java.util.Optional;
 
 /**
@@ -23,8 +25,13 @@ public record Completeness(String level, String title, String reason) {
   private static final double MAX_CHECKPOINT_AGE_SECONDS = 60;
 
   private static final double STARTUP_SECONDS = 30;
-  private static final double MAX_REFRESH_AGE_SECONDS = 180;
   private static final double MAX_AUDIT_AGE_SECONDS = 2 * 86_400;
+
+  /** An idle worker reports every 10 s. A very large repository may take it minutes. */
+  private static final double MAX_FACTS_AGE_SECONDS = 180;
+
+  /** Applies while the worker does not respond. Another one may be doing its work. */
+  private static final double MAX_UNATTENDED_FACTS_AGE_SECONDS = 20;
 
   /** The job reads this many in about a second. */
   private static final double MAX_LAG_RECORDS = 1_000;
@@ -58,6 +65,13 @@ public record Completeness(String level, String title, String reason) {
           "bad",
           "Not receiving",
           "The gateway accepts no webhooks. GitHub does not retry: redeliver them within 3 days.");
+    }
+    if (count(status, "failed_scopes") > 0) {
+      return new Completeness(
+          "bad",
+          "Some metrics are stale",
+          "The worker cannot compute some facts, and keeps their old values."
+              + " 'hookline status' names them, with the error.");
     }
     return whyBehind(status)
         .map(reason -> new Completeness("warning", "Data is behind", reason))
@@ -97,11 +111,21 @@ public record Completeness(String level, String title, String reason) {
           status.text("missing")
               + " deliveries of GitHub have not arrived. 'hookline reconcile github' requests them.");
     }
-    if (age(status, "refresh_age_seconds") > MAX_REFRESH_AGE_SECONDS) {
-      return Optional.of(
-          "ClickHouse no longer refreshes the metrics. Its table system.view_refreshes shows why.");
+    return whyFactsAreBehind(status);
+  }
+
+  private static Optional<String> whyFactsAreBehind(Status status) {
+    Health worker = status.components().getOrDefault(WORKER, Health.UP);
+    boolean down = worker.state() == Health.State.DOWN;
+    double maxAge = down ? MAX_UNATTENDED_FACTS_AGE_SECONDS : MAX_FACTS_AGE_SECONDS;
+    if (age(status, "facts_age_seconds") <= maxAge) {
+      return Optional.empty();
     }
-    return Optional.empty();
+    return Optional.of(
+        status.facts().map(facts -> facts.describe() + " ").orElse("")
+            + (down
+                ? "The worker computes them, and does not respond. Start it."
+                : FactProgress.ADVICE));
   }
 
   private static Completeness byAudit(Status status) {
@@ -119,6 +143,7 @@ public record Completeness(String level, String title, String reason) {
       reason +=
           " It covered only the events of the " + status.text("audit_span_seconds") + " before it.";
     }
+    reason += status.facts().map(facts -> " " + facts.describe()).orElse("");
     return unreadable == 0
         ? new Completeness("good", "Data is complete", reason)
         : new Completeness(

@@ -3,12 +3,15 @@ package dev.hookline.clients.status;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.hookline.clients.Numbers;
+import dev.hookline.clients.progress.FactProgress;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The state of an installation at one moment. {@link StatusReader} fills it. */
 public final class Status {
@@ -16,6 +19,7 @@ public final class Status {
   private final Map<Component, Health> components = new EnumMap<>(Component.class);
   private final Map<String, Double> figures = new TreeMap<>();
   final List<String> warnings = new ArrayList<>();
+  FactProgress.@Nullable Reading facts;
   String jobState = "unknown";
   JsonNode gatewaySettings = MissingNode.getInstance();
   JsonNode workerTasks = MissingNode.getInstance();
@@ -46,6 +50,11 @@ public final class Status {
    */
   public String jobState() {
     return jobState;
+  }
+
+  /** Returns how far the facts are current; empty if ClickHouse did not respond. */
+  public Optional<FactProgress.Reading> facts() {
+    return Optional.ofNullable(facts);
   }
 
   /** Returns the gateway's {@code /settings}, or a missing node. */

@@ -1,11 +1,11 @@
 package dev.hookline.clients.status;
 
 import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.clients.flink.FlinkResult;
 import dev.hookline.clients.kafka.KafkaConfig;
 import dev.hookline.clients.kafka.WebhookLog;
-import dev.hookline.clients.progress.ViewRefreshes;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,7 +21,7 @@ import java.util.Optional;
  * @param kafka if empty, the gateway reports Kafka's health and Flink reports the lag, so that the
  *     console needs no credentials for Kafka
  * @param flink the JobManager's REST API
- * @param views our refreshable views, with the analyst's client
+ * @param clickHouse the analyst's client
  * @param worker empty if none runs
  */
 public record StatusReader(
@@ -29,7 +29,7 @@ public record StatusReader(
     URI admin,
     Optional<KafkaConfig> kafka,
     URI flink,
-    ViewRefreshes views,
+    ClickHouseClient clickHouse,
     Optional<URI> worker) {
 
   private static final Duration FLINK_TIMEOUT = Duration.ofSeconds(5);
@@ -40,7 +40,7 @@ public record StatusReader(
     FlinkClient client = new FlinkClient(flink, FLINK_TIMEOUT);
     // The job comes first and its sinks last: Flink fetches their metrics in between.
     readJob(client, status);
-    new ClickHouseProbe(views).readInto(status);
+    new ClickHouseProbe(clickHouse).readInto(status);
     new GatewayProbe(gateway, admin).readInto(status);
     kafka.ifPresent(config -> readKafka(config, status));
     worker.ifPresent(address -> new WorkerProbe(address).readInto(status));

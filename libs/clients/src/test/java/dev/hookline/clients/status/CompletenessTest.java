@@ -2,6 +2,9 @@ package dev.hookline.clients.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hookline.clients.progress.FactProgress;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,8 +23,8 @@ class CompletenessTest {
         .figures()
         .putAll(
             Map.of(
-                "refresh_age_seconds",
-                30.0,
+                "facts_age_seconds",
+                5.0,
                 "audit_ok",
                 1.0,
                 "audit_accepted",
@@ -61,7 +64,10 @@ class CompletenessTest {
     "skipped_blocks, 1, Rows are missing",
     "audit_age_seconds, , No recent audit",
     "audit_age_seconds, 200000, No recent audit",
-    "refresh_age_seconds, 181, Data is behind",
+    "facts_age_seconds, 180, Data is complete",
+    "facts_age_seconds, 181, Data is behind",
+    "facts_age_seconds, , Data is behind",
+    "failed_scopes, 1, Some metrics are stale",
     "running_seconds, 29, Data is behind",
     "too_large, 2, Data is complete",
     "outbox_events, 1, Data is behind",
@@ -75,6 +81,18 @@ class CompletenessTest {
     status.figures().compute(figure, (name, old) -> value);
 
     assertThat(Completeness.of(status).title()).isEqualTo(title);
+  }
+
+  @Test
+  void withoutTheWorkerTheFactsAreSoonBehind() {
+    Instant at = Instant.parse("2026-03-02T14:00:00.123Z");
+    status.facts = new FactProgress.Reading(at.plusSeconds(21), at, 0, List.of());
+    status.figures().put("facts_age_seconds", 21.0);
+    status.components().put(Component.WORKER, Health.down("killed"));
+
+    assertThat(Completeness.of(status).reason())
+        .startsWith("The facts are current until 2026-03-02T14:00:00Z.")
+        .endsWith("Start it.");
   }
 
   @Test

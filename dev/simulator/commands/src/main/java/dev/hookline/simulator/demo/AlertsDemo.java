@@ -159,14 +159,13 @@ public final class AlertsDemo implements AutoCloseable {
       Polling.await("the gateway to accept " + delivery, TIMEOUT)
           .until(() -> gateway.send(delivery.request(secret)).join().isAcknowledged());
     }
-    // The views would get there by themselves within 30 s.
-    ClickHouseClient writer = installation.writer().orElseThrow();
+    ClickHouseClient analyst = installation.analyst();
     String stored =
         "SELECT 1 FROM deployment_statuses WHERE state = 'failure' AND repo_id IN (SELECT repo_id FROM repositories WHERE name = '%s/%s')"
             .formatted(ORG, REPOSITORY);
     Polling.await("the row of the deployment", TIMEOUT)
-        .until(() -> !writer.text(stored, "TSV").isEmpty());
-    DeliveryFigures.refresh(writer, installation);
+        .until(() -> !analyst.text(stored, "TSV").isEmpty());
+    DeliveryFigures.awaitFacts(installation);
   }
 
   private void awaitSent(Installation installation, Terminal terminal) {

@@ -6,7 +6,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.TextTable;
 import dev.hookline.cli.installation.Installation;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.progress.FactProgress;
 import dev.hookline.console.panel.Cell;
 import dev.hookline.console.panel.PanelFilter;
 import dev.hookline.console.panel.PanelReader;
@@ -14,9 +17,9 @@ import dev.hookline.console.panel.People;
 import dev.hookline.console.panel.Table;
 import dev.hookline.schema.Panel;
 import dev.hookline.schema.Panels;
-import dev.hookline.schema.RefreshableViews;
 import dev.hookline.schema.Unit;
 import java.time.DayOfWeek;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -35,6 +38,7 @@ record DeliveryFigures(PanelFilter filter, Table weeks, JsonNode leadTime) {
   private static final Panel BY_WEEK = Panels.all().get("dora-over-time");
   private static final ZoneId UTC = ZoneId.of("UTC");
   private static final int FULL_WEEKS = 3;
+  private static final Duration FACTS_TIMEOUT = Duration.ofMinutes(5);
 
   /** The stages of the lead time, each with the event that ends it. */
   private static final Map<String, String> STAGES = new LinkedHashMap<>();
@@ -50,14 +54,14 @@ record DeliveryFigures(PanelFilter filter, Table weeks, JsonNode leadTime) {
       """
       SELECT avg(coding_seconds) AS coding, avg(pickup_seconds) AS pickup, avg(review_seconds) AS review,
         avg(deploy_seconds) AS deploy, avg(lead_seconds) AS total
-      FROM v_pull_requests
+      FROM v_changes
       WHERE org = {org:String} AND counted
         AND deployed_at >= {from:DateTime64(3, 'UTC')} AND deployed_at < {to:DateTime64(3, 'UTC')}
       """;
 
-  /** Refreshes the views, and reads the current week and the three before it. */
+  /** Waits for the facts, and reads the current week and the three before it. */
   static DeliveryFigures read(Installation installation, String org) {
-    installation.writer().ifPresent(writer -> refresh(writer, installation));
+    awaitFacts(installation);
     Instant now = Instant.now();
     Instant from =
         LocalDate.ofInstant(now, UTC)
@@ -73,9 +77,14 @@ record DeliveryFigures(PanelFilter filter, Table weeks, JsonNode leadTime) {
         analyst.query(LEAD_TIME, filter.parameters()).at("/data/0"));
   }
 
-  static void refresh(ClickHouseClient writer, Installation installation) {
-    RefreshableViews.refresh(installation.clickhouse().database())
-        .forEach(statement -> writer.text(statement, "TSV"));
+  /** Waits until the facts include all objects that are stored now. */
+  static void awaitFacts(Installation installation) {
+    FactProgress facts = new FactProgress(installation.analyst());
+    Instant now = facts.read().now();
+    FactProgress.Reading reading = facts.await(now, FACTS_TIMEOUT, Sleeper.SYSTEM);
+    if (!reading.includes(now)) {
+      throw HooklineException.error(reading.describe() + " " + FactProgress.ADVICE);
+    }
   }
 
   void into(ObjectNode json) {

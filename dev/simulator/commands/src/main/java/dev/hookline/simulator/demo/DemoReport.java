@@ -26,6 +26,7 @@ record DemoReport(
           "payload_mismatch",
           "physical_duplicates",
           "expired",
+          "fact_difference",
           "aggregate_difference",
           "view_difference");
 
@@ -54,8 +55,8 @@ record DemoReport(
               + (withKill ? ", though a TaskManager was killed in a checkpoint" : "");
       case ExitCode.CHECK_FAILED -> "demo failed: " + String.join(", ", problems());
       default ->
-          "demo inconclusive: the audit did not settle; run 'audit' once the job has read"
-              + " everything";
+          "demo inconclusive: the audit did not settle; run 'audit' once the job and the worker"
+              + " have caught up";
     };
   }
 

@@ -144,7 +144,8 @@ class DemoIT {
             "aggregate_difference",
             "view_difference",
             "object_difference",
-            "unverified_objects")) {
+            "unverified_objects",
+            "fact_difference")) {
       assertThat(audit.path(field).asInt(-1)).as(field).isZero();
     }
     assertThat(audit.path("view_cells").asInt()).isPositive();

@@ -8,7 +8,6 @@ import dev.hookline.cli.CommandRun;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.schema.RefreshableViews;
 import dev.hookline.simulator.demo.AlertsDemo;
 import dev.hookline.simulator.organisation.Commit;
 import dev.hookline.simulator.organisation.Organisation;
@@ -138,7 +137,6 @@ abstract class StackChecks {
             .writer()
             .orElseThrow();
     rebuildRestoresAnEmptiedTable(writer, rows);
-    RefreshableViews.refresh("hookline").forEach(statement -> writer.text(statement, "TSV"));
     awaitQuery(
         "SELECT coding_seconds, pickup_seconds, review_seconds, deploy_seconds, lead_seconds,"
             + " link_method FROM v_pull_requests WHERE repo_name = 'acme/till'",

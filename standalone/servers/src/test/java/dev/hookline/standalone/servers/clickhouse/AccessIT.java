@@ -50,7 +50,7 @@ class AccessIT {
   @Test
   void analystReadsItsDatabase() {
     assertThat(analyst.ok("SELECT id FROM hookline.notes")).isEqualTo("1");
-    assertThat(analyst.ok("SELECT count() FROM system.view_refreshes")).isEqualTo("0");
+    assertThat(analyst.ok("SELECT count() FROM system.mutations")).isEqualTo("0");
     assertThat(analyst.error("SELECT * FROM system.users")).contains(ACCESS_DENIED);
   }
 

@@ -1,0 +1,43 @@
+package dev.hookline.chaos.run;
+
+import dev.hookline.chaos.checker.Violation;
+import dev.hookline.clients.Sleeper;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.progress.FactProgress;
+import dev.hookline.factstore.FactStore;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Checks that the worker's facts equal a fresh computation. The job must have caught up. */
+final class FactsAgree {
+
+  static final String NAME = "FactsAgree";
+
+  private FactsAgree() {}
+
+  /** Waits for the worker, and compares. */
+  static List<Violation> check(ClickHouseClient sql, Duration timeout, Consumer<String> progress) {
+    FactProgress facts = new FactProgress(sql);
+    Instant now = facts.read().now();
+    FactProgress.Reading reading = facts.await(now, timeout, Sleeper.SYSTEM);
+    if (!reading.includes(now)) {
+      return List.of(new Violation("DrainedInTime", "facts", reading.describe()));
+    }
+    if (reading.failedScopes() > 0) {
+      return reading.failures().stream().map(text -> new Violation(NAME, "failed", text)).toList();
+    }
+    List<Violation> violations = new ArrayList<>();
+    for (FactStore.Mismatch one : FactStore.differences(sql)) {
+      violations.add(new Violation(NAME, one.table(), one.rows() + " rows of " + one.scope()));
+    }
+    String scopes = sql.text("SELECT count() FROM fact_scopes FINAL", "TSV").strip();
+    if (scopes.equals("0")) {
+      violations.add(new Violation("NotVacuous", "facts", "no scope has facts"));
+    }
+    progress.accept("compared the facts of " + scopes + " scopes");
+    return violations;
+  }
+}

@@ -1,0 +1,136 @@
+package dev.hookline.audit;
+
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.Sleeper;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.ClickHouseException;
+import dev.hookline.clients.progress.FactProgress;
+import dev.hookline.factstore.FactStore;
+import dev.hookline.factstore.FactStore.Mismatch;
+import dev.hookline.factstore.Scope;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Computes all facts again, and compares them with those that the worker has stored.
+ *
+ * <p>While events arrive, a scope may differ only because the worker has not got to it. So after a
+ * difference it waits until the worker has passed the time of the comparison. If the worker wrote
+ * to the scope meanwhile, the difference proves nothing. A finding takes two such rounds, because
+ * an object may also change and change back.
+ */
+final class FactComparison {
+
+  private static final int ROUNDS = 2;
+
+  /**
+   * What was found.
+   *
+   * @param unsettled why the comparison is incomplete
+   */
+  record Result(AuditReport.Facts facts, List<String> examples, Optional<String> unsettled) {
+    static final Result NONE = new Result(new AuditReport.Facts(0, 0), List.of(), Optional.empty());
+  }
+
+  private final ClickHouseClient clickHouse;
+  private final FactProgress progress;
+  private final Duration timeout;
+  private final Sleeper sleeper;
+
+  FactComparison(ClickHouseClient clickHouse, Duration timeout, Sleeper sleeper) {
+    this.clickHouse = clickHouse;
+    this.progress = new FactProgress(clickHouse);
+    this.timeout = timeout;
+    this.sleeper = sleeper;
+  }
+
+  /** Returns ClickHouse's time. */
+  Instant now() {
+    return progress.read().now();
+  }
+
+  /** Waits until the facts include the objects that were inserted up to this time, and compares. */
+  Result run(Instant time) {
+    Optional<Result> behind = await(time);
+    if (behind.isPresent()) {
+      return behind.get();
+    }
+    List<Mismatch> mismatches = List.of();
+    Set<Scope> rewritten = new HashSet<>();
+    for (int round = 0; round < ROUNDS; round++) {
+      Set<Scope> suspects = scopes(mismatches);
+      Map<Scope, String> before = versions();
+      try {
+        mismatches = new ArrayList<>(FactStore.differences(clickHouse));
+      } catch (ClickHouseException e) {
+        throw e;
+      } catch (HooklineException e) {
+        return new Result(new AuditReport.Facts(1, 0), List.of(e.getMessage()), Optional.empty());
+      }
+      if (round > 0) {
+        mismatches.removeIf(mismatch -> !suspects.contains(mismatch.scope()));
+      }
+      if (mismatches.isEmpty()) {
+        return Result.NONE;
+      }
+      behind = await(now());
+      if (behind.isPresent()) {
+        return behind.get();
+      }
+      Map<Scope, String> after = versions();
+      scopes(mismatches).stream()
+          .filter(scope -> !Objects.equals(before.get(scope), after.get(scope)))
+          .forEach(rewritten::add);
+    }
+    rewritten.retainAll(scopes(mismatches));
+    return result(mismatches, rewritten);
+  }
+
+  private static Result result(List<Mismatch> mismatches, Set<Scope> rewritten) {
+    List<Mismatch> found =
+        mismatches.stream().filter(mismatch -> !rewritten.contains(mismatch.scope())).toList();
+    List<String> examples =
+        found.stream()
+            .map(
+                one ->
+                    "wrong, missing or surplus rows in %s: %d, of %s in %s"
+                        .formatted(one.table(), one.rows(), one.scope().name(), one.scope().org()))
+            .sorted()
+            .limit(AuditComparison.EXAMPLES_PER_FIELD)
+            .toList();
+    long rows = found.stream().mapToLong(Mismatch::rows).sum();
+    return new Result(new AuditReport.Facts(rows, rewritten.size()), examples, Optional.empty());
+  }
+
+  /** Returns a result if the wait timed out. */
+  private Optional<Result> await(Instant time) {
+    FactProgress.Reading reading = progress.await(time, timeout, sleeper);
+    if (reading.includes(time)) {
+      return Optional.empty();
+    }
+    String reason = "waiting for the facts. " + reading.describe() + " " + FactProgress.ADVICE;
+    return Optional.of(new Result(Result.NONE.facts(), List.of(), Optional.of(reason)));
+  }
+
+  private Map<Scope, String> versions() {
+    Map<Scope, String> versions = new HashMap<>();
+    clickHouse.rows(
+        "SELECT org, scope, version FROM fact_scopes FINAL",
+        row ->
+            versions.put(new Scope(row.get(0).asText(), row.get(1).asText()), row.get(2).asText()));
+    return versions;
+  }
+
+  private static Set<Scope> scopes(List<Mismatch> mismatches) {
+    return mismatches.stream().map(Mismatch::scope).collect(Collectors.toSet());
+  }
+}

@@ -1,0 +1,147 @@
+package dev.hookline.audit;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hookline.clients.Sleeper;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.progress.FactProgress;
+import dev.hookline.contract.EventIdentity;
+import dev.hookline.factstore.FactStore;
+import dev.hookline.provider.EventRows;
+import dev.hookline.schema.MigrationSettings;
+import dev.hookline.schema.Migrator;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import dev.hookline.testsupport.junit.ServersExtension;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** A real fact store stands in for the worker. It runs whenever the comparison waits. */
+class FactComparisonIT {
+  @RegisterExtension
+  static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
+
+  private static final String DATABASE = "compared_facts";
+  private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+  private static ClickHouseClient writer;
+  private static ClickHouseClient analyst;
+  private static int reports;
+
+  @BeforeAll
+  static void migrate() {
+    EmbeddedClickHouse server = STACK.clickHouse();
+    URI url = URI.create(server.httpUrl());
+    new Migrator(
+            MigrationSettings.of(url, server.user(), server.password(), server.analystPassword())
+                .withDatabase(DATABASE))
+        .migrate();
+    writer = new ClickHouseClient(url, MigrationSettings.WRITER, server.writerPassword(), DATABASE);
+    analyst =
+        new ClickHouseClient(url, MigrationSettings.ANALYST, server.analystPassword(), DATABASE);
+    deploy();
+    deploy();
+  }
+
+  @AfterAll
+  static void drop() {
+    run("DROP DATABASE " + DATABASE);
+  }
+
+  @BeforeEach
+  void computeTheFacts() {
+    FactStore.updateAll(writer);
+  }
+
+  @Test
+  void aWrongAMissingAndASurplusFactAreFound() {
+    String copy =
+        "INSERT INTO fact_deployments SELECT * REPLACE (%s, version + 1 AS version)"
+            + " FROM (SELECT * FROM fact_deployments FINAL ORDER BY row_id %s LIMIT 1)";
+    run(copy.formatted("'planted' AS url", "ASC"));
+    assertThat(compare(FactComparisonIT::onlyReportProgress).facts().differing()).isEqualTo(1);
+
+    run(copy.formatted("1 AS is_deleted", "DESC"));
+    assertThat(compare(FactComparisonIT::onlyReportProgress).facts().differing()).isEqualTo(2);
+
+    run(copy.formatted("42 AS row_id", "ASC"));
+    FactComparison.Result result = compare(FactComparisonIT::onlyReportProgress);
+    assertThat(result.facts()).isEqualTo(new AuditReport.Facts(3, 0));
+    assertThat(result.examples()).singleElement().asString().contains("fact_deployments: 3");
+  }
+
+  @Test
+  void eventsThatArriveAfterEachUpdateAreNoFinding() {
+    FactComparison.Result result =
+        compare(
+            () -> {
+              FactStore.updateAll(writer);
+              deploy();
+            });
+
+    assertThat(result.unsettled()).isEmpty();
+    assertThat(result.facts()).isEqualTo(new AuditReport.Facts(0, 1));
+  }
+
+  @Test
+  void withoutAWorkerItDoesNotSettle() {
+    assertThat(compare(() -> {}).unsettled().orElseThrow())
+        .contains("The facts are current until 20", FactProgress.ADVICE);
+  }
+
+  @Test
+  void theProgressNamesAFailedScope() {
+    run(
+        "INSERT INTO fact_scopes SELECT org, scope, 'failed', 'a bug', version + 1, writer"
+            + " FROM fact_scopes FINAL LIMIT 1");
+    FactProgress.Reading reading = new FactProgress(analyst).read();
+
+    assertThat(reading.failedScopes()).isEqualTo(1);
+    assertThat(reading.failures()).singleElement().asString().contains("in acme", "a bug");
+  }
+
+  private static FactComparison.Result compare(Runnable worker) {
+    FakeSleeper clock = new FakeSleeper();
+    Sleeper sleeper =
+        new Sleeper() {
+          @Override
+          public long nanoTime() {
+            return clock.nanoTime();
+          }
+
+          @Override
+          public void sleep(Duration duration) {
+            worker.run();
+            clock.sleep(duration);
+          }
+        };
+    FactComparison comparison = new FactComparison(analyst, TIMEOUT, sleeper);
+    return comparison.run(comparison.now());
+  }
+
+  /** A worker that takes the facts for correct. */
+  private static void onlyReportProgress() {
+    run("INSERT INTO fact_progress SELECT now64(3)");
+  }
+
+  private static void deploy() {
+    String id = "deployment-" + ++reports;
+    byte[] body = "{\"id\": \"%s\", \"service\": \"shop\"}".formatted(id).getBytes(UTF_8);
+    EventRows rows = new EventRows();
+    rows.add(
+        EventRows.normalize(
+            new EventIdentity("acme", "api", id), "deployment", body, Instant.now()));
+    rows.flush(FactComparisonIT::run);
+  }
+
+  private static void run(String sql) {
+    writer.text(sql, "TSV");
+  }
+}
