@@ -3,8 +3,7 @@
 -- The row with the highest version wins, and versions come from the data. So duplicates and the order of events do not
 -- matter, and these tables need no deduplication window.
 --
--- Large tables are sorted by an id that grows with time, where there is one. Their parts then hardly overlap, and FINAL
--- has little to merge.
+-- Tables are sorted by repository, because the fact store reads one repository at a time. Issues are not: they can move.
 
 -- An account that caused an event, or that an event counts for.
 CREATE TABLE IF NOT EXISTS ${database}.accounts
@@ -119,7 +118,7 @@ CREATE TABLE IF NOT EXISTS ${database}.pull_request_changes
     ingest_block    UUID COMMENT 'insert block that wrote the row'
 )
 ENGINE = ReplacingMergeTree(version)
-ORDER BY (org, source, pull_request_id, at, action, head_sha)
+ORDER BY (org, source, repo_id, pull_request_id, at, action, head_sha)
 SETTINGS non_replicated_deduplication_window = 0, min_free_disk_bytes_to_perform_insert = 268435456;
 
 -- A review of a pull request, or a comment on it.
@@ -144,7 +143,7 @@ CREATE TABLE IF NOT EXISTS ${database}.reviews
     ingest_block    UUID COMMENT 'insert block that wrote the row'
 )
 ENGINE = ReplacingMergeTree(version)
-ORDER BY (org, source, kind, id, repo_id, number)
+ORDER BY (org, source, repo_id, kind, id, number)
 SETTINGS non_replicated_deduplication_window = 0, min_free_disk_bytes_to_perform_insert = 268435456;
 
 -- A push to a branch or tag.
@@ -246,7 +245,7 @@ CREATE TABLE IF NOT EXISTS ${database}.deployment_statuses
     ingest_block             UUID COMMENT 'insert block that wrote the row'
 )
 ENGINE = ReplacingMergeTree(version)
-ORDER BY (org, source, deployment_id, id, repo_id)
+ORDER BY (org, source, repo_id, deployment_id, id)
 SETTINGS non_replicated_deduplication_window = 0, min_free_disk_bytes_to_perform_insert = 268435456;
 
 -- A published release.
@@ -296,7 +295,7 @@ CREATE TABLE IF NOT EXISTS ${database}.workflow_runs
     ingest_block UUID COMMENT 'insert block that wrote the row'
 )
 ENGINE = ReplacingMergeTree(version)
-ORDER BY (org, source, run_id, attempt, repo_id)
+ORDER BY (org, source, repo_id, run_id, attempt)
 SETTINGS non_replicated_deduplication_window = 0, min_free_disk_bytes_to_perform_insert = 268435456;
 
 -- The newest state of a job of a CI run.
@@ -319,7 +318,7 @@ CREATE TABLE IF NOT EXISTS ${database}.workflow_jobs
     ingest_block UUID COMMENT 'insert block that wrote the row'
 )
 ENGINE = ReplacingMergeTree(version)
-ORDER BY (org, source, run_id, attempt, id, repo_id)
+ORDER BY (org, source, repo_id, run_id, attempt, id)
 SETTINGS non_replicated_deduplication_window = 0, min_free_disk_bytes_to_perform_insert = 268435456;
 
 -- The newest state of an issue.
