@@ -121,7 +121,7 @@ final class DeploymentHistories {
           Deployment broken = h.deploy("2 09:00", h.push("2 08:00"));
           broken.status(at("2 09:30"), "failure");
           h.deploy("2 11:00", h.push("2 10:30"));
-          h.expect(FAILURES, "2 09:05 true 2 11:05 false", "2 11:05 false - false");
+          h.expect(FAILURES, "2 09:05 true 2 11:05 false", "2 11:05 false - true");
           h.expect(
               "SELECT recovery_seconds, state, failure FROM v_deployments WHERE failed",
               "7200 failure failure status");
@@ -174,7 +174,7 @@ final class DeploymentHistories {
           h.expect(
               "SELECT environment, is_production, counted, why_not FROM v_deployments ORDER BY created_at",
               "Production true true -",
-              "prod-eu true true -",
+              "prod-eu true false same rollout",
               "staging false false not production",
               "reproduction false false not production");
         });
@@ -225,14 +225,14 @@ final class DeploymentHistories {
           h.expect("SELECT succeeded_at FROM v_deployments WHERE failed", "2 09:05");
         });
     histories.add(
-        "of deployments that succeeded in the same second the newest gets the incident",
+        "an incident belongs to the first deployment of its rollout",
         h -> {
           String sha = h.push("2 08:00");
-          h.deploy("2 09:00", sha, "prod-eu");
+          Deployment first = h.deploy("2 09:00", sha, "prod-eu");
           h.deploy("2 09:00", sha, "prod-us");
-          Deployment newest = h.deploy("2 09:00", sha, "prod-asia");
+          h.deploy("2 09:00", sha, "prod-asia");
           h.shop.issue(h.bob, at("2 10:00"), null, "incident");
-          h.expect("SELECT deployment_id FROM v_incidents", "" + newest.id());
+          h.expect("SELECT deployment_id FROM v_incidents", "" + first.id());
         });
     histories.add(
         "an incident during a deployment never gives a negative recovery",
@@ -297,7 +297,7 @@ final class DeploymentHistories {
           h.deploy("2 11:00", h.shop.head());
           h.expect(
               "SELECT method, created_at, succeeded_at, state, counted FROM v_deployments",
-              "workflow 2 09:00 2 09:30 success true");
+              "workflow 2 09:20 2 09:30 success true");
         });
     histories.add(
         "the catalog counts a release as a deployment",

@@ -31,7 +31,9 @@ record GitLabProject(GoldenHistory history) {
             .formatted(branch, sha, GoldenHistory.at(writtenAt)));
   }
 
-  /** Changes the merge request that was opened at {@code 2 09:00}. Its last commit is b1. */
+  /**
+   * Changes the merge request that was opened as a draft at {@code 2 09:00}. Its last commit is b1.
+   */
   void mergeRequest(String at, String action, String state, String changes) {
     send(
         "merge_request",
@@ -98,9 +100,10 @@ record GitLabProject(GoldenHistory history) {
     return """
         'user':%s,'object_attributes':{'id':90,'iid':4,'title':'Cart','author_id':1,'action':'%s',
         'state':'%s','created_at':'2026-03-02 09:00:00 UTC','updated_at':'%s','source_project_id':7,
-        'source_branch':'cart','target_branch':'main','merge_commit_sha':null,'last_commit':{'id':'b1'}}
+        'draft':%s,'source_branch':'cart','target_branch':'main','merge_commit_sha':null,'last_commit':{'id':'b1'}}
         """
-        .formatted(user, action, state, UTC.format(GoldenHistory.at(updatedAt)));
+        .formatted(
+            user, action, state, UTC.format(GoldenHistory.at(updatedAt)), action.equals("open"));
   }
 
   private void send(String kind, String at, String fields) {

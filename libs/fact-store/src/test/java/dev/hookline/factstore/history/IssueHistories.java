@@ -147,7 +147,7 @@ final class IssueHistories {
           run.rerun(at("2 11:00"));
           h.expect(
               "SELECT attempt, conclusion, queued_seconds, run_seconds, finished_at FROM v_workflow_runs ORDER BY attempt",
-              "1 failure 60 300 2 09:06",
+              "1 failure 60 240 2 09:05",
               "2 success - 240 2 10:04",
               "3 - - - -");
         });

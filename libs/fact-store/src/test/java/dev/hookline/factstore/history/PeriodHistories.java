@@ -55,6 +55,7 @@ final class PeriodHistories {
     histories.add(
         "failures and recoveries count in the week of the failed deployment",
         h -> {
+          h.catalog("{'incidents': {'window': '7d'}}");
           h.merged("2 09:00", "2 10:00", "one");
           h.deploy("2 10:55", h.shop.head());
           h.merged("2 09:00", "2 12:00", "two");
@@ -79,13 +80,13 @@ final class PeriodHistories {
           other.push(h.bob, at("2 08:00"), "main", other.commit(h.bob, at("2 08:00"), "README"));
           other.deploy(at("2 13:00"), "production", other.head()).status(at("2 13:05"), "success");
           String period = "period = '', tz = 'UTC', " + MARCH;
-          h.expectDora("deployments, changes", "repo_id = 0, team = '', " + period, "3 1");
-          h.expectDora("deployments, changes", "repo_id = 0, team = 'core', " + period, "1 1");
+          h.expectDora("deployments, changes", "repo_id = 0, team = '', " + period, "3 3");
+          h.expectDora("deployments, changes", "repo_id = 0, team = 'core', " + period, "2 2");
           h.expectDora("deployments, changes", "repo_id = 0, team = 'web', " + period, "0 0");
           h.expectDora(
               "deployments, changes",
               "repo_id = %d, team = '', ".formatted(other.id()) + period,
-              "1 0");
+              "1 1");
         });
   }
 }

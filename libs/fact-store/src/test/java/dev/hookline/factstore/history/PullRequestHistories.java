@@ -95,11 +95,12 @@ final class PullRequestHistories {
               "4 08:00 3600");
         });
     histories.add(
-        "of two open pull requests of one branch the older one gets the commits",
+        "two open pull requests of one branch both have its commits",
         h -> {
           h.open("2 09:00", "fix");
           h.open("4 09:00", "fix");
-          h.expect("SELECT first_commit_at FROM v_pull_requests ORDER BY number", "2 08:00", "-");
+          h.expect(
+              "SELECT first_commit_at FROM v_pull_requests ORDER BY number", "2 08:00", "2 08:00");
         });
     histories.add(
         "a rebase does not change when the first commit was written",
@@ -239,7 +240,7 @@ final class PullRequestHistories {
               "- - - - false not deployed yet");
         });
     histories.add(
-        "without push events the times link",
+        "without push events the merge commits link",
         h -> {
           h.merged("2 09:00", "2 10:00", "one");
           h.deploy("2 10:30", h.shop.head());
@@ -248,13 +249,13 @@ final class PullRequestHistories {
           h.deploy("2 11:20", h.shop.head());
           slow.status(at("2 13:00"), "success");
           h.withoutEvents("push");
-          h.expect(LINKS, "2 10:35 time", "2 11:25 time");
+          h.expect(LINKS, "2 10:35 commit", "2 11:25 commit");
           h.expect(
               "SELECT first_commit_at, coding_seconds FROM v_pull_requests WHERE number = 1",
               "- 0");
         });
     histories.add(
-        "a release branch is linked by time",
+        "a release branch does not deliver the default branch",
         h -> {
           h.deploy("2 08:00", h.push("2 07:00"));
           PullRequest fix = h.open("2 09:00", "fix");
@@ -265,8 +266,8 @@ final class PullRequestHistories {
           h.deploy("2 12:00", h.shop.head());
           h.expect(
               "SELECT base_ref, deployed_at, link_method FROM v_pull_requests ORDER BY number",
-              "release 2 11:05 time",
-              "main 2 11:05 time");
+              "release 2 11:05 commit",
+              "main 2 12:05 commit");
           h.expect("SELECT count() FROM v_deployments WHERE failed", "0");
         });
   }

@@ -7,9 +7,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 
@@ -35,10 +37,15 @@ public record DeploymentLink(
     Instant oldBefore = oldBefore(rollouts.all());
     Map<Change, DeploymentLink> links = new HashMap<>();
     BitSet seen = new BitSet();
+    Set<String> deployed = new HashSet<>();
     boolean shipsOtherBranches = shipsOtherBranches(rollouts, history);
     for (Rollouts.Success success : rollouts.successes()) {
       Deployment deployment = success.deployment();
       String sha = deployment.code().sha();
+      if (!sha.isEmpty() && !deployed.add(sha)) {
+        // A commit brings nothing new the second time, even if its content is only a guess.
+        continue;
+      }
       boolean isKnown = history.graph().isKnown(sha);
       boolean isFirst = success.rollout().equals(rollouts.all().get(0));
       Map<Change, String> found = new LinkedHashMap<>();

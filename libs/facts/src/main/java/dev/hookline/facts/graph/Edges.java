@@ -2,6 +2,7 @@ package dev.hookline.facts.graph;
 
 import dev.hookline.model.Commit;
 import dev.hookline.model.PullRequestChange;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -16,6 +17,7 @@ final class Edges {
   private final List<CommitGraph.Gap> gaps = new ArrayList<>();
   private final Map<String, List<PullRequestChange>> statesByBranch = new HashMap<>();
   private final Set<String> tips = new HashSet<>();
+  private final Map<String, Instant> firstSeenAt = new HashMap<>();
   private final PushLog log;
   private final String defaultBranch;
 
@@ -29,6 +31,7 @@ final class Edges {
     for (BranchPush push : log.pushes()) {
       // Commits enter the graph in the order of time, which keeps searches short.
       edges.graph.addEdge(push.after(), "");
+      push.firstSeen().forEach(commit -> edges.firstSeenAt.put(commit.sha(), push.at()));
       if (!push.commits().isEmpty()) {
         edges.tips.add(push.after());
       }
@@ -62,6 +65,9 @@ final class Edges {
   }
 
   private void addPush(BranchPush push, String previous) {
+    if (isReset(push, push.before().isEmpty() ? previous : push.before())) {
+      return;
+    }
     boolean isNewBranch = push.created() || (push.before().isEmpty() && previous.isEmpty());
     String parent = "";
     if (!isNewBranch && !push.forced()) {
@@ -89,6 +95,17 @@ final class Edges {
         previousForeign = commit.sha();
       }
     }
+  }
+
+  /** Returns whether a push moves a branch back to an older commit. GitLab does not say so. */
+  private boolean isReset(BranchPush push, String before) {
+    Instant afterAt = firstSeenAt.get(push.after());
+    Instant beforeAt = firstSeenAt.get(before);
+    return afterAt != null
+        && beforeAt != null
+        && afterAt.isBefore(beforeAt)
+        && beforeAt.isBefore(push.at())
+        && push.firstSeen().isEmpty();
   }
 
   /** Returns the base branch of the branch's next pull request event, if there is one. */
