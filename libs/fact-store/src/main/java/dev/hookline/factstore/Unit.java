@@ -1,19 +1,34 @@
 package dev.hookline.factstore;
 
 import dev.hookline.model.ModelObject;
-import dev.hookline.model.ObjectType;
 import dev.hookline.schema.objects.Literals;
+import java.lang.reflect.Method;
 import java.util.Collection;
-import java.util.Objects;
 import java.util.stream.Collectors;
 
 /** A repository, or a project of an issue tracker. */
 record Unit(String source, long repoId) {
 
+  private static final ClassValue<Method> REPO_ID =
+      new ClassValue<>() {
+        @Override
+        protected Method computeValue(Class<?> record) {
+          try {
+            return record.getMethod("repoId");
+          } catch (NoSuchMethodException e) {
+            throw new IllegalArgumentException(record + " has no repo_id", e);
+          }
+        }
+      };
+
   /** Returns the unit of an object that has a {@code repo_id}. */
   static Unit of(ModelObject object) {
-    Object repoId = ObjectType.rowOf(object).get("repo_id");
-    return new Unit(object.origin().source(), (Long) Objects.requireNonNull(repoId));
+    try {
+      return new Unit(
+          object.origin().source(), (Long) REPO_ID.get(object.getClass()).invoke(object));
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("cannot read the repo_id of " + object.getClass(), e);
+    }
   }
 
   /** Returns an SQL condition for the objects of at least one unit. */
