@@ -1,5 +1,7 @@
 package dev.hookline.console;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.factstore.FactStore;
@@ -10,6 +12,7 @@ import dev.hookline.schema.Migrator;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import java.net.URI;
+import java.time.Instant;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -41,6 +44,16 @@ final class SimulatedDatabase {
     rows.flush(sql -> writer.text(sql, "TSV"));
     writer.text(
         "INSERT INTO catalogs (org, document, version) SELECT 'acme', '" + CATALOG + "', 1", "TSV");
+    FactStore.updateAll(writer);
+  }
+
+  /** Adds an organisation whose only event is a deployment that was reported to the API. */
+  static void reportDeployment(EmbeddedClickHouse server, String database, String org, Instant at) {
+    ClickHouseClient writer = new ClickHouseClient(URI.create(server.httpUrl()), EmbeddedClickHouse.WRITER, server.writerPassword(), database);
+    byte[] body = "{\"id\": \"1\", \"service\": \"orders\"}".getBytes(UTF_8);
+    EventRows rows = new EventRows();
+    rows.add(EventRows.normalize(new EventIdentity(org, "api", "1"), "deployment", body, at));
+    rows.flush(sql -> writer.text(sql, "TSV"));
     FactStore.updateAll(writer);
   }
 

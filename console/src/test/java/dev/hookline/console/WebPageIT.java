@@ -85,6 +85,7 @@ class WebPageIT {
         new Webhook("github", "pull_request", "hostile", now, HOSTILE_PULL_REQUEST.getBytes(UTF_8));
     SimulatedDatabase.create(
         SERVERS.clickHouse(), DATABASE, Stream.concat(history.webhooks(), Stream.of(hostile)));
+    SimulatedDatabase.reportDeployment(SERVERS.clickHouse(), DATABASE, "calm", now);
     ConsoleConfig config = config(SERVERS.clickHouse().httpUrl());
     analyst = config.clickhouse().analyst();
     console = new ConsoleServer(config);
@@ -178,6 +179,36 @@ class WebPageIT {
   }
 
   @Test
+  void ratesHaveCountsAndOnlyOneServiceHasBands() {
+    open("page=delivery");
+    assertThat(browser.texts("#panel-dora strong").get(0)).matches("[\\d.]+ a (day|week)");
+    assertThat(browser.texts("#panel-dora .counts").get(2)).matches("\\d+ of \\d+ deployments");
+    assertThat(browser.texts("#panel-dora .tag, #panel-dora .note")).isEmpty();
+
+    browser.awaitTrue("document.forms[0].service.length > 2");
+    browser.evaluate(
+        "{ const s = document.forms[0].service; s.selectedIndex = 2; s.dispatchEvent(new Event('change', {bubbles: true})) }");
+    browser.awaitText("#scope", "acme, service ");
+    browser.awaitText("#panel-dora .tag", "DORA 2023");
+  }
+
+  @Test
+  void missingDataIsNamedWithTheNextStep() throws IOException {
+    open("org=acme&repo=acme/hostile");
+    browser.awaitText("#panel-dora .note", "'deployments' in the catalog");
+    assertThat(browser.texts("#panel-dora strong")).containsOnly("No data");
+    assertThat(browser.texts("#panel-dora .tag")).isEmpty();
+
+    open("org=calm&explain=change-failure-rate");
+    browser.awaitText("#panel-dora .note", "'incidents' in the catalog");
+    browser.awaitText("dialog .note", "Failures are unknown");
+    assertThat(browser.texts("#panel-dora strong").get(2)).isEqualTo("No data");
+
+    openReport("calm");
+    browser.awaitText("#panel-dora .note", "Failures are unknown");
+  }
+
+  @Test
   void anUnknownOrganisationHasNoData() {
     open("org=nobody");
 
@@ -194,9 +225,7 @@ class WebPageIT {
 
   @Test
   void theReportShowsTheSameNumbersWithoutAServer() throws IOException {
-    String html = HtmlReport.of(new PanelReader(analyst, People.HIDDEN), filter());
-    Path file = Files.writeString(directory.resolve("report.html"), html);
-    browser.open(file.toUri().toString());
+    openReport("acme");
 
     assertThat(browser.texts("h1")).containsExactly("Delivery", "Pull requests");
     assertThat(browser.texts("hookline-chart svg")).isNotEmpty();
@@ -249,13 +278,15 @@ class WebPageIT {
     // The page leaves out the periods before the first data.
     List<List<String>> rows =
         new PanelReader(analyst, People.VISIBLE)
-            .panel(panel, filter()).rows().stream()
+            .panel(panel, filter("acme")).rows().stream()
                 .map(row -> row.stream().map(Cell::text).toList())
                 .dropWhile(row -> String.join(" ", row).matches("[\\d-]{10}( [0–])+"))
                 .toList();
     if (panel.chart() == Panel.Chart.VALUE) {
-      assertThat(browser.texts(card + " strong"))
-          .isEqualTo(rows.stream().map(row -> row.get(1).replace("–", "No data")).toList());
+      // The frequency is left out: its divisor grows with the clock.
+      assertThat(browser.texts(card + " strong").stream().skip(1))
+          .isEqualTo(rows.stream().skip(1).map(row -> row.get(1).replace("–", "No data")).toList());
+      assertThat(browser.texts(card + " .counts").get(0)).isEqualTo(rows.get(0).get(2));
       return;
     }
     List<String> shown = browser.texts(card + " td");
@@ -270,9 +301,14 @@ class WebPageIT {
     }
   }
 
-  private static PanelFilter filter() {
+  private static void openReport(String org) throws IOException {
+    String html = HtmlReport.of(new PanelReader(analyst, People.HIDDEN), filter(org));
+    browser.open(Files.writeString(directory.resolve(org + ".html"), html).toUri().toString());
+  }
+
+  private static PanelFilter filter(String org) {
     return PanelFilter.parse(
-        Map.of("org", "acme", "to", TO), new KnownNames(analyst), Instant.now());
+        Map.of("org", org, "to", TO), new KnownNames(analyst), Instant.now());
   }
 
   /** No gateway and no job listen, so the page Pipeline shows them as down. */

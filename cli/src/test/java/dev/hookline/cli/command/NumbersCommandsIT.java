@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hookline.cli.CommandRun;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.contract.EventIdentity;
+import dev.hookline.factstore.FactStore;
 import dev.hookline.provider.EventRows;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
@@ -62,7 +63,15 @@ class NumbersCommandsIT {
             EventRows.normalize(new EventIdentity(org, "github", id), "push", push, Instant.now()));
       }
     }
+    // Only wayne has ever had an incident. Neither it nor stark sends webhooks.
+    for (int i = 1; i <= 5; i++) {
+      String service = i < 5 ? "orders" : "search";
+      report(rows, "stark", "deployment", "d" + i, service, "at", 20 * i);
+      report(rows, "wayne", "deployment", "d" + i, service, "at", 20 * i);
+    }
+    report(rows, "wayne", "incident", "i1", "orders", "opened_at", 19);
     rows.flush(sql -> writer.text(sql, "TSV"));
+    FactStore.updateAll(writer);
     writer.text("SYSTEM REFRESH VIEW v_event_counts", "TSV");
     writer.text("SYSTEM WAIT VIEW v_event_counts", "TSV");
     Files.writeString(
@@ -129,11 +138,52 @@ class NumbersCommandsIT {
   }
 
   @Test
+  void withoutDeploymentsThereIsNoVerdictButANextStep() {
+    for (String command : List.of("panel dora", "panel deployments", "explain deployment-frequency")) {
+      assertThat(lastWeek(command + " --org=acme"))
+          .contains("No production deployment is known", "'deployments' in the catalog", "api.md")
+          .doesNotContain(" low ", "a week");
+    }
+  }
+
+  @Test
+  void withoutASourceOfFailuresTheFailureRateIsUnknown() {
+    for (String command : List.of("panel dora", "panel dora-over-time", "explain change-failure-rate")) {
+      assertThat(lastWeek(command + " --org=stark --service=orders"))
+          .contains("Failures are unknown", "'incidents' in the catalog", "api.md")
+          .doesNotContain("0 %", "elite");
+    }
+  }
+
+  @Test
+  void aRateHasItsCountsAndSeveralServicesHaveNoBand() {
+    assertThat(lastWeek("panel dora --org=wayne"))
+        .containsPattern("Deployment frequency +5 a week +5 deployments")
+        .containsPattern("Change failure rate +20 % +1 of 5 deployments")
+        .contains("0 of 1 failure recovered")
+        .doesNotContainPattern(" (low|medium|high|elite) ")
+        .doesNotContain("api.md");
+    assertThat(lastWeek("explain deployment-frequency --org=wayne"))
+        .startsWith("Deployment frequency: 5 a week, 5 deployments\n");
+  }
+
+  @Test
+  void oneServiceHasItsOwnNumbersAndBands() {
+    assertThat(lastWeek("panel dora --org=wayne --service=orders"))
+        .contains("wayne, service orders", "band (DORA 2023)")
+        .containsPattern("Change failure rate +25 % +1 of 4 deployments.* low ");
+    assertThat(lastWeek("panel dora --org=wayne --service=search"))
+        .containsPattern("Change failure rate +0 % +0 of 1 deployment .* elite ");
+    assertFails("did you mean orders?", "panel", "dora", "--org=wayne", "--service=order");
+    assertFails("--service: only the metrics of delivery", "panel", "runs", "--service=orders");
+  }
+
+  @Test
   void anUnknownNameSuggestsTheNearestOne() {
     assertFails("panel 'leadtime' is unknown; did you mean lead-time?", "panel", "leadtime");
     assertFails("metric 'leadtime' is unknown; did you mean lead-time?", "explain", "leadtime");
     assertFails("--org 'acm' is unknown; did you mean acme?", "panel", "dora", "--org", "acm");
-    assertFails("--org is missing; choose one of acme, umbrella", "panel", "dora");
+    assertFails("--org is missing; choose one of acme, stark, umbrella, wayne", "panel", "dora");
     assertFails(
         "--repo 'shap' is unknown; did you mean acme/shop?",
         "panel",
@@ -178,6 +228,20 @@ class NumbersCommandsIT {
         .isEqualTo("organisation: umbrella\npeople:\n  Ada: [github:ada, github:adda]\n");
     assertFails("'umbrela' has no catalog", "catalog", "show", "umbrela");
     assertFails("Missing required subcommand", "catalog");
+  }
+
+  private static void report(EventRows rows, String org, String type, String id, String service, String timeField, int hoursAgo) {
+    Instant at = Instant.now().minusSeconds(3_600L * hoursAgo);
+    String body = """
+        {"id": "%s", "service": "%s", "%s": "%s"}
+        """.formatted(id, service, timeField, at);
+    rows.add(EventRows.normalize(new EventIdentity(org, "api", id), type, body.getBytes(UTF_8), at));
+  }
+
+  private static String lastWeek(String command) {
+    CommandRun run = run((command + " --from=7d").split(" "));
+    assertThat(run.exitCode()).as(run.err()).isZero();
+    return run.out();
   }
 
   private static void assertFails(String message, String... arguments) {

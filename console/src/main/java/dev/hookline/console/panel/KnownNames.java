@@ -18,7 +18,8 @@ public record KnownNames(ClickHouseClient clickhouse) {
 
   /** Organisations with an event. */
   public Set<String> organisations() {
-    return column("SELECT DISTINCT org FROM accounts", "");
+    // A report to the API names no account.
+    return column("SELECT DISTINCT org FROM accounts UNION DISTINCT SELECT DISTINCT org FROM deployment_reports", "");
   }
 
   /**

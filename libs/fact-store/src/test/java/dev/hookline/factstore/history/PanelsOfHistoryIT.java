@@ -115,32 +115,57 @@ class PanelsOfHistoryIT {
 
   @Test
   void theDoraMetricsAreTheTotalsOfTheirExplanations() {
-    for (Map<String, String> filter : List.of(ALL, filtered())) {
+    for (Map<String, String> filter : List.of(ALL, filtered(), with(ALL, "service", service()))) {
       List<List<String>> metrics = database.read(Panels.all().get("dora").sql(), filter);
       assertThat(metrics).hasSize(5);
-      metrics.forEach(row -> assertTotal(row.get(0), row.get(2), filter));
+      // The frequency is a rate. Its explanation adds up the deployments, which are in "whole".
+      List<String> values =
+          metrics.stream().map(row -> row.get(row.get(0).endsWith("frequency") ? 7 : 2)).toList();
+      for (int i = 0; i < 5; i++) {
+        assertTotal(metrics.get(i).get(0), values.get(i), filter);
+      }
       List<String> dora =
           database
               .read(
                   "SELECT deployments, lead_time_median_seconds, change_failure_rate,"
-                      + " recovery_median_seconds, rework_rate FROM v_dora(org = {org:String},"
+                      + " recovery_median_seconds, rework_rate, changes FROM v_dora(org = {org:String},"
                       + " repo_id = {repo_id:UInt64}, team = {team:String}, period = '',"
+                      + " service = {service:String},"
                       + " tz = {tz:String}, `from` = {from:DateTime64(3, 'UTC')},"
                       + " `to` = {to:DateTime64(3, 'UTC')})",
                   filter)
               .get(0);
-      assertThat(metrics.stream().map(row -> row.get(2))).isEqualTo(dora);
+      assertThat(values).isEqualTo(dora.subList(0, 5));
+      assertThat(database.read(Panels.explanations().get("lead-time").totalSql(), filter).get(0).get(3))
+          .as("counted changes")
+          .isEqualTo(dora.get(5));
     }
+  }
+
+  @Test
+  void theServicesAddUpToTheOrganisation() {
+    String sql =
+        "SELECT deployments, changes FROM v_dora(org = 'acme', repo_id = 0, team = '', %s period = '',"
+            + " tz = 'UTC', `from` = '2026-01-05 00:00:00', `to` = '2026-03-01 00:00:00')";
+    List<String> ofServices =
+        database.run("SELECT DISTINCT service FROM v_deployments WHERE counted").stream()
+            .map(service -> sql.formatted("service = '" + service + "',"))
+            .toList();
+
+    assertThat(ofServices).hasSizeGreaterThan(1);
+    assertThat(database.run("SELECT sum(deployments), sum(changes) FROM (" + String.join(" UNION ALL ", ofServices) + ")"))
+        .isEqualTo(database.run(sql.formatted("")));
   }
 
   @Test
   void theTimeBeforeTheFirstEventDoesNotLowerTheFrequencyOfDeployments() {
     String sql = Panels.all().get("dora").sql();
     List<String> years = database.read(sql, with(ALL, "from", "2022-01-03 00:00:00")).get(0);
+    List<String> months = database.read(sql, with(ALL, "from", "2025-10-06 00:00:00")).get(0);
     List<String> weeks = database.read(sql, with(ALL, "from", "2026-02-09 00:00:00")).get(0);
 
-    assertThat(years.subList(3, 5)).as("before, band").containsExactly("-", "high");
-    assertThat(weeks.get(3)).as("before").matches("[1-9]\\d*");
+    assertThat(years.subList(2, 4)).as("value, before").containsExactly(months.get(2), "-");
+    assertThat(Double.parseDouble(weeks.get(3))).as("before").isPositive();
   }
 
   /** All of the time is in one year, so the charts have one row. */
@@ -220,6 +245,11 @@ class PanelsOfHistoryIT {
           .as(metric)
           .isCloseTo(Double.parseDouble(total), ROUNDING);
     }
+  }
+
+  /** The service with the most deployments. */
+  private static String service() {
+    return database.run("SELECT service FROM v_deployments WHERE counted GROUP BY service ORDER BY count() DESC, service").get(0);
   }
 
   /** The repository and the team with the most pull requests, by days of India. */
