@@ -14,10 +14,8 @@ import java.util.regex.Pattern;
  * <p>A line, bar or stacked chart has its horizontal axis in the first column, and a series in each
  * of the others. {@link Unit#ofColumn} derives a column's unit from its name. A column {@code url}
  * links to the row's object. The web page hides columns that end with login or payload, unless
- * people are visible. A value panel has one row for each value, with the columns metric (an {@link
- * Explanation}), missing (deployments, failures or empty), value, before (the value in the
- * preceding range of equal length), band, trend (an array), and part and whole (the counts behind
- * the value).
+ * people are visible. The only value panel is dora, whose rows the console turns into one for each
+ * metric.
  *
  * @param name unique, as in the file name, such as {@code lead-time}
  * @param page the directory, such as {@code delivery}

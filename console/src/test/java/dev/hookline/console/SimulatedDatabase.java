@@ -49,7 +49,12 @@ final class SimulatedDatabase {
 
   /** Adds an organisation whose only event is a deployment that was reported to the API. */
   static void reportDeployment(EmbeddedClickHouse server, String database, String org, Instant at) {
-    ClickHouseClient writer = new ClickHouseClient(URI.create(server.httpUrl()), EmbeddedClickHouse.WRITER, server.writerPassword(), database);
+    ClickHouseClient writer =
+        new ClickHouseClient(
+            URI.create(server.httpUrl()),
+            EmbeddedClickHouse.WRITER,
+            server.writerPassword(),
+            database);
     byte[] body = "{\"id\": \"1\", \"service\": \"orders\"}".getBytes(UTF_8);
     EventRows rows = new EventRows();
     rows.add(EventRows.normalize(new EventIdentity(org, "api", "1"), "deployment", body, at));

@@ -307,8 +307,7 @@ class WebPageIT {
   }
 
   private static PanelFilter filter(String org) {
-    return PanelFilter.parse(
-        Map.of("org", org, "to", TO), new KnownNames(analyst), Instant.now());
+    return PanelFilter.parse(Map.of("org", org, "to", TO), new KnownNames(analyst), Instant.now());
   }
 
   /** No gateway and no job listen, so the page Pipeline shows them as down. */

@@ -139,7 +139,8 @@ class NumbersCommandsIT {
 
   @Test
   void withoutDeploymentsThereIsNoVerdictButANextStep() {
-    for (String command : List.of("panel dora", "panel deployments", "explain deployment-frequency")) {
+    for (String command :
+        List.of("panel dora", "panel deployments", "explain deployment-frequency")) {
       assertThat(lastWeek(command + " --org=acme"))
           .contains("No production deployment is known", "'deployments' in the catalog", "api.md")
           .doesNotContain(" low ", "a week");
@@ -148,7 +149,8 @@ class NumbersCommandsIT {
 
   @Test
   void withoutASourceOfFailuresTheFailureRateIsUnknown() {
-    for (String command : List.of("panel dora", "panel dora-over-time", "explain change-failure-rate")) {
+    for (String command :
+        List.of("panel dora", "panel dora-over-time", "explain change-failure-rate")) {
       assertThat(lastWeek(command + " --org=stark --service=orders"))
           .contains("Failures are unknown", "'incidents' in the catalog", "api.md")
           .doesNotContain("0 %", "elite");
@@ -230,12 +232,22 @@ class NumbersCommandsIT {
     assertFails("Missing required subcommand", "catalog");
   }
 
-  private static void report(EventRows rows, String org, String type, String id, String service, String timeField, int hoursAgo) {
+  private static void report(
+      EventRows rows,
+      String org,
+      String type,
+      String id,
+      String service,
+      String timeField,
+      int hoursAgo) {
     Instant at = Instant.now().minusSeconds(3_600L * hoursAgo);
-    String body = """
+    String body =
+        """
         {"id": "%s", "service": "%s", "%s": "%s"}
-        """.formatted(id, service, timeField, at);
-    rows.add(EventRows.normalize(new EventIdentity(org, "api", id), type, body.getBytes(UTF_8), at));
+        """
+            .formatted(id, service, timeField, at);
+    rows.add(
+        EventRows.normalize(new EventIdentity(org, "api", id), type, body.getBytes(UTF_8), at));
   }
 
   private static String lastWeek(String command) {

@@ -19,7 +19,9 @@ public record KnownNames(ClickHouseClient clickhouse) {
   /** Organisations with an event. */
   public Set<String> organisations() {
     // A report to the API names no account.
-    return column("SELECT DISTINCT org FROM accounts UNION DISTINCT SELECT DISTINCT org FROM deployment_reports", "");
+    return column(
+        "SELECT DISTINCT org FROM accounts UNION DISTINCT SELECT DISTINCT org FROM deployment_reports",
+        "");
   }
 
   /**

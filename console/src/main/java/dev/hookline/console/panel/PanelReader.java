@@ -5,6 +5,7 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.schema.Explanation;
 import dev.hookline.schema.Panel;
 import dev.hookline.schema.Panels;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +38,7 @@ public record PanelReader(ClickHouseClient clickhouse, People people) {
   public Table panel(Panel panel, PanelFilter filter) {
     JsonNode result = clickhouse.query(panel.sql(), filter.parameters());
     return panel.chart() == Panel.Chart.VALUE
-        ? new DoraMetrics(result.path("data")).table()
+        ? new DoraSummary(result.path("data"), filter, Instant.now()).table()
         : Table.of(result, filter, people);
   }
 
@@ -87,8 +88,10 @@ public record PanelReader(ClickHouseClient clickhouse, People people) {
     return Optional.ofNullable(result.at("/data/0/payload").textValue());
   }
 
-  private DoraMetrics dora(PanelFilter filter) {
-    return new DoraMetrics(
-        clickhouse.query(Panels.all().get("dora").sql(), filter.parameters()).path("data"));
+  private DoraSummary dora(PanelFilter filter) {
+    return new DoraSummary(
+        clickhouse.query(Panels.all().get("dora").sql(), filter.parameters()).path("data"),
+        filter,
+        Instant.now());
   }
 }

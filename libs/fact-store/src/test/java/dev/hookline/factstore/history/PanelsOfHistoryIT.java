@@ -116,13 +116,17 @@ class PanelsOfHistoryIT {
   @Test
   void theDoraMetricsAreTheTotalsOfTheirExplanations() {
     for (Map<String, String> filter : List.of(ALL, filtered(), with(ALL, "service", service()))) {
-      List<List<String>> metrics = database.read(Panels.all().get("dora").sql(), filter);
-      assertThat(metrics).hasSize(5);
-      // The frequency is a rate. Its explanation adds up the deployments, which are in "whole".
       List<String> values =
-          metrics.stream().map(row -> row.get(row.get(0).endsWith("frequency") ? 7 : 2)).toList();
-      for (int i = 0; i < 5; i++) {
-        assertTotal(metrics.get(i).get(0), values.get(i), filter);
+          database.read(Panels.all().get("dora").sql(), filter).get(0).subList(1, 6);
+      List<String> metrics =
+          List.of(
+              "deployment-frequency",
+              "lead-time",
+              "change-failure-rate",
+              "recovery-time",
+              "rework-rate");
+      for (int i = 0; i < metrics.size(); i++) {
+        assertTotal(metrics.get(i), values.get(i), filter);
       }
       List<String> dora =
           database
@@ -136,7 +140,11 @@ class PanelsOfHistoryIT {
                   filter)
               .get(0);
       assertThat(values).isEqualTo(dora.subList(0, 5));
-      assertThat(database.read(Panels.explanations().get("lead-time").totalSql(), filter).get(0).get(3))
+      assertThat(
+              database
+                  .read(Panels.explanations().get("lead-time").totalSql(), filter)
+                  .get(0)
+                  .get(3))
           .as("counted changes")
           .isEqualTo(dora.get(5));
     }
@@ -153,19 +161,28 @@ class PanelsOfHistoryIT {
             .toList();
 
     assertThat(ofServices).hasSizeGreaterThan(1);
-    assertThat(database.run("SELECT sum(deployments), sum(changes) FROM (" + String.join(" UNION ALL ", ofServices) + ")"))
+    assertThat(
+            database.run(
+                "SELECT sum(deployments), sum(changes) FROM ("
+                    + String.join(" UNION ALL ", ofServices)
+                    + ")"))
         .isEqualTo(database.run(sql.formatted("")));
   }
 
   @Test
-  void theTimeBeforeTheFirstEventDoesNotLowerTheFrequencyOfDeployments() {
+  void theDoraPanelHasTheTimeBeforeAndTheFirstEvent() {
     String sql = Panels.all().get("dora").sql();
-    List<String> years = database.read(sql, with(ALL, "from", "2022-01-03 00:00:00")).get(0);
-    List<String> months = database.read(sql, with(ALL, "from", "2025-10-06 00:00:00")).get(0);
-    List<String> weeks = database.read(sql, with(ALL, "from", "2026-02-09 00:00:00")).get(0);
+    List<List<String>> late = database.read(sql, with(ALL, "from", "2026-02-15 00:00:00"));
+    List<String> early =
+        database
+            .read(sql, with(with(ALL, "from", "2026-02-01 00:00:00"), "to", "2026-02-15 00:00:00"))
+            .get(0);
 
-    assertThat(years.subList(2, 4)).as("value, before").containsExactly(months.get(2), "-");
-    assertThat(Double.parseDouble(weeks.get(3))).as("before").isPositive();
+    assertThat(late.get(late.size() - 1))
+        .startsWith("before")
+        .endsWith(early.subList(1, 14).toArray(String[]::new));
+    assertThat(database.run("SELECT toUnixTimestamp(toStartOfHour(min(event_time))) FROM v_events"))
+        .containsExactly(early.get(12));
   }
 
   /** All of the time is in one year, so the charts have one row. */
@@ -249,7 +266,10 @@ class PanelsOfHistoryIT {
 
   /** The service with the most deployments. */
   private static String service() {
-    return database.run("SELECT service FROM v_deployments WHERE counted GROUP BY service ORDER BY count() DESC, service").get(0);
+    return database
+        .run(
+            "SELECT service FROM v_deployments WHERE counted GROUP BY service ORDER BY count() DESC, service")
+        .get(0);
   }
 
   /** The repository and the team with the most pull requests, by days of India. */

@@ -1,0 +1,187 @@
+package dev.hookline.console.panel;
+
+import static dev.hookline.console.panel.DoraMetric.DEPLOYMENT_FREQUENCY;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.DoubleNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.NullNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.hookline.clients.Numbers;
+import dev.hookline.console.panel.Table.Column;
+import dev.hookline.schema.Unit;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/** Puts the DORA metrics into words: each with its counts, and none without data. */
+final class DoraSummary {
+
+  private static final double WEEK = 7 * 86_400;
+  private static final double WEEKS_A_YEAR = 365.25 / 7;
+
+  /** Data without which a metric has no value. */
+  private enum Missing {
+    DEPLOYMENTS(
+        "no deployments",
+        "No production deployment is known for this time and filter. If there were some, name"
+            + " their workflow, tags or releases under 'deployments' in the catalog"
+            + " (docs/guides/catalog.md). Or report them to the API (docs/guides/api.md)."),
+    FAILURES(
+        "no source of failures",
+        "Failures are unknown: no incident, rollback or revert has ever been seen in this"
+            + " organisation. Name your incidents' labels or types under 'incidents' in the"
+            + " catalog (docs/guides/catalog.md). Or connect PagerDuty, or report incidents to"
+            + " the API (docs/guides/api.md).");
+
+    private final String label;
+    private final String note;
+
+    Missing(String label, String note) {
+      this.label = label;
+      this.note = note;
+    }
+  }
+
+  private final JsonNode rows;
+  private final JsonNode total;
+  private final JsonNode before;
+  private final boolean isOneService;
+  private final double weeks;
+
+  /** Zero if the time before begins earlier than the organisation's events. */
+  private final double weeksBefore;
+
+  /** Takes the rows of the panel dora, and the filter that selected them. */
+  DoraSummary(JsonNode rows, PanelFilter filter, Instant now) {
+    this.rows = rows;
+    this.total = span(rows, "total");
+    this.before = span(rows, "before");
+    // A team's filter leaves only some deployments of a service.
+    this.isOneService = total.path("services").asLong() == 1 && filter.team().isEmpty();
+    long from = filter.from().getEpochSecond();
+    long to = filter.to().getEpochSecond();
+    long firstEvent = total.path("first_event").asLong();
+    // The time before the first event, and the future, say nothing about how often it deploys.
+    long observed = Math.min(to, now.getEpochSecond()) - Math.max(from, firstEvent);
+    this.weeks = Math.min(Math.max(to - from, 1) / WEEK, Math.max(1, observed / WEEK));
+    this.weeksBefore = firstEvent > from - (to - from) ? 0 : (to - from) / WEEK;
+  }
+
+  /** Returns a row for each metric. */
+  Table table() {
+    return new Table(
+        List.of(
+            Column.text("metric"),
+            Column.number("value"),
+            new Column("counts", "based on", null),
+            Column.number("before"),
+            Column.number("change"),
+            new Column("band", "band (DORA 2023)", null),
+            Column.text("trend")),
+        Arrays.stream(DoraMetric.values()).map(this::row).toList(),
+        notes());
+  }
+
+  /** Returns which data is missing, and how to supply it. */
+  List<String> notes() {
+    return Arrays.stream(DoraMetric.values())
+        .flatMap(metric -> missing(metric).stream())
+        .distinct()
+        .map(missing -> missing.note)
+        .toList();
+  }
+
+  /** Makes the explanation of a DORA metric agree with its row. Others stay as they are. */
+  ExplanationResult qualify(String name, ExplanationResult result) {
+    for (DoraMetric metric : DoraMetric.values()) {
+      if (metric.explanation().metric().equals(name)) {
+        Optional<Missing> missing = missing(metric);
+        if (missing.isPresent()) {
+          return result.with("no data", List.of(missing.get().note));
+        }
+        if (metric == DEPLOYMENT_FREQUENCY) {
+          return result.with(
+              value(metric, total, weeks).text() + ", " + metric.counts(total), List.of());
+        }
+      }
+    }
+    return result;
+  }
+
+  /** Formats deployments a week, such as {@code 3 a day} or {@code 1.5 a month}. */
+  static String frequency(double perWeek) {
+    if (perWeek >= 14) {
+      return Numbers.count(perWeek / 7) + " a day";
+    }
+    if (perWeek >= 1) {
+      return Numbers.count(perWeek) + " a week";
+    }
+    double perYear = perWeek * WEEKS_A_YEAR;
+    return perYear >= 12
+        ? Numbers.count(perYear / 12) + " a month"
+        : Numbers.count(perYear) + " a year";
+  }
+
+  private List<Cell> row(DoraMetric metric) {
+    Cell value = value(metric, total, weeks);
+    Cell previous = value(metric, before, weeksBefore);
+    String counts = missing(metric).map(missing -> missing.label).orElse(metric.counts(total));
+    double rated =
+        metric == DEPLOYMENT_FREQUENCY
+            ? total.path("deployment_days").asDouble() / weeks
+            : value.value().asDouble();
+    String band = isOneService && value.value().isNumber() ? metric.band(rated) : "";
+    ArrayNode trend = JsonNodeFactory.instance.arrayNode();
+    for (JsonNode row : rows) {
+      if (row.path("span").asText().equals("period")) {
+        trend.add(value(metric, row, 1).value());
+      }
+    }
+    return List.of(
+        new Cell(TextNode.valueOf(metric.explanation().metric()), metric.explanation().title()),
+        value,
+        Cell.of(TextNode.valueOf(counts), Unit.NUMBER),
+        previous,
+        Cell.change(value.value(), previous.value()),
+        Cell.of(TextNode.valueOf(band), Unit.NUMBER),
+        Cell.trend(trend));
+  }
+
+  private Cell value(DoraMetric metric, JsonNode row, double weeksOfRow) {
+    JsonNode value = row.path(metric.column);
+    boolean isRate = metric == DEPLOYMENT_FREQUENCY;
+    if (missing(metric).isPresent()
+        || !row.hasNonNull(metric.column)
+        || (isRate && weeksOfRow == 0)) {
+      return Cell.of(NullNode.instance, Unit.NUMBER);
+    }
+    if (!isRate) {
+      return Cell.of(value, metric.explanation().unit());
+    }
+    double perWeek = value.asDouble() / weeksOfRow;
+    return new Cell(DoubleNode.valueOf(perWeek), frequency(perWeek));
+  }
+
+  private Optional<Missing> missing(DoraMetric metric) {
+    // A change can be deployed by the second region of a rollout that counts in an earlier time.
+    boolean hasChanges = metric == DoraMetric.LEAD_TIME && total.path("changes").asLong() > 0;
+    if (total.path("deployments").asLong() == 0 && !hasChanges) {
+      return Optional.of(Missing.DEPLOYMENTS);
+    }
+    return metric.needsFailures() && total.path("failure_signs").asLong() == 0
+        ? Optional.of(Missing.FAILURES)
+        : Optional.empty();
+  }
+
+  private static JsonNode span(JsonNode rows, String span) {
+    for (JsonNode row : rows) {
+      if (row.path("span").asText().equals(span)) {
+        return row;
+      }
+    }
+    return NullNode.instance;
+  }
+}
