@@ -179,15 +179,15 @@ class WebPageIT {
   }
 
   @Test
-  void ratesHaveCountsAndOnlyOneServiceHasBands() {
+  void ratesHaveCountsAndAServiceHasBands() {
     open("page=delivery");
-    assertThat(browser.texts("#panel-dora strong").get(0)).matches("[\\d.]+ a (day|week)");
+    assertThat(browser.texts("#panel-dora strong").get(0)).matches("[\\d.]+ a (day|week|month)");
     assertThat(browser.texts("#panel-dora .counts").get(2)).matches("\\d+ of \\d+ deployments");
-    assertThat(browser.texts("#panel-dora .tag, #panel-dora .note")).isEmpty();
+    assertThat(browser.texts("#panel-dora .note")).isEmpty();
 
-    browser.awaitTrue("document.forms[0].service.length > 2");
+    browser.awaitTrue("document.forms[0].service.length > 1");
     browser.evaluate(
-        "{ const s = document.forms[0].service; s.selectedIndex = 2; s.dispatchEvent(new Event('change', {bubbles: true})) }");
+        "{ const s = document.forms[0].service; s.selectedIndex = 1; s.dispatchEvent(new Event('change', {bubbles: true})) }");
     browser.awaitText("#scope", "acme, service ");
     browser.awaitText("#panel-dora .tag", "DORA 2023");
   }

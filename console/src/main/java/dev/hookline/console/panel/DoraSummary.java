@@ -49,6 +49,7 @@ final class DoraSummary {
   private final JsonNode total;
   private final JsonNode before;
   private final boolean isOneService;
+  private final boolean isFirstWeek;
   private final double weeks;
 
   /** Zero if the time before begins earlier than the organisation's events. */
@@ -66,6 +67,7 @@ final class DoraSummary {
     long firstEvent = total.path("first_event").asLong();
     // The time before the first event, and the future, say nothing about how often it deploys.
     long observed = Math.min(to, now.getEpochSecond()) - Math.max(from, firstEvent);
+    this.isFirstWeek = Math.min(to, now.getEpochSecond()) - firstEvent < WEEK;
     this.weeks = Math.min(Math.max(to - from, 1) / WEEK, Math.max(1, observed / WEEK));
     this.weeksBefore = firstEvent > from - (to - from) ? 0 : (to - from) / WEEK;
   }
@@ -133,7 +135,8 @@ final class DoraSummary {
         metric == DEPLOYMENT_FREQUENCY
             ? total.path("deployment_days").asDouble() / weeks
             : value.value().asDouble();
-    String band = isOneService && value.value().isNumber() ? metric.band(rated) : "";
+    boolean isTooEarly = metric == DEPLOYMENT_FREQUENCY && isFirstWeek;
+    String band = isOneService && !isTooEarly && value.value().isNumber() ? metric.band(rated) : "";
     ArrayNode trend = JsonNodeFactory.instance.arrayNode();
     for (JsonNode row : rows) {
       if (row.path("span").asText().equals("period")) {

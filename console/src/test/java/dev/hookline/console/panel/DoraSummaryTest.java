@@ -40,9 +40,10 @@ class DoraSummaryTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"'', high", "core, –"})
-  void aTeamHasNoBand(String team, String band) throws IOException {
-    assertThat(frequency("2025-01-01", "2026-03-30", team).get(5).text()).isEqualTo(band);
+  @CsvSource({"2025-01-01, '', high", "2025-01-01, core, –", "2026-03-29, '', –"})
+  void theFrequencyHasNoBandForATeamOrInTheFirstWeek(String firstEvent, String team, String band)
+      throws IOException {
+    assertThat(frequency(firstEvent, "2026-03-30", team).get(5).text()).isEqualTo(band);
   }
 
   @ParameterizedTest
