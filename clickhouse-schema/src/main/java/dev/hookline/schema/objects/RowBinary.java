@@ -10,6 +10,7 @@ import java.lang.reflect.RecordComponent;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and writes the few types of ClickHouse's format RowBinary that objects and events have. */
@@ -74,11 +75,17 @@ public final class RowBinary {
    * @throws java.io.EOFException if the input ends within the row
    */
   public static <T> T read(Class<T> record, DataInputStream in) throws IOException {
+    return read(record, in, UnaryOperator.identity());
+  }
+
+  /** Reads a record, and lets {@code intern} replace each of its strings by an equal one. */
+  public static <T> T read(Class<T> record, DataInputStream in, UnaryOperator<String> intern)
+      throws IOException {
     Layout layout = LAYOUTS.get(record);
     @Nullable Object[] values = new Object[layout.types().size()];
     for (int i = 0; i < values.length; i++) {
       boolean isNull = layout.nullable().get(i) && in.readBoolean();
-      values[i] = isNull ? null : readValue(layout.types().get(i), in);
+      values[i] = isNull ? null : readValue(layout.types().get(i), in, intern);
     }
     try {
       return record.cast(layout.constructor().newInstance(values));
@@ -87,9 +94,10 @@ public final class RowBinary {
     }
   }
 
-  private static Object readValue(Class<?> type, DataInputStream in) throws IOException {
+  private static Object readValue(Class<?> type, DataInputStream in, UnaryOperator<String> intern)
+      throws IOException {
     if (type == String.class) {
-      return readString(in);
+      return intern.apply(readString(in));
     } else if (type == long.class || type == Long.class) {
       return readLong(in);
     } else if (type == boolean.class) {
@@ -99,11 +107,11 @@ public final class RowBinary {
     } else if (type == List.class) {
       String[] texts = new String[readLength(in)];
       for (int i = 0; i < texts.length; i++) {
-        texts[i] = readString(in);
+        texts[i] = intern.apply(readString(in));
       }
       return List.of(texts);
     }
-    return read(type, in);
+    return read(type, in, intern);
   }
 
   /** Reads a 64-bit integer. */

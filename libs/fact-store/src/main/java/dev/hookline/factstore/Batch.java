@@ -100,7 +100,8 @@ final class Batch {
     if (!byUnit.isEmpty()) {
       List<ModelObject> all = deployingRuns(List.copyOf(byUnit.keySet()));
       String condition = Unit.condition(byUnit.keySet());
-      DELIVERY_TYPES.forEach(type -> all.addAll(reader.read(type.type(), condition)));
+      Map<String, String> strings = new HashMap<>();
+      DELIVERY_TYPES.forEach(type -> all.addAll(reader.read(type.type(), condition, strings)));
       all.forEach(object -> byUnit.get(Unit.of(object)).add(object));
     }
     for (String name : names) {

@@ -11,8 +11,10 @@ import dev.hookline.model.ObjectTypes;
 import dev.hookline.schema.objects.Literals;
 import dev.hookline.schema.objects.RowBinary;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /** Reads the newest version of an organisation's objects. */
@@ -35,6 +37,17 @@ record ObjectReader(ClickHouseClient clickHouse, String org) {
   }
 
   <T extends ModelObject> List<T> read(Class<T> record, String condition) {
+    return read(record, condition, new HashMap<>());
+  }
+
+  /**
+   * Reads objects that share equal strings, which are most of their heap.
+   *
+   * @param strings those read so far; gets the new ones
+   */
+  <T extends ModelObject> List<T> read(
+      Class<T> record, String condition, Map<String, String> strings) {
+    UnaryOperator<String> intern = text -> strings.computeIfAbsent(text, first -> first);
     String columns =
         type(record).columns().stream()
             .map(ObjectType.Column::name)
@@ -43,7 +56,7 @@ record ObjectReader(ClickHouseClient clickHouse, String org) {
     BinaryRows.forEach(
         clickHouse,
         select(columns, record, condition),
-        in -> objects.add(RowBinary.read(record, in)));
+        in -> objects.add(RowBinary.read(record, in, intern)));
     return objects;
   }
 

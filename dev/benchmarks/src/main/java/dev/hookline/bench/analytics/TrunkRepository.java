@@ -1,5 +1,7 @@
 package dev.hookline.bench.analytics;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.hookline.simulator.organisation.Commit;
 import dev.hookline.simulator.organisation.Organisation;
 import dev.hookline.simulator.organisation.PullRequest;
@@ -25,7 +27,9 @@ final class TrunkRepository {
 
   /** Creates a repository. Those with different small {@code number}s share no id. */
   TrunkRepository(String name, int number, int services) {
-    Organisation organisation = new Organisation(GeneratedHistory.ORG, number, webhooks::add);
+    Organisation organisation =
+        new Organisation(
+            GeneratedHistory.ORG, number, webhook -> webhooks.add(withOwnBot(webhook, name)));
     this.repository = organisation.repository(name);
     this.author = organisation.user(name + "-author");
     this.reviewer = organisation.user(name + "-reviewer");
@@ -76,6 +80,17 @@ final class TrunkRepository {
     String environment = services == 1 ? "production" : "prod-" + pullRequests % services;
     repository.deploy(at, environment, repository.head()).status(at, "success");
     return drain();
+  }
+
+  /** Two accounts with one login would take it from each other, which changes all scopes. */
+  private static Webhook withOwnBot(Webhook webhook, String name) {
+    String body = new String(webhook.body(), UTF_8).replace("github-actions[", name + "-actions[");
+    return new Webhook(
+        webhook.source(),
+        webhook.eventType(),
+        webhook.deliveryId(),
+        webhook.at(),
+        body.getBytes(UTF_8));
   }
 
   private List<Webhook> drain() {
