@@ -156,7 +156,7 @@ services:
     profiles: [commands]
     restart: "no"
 
-  # Background tasks. Alerts need HOOKLINE_OUTBOX, and reconcile needs HOOKLINE_ORG and a token: see .env.example.
+  # Computes the facts of the metrics. Alerts need HOOKLINE_OUTBOX, and reconcile needs HOOKLINE_ORG and a token: see .env.example.
   worker:
     <<: *ours
     image: hookline/worker:local

@@ -2,6 +2,7 @@ listen: 0.0.0.0:8083
 password: "${HOOKLINE_CONSOLE_PASSWORD}"
 admin: http://hookline-admin:8081
 flink: http://hookline-job-rest:8081
+worker: http://hookline-worker:8084
 clickhouse:
   url: "${HOOKLINE_CLICKHOUSE}"
   analystPassword: "${HOOKLINE_ANALYST_PASSWORD}"

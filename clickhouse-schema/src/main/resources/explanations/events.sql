@@ -11,6 +11,6 @@ SELECT
     '' AS why_not,
     '' AS link,
     '' AS entity_id
-FROM v_event_counts
+FROM v_events_by_hour
 WHERE org = {org:String}
     AND at >= {from:DateTime64(3, 'UTC')} AND at < {to:DateTime64(3, 'UTC')}

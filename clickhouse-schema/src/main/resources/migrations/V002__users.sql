@@ -17,10 +17,7 @@ CREATE USER IF NOT EXISTS hookline_writer
 GRANT SELECT, INSERT, ALTER, CREATE, DROP, TRUNCATE, OPTIMIZE, SHOW
     ON ${database}.* TO hookline_writer;
 
--- For SYSTEM REFRESH VIEW and SYSTEM WAIT VIEW, which update the facts immediately.
-GRANT SYSTEM VIEWS ON ${database}.* TO hookline_writer;
-
--- The sink checks its target tables, their parts and its own settings before it writes.
+-- The sink checks its target tables, their parts and its own settings before it writes. The worker finds new inserts.
 GRANT SELECT ON system.* TO hookline_writer;
 
 -- Analysts only read. With readonly = 2 a client such as the console or Grafana can lower the limits.

@@ -3,7 +3,7 @@
 -- chart: table
 -- about: Accepted events by provider and type. If a type is missing, select it in the settings of the webhook.
 SELECT source, event_type, sum(c.events) AS events, max(hour) AS newest_hour
-FROM v_event_counts AS c
+FROM v_events_by_hour AS c
 WHERE org = {org:String} AND hour >= {from:DateTime64(3, 'UTC')} AND hour < {to:DateTime64(3, 'UTC')}
 GROUP BY source, event_type
 ORDER BY events DESC, source, event_type

@@ -10,7 +10,7 @@ FROM v_periods(period = {period:String}, tz = {tz:String},
 LEFT JOIN
 (
     SELECT toDate(dateTrunc({period:String}, hour, {tz:String})) AS period_start, sum(events) AS events
-    FROM v_event_counts
+    FROM v_events_by_hour
     WHERE org = {org:String} AND hour >= {from:DateTime64(3, 'UTC')} AND hour < {to:DateTime64(3, 'UTC')}
     GROUP BY period_start
 ) AS e ON p.period_start = e.period_start

@@ -55,7 +55,7 @@ public final class Migrator {
     }
     List<View> views = new ArrayList<>();
     for (View view : SqlFiles.views()) {
-      if (view.kind() != View.Kind.REFRESHABLE && available.containsAll(view.references())) {
+      if (available.containsAll(view.references())) {
         views.add(view);
         available.add(view.name());
       }
@@ -105,7 +105,7 @@ public final class Migrator {
     }
     ViewMigrator viewMigrator =
         new ViewMigrator(client, template.sql("optional_service", optionalService(client)), views);
-    List<String> appliedViews = viewMigrator.apply(recorded.isEmpty());
+    List<String> appliedViews = viewMigrator.apply();
     return new MigrationReport(
         settings.database(),
         applied,

@@ -47,8 +47,6 @@ class MigratorContainerIT extends MigratorContract {
         .isNotEqualTo("0\n");
     assertThat(asWriter("ALTER TABLE DB.w ADD COLUMN y Int8")).isEmpty();
     assertThat(asWriter("DROP TABLE DB.w SYNC")).isEmpty();
-    assertThat(asWriter("SYSTEM REFRESH VIEW DB.v_teams")).isEmpty();
-    assertThat(asWriter("SYSTEM WAIT VIEW DB.v_teams")).isEmpty();
 
     assertThat(asWriter("CREATE TABLE default.w (x Int8) ENGINE = Memory")).contains(ACCESS_DENIED);
     assertThat(asWriter("CREATE USER other")).contains(ACCESS_DENIED);

@@ -183,15 +183,6 @@ class ReadingViewsIT {
         .containsExactly("0 268435456", "10000 268435456");
   }
 
-  @Test
-  void aRefreshBringsAllRefreshableViewsUpToDate() {
-    String refreshed = "SELECT count() FROM system.view_refreshes WHERE database = 'DB'";
-    RefreshableViews.refresh(database.settings().database()).forEach(database::run);
-
-    assertThat(database.rows(refreshed)).containsExactly(RefreshableViews.names().size() + "");
-    assertThat(database.rows(refreshed + " AND last_success_time IS NULL")).containsExactly("0");
-  }
-
   /** Views that only add FINAL take their columns from a table, which has the comments. */
   @Test
   void everyColumnHasAComment() {

@@ -55,12 +55,11 @@ class ViewMigrationIT {
 
   @Test
   void anUpgradeShowsTheNewResultAndNoReadIsEmpty() {
-    View count = refreshable("v_count", "EVERY 1 YEAR", "SELECT count() AS n FROM ${database}.t");
+    View count = plain("v_count", "SELECT count() AS n FROM ${database}.t");
     install(ALL, TOTAL, REPORT, count);
     database.run("DROP VIEW DB.v_count");
     List<Migration> tables = tablesAnd("ALTER TABLE ${database}.t ADD COLUMN y Int64 DEFAULT 10");
-    // The refresh is slow, so that a reader would see a view that is not filled yet.
-    List<View> views = List.of(REPORT, count, ALL, total("sum(x * y) + sleep(1) AS total, 7 AS z"));
+    List<View> views = List.of(REPORT, count, ALL, total("sum(x * y) AS total, 7 AS z"));
     List<String> reads = new ArrayList<>();
 
     during(
@@ -107,24 +106,6 @@ class ViewMigrationIT {
   }
 
   @Test
-  void replacedViewsKeepTheirScheduleAndTheirDependencies() {
-    String sum = "SELECT sum(x) AS total FROM ${database}.t";
-    View second =
-        refreshable(
-            "v_second",
-            "EVERY 1 SECOND DEPENDS ON ${database}.v_first",
-            "SELECT total FROM ${database}.v_first");
-    install(refreshable("v_first", "EVERY 1 SECOND", sum), second);
-    database.migrate(
-        TABLES, List.of(refreshable("v_first", "EVERY 1 SECOND", sum + " WHERE x > 1"), second));
-
-    for (String expected : List.of("12", "22")) {
-      database.run("INSERT INTO DB.t VALUES (10)");
-      await().atMost(TIMEOUT).until(() -> sql("SELECT * FROM DB.v_second"), expected::equals);
-    }
-  }
-
-  @Test
   void anIncrementalViewSeesEachInsertOnceWhileItChanges() {
     install(fill("copy", "x"));
     List<Migration> tables = tablesAnd("ALTER TABLE ${database}.copy ADD COLUMN y Int64");
@@ -167,12 +148,12 @@ class ViewMigrationIT {
   void aFailedRunKeepsTheOldViewAndTheNextRunCleansUp() {
     install(ALL, TOTAL);
     View doubled = plain("v_all", "SELECT x * 2 AS x FROM ${database}.t");
-    View failing = total("sum(x + throwIf(x > 0, 'died here')) AS total");
+    View failing = total("sum(no_such_column) AS total");
 
     assertThatThrownBy(() -> database.migrate(TABLES, List.of(doubled, failing)))
         .hasMessageContaining("views/v_total.sql")
-        .hasMessageContaining("died here");
-    assertThat(sql("SELECT * FROM DB.v_total")).isEqualTo("3");
+        .hasMessageContaining("no_such_column");
+    assertThat(sql("SELECT * FROM DB.v_total")).as("over the new v_all").isEqualTo("6");
     assertThat(views()).as("with the old v_all").hasSize(3);
 
     assertThat(database.migrate(TABLES, List.of(doubled, TOTAL)).appliedViews())
@@ -255,16 +236,10 @@ class ViewMigrationIT {
     }
   }
 
-  /** Creates the schema with the rows 1 and 2, and refreshes its views. */
+  /** Creates the schema with the rows 1 and 2. */
   private void install(View... views) {
     database.migrate(TABLES, List.of(views));
     database.run("INSERT INTO DB.t VALUES (1), (2)");
-    for (View view : views) {
-      if (view.kind() == View.Kind.REFRESHABLE) {
-        database.run("SYSTEM REFRESH VIEW DB." + view.name());
-        database.run("SYSTEM WAIT VIEW DB." + view.name());
-      }
-    }
   }
 
   /** Repeats a step in another thread, from before a change until after it. */
@@ -317,14 +292,7 @@ class ViewMigrationIT {
   }
 
   private static View total(String columns) {
-    return refreshable("v_total", "EVERY 1 YEAR", "SELECT " + columns + " FROM ${database}.v_all");
-  }
-
-  private static View refreshable(String name, String schedule, String select) {
-    return View.of(
-        name + ".sql",
-        "CREATE MATERIALIZED VIEW ${database}.%s REFRESH %s ENGINE = MergeTree ORDER BY () EMPTY AS\n%s"
-            .formatted(name, schedule, select));
+    return plain("v_total", "SELECT " + columns + " FROM ${database}.v_all");
   }
 
   private static View fill(String target, String columns) {

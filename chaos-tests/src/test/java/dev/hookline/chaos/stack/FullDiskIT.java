@@ -1,7 +1,6 @@
 package dev.hookline.chaos.stack;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -43,7 +42,6 @@ class FullDiskIT {
   @TempDir private Path temp;
   private Path directory;
   private SmallDisk disk;
-  private MigrationSettings settings;
   private EmbeddedClickHouse server;
   private ClickHouseClient writer;
 
@@ -57,7 +55,7 @@ class FullDiskIT {
       assumeTrue(false, "nothing can be mounted here");
     }
     server = EmbeddedClickHouse.startForTests(directory);
-    settings =
+    MigrationSettings settings =
         MigrationSettings.of(
             URI.create(server.httpUrl()),
             EmbeddedClickHouse.WRITER,
@@ -110,26 +108,6 @@ class FullDiskIT {
     server.restart();
     assertThat(count("normalized_events FINAL")).isEqualTo(BLOCKS);
     assertThat(count("(SELECT DISTINCT ingest_block FROM normalized_events)")).isEqualTo(BLOCKS);
-  }
-
-  @Test
-  void aRefreshOnAFullDiskDoesNotKeepTheServerFromStarting() {
-    new Migrator(settings).migrate();
-    List<String> refresh =
-        List.of("SYSTEM REFRESH VIEW v_event_counts", "SYSTEM WAIT VIEW v_event_counts");
-    disk.fill();
-    // It fails only if a scheduled refresh has already done the damage.
-    var unused = catchThrowable(() -> refresh.forEach(statement -> writer.text(statement, "TSV")));
-    disk.empty();
-
-    server.restart();
-
-    assertThat(server.log())
-        .content()
-        .contains("Recreated the table of the view in v_event_counts.sql");
-    assertThat(insert(UUID.randomUUID())).isTrue();
-    refresh.forEach(statement -> writer.text(statement, "TSV"));
-    assertThat(count("v_event_counts")).isEqualTo(1);
   }
 
   private boolean insert(UUID block) {

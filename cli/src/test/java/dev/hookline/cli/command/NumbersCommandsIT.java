@@ -72,8 +72,6 @@ class NumbersCommandsIT {
     report(rows, "wayne", "incident", "i1", "orders", "opened_at", 19);
     rows.flush(sql -> writer.text(sql, "TSV"));
     FactStore.updateAll(writer);
-    writer.text("SYSTEM REFRESH VIEW v_event_counts", "TSV");
-    writer.text("SYSTEM WAIT VIEW v_event_counts", "TSV");
     Files.writeString(
         home.resolve("installation.yaml"),
         """

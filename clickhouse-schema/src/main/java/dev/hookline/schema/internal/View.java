@@ -29,9 +29,7 @@ public record View(String name, Kind kind, String clauses, String select) {
     /** At each read. */
     PLAIN,
     /** At each insert, into the table after {@code TO}. */
-    INCREMENTAL,
-    /** On a schedule. */
-    REFRESHABLE
+    INCREMENTAL
   }
 
   private static final Pattern COMMENT_LINE = Pattern.compile("(?m)^[ \t]*--.*\n?");
@@ -54,13 +52,8 @@ public record View(String name, Kind kind, String clauses, String select) {
                   .formatted(fileName, fileName.replace(".sql", ""))
               + " and the query from the next line on");
     }
-    String clauses = parts.group(3);
-    Kind materialized = clauses.strip().startsWith("REFRESH") ? Kind.REFRESHABLE : Kind.INCREMENTAL;
-    return new View(
-        parts.group(2),
-        parts.group(1) == null ? Kind.PLAIN : materialized,
-        clauses,
-        parts.group(4));
+    Kind kind = parts.group(1) == null ? Kind.PLAIN : Kind.INCREMENTAL;
+    return new View(parts.group(2), kind, parts.group(3), parts.group(4));
   }
 
   /**
@@ -86,7 +79,7 @@ public record View(String name, Kind kind, String clauses, String select) {
     return List.copyOf(sorted);
   }
 
-  /** Returns the tables and views that it reads, waits for or writes to. */
+  /** Returns the tables and views that it reads or writes to. */
   public Set<String> references() {
     Set<String> names = new LinkedHashSet<>();
     REFERENCE.matcher(clauses + " " + select).results().forEach(m -> names.add(m.group(1)));

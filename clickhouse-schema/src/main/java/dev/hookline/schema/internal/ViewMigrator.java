@@ -40,11 +40,10 @@ public final class ViewMigrator {
    * Creates the missing views and replaces the changed ones. A view has also changed if a view that
    * it reads has, or the columns of a table: ClickHouse expands {@code SELECT *} only once.
    *
-   * @param newDatabase whether there are no rows yet, so that no view needs a first refresh
    * @return the paths of their files
    * @throws MigrationException if a statement fails, or a user's table or view has one of the names
    */
-  public List<String> apply(boolean newDatabase) {
+  public List<String> apply() {
     InstalledViews installed = new InstalledViews(client, template);
     views.forEach(view -> validate(view, installed));
     Map<String, String> definitions = InstalledViews.columns(client, template);
@@ -59,7 +58,7 @@ public final class ViewMigrator {
       }
       try {
         install(
-            view, template.text("comment", comment), installed.exists(view.name()), newDatabase);
+            view, template.text("comment", comment), installed.exists(view.name()));
         applied.add(view.path());
         LOG.info("Applied {}", view.path());
       } catch (MigrationException e) {
@@ -106,9 +105,8 @@ public final class ViewMigrator {
     }
   }
 
-  private void install(View view, SqlTemplate values, boolean exists, boolean newDatabase) {
-    boolean needsRefresh = view.kind() == View.Kind.REFRESHABLE && !newDatabase;
-    if (!exists && !needsRefresh) {
+  private void install(View view, SqlTemplate values, boolean exists) {
+    if (!exists) {
       run(view, values, view.create(view.name()));
     } else if (view.kind() == View.Kind.INCREMENTAL) {
       // Two views would both see an insert, and a gap between them would miss one.
@@ -116,35 +114,17 @@ public final class ViewMigrator {
       run(view, values, alter + " MODIFY QUERY " + view.select());
       run(view, values, alter + " MODIFY COMMENT ${comment}");
     } else {
-      replace(view, values, exists);
+      replace(view, values);
     }
   }
 
-  private void replace(View view, SqlTemplate values, boolean exists) {
+  private void replace(View view, SqlTemplate values) {
     // With a shared name, the exchange of a second process would bring the old view back.
     String temporary =
         view.name() + InstalledViews.TEMPORARY + UUID.randomUUID().toString().substring(0, 8);
     run(view, values, view.create(temporary));
-    if (view.kind() == View.Kind.REFRESHABLE) {
-      refresh(view, temporary);
-    }
-    String swap =
-        exists
-            ? "EXCHANGE TABLES ${database}.%s AND ${database}.%s"
-            : "RENAME TABLE ${database}.%s TO ${database}.%s";
+    String swap = "EXCHANGE TABLES ${database}.%s AND ${database}.%s";
     run(view, values, swap.formatted(temporary, view.name()));
-  }
-
-  private void refresh(View view, String temporary) {
-    try {
-      run(view, template, "SYSTEM REFRESH VIEW ${database}." + temporary);
-      run(view, template, "SYSTEM WAIT VIEW ${database}." + temporary);
-    } catch (MigrationException e) {
-      if (e.isRejected()) {
-        drop(temporary); // Otherwise it would fail again on its schedule.
-      }
-      throw e;
-    }
   }
 
   /** A query that began before an exchange may not have opened the old view's table yet. */

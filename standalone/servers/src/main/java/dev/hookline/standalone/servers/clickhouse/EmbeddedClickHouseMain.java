@@ -44,7 +44,6 @@ public final class EmbeddedClickHouseMain {
   public static void main(String[] arguments) throws IOException {
     Path conf = Path.of(arguments[1], "conf");
     Path data = Path.of(arguments[1], "data");
-    RefreshRepair.run(data);
     disableFunctions(data);
     Path start = Files.writeString(conf.resolve("start.sql"), "SYSTEM START LISTEN HTTP");
     String[] commandLine = {

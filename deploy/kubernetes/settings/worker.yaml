@@ -1,0 +1,8 @@
+listen: 0.0.0.0:8084
+kafka:
+  bootstrapServers: "${HOOKLINE_KAFKA}"
+flink: http://hookline-job-rest:8081
+clickhouse:
+  url: "${HOOKLINE_CLICKHOUSE}"
+  analystPassword: "${HOOKLINE_ANALYST_PASSWORD}"
+  writerPassword: "${HOOKLINE_WRITER_PASSWORD}"
