@@ -300,7 +300,8 @@ CREATE TABLE IF NOT EXISTS ${database}.fact_scopes
     state   LowCardinality(String) COMMENT 'writing (its facts may be half updated), written or failed',
     error   String COMMENT 'why it failed; empty if it did not',
     version UInt64 COMMENT 'when the objects were read, in microseconds; the highest version wins',
-    writer  UInt64 COMMENT 'random id of the process that wrote the row'
+    writer  UInt64 COMMENT 'random id of the process that wrote the row',
+    checksum UInt64 COMMENT 'sum of bitXor(row_id, version) over the facts that the update left'
 )
 ENGINE = ReplacingMergeTree(version)
 ORDER BY (org, scope)

@@ -39,7 +39,7 @@ class WorkerIT {
 
   @Test
   @SuppressWarnings("try")
-  void reconcileRunsWithoutPostgresAndRecoversFromAFailure(@TempDir Path directory)
+  void factsAndReconcileRunWithoutPostgresAndRecoverFromAFailure(@TempDir Path directory)
       throws Exception {
     List<Webhook> webhooks = new ArrayList<>();
     Organisation acme = new Organisation("acme", 1, webhooks::add);
@@ -57,6 +57,13 @@ class WorkerIT {
       try (EventTables tables = new EventTables(SERVERS.clickHouse(), "reconciled")) {
         await().atMost(TIMEOUT).until(() -> readiness().isUp());
         assertThat(api.hooks.requested).contains(webhooks.get(0));
+        tables.lines(
+            "INSERT INTO issues (org, source, repo_id, id, title) VALUES ('acme', 'github', 7, 1, 'new')");
+        await()
+            .atMost(TIMEOUT)
+            .until(() -> tables.lines("SELECT title FROM v_issues"), List.of("new")::equals);
+        assertThat(Http.get(address.resolve("/metrics"), TIMEOUT).body())
+            .contains("hookline_worker_failed_scopes 0");
       }
     }
   }

@@ -57,8 +57,7 @@ public final class ViewMigrator {
         continue;
       }
       try {
-        install(
-            view, template.text("comment", comment), installed.exists(view.name()));
+        install(view, template.text("comment", comment), installed.exists(view.name()));
         applied.add(view.path());
         LOG.info("Applied {}", view.path());
       } catch (MigrationException e) {

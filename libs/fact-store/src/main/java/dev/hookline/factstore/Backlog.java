@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,9 @@ final class Backlog {
   /** With the time before which all inserts are in the scope's facts. Oldest first. */
   private final Map<Scope, Instant> waiting = new LinkedHashMap<>();
 
+  /** Those that wait because of new objects, and not only to be compared. */
+  private final Set<Scope> urgent = new HashSet<>();
+
   private final Map<Scope, Instant> running = new HashMap<>();
   private final Map<Scope, Long> sizes = new HashMap<>();
   private final Map<Scope, Long> notBefore = new HashMap<>();
@@ -42,6 +46,17 @@ final class Backlog {
   synchronized void add(Scope scope, long newObjects, Instant currentAt) {
     waiting.merge(scope, currentAt, (first, second) -> first.isBefore(second) ? first : second);
     sizes.merge(scope, newObjects, Long::sum);
+  }
+
+  /** Lets a waiting scope go ahead of those that are only to be compared. */
+  synchronized void hurry(Scope scope) {
+    if (waiting.containsKey(scope)) {
+      urgent.add(scope);
+    }
+  }
+
+  synchronized Set<Scope> urgent() {
+    return Set.copyOf(urgent);
   }
 
   synchronized Set<Scope> waiting() {
@@ -58,7 +73,9 @@ final class Backlog {
     List<Scope> batch = new ArrayList<>();
     long objects = 0;
     long time = nanoTime.getAsLong();
-    for (Scope scope : waiting.keySet()) {
+    List<Scope> candidates = new ArrayList<>(waiting.keySet());
+    candidates.sort(Comparator.comparing(scope -> !urgent.contains(scope)));
+    for (Scope scope : candidates) {
       if (among.contains(scope)
           && isLarge(scope) == large
           && !running.containsKey(scope)
@@ -71,6 +88,7 @@ final class Backlog {
       }
     }
     batch.forEach(scope -> running.put(scope, waiting.remove(scope)));
+    batch.forEach(urgent::remove);
     return batch;
   }
 

@@ -46,7 +46,14 @@ final class ChangedScopes {
           organisations.put(org, after);
           after
               .changedSince(before, own)
-              .forEach((name, rows) -> backlog.add(new Scope(org, name), rows, from.time()));
+              .forEach(
+                  (name, rows) -> {
+                    Scope scope = new Scope(org, name);
+                    backlog.add(scope, rows, from.time());
+                    if (continues && rows > 0) {
+                      backlog.hurry(scope);
+                    }
+                  });
         });
     written.forEach(scope -> backlog.add(scope, 0, from.time()));
     position = next;

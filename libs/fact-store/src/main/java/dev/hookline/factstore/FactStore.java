@@ -98,11 +98,24 @@ public final class FactStore {
     return mismatches;
   }
 
-  /** Looks for changes, updates the small scopes, and publishes the progress. */
+  /**
+   * Looks for changes, updates the small scopes, and publishes the progress. Scopes with new
+   * objects go first. It looks for more of them after each batch of the others.
+   */
   public void update() {
     Instant polledAt = changes.poll(writer);
-    boolean worked = !backlog.waiting().isEmpty();
-    forEachBatch(false, false, batch -> write(batch, new HashMap<>()));
+    Set<Scope> others = new HashSet<>(backlog.waiting());
+    boolean worked = !others.isEmpty();
+    while (true) {
+      forEachBatch(backlog.urgent(), false, false, batch -> write(batch, new HashMap<>()));
+      List<Scope> batch = backlog.take(others, false, false);
+      if (batch.isEmpty()) {
+        break;
+      }
+      batch.forEach(others::remove);
+      write(batch, new HashMap<>());
+      polledAt = changes.poll(writer);
+    }
     publish(polledAt, worked);
   }
 
@@ -127,7 +140,12 @@ public final class FactStore {
   }
 
   private void forEachBatch(boolean large, boolean now, Consumer<List<Scope>> action) {
-    Set<Scope> among = new HashSet<>(backlog.waiting());
+    forEachBatch(backlog.waiting(), large, now, action);
+  }
+
+  private void forEachBatch(
+      Set<Scope> scopes, boolean large, boolean now, Consumer<List<Scope>> action) {
+    Set<Scope> among = new HashSet<>(scopes);
     for (List<Scope> batch = backlog.take(among, large, now);
         !batch.isEmpty();
         batch = backlog.take(among, large, now)) {

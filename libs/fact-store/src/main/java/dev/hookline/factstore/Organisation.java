@@ -161,10 +161,14 @@ final class Organisation {
     others.add(TEAMS);
     if (before != null) {
       others.addAll(before.plans.keySet());
+      // Such as for a new incident or report.
+      others.stream()
+          .filter(scope -> !Objects.equals(plans.get(scope), before.plans.get(scope)))
+          .forEach(scope -> changed.putIfAbsent(scope, 1L));
       if (error != null || before.error != null) {
         others.addAll(units.keySet());
       } else if (common().equals(before.common())) {
-        others.removeIf(scope -> Objects.equals(plans.get(scope), before.plans.get(scope)));
+        others.clear();
       }
       units.forEach(
           (scope, unit) -> {

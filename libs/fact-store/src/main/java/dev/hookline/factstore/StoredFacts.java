@@ -19,30 +19,29 @@ final class StoredFacts {
 
   static final String SCOPES = "fact_scopes";
 
-  private record State(String name, String error) {}
+  private record State(String name, String error, long checksum) {}
 
   private record Slice(Scope scope, String table) {}
 
-  private static final State WRITING = new State("writing", "");
-  private static final State WRITTEN = new State("written", "");
+  private static final State WRITING = new State("writing", "", 0);
 
   private final ClickHouseClient clickHouse;
   private final Map<Scope, State> states = new HashMap<>();
   private final Map<Slice, Map<Long, Long>> checksums = new HashMap<>();
+  private final Map<Slice, Map<Long, Long>> versions = new HashMap<>();
   private final long version;
 
   StoredFacts(ClickHouseClient clickHouse, Collection<Scope> scopes) {
     this.clickHouse = clickHouse;
     String where = " WHERE " + Scope.condition(scopes);
-    StringJoiner versions = new StringJoiner(" UNION ALL ");
+    StringJoiner maxima = new StringJoiner(" UNION ALL ");
     // The stored versions count too, as the clock may have been set back.
-    versions.add("SELECT 'now', toUInt64(toUnixTimestamp64Micro(now64(6)))");
+    maxima.add("SELECT 'now', toUInt64(toUnixTimestamp64Micro(now64(6)))");
     String newestOf = "SELECT '%1$s', max(version) FROM %1$s";
-    versions.add(newestOf.formatted(SCOPES) + where);
-    FactTable.ALL.forEach(table -> versions.add(newestOf.formatted(table.name()) + where));
+    maxima.add(newestOf.formatted(SCOPES) + where);
+    FactTable.ALL.forEach(table -> maxima.add(newestOf.formatted(table.name()) + where));
     Map<String, Long> newest = new HashMap<>();
-    clickHouse.rows(
-        versions.toString(), row -> newest.put(row.get(0).asText(), row.get(1).asLong()));
+    clickHouse.rows(maxima.toString(), row -> newest.put(row.get(0).asText(), row.get(1).asLong()));
     this.version = Collections.max(newest.values()) + 1;
     for (FactTable table : FactTable.ALL) {
       if (newest.get(table.name()) != 0) {
@@ -50,25 +49,27 @@ final class StoredFacts {
       }
     }
     clickHouse.rows(
-        "SELECT org, scope, state, error FROM " + SCOPES + " FINAL" + where,
+        "SELECT org, scope, state, error, toInt64(checksum) FROM " + SCOPES + " FINAL" + where,
         row ->
             states.put(
                 new Scope(row.get(0).asText(), row.get(1).asText()),
-                new State(row.get(2).asText(), row.get(3).asText())));
+                new State(row.get(2).asText(), row.get(3).asText(), row.get(4).asLong())));
   }
 
   private void readChecksums(FactTable table, String where) {
     BinaryRows.forEach(
         clickHouse,
-        "SELECT scope, row_id, %s FROM %s FINAL%s"
+        "SELECT scope, row_id, version, %s FROM %s FINAL%s"
             .formatted(table.columnNames(), table.name(), where),
         in -> {
           String scope = RowBinary.readString(in);
           long id = RowBinary.readLong(in);
+          long rowVersion = RowBinary.readLong(in);
           Fact fact = RowBinary.read(table.type(), in);
+          Slice slice = new Slice(new Scope(fact.org(), scope), table.name());
+          versions.computeIfAbsent(slice, first -> new HashMap<>()).put(id, rowVersion);
           checksums
-              .computeIfAbsent(
-                  new Slice(new Scope(fact.org(), scope), table.name()), slice -> new HashMap<>())
+              .computeIfAbsent(slice, first -> new HashMap<>())
               .put(id, Difference.hash(table.encode(fact).content()));
         });
   }
@@ -95,11 +96,13 @@ final class StoredFacts {
     Map<Scope, State> begin = new HashMap<>();
     differences.forEach(difference -> begin.put(difference.scope(), WRITING));
     Set<Scope> known = new HashSet<>(states.keySet());
+    versions.keySet().forEach(slice -> known.add(slice.scope()));
     known.addAll(begin.keySet());
     known.addAll(errors.keySet());
     Map<Scope, State> end = new HashMap<>();
     for (Scope scope : known) {
-      State state = errors.containsKey(scope) ? new State("failed", errors.get(scope)) : WRITTEN;
+      String name = errors.containsKey(scope) ? "failed" : "written";
+      State state = new State(name, errors.getOrDefault(scope, ""), checksum(scope, differences));
       if (begin.containsKey(scope) || !state.equals(states.get(scope))) {
         end.put(scope, state);
       }
@@ -115,6 +118,23 @@ final class StoredFacts {
       insert(table.name(), out, beforeInsert);
     }
     insert(SCOPES, marks(end, version + 1, writer), beforeInsert);
+  }
+
+  /** Identifies the rows of a scope after the update. {@link FactReads} checks it. */
+  private long checksum(Scope scope, List<Difference> differences) {
+    long sum = 0;
+    for (FactTable table : FactTable.ALL) {
+      Map<Long, Long> rows =
+          new HashMap<>(versions.getOrDefault(new Slice(scope, table.name()), Map.of()));
+      for (Difference difference : differences) {
+        if (difference.scope().equals(scope) && difference.table().equals(table)) {
+          difference.deleted().forEach(rows::remove);
+          difference.changed().keySet().forEach(id -> rows.put(id, version));
+        }
+      }
+      sum += rows.entrySet().stream().mapToLong(row -> row.getKey() ^ row.getValue()).sum();
+    }
+    return sum;
   }
 
   private void append(Difference difference, long writer, ByteArrayOutputStream out) {
@@ -143,7 +163,15 @@ final class StoredFacts {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     marks.forEach(
         (scope, state) ->
-            append(out, scope.org(), scope.name(), state.name(), state.error(), version, writer));
+            append(
+                out,
+                scope.org(),
+                scope.name(),
+                state.name(),
+                state.error(),
+                version,
+                writer,
+                state.checksum()));
     return out;
   }
 

@@ -1,81 +1,22 @@
 package dev.hookline.factstore;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.model.Account;
-import dev.hookline.model.DeploymentStatus;
-import dev.hookline.model.Issue;
+import dev.hookline.model.DeploymentReport;
+import dev.hookline.model.IncidentReport;
 import dev.hookline.model.IssueTransition;
-import dev.hookline.model.ModelObject;
 import dev.hookline.model.ObjectTypes;
 import dev.hookline.model.Origin;
-import dev.hookline.model.Repository;
 import dev.hookline.model.WorkflowRun;
 import dev.hookline.provider.Bodies;
 import dev.hookline.provider.EventRows;
-import dev.hookline.schema.MigrationSettings;
-import dev.hookline.schema.Migrator;
-import dev.hookline.standalone.servers.ServerType;
-import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
-import dev.hookline.testsupport.junit.ServersExtension;
-import java.net.URI;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** Each test starts with one repository, whose issue 1 has the title "first". */
-class FactStoreIT {
-
-  @RegisterExtension
-  static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
-
-  private static final String DATABASE = "fact_store";
-  private static final String TITLES = "SELECT title FROM fact_issues FINAL ORDER BY id";
-  private static final Instant TIME = Instant.parse("2026-01-05T10:00:00Z");
-
-  private static ClickHouseClient writer;
-
-  private final List<String> steps = new ArrayList<>();
-  private final FactStore store = new FactStore(writer, steps::add);
-  private long version;
-
-  @BeforeAll
-  static void migrate() {
-    EmbeddedClickHouse server = STACK.clickHouse();
-    URI url = URI.create(server.httpUrl());
-    MigrationSettings settings =
-        MigrationSettings.of(url, server.user(), server.password(), server.analystPassword());
-    new Migrator(settings.withDatabase(DATABASE)).migrate();
-    writer =
-        new ClickHouseClient(url, EmbeddedClickHouse.WRITER, server.writerPassword(), DATABASE);
-  }
-
-  @AfterAll
-  static void drop() {
-    run("DROP DATABASE " + DATABASE);
-  }
-
-  @BeforeEach
-  void start() {
-    run("SELECT name FROM system.tables WHERE database = currentDatabase() AND total_rows > 0"
-            + " AND engine = 'ReplacingMergeTree' AND name <> 'schema_migrations'")
-        .forEach(table -> run("TRUNCATE TABLE " + table));
-    insert(repository("acme/shop"), issue(1, 7, "first"));
-    store.update();
-    assertThat(run(TITLES)).containsExactly("first");
-    steps.clear();
-  }
+class FactStoreIT extends FactStoreFixture {
 
   @Test
   void theTablesFitTheRecordsAndKeepBlockNumbers() {
@@ -230,168 +171,85 @@ class FactStoreIT {
     assertThat(run(TITLES)).containsExactly("first");
   }
 
-  /** The inserts are: first mark, deployments, issues, last mark, progress. */
   @Test
-  void aKillBeforeAnyInsertShowsAndIsRepaired() {
-    for (int kill = 1; kill <= 5; kill++) {
-      insert(issue(1, 7, "title " + kill), deployment("environment " + kill));
-      assertThatThrownBy(new FactStore(writer, atInsert(kill, FactStoreIT::kill))::update)
-          .hasMessage("killed");
-      assertThat(run("SELECT count() FROM fact_scopes FINAL WHERE state = 'writing'"))
-          .containsExactly(kill == 1 || kill == 5 ? "0" : "2");
-      FactStore.updateAll(writer);
-
-      assertThat(run(TITLES)).containsExactly("title " + kill);
-      assertCurrent();
-    }
-  }
-
-  @Test
-  void whatAPausedWriterWritesLateIsRepaired() {
-    insert(issue(1, 7, "stale"), issue(2, 7, "deleted later"));
-    Runnable pause =
-        () -> {
-          insert(issue(1, 7, "newest"), issue(2, 7, ""));
-          store.update();
-          store.update();
-        };
-    Consumer<String> paused = atInsert(2, pause).andThen(atInsert(3, FactStoreIT::kill));
-    assertThatThrownBy(new FactStore(writer, paused)::update).hasMessage("killed");
-    assertThat(run(TITLES)).containsExactly("newest", "deleted later");
+  void reportsOfTheApiGiveFactsUntilTheyAreVoid() {
+    insert(report("success"));
     store.update();
+    insert(
+        new IncidentReport(
+            apiOrigin(), "i1", "billing", "down", "", TIME.plusSeconds(60), null, "", false, ""));
+    store.update();
+    assertThat(run("SELECT service, repo_id, method, counted, failure FROM v_deployments"))
+        .containsExactly("billing\t0\tapi\ttrue\tincident");
+    assertThat(run("SELECT incident_id, deployment_id FROM v_incidents")).containsExactly("i1\td1");
 
-    assertThat(run(TITLES)).containsExactly("newest");
+    insert(report("void"));
+    store.update();
+    assertThat(run("SELECT deployment_id FROM v_deployments WHERE counted")).isEmpty();
+    assertThat(run("SELECT counted FROM v_incidents")).containsExactly("false");
     assertCurrent();
   }
 
   @Test
-  void twoStoresConvergeAndComeToRest() {
-    FactStore other = new FactStore(writer);
-    for (int round = 0; round < 3; round++) {
-      CompletableFuture<Void> both =
-          CompletableFuture.allOf(
-              CompletableFuture.runAsync(store::update), CompletableFuture.runAsync(other::update));
-      insert(issue(1, 7 + round, "round " + round));
-      both.join();
-    }
-    List.of(store, other, store, other, store, other).forEach(FactStore::update);
-    steps.clear();
-    store.update();
+  void smallScopesStayFreshWhileALargeOneIsComputed() {
+    String progress = "SELECT max(current_at) > '%s' FROM fact_progress";
+    FactStore[] both = new FactStore[1];
+    both[0] =
+        new FactStore(
+            writer,
+            step -> {
+              if (step.equals("issues/github/9")) {
+                insert(issue(1, 7, "meanwhile"));
+                both[0].update();
+                steps.addAll(run(TITLES));
+              }
+            });
+    both[0].update();
+    // Deleted issues are read, but give no rows to write.
+    issues("9", Backlog.MAX_BATCH_OBJECTS, true);
+    insert(issue(2, 9, "large"));
+    String inserted = run("SELECT toString(now64(3, 'UTC'))").get(0);
+    both[0].update();
+    assertThat(run(TITLES)).containsExactly("first");
+    both[0].updateLarge();
 
-    assertThat(steps).isSubsetOf("insert");
-    assertThat(run(TITLES)).containsExactly("round 2");
-    assertCurrent();
+    assertThat(steps).containsExactly("meanwhile");
+    assertThat(run(TITLES)).containsExactly("meanwhile", "large");
+    assertThat(run(progress.formatted(inserted)))
+        .as("published before it was done")
+        .containsExactly("0");
   }
 
   @Test
-  void aScopeThatThrowsIsReportedAndStopsNoOther() {
-    insert(issue(1, 7, "second"), issue(2, 8, "other"));
+  void aNewObjectGoesAheadOfTheComparisonAfterAStart() {
+    issues("100 + number", 600, false);
     new FactStore(
             writer,
             step -> {
-              if (step.equals("issues/github/7")) {
-                throw new IllegalStateException("a bug");
+              if (steps.isEmpty()) {
+                insert(issue(2, 8, "new"));
               }
+              steps.add(step);
             })
         .update();
 
-    assertThat(run(TITLES)).containsExactly("first", "other");
-    assertThat(run("SELECT scope, error FROM fact_scopes FINAL WHERE state = 'failed'"))
-        .containsExactly("issues/github/7\tjava.lang.IllegalStateException: a bug");
-    store.update();
-    assertCurrent();
+    steps.removeIf("insert"::equals);
+    assertThat(steps).hasSizeGreaterThan(600);
+    assertThat(steps.indexOf("issues/github/8")).as("right after the first batch").isEqualTo(200);
   }
 
-  @Test
-  void anInvalidCatalogKeepsTheFactsUntilItIsReplaced() {
-    catalog("{\"colour\": 1}");
-    insert(issue(1, 7, "second"));
-    assertThat(store.catchUp().values()).isNotEmpty().allMatch(error -> error.contains("colour"));
-    assertThat(run(TITLES)).containsExactly("first");
-    catalog("{}");
-    store.update();
-
-    assertThat(run(TITLES)).containsExactly("second");
-    assertCurrent();
+  private static void issues(String repoId, long count, boolean deleted) {
+    run(
+        "INSERT INTO issues (org, source, repo_id, id, deleted) SELECT 'acme', 'github', %s, 100 + number, %s FROM numbers(%d)"
+            .formatted(repoId, deleted, count));
   }
 
-  private static void assertCurrent() {
-    assertThat(FactStore.differences(writer)).isEmpty();
-    assertThat(run("SELECT scope FROM fact_scopes FINAL WHERE state <> 'written'")).isEmpty();
+  private Origin apiOrigin() {
+    return new Origin("acme", "api", "e" + ++version, version);
   }
 
-  private static Consumer<String> atInsert(int number, Runnable action) {
-    AtomicInteger inserts = new AtomicInteger();
-    return step -> {
-      if (step.equals("insert") && inserts.incrementAndGet() == number) {
-        action.run();
-      }
-    };
-  }
-
-  private static void kill() {
-    throw new IllegalStateException("killed");
-  }
-
-  private Origin origin() {
-    return new Origin("acme", "github", "e" + ++version, version);
-  }
-
-  private Repository repository(String name) {
-    return new Repository(origin(), 7, name, "main");
-  }
-
-  /** An issue without a title is deleted. */
-  private Issue issue(long id, long repoId, String title, String... labels) {
-    return new Issue(
-        origin(),
-        id,
-        repoId,
-        "#" + id,
-        title,
-        "",
-        false,
-        "",
-        "open",
-        "new",
-        "",
-        List.of(labels),
-        "",
-        TIME,
-        null,
-        null,
-        "",
-        title.isEmpty(),
-        "");
-  }
-
-  private DeploymentStatus deployment(String environment) {
-    return new DeploymentStatus(
-        origin(),
-        7,
-        "1",
-        1,
-        "success",
-        TIME,
-        environment,
-        false,
-        false,
-        "a".repeat(40),
-        "main",
-        List.of(),
-        TIME,
-        "");
-  }
-
-  private void catalog(String document) {
-    run("INSERT INTO catalogs SELECT 'acme', '%s', %d".formatted(document, ++version));
-  }
-
-  private static void insert(ModelObject... objects) {
-    new EventRows().addObjects(List.of(objects)).flush(FactStoreIT::run);
-  }
-
-  private static List<String> run(String sql) {
-    return writer.text(sql, "TSV").lines().toList();
+  private DeploymentReport report(String status) {
+    return new DeploymentReport(
+        apiOrigin(), "d1", "billing", "", "", "production", status, TIME, "", "");
   }
 }

@@ -3,11 +3,14 @@ package dev.hookline.worker.rule;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
+import dev.hookline.factstore.FactReads;
 import dev.hookline.outbox.Message;
 import dev.hookline.outbox.Outbox;
 import dev.hookline.worker.WorkerConfig;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -16,8 +19,10 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
@@ -34,12 +39,16 @@ import java.util.stream.IntStream;
 public final class RuleQuery {
   private static final int ROWS_PER_QUERY = 2_000;
   private static final int ROWS_PER_BATCH = 1_000;
+  private static final int MAX_READ_ATTEMPTS = 10;
+  private static final Duration READ_BACKOFF = Duration.ofMillis(100);
   private static final Pattern LINE = Pattern.compile("\\(line (\\d{1,5}), col \\d+\\)");
   private static final Pattern QUOTED = Pattern.compile("[`'](\\w+)[`']");
 
   private final Rule rule;
   private final MessageFactory factory;
   private final ClickHouseClient clickhouse;
+  private final FactReads facts;
+  private final boolean readsFacts;
   private final Map<String, String> types = new LinkedHashMap<>();
 
   /** By organisation and minute: the sum of the hashes of the rows that were emitted. */
@@ -75,6 +84,8 @@ public final class RuleQuery {
     requireType("resolves", "Bool", "Bool|UInt8", "toBool(...) AS resolves");
     requireType("ordinal", "Int", "U?Int", "toUInt32(...) AS ordinal");
     factory.validate(types.keySet());
+    facts = new FactReads(clickhouse);
+    readsFacts = facts.readsFacts(rule.sql());
   }
 
   private void requireType(String column, String ifAbsent, String expected, String fix) {
@@ -101,6 +112,7 @@ public final class RuleQuery {
    * it has emitted before.
    *
    * @param batches if it throws, the same messages are emitted again by the next call
+   * @throws FactsChangingException if no read saw only whole updates of the facts
    */
   public void read(String org, Instant since, Instant until, Consumer<List<Message>> batches) {
     String rows = rows(since.truncatedTo(ChronoUnit.MINUTES), until);
@@ -131,7 +143,7 @@ public final class RuleQuery {
       long slices = (count - 1) / ROWS_PER_QUERY + 1;
       Map<Long, Long> read = new HashMap<>();
       for (long slice = 0; slice < slices; slice++) {
-        readRows(
+        readWholeUpdates(
             rows
                 + " AND _minute IN "
                 + group
@@ -163,6 +175,40 @@ public final class RuleQuery {
 
   private String orZero(String column) {
     return types.containsKey(column) ? column : "toUInt8(0)";
+  }
+
+  /** Reads again if the query may have seen half of an update of the facts. */
+  private void readWholeUpdates(
+      String rows, String org, Consumer<List<Message>> batches, Map<Long, Long> read) {
+    if (!readsFacts) {
+      readRows(rows, org, batches, read);
+      return;
+    }
+    for (int attempt = 0; attempt < MAX_READ_ATTEMPTS; attempt++) {
+      OptionalLong begin = facts.begin(org);
+      if (begin.isPresent()) {
+        // The query sorts, so it has read all its tables before it returns the first row.
+        AtomicBoolean checked = new AtomicBoolean();
+        AtomicBoolean whole = new AtomicBoolean(true);
+        Map<Long, Long> sums = new HashMap<>();
+        Consumer<List<Message>> ifWhole =
+            batch -> {
+              if (!checked.getAndSet(true)) {
+                whole.set(facts.isWhole(org, begin.getAsLong()));
+              }
+              if (whole.get()) {
+                batches.accept(batch);
+              }
+            };
+        readRows(rows, org, ifWhole, sums);
+        if (whole.get()) {
+          sums.forEach((minute, sum) -> read.merge(minute, sum, Long::sum));
+          return;
+        }
+      }
+      Sleeper.SYSTEM.sleepOrFail(READ_BACKOFF);
+    }
+    throw new FactsChangingException(org);
   }
 
   /** Sums up the checksums of what was read, which may be newer than those of the first query. */

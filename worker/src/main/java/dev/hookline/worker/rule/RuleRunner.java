@@ -35,21 +35,21 @@ public final class RuleRunner implements Task {
    */
   public static final Duration CLOCK_SKEW = Duration.ofMinutes(5);
 
-  /**
-   * A rule that needs complete data runs about once a minute. After this time it is reported as
-   * waiting.
-   */
+  /** A rule that needs complete data runs less often. After this time it is reported as waiting. */
   private static final Duration REPORT_WAITING_AFTER = Duration.ofMinutes(3);
 
   /**
    * Only reconciliation detects deliveries lost in a gateway outage. After 5 days without a run it
-   * counts as not in use.
+   * counts as not in use. A failed scope keeps its old facts.
    */
   private static final String INCOMPLETE =
       """
       SELECT org, if(sum(missing) > 0, 'for the missing deliveries of ', 'for ''hookline reconcile'' to check ') || org AS reason
       FROM v_completeness WHERE checked_until > now() - INTERVAL 5 DAY
       GROUP BY org HAVING sum(missing) > 0 OR max(checked_until) < now() - INTERVAL 1 HOUR
+      UNION ALL
+      SELECT org, 'for the facts of ' || min(scope) || ', which cannot be computed, in ' || org
+      FROM fact_scopes FINAL WHERE state = 'failed' GROUP BY org
       """;
 
   private final WorkerConfig config;
@@ -189,6 +189,8 @@ public final class RuleRunner implements Task {
             Instant latest = rule.needsCompleteData() ? until : Instant.now();
             query.read(org, latest.minus(rule.expire()), until, outbox::insert);
           }
+        } catch (FactsChangingException e) {
+          status = new RuleStatus(rule.name(), "waiting", e.getMessage());
         } catch (RuleException e) {
           status = new RuleStatus(rule.name(), "broken", e.getMessage());
         }

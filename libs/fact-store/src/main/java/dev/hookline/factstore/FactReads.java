@@ -1,0 +1,82 @@
+package dev.hookline.factstore;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Tells a reader whether it saw only whole updates, as an update is not atomic across tables. Call
+ * {@link #begin}, run the query, and use its rows only if {@link #isWhole}. The analyst's client is
+ * enough.
+ */
+public record FactReads(ClickHouseClient clickHouse) {
+
+  private static final Pattern WORD = Pattern.compile("\\w+");
+
+  /** Every mark of a scope has a higher version than the one before. */
+  private static final String MARKS =
+      """
+      SELECT countIf(state = 'writing') AS writing, toInt64(sum(version)) AS versions
+      FROM fact_scopes FINAL WHERE org = {org:String}
+      """;
+
+  /** A paused writer's rows can arrive after the last mark of another writer. */
+  private static final String UNMARKED_ROWS =
+      FactTable.ALL.stream()
+          .map(
+              table ->
+                  "SELECT sum(bitXor(row_id, version)) FROM %s FINAL WHERE org = {org:String}"
+                      .formatted(table.name()))
+          .collect(
+              Collectors.joining(
+                  " UNION ALL ",
+                  "SELECT toInt64(sum(part)) AS difference FROM (SELECT toUInt64(bitNot(sum(checksum)) + 1) AS part"
+                      + " FROM fact_scopes FINAL WHERE org = {org:String} UNION ALL ",
+                  ")"));
+
+  /** Returns whether a query names a table of facts, itself or through any views. */
+  public boolean readsFacts(String sql) {
+    Map<String, String> views = new HashMap<>();
+    clickHouse.rows(
+        "SELECT name, as_select FROM system.tables WHERE engine = 'View'"
+            + " AND lower(database) NOT IN ('system', 'information_schema')",
+        row -> views.merge(row.get(0).asText(), row.get(1).asText() + " ", String::concat));
+    Deque<String> queries = new ArrayDeque<>();
+    queries.add(sql);
+    while (!queries.isEmpty()) {
+      for (String word : WORD.matcher(queries.remove()).results().map(m -> m.group()).toList()) {
+        if (FactTable.ALL.stream().anyMatch(table -> table.name().equals(word))) {
+          return true;
+        } else if (views.containsKey(word)) {
+          queries.add(views.remove(word));
+        }
+      }
+    }
+    return false;
+  }
+
+  /** Returns the value for {@link #isWhole}, or empty while an update is under way. */
+  public OptionalLong begin(String org) {
+    JsonNode marks = row(MARKS, org);
+    return marks.path("writing").asLong() > 0
+        ? OptionalLong.empty()
+        : OptionalLong.of(marks.path("versions").asLong());
+  }
+
+  /** Returns whether the facts are those of finished updates, and the same as at {@link #begin}. */
+  public boolean isWhole(String org, long begin) {
+    // In this order: a row that the query saw is either still there, or its repair has left a mark.
+    return row(UNMARKED_ROWS, org).path("difference").asLong() == 0
+        && begin(org).equals(OptionalLong.of(begin));
+  }
+
+  private JsonNode row(String sql, String org) {
+    return clickHouse.query(sql, Map.of("org", org)).at("/data/0");
+  }
+}

@@ -1,0 +1,133 @@
+package dev.hookline.factstore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+class FactStoreFaultsIT extends FactStoreFixture {
+
+  /** The inserts are: first mark, deployments, issues, last mark, progress. */
+  @Test
+  void aKillBeforeAnyInsertShowsAndIsRepaired() {
+    for (int kill = 1; kill <= 5; kill++) {
+      insert(issue(1, 7, "title " + kill), deployment("environment " + kill));
+      assertThatThrownBy(new FactStore(writer, atInsert(kill, FactStoreFixture::kill))::update)
+          .hasMessage("killed");
+      assertThat(run("SELECT count() FROM fact_scopes FINAL WHERE state = 'writing'"))
+          .containsExactly(kill == 1 || kill == 5 ? "0" : "2");
+      assertThat(isWhole()).isEqualTo(kill == 1 || kill == 5);
+      FactStore.updateAll(writer);
+
+      assertThat(run(TITLES)).containsExactly("title " + kill);
+      assertCurrent();
+    }
+  }
+
+  @Test
+  void whatAPausedWriterWritesLateIsRepaired() {
+    insert(issue(1, 7, "stale"), issue(2, 7, "deleted later"));
+    Runnable pause =
+        () -> {
+          insert(issue(1, 7, "newest"), issue(2, 7, ""));
+          store.update();
+          store.update();
+        };
+    Consumer<String> paused = atInsert(2, pause).andThen(atInsert(3, FactStoreFixture::kill));
+    assertThatThrownBy(new FactStore(writer, paused)::update).hasMessage("killed");
+    assertThat(run(TITLES)).containsExactly("newest", "deleted later");
+    assertThat(isWhole()).as("with the late row").isFalse();
+    store.update();
+
+    assertThat(run(TITLES)).containsExactly("newest");
+    assertCurrent();
+  }
+
+  @Test
+  void twoStoresConvergeAndComeToRest() {
+    FactStore other = new FactStore(writer);
+    for (int round = 0; round < 3; round++) {
+      CompletableFuture<Void> both =
+          CompletableFuture.allOf(
+              CompletableFuture.runAsync(store::update), CompletableFuture.runAsync(other::update));
+      insert(issue(1, 7 + round, "round " + round));
+      both.join();
+    }
+    List.of(store, other, store, other, store, other).forEach(FactStore::update);
+    steps.clear();
+    store.update();
+
+    assertThat(steps).isSubsetOf("insert");
+    assertThat(run(TITLES)).containsExactly("round 2");
+    assertCurrent();
+  }
+
+  @Test
+  void aScopeThatThrowsIsReportedAndStopsNoOther() {
+    insert(issue(1, 7, "second"), issue(2, 8, "other"));
+    FactStore failing =
+        new FactStore(
+            writer,
+            step -> {
+              if (step.equals("issues/github/7")) {
+                throw new IllegalStateException("a bug");
+              }
+            });
+    failing.update();
+
+    assertThat(run(TITLES)).containsExactly("first", "other");
+    assertThat(failing.failedScopes()).isOne();
+    assertThat(isWhole()).isTrue();
+    assertThat(run("SELECT scope, error FROM fact_scopes FINAL WHERE state = 'failed'"))
+        .containsExactly("issues/github/7\tjava.lang.IllegalStateException: a bug");
+    store.update();
+    assertCurrent();
+  }
+
+  @Test
+  void anInvalidCatalogKeepsTheFactsUntilItIsReplaced() {
+    catalog("{\"colour\": 1}");
+    insert(issue(1, 7, "second"));
+    assertThat(store.catchUp().values()).isNotEmpty().allMatch(error -> error.contains("colour"));
+    assertThat(run(TITLES)).containsExactly("first");
+    catalog("{}");
+    store.update();
+
+    assertThat(run(TITLES)).containsExactly("second");
+    assertCurrent();
+  }
+
+  @Test
+  void aReaderNoticesAnUpdateDuringItsQuery() {
+    FactReads reads = new FactReads(writer);
+    long begin = reads.begin("acme").orElseThrow();
+    assertThat(reads.isWhole("acme", begin)).isTrue();
+    insert(issue(1, 7, "second"));
+    store.update();
+
+    assertThat(reads.isWhole("acme", begin)).isFalse();
+  }
+
+  @Test
+  void aQueryReadsFactsThroughAnyView() {
+    run("CREATE VIEW mine AS SELECT title FROM v_issues WHERE org = {org:String}");
+    FactReads reads = new FactReads(writer);
+
+    assertThat(reads.readsFacts("SELECT * FROM mine(org = 'acme')")).isTrue();
+    assertThat(reads.readsFacts("SELECT * FROM v_events")).isFalse();
+  }
+
+  @Test
+  void theStoreGoesOnAfterARestartOfClickHouse() {
+    insert(issue(1, 7, "before"));
+    STACK.clickHouse().restart();
+    insert(issue(2, 8, "after"));
+    store.update();
+
+    assertThat(run(TITLES)).containsExactly("before", "after");
+    assertCurrent();
+  }
+}

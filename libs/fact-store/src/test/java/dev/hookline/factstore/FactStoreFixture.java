@@ -1,0 +1,156 @@
+package dev.hookline.factstore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.model.DeploymentStatus;
+import dev.hookline.model.Issue;
+import dev.hookline.model.ModelObject;
+import dev.hookline.model.Origin;
+import dev.hookline.model.Repository;
+import dev.hookline.provider.EventRows;
+import dev.hookline.schema.MigrationSettings;
+import dev.hookline.schema.Migrator;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import dev.hookline.testsupport.junit.ServersExtension;
+import java.net.URI;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Each test starts with one repository, whose issue 1 has the title "first". */
+abstract class FactStoreFixture {
+
+  @RegisterExtension
+  static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
+
+  private static final String DATABASE = "fact_store";
+  static final String TITLES = "SELECT title FROM fact_issues FINAL ORDER BY id";
+  static final Instant TIME = Instant.parse("2026-01-05T10:00:00Z");
+
+  static ClickHouseClient writer;
+
+  final List<String> steps = new ArrayList<>();
+  final FactStore store = new FactStore(writer, steps::add);
+  long version;
+
+  @BeforeAll
+  static void migrate() {
+    EmbeddedClickHouse server = STACK.clickHouse();
+    URI url = URI.create(server.httpUrl());
+    MigrationSettings settings =
+        MigrationSettings.of(url, server.user(), server.password(), server.analystPassword());
+    new Migrator(settings.withDatabase(DATABASE)).migrate();
+    writer =
+        new ClickHouseClient(url, EmbeddedClickHouse.WRITER, server.writerPassword(), DATABASE);
+  }
+
+  @AfterAll
+  static void drop() {
+    run("DROP DATABASE " + DATABASE);
+  }
+
+  @BeforeEach
+  void start() {
+    run("SELECT name FROM system.tables WHERE database = currentDatabase() AND total_rows > 0"
+            + " AND engine = 'ReplacingMergeTree' AND name <> 'schema_migrations'")
+        .forEach(table -> run("TRUNCATE TABLE " + table));
+    insert(repository("acme/shop"), issue(1, 7, "first"));
+    store.update();
+    assertThat(run(TITLES)).containsExactly("first");
+    steps.clear();
+  }
+
+  static void assertCurrent() {
+    assertThat(FactStore.differences(writer)).isEmpty();
+    assertThat(run("SELECT scope FROM fact_scopes FINAL WHERE state <> 'written'")).isEmpty();
+    assertThat(isWhole()).isTrue();
+  }
+
+  static boolean isWhole() {
+    FactReads reads = new FactReads(writer);
+    return reads.begin("acme").stream().anyMatch(begin -> reads.isWhole("acme", begin));
+  }
+
+  static Consumer<String> atInsert(int number, Runnable action) {
+    AtomicInteger inserts = new AtomicInteger();
+    return step -> {
+      if (step.equals("insert") && inserts.incrementAndGet() == number) {
+        action.run();
+      }
+    };
+  }
+
+  static void kill() {
+    throw new IllegalStateException("killed");
+  }
+
+  Origin origin() {
+    return new Origin("acme", "github", "e" + ++version, version);
+  }
+
+  Repository repository(String name) {
+    return new Repository(origin(), 7, name, "main");
+  }
+
+  /** An issue without a title is deleted. */
+  Issue issue(long id, long repoId, String title, String... labels) {
+    return new Issue(
+        origin(),
+        id,
+        repoId,
+        "#" + id,
+        title,
+        "",
+        false,
+        "",
+        "open",
+        "new",
+        "",
+        List.of(labels),
+        "",
+        TIME,
+        null,
+        null,
+        "",
+        title.isEmpty(),
+        "");
+  }
+
+  DeploymentStatus deployment(String environment) {
+    return new DeploymentStatus(
+        origin(),
+        7,
+        "1",
+        1,
+        "success",
+        TIME,
+        environment,
+        false,
+        false,
+        "a".repeat(40),
+        "main",
+        List.of(),
+        TIME,
+        "");
+  }
+
+  void catalog(String document) {
+    run("INSERT INTO catalogs SELECT 'acme', '%s', %d".formatted(document, ++version));
+  }
+
+  static void insert(ModelObject... objects) {
+    new EventRows().addObjects(List.of(objects)).flush(FactStoreFixture::run);
+  }
+
+  static List<String> run(String sql) {
+    return writer.text(sql, "TSV").lines().toList();
+  }
+}
