@@ -295,12 +295,12 @@ SETTINGS non_replicated_deduplication_window = 0, min_free_disk_bytes_to_perform
 -- The last update of each scope.
 CREATE TABLE IF NOT EXISTS ${database}.fact_scopes
 (
-    org     LowCardinality(String) COMMENT 'organisation',
-    scope   LowCardinality(String) COMMENT 'objects that are computed together, such as ci/github/7',
-    state   LowCardinality(String) COMMENT 'writing (its facts may be half updated), written or failed',
-    error   String COMMENT 'why it failed; empty if it did not',
-    version UInt64 COMMENT 'when the objects were read, in microseconds; the highest version wins',
-    writer  UInt64 COMMENT 'random id of the process that wrote the row',
+    org      LowCardinality(String) COMMENT 'organisation',
+    scope    LowCardinality(String) COMMENT 'objects that are computed together, such as ci/github/7',
+    state    LowCardinality(String) COMMENT 'writing (its facts may be half updated), written or failed',
+    error    String COMMENT 'why it failed; empty if it did not',
+    version  UInt64 COMMENT 'when the objects were read, in microseconds; the highest version wins',
+    writer   UInt64 COMMENT 'random id of the process that wrote the row',
     checksum UInt64 COMMENT 'sum of bitXor(row_id, version) over the facts that the update left'
 )
 ENGINE = ReplacingMergeTree(version)

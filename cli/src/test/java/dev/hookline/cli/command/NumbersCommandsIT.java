@@ -84,7 +84,6 @@ class NumbersCommandsIT {
             .formatted(url, DATABASE, server.analystPassword(), server.writerPassword()));
   }
 
-  /** Otherwise its views would be refreshed during later tests. */
   @AfterAll
   static void drop() {
     writer.text("DROP DATABASE " + DATABASE, "TSV");

@@ -99,7 +99,7 @@ class FactComparisonIT {
   @Test
   void theProgressNamesAFailedScope() {
     run(
-        "INSERT INTO fact_scopes SELECT org, scope, 'failed', 'a bug', version + 1, writer"
+        "INSERT INTO fact_scopes SELECT org, scope, 'failed', 'a bug', version + 1, writer, checksum"
             + " FROM fact_scopes FINAL LIMIT 1");
     FactProgress.Reading reading = new FactProgress(analyst).read();
 

@@ -127,6 +127,7 @@ class WaitingRulesIT extends RuleFixture {
             () -> {
               views.updateFacts();
               assertThat(detail(runner, 1)).matches("for .* (missing|unchecked)");
+              assertThat(table.rows("text")).isNotEmpty();
             });
   }
 
