@@ -1,6 +1,5 @@
 package dev.hookline.worker.rule;
 
-
 import dev.hookline.config.Settings;
 import dev.hookline.outbox.TestOutbox;
 import dev.hookline.simulator.organisation.Organisation;
