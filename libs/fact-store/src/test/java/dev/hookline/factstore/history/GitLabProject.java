@@ -41,9 +41,9 @@ record GitLabProject(GoldenHistory history) {
         mergeRequestFields(AUTHOR, at, action, state) + ",'changes':" + changes);
   }
 
-  /** Approves it, which leaves its updated_at as it was. */
+  /** Approves it, which leaves its updated_at at {@code 2 10:00}. */
   void approve(String at, String action) {
-    send("merge_request", at, mergeRequestFields(REVIEWER, "2 09:00", action, "opened"));
+    send("merge_request", at, mergeRequestFields(REVIEWER, "2 10:00", action, "opened"));
   }
 
   void note(String at, int id, String user) {

@@ -178,6 +178,7 @@ final class GoldenHistory {
         .replace("{org:String}", "'" + org + "'")
         .replace("{repo_id:UInt64}", "0")
         .replace("{team:String}", "''")
+        .replace("{service:String}", "''")
         .replace("{series:String}", "''")
         .replace("{from:DateTime64(3, 'UTC')}", "'2026-03-01'")
         .replace("{to:DateTime64(3, 'UTC')}", "'2026-04-01'");
