@@ -217,7 +217,7 @@ class WebPageIT {
 
   @Test
   void titlesAndLoginsAreText() {
-    open("page=pull-requests&explain=lead-time&entity=pull_request:11");
+    open("org=acme&page=pull-requests&explain=lead-time&entity=pull_request:11");
 
     browser.awaitText("dialog table", HTML);
     assertTitleIsText();

@@ -207,6 +207,10 @@ public final class Browser implements AutoCloseable, WebSocket.Listener {
   @Override
   public void close() {
     socket.abort();
+    // Its children can outlive it, and write to the profile while the test deletes that.
+    List<ProcessHandle> children =
+        ProcessHandle.of(process.pid()).stream().flatMap(ProcessHandle::descendants).toList();
     process.close();
+    children.forEach(ProcessHandle::destroyForcibly);
   }
 }
