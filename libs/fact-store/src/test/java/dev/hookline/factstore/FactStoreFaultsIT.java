@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +16,7 @@ class FactStoreFaultsIT extends FactStoreFixture {
   void aKillBeforeAnyInsertShowsAndIsRepaired() {
     for (int kill = 1; kill <= 5; kill++) {
       insert(issue(1, 7, "title " + kill), deployment("environment " + kill));
-      assertThatThrownBy(new FactStore(writer, atInsert(kill, FactStoreFixture::kill))::update)
+      assertThatThrownBy(new FactStore(writer, atInsert(kill, FactStoreFaultsIT::kill))::update)
           .hasMessage("killed");
       assertThat(run("SELECT count() FROM fact_scopes FINAL WHERE state = 'writing'"))
           .containsExactly(kill == 1 || kill == 5 ? "0" : "2");
@@ -36,7 +37,7 @@ class FactStoreFaultsIT extends FactStoreFixture {
           store.update();
           store.update();
         };
-    Consumer<String> paused = atInsert(2, pause).andThen(atInsert(3, FactStoreFixture::kill));
+    Consumer<String> paused = atInsert(2, pause).andThen(atInsert(3, FactStoreFaultsIT::kill));
     assertThatThrownBy(new FactStore(writer, paused)::update).hasMessage("killed");
     assertThat(run(TITLES)).containsExactly("newest", "deleted later");
     assertThat(isWhole()).as("with the late row").isFalse();
@@ -129,5 +130,18 @@ class FactStoreFaultsIT extends FactStoreFixture {
 
     assertThat(run(TITLES)).containsExactly("before", "after");
     assertCurrent();
+  }
+
+  private static Consumer<String> atInsert(int number, Runnable action) {
+    AtomicInteger inserts = new AtomicInteger();
+    return step -> {
+      if (step.equals("insert") && inserts.incrementAndGet() == number) {
+        action.run();
+      }
+    };
+  }
+
+  private static void kill() {
+    throw new IllegalStateException("killed");
   }
 }

@@ -18,8 +18,6 @@ import java.net.URI;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -77,19 +75,6 @@ abstract class FactStoreFixture {
   static boolean isWhole() {
     FactReads reads = new FactReads(writer);
     return reads.begin("acme").stream().anyMatch(begin -> reads.isWhole("acme", begin));
-  }
-
-  static Consumer<String> atInsert(int number, Runnable action) {
-    AtomicInteger inserts = new AtomicInteger();
-    return step -> {
-      if (step.equals("insert") && inserts.incrementAndGet() == number) {
-        action.run();
-      }
-    };
-  }
-
-  static void kill() {
-    throw new IllegalStateException("killed");
   }
 
   Origin origin() {
