@@ -191,6 +191,7 @@ CREATE TABLE IF NOT EXISTS ${database}.commits
     author_is_bot          Bool COMMENT 'whether the author is a bot',
     subject                String COMMENT 'first line of the message',
     paths                  Array(String) COMMENT 'changed files; if there are many, an entry ending in / stands for files below it, and an empty entry for any file',
+    parents                Array(String) COMMENT 'its parents in git; empty unless it was imported, because webhooks name none',
     cherry_picked_from     Array(String) COMMENT 'commits named by the trailer "cherry picked from commit"',
     reverted_commits       Array(String) COMMENT 'commits named by "This reverts commit"',
     reverted_pull_requests Array(String) COMMENT 'pull requests named by "Reverts", as owner/repo#123, or #123 in the same repository',

@@ -2,10 +2,12 @@ package dev.hookline.factstore;
 
 import dev.hookline.facts.Scopes;
 import dev.hookline.facts.catalog.Catalog;
+import dev.hookline.facts.failure.MergedIncidents;
 import dev.hookline.facts.people.People;
 import dev.hookline.factstore.Inserts.Touch;
 import dev.hookline.model.Account;
 import dev.hookline.model.DeploymentReport;
+import dev.hookline.model.Incident;
 import dev.hookline.model.Issue;
 import dev.hookline.model.IssueTransition;
 import dev.hookline.model.ModelObject;
@@ -103,6 +105,7 @@ final class Organisation {
         shared.put(type.type(), reader.read(type.type(), "true"));
       }
     }
+    shared.put(Incident.class, MergedIncidents.resolve(shared(Incident.class)));
     if (all || tables.contains("issues")) {
       // This finds more than the incidents. The rules decide.
       String condition =

@@ -75,12 +75,12 @@ final class ChangeRows {
                 request, byNumber.getOrDefault(request.latest().number(), List.of()), people);
     for (Change change : changes.all()) {
       PullRequestHistory request = change.request();
-      if (request == null) {
-        facts.changes().add(commitRow(change));
-      } else {
+      if (request != null) {
         PullRequestFact row = requestRow(request, change, timesOf.apply(request));
         facts.pullRequests().add(row);
         facts.changes().add(changeRow(change, row));
+      } else if (!change.isOnlyRevert()) {
+        facts.changes().add(commitRow(change));
       }
     }
     for (PullRequestHistory request : changes.history().requests()) {

@@ -3,6 +3,7 @@ package dev.hookline.facts;
 import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.facts.deployment.ServiceDirectory;
 import dev.hookline.facts.failure.IncidentCandidate;
+import dev.hookline.facts.failure.MergedIncidents;
 import dev.hookline.facts.failure.Suspects;
 import dev.hookline.facts.graph.RepositoryObjects;
 import dev.hookline.facts.issue.IssueFacts;
@@ -27,7 +28,6 @@ import dev.hookline.model.WorkflowRun;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -124,14 +124,11 @@ final class ScopeObjects {
             IncidentCandidate.of(issue, fact, Suspects.ofIssue(issue, catalog, directory)));
       }
     }
-    Map<String, Incident> byId = new HashMap<>();
-    others.all(Incident.class).forEach(incident -> byId.put(incident.id(), incident));
-    others
-        .all(Incident.class)
+    MergedIncidents.resolve(others.all(Incident.class).toList())
         .forEach(
             one ->
                 incidentCandidates.add(
-                    IncidentCandidate.of(one, byId, Suspects.ofService(one.service(), directory))));
+                    IncidentCandidate.of(one, Suspects.ofService(one.service(), directory))));
     others
         .all(IncidentReport.class)
         .filter(report -> !report.isVoid())

@@ -140,6 +140,7 @@ class LargeMonorepoTest {
             false,
             "Change",
             List.of("s" + service + "/file"),
+            List.of(),
             Mentions.NONE));
   }
 

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.hookline.facts.catalog.Catalog;
+import dev.hookline.facts.failure.MergedIncidents;
 import dev.hookline.facts.people.People;
 import dev.hookline.facts.row.DeploymentFact;
 import dev.hookline.facts.row.IncidentFact;
 import dev.hookline.model.DeploymentReport;
+import dev.hookline.model.Incident;
 import dev.hookline.model.IncidentReport;
 import dev.hookline.model.Issue;
 import dev.hookline.model.ModelObject;
@@ -96,6 +98,21 @@ class ScopesTest {
         .containsExactly(
             tuple("nothing", "no deployed service of this name"),
             tuple("orders", "no deployment within the incident window"));
+  }
+
+  @Test
+  void aMergedIncidentEndsWithItsTargetInAnotherScope() {
+    Instant end = NOON.plusSeconds(600);
+    List<Incident> incidents =
+        MergedIncidents.resolve(
+            List.of(
+                new Incident(
+                    from("pagerduty"), "P1", 1, "orders", "", "high", NOON, NOON, "P2", ""),
+                new Incident(from("pagerduty"), "P2", 2, "app", "", "high", NOON, end, "", "")));
+
+    assertThat(compute(Stream.of(REPORTS.get(0), incidents.get(0))).deployments())
+        .extracting(DeploymentFact::recoveredAt)
+        .containsExactly(end);
   }
 
   private static DeliveryFacts compute(Stream<ModelObject> routed) {

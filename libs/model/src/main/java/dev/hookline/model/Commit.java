@@ -18,6 +18,7 @@ import java.util.List;
  * @param subject first line of the message
  * @param paths changed files; if there are many, an entry ending in / stands for files below it,
  *     and an empty entry for any file
+ * @param parents its parents in git; empty unless it was imported, because webhooks name none
  * @param mentions what its message refers to
  */
 public record Commit(
@@ -34,6 +35,7 @@ public record Commit(
     boolean authorIsBot,
     String subject,
     List<String> paths,
+    List<String> parents,
     Mentions mentions)
     implements ModelObject {
 
@@ -43,5 +45,6 @@ public record Commit(
     author = Limits.text(author);
     subject = Limits.text(subject);
     paths = ChangedPaths.limit(paths);
+    parents = Limits.list(parents);
   }
 }

@@ -25,7 +25,7 @@ public final class Pushes {
 
   private static final String COMMITS = "commits";
   private static final List<String> COMMIT_PATHS =
-      List.of("id", "distinct", "timestamp", "message", "added", "removed", "modified");
+      List.of("id", "distinct", "timestamp", "message", "added", "removed", "modified", "parents");
   private static final String BRANCHES = "refs/heads/";
   private static final String TAGS = "refs/tags/";
 
@@ -128,6 +128,7 @@ public final class Pushes {
         author.login().isEmpty() ? push.pusherIsBot() : author.kind() == ActorKind.BOT,
         Mentions.subject(message),
         paths.toList(),
+        fields.strings("parents").stream().filter(sha -> !sha.isEmpty() && !isZero(sha)).toList(),
         Mentions.parse(message));
   }
 

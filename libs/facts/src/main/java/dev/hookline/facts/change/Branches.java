@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Tells which pushes belong to a pull request, and whether it is a promotion. */
 final class Branches {
+  private static final int MAX_LATE_PUSHES = 20;
+
   private final History history;
   private final Map<String, List<PullRequestHistory>> byBranch = new HashMap<>();
   private final Map<String, List<PullRequestHistory>> byBase = new HashMap<>();
@@ -47,12 +49,24 @@ final class Branches {
     Instant since = earlier == 0 ? Instant.MIN : merges.get(earlier - 1).end();
     List<BranchPush> line = history.log().to(branch);
     int first = Timeline.countUntil(line, BranchPush::at, since);
-    int end = Timeline.countUntil(line, BranchPush::at, request.end());
+    int end = endOfPushes(line, request);
     int start = Math.max(first, end - 1);
     while (start > first && !line.get(start).created()) {
       start--;
     }
     return line.subList(start, end);
+  }
+
+  /** A push with the time of its receipt can be later than the merge of its commit. */
+  private static int endOfPushes(List<BranchPush> line, PullRequestHistory request) {
+    int end = Timeline.countUntil(line, BranchPush::at, request.end());
+    for (int i = end; i < Math.min(line.size(), end + MAX_LATE_PUSHES); i++) {
+      if (line.get(i).after().equals(request.latest().headSha())
+          && !line.get(i).firstSeen().isEmpty()) {
+        return i + 1;
+      }
+    }
+    return end;
   }
 
   /** Returns the commits that were first pushed to its branch, without others' merge commits. */

@@ -13,12 +13,15 @@ import org.jspecify.annotations.Nullable;
 public final class Change {
   private static final Duration MAX_COMMIT_AGE = Duration.ofDays(365);
 
+  private final int index;
   private final @Nullable PullRequestHistory request;
   private final List<Commit> commits;
   private final List<String> paths;
   private @Nullable String whyNot;
 
-  Change(@Nullable PullRequestHistory request, List<Commit> commits, List<String> paths) {
+  Change(
+      int index, @Nullable PullRequestHistory request, List<Commit> commits, List<String> paths) {
+    this.index = index;
     this.request = request;
     this.commits = commits;
     this.paths = paths;
@@ -29,6 +32,19 @@ public final class Change {
     return commit.authoredAt().isAfter(commit.pushedAt().minus(MAX_COMMIT_AGE))
         ? commit.authoredAt()
         : commit.pushedAt();
+  }
+
+  /** Returns its position in {@link Changes#all}. */
+  public int index() {
+    return index;
+  }
+
+  /**
+   * Returns whether it is a direct commit such as {@code Revert "Add search (#12)"}. That gets no
+   * row, because it names a pull request. It still takes its original back.
+   */
+  public boolean isOnlyRevert() {
+    return request == null && !commits.get(0).mentions().pullRequestNumbers().isEmpty();
   }
 
   /** Returns its pull request; null for a direct commit. */
@@ -79,7 +95,8 @@ public final class Change {
     return whyNot;
   }
 
-  boolean isPromotion() {
+  /** Returns whether it only moves merged changes to another branch. */
+  public boolean isPromotion() {
     return "promotion".equals(whyNot);
   }
 

@@ -5,11 +5,13 @@ import dev.hookline.facts.graph.History;
 import dev.hookline.facts.graph.PullRequestHistory;
 import dev.hookline.model.Commit;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,7 +25,8 @@ public final class Changes {
   private final Map<String, Change> byNumber = new HashMap<>();
   private final Map<String, Change> byCommit = new HashMap<>();
   private final Map<String, List<Change>> byHead = new HashMap<>();
-  private final List<List<Change>> deliveredByIndex;
+  private final int[][] deliveredByIndex;
+  private final PathIndex pathIndex;
 
   /** Finds the changes in a history. */
   public Changes(History history) {
@@ -42,7 +45,8 @@ public final class Changes {
       if (!change.isPromotion()) {
         change.commits().forEach(commit -> byCommit.putIfAbsent(commit.sha(), change));
       }
-      byCommit.put(change.sha(), change);
+      // A promotion by fast-forward has the merge commit of the last change that it moves.
+      byCommit.merge(change.sha(), change, (known, next) -> next.isPromotion() ? known : next);
       add(deliveredBy, change.sha(), change);
     }
     for (Commit commit : history.log().commits().values()) {
@@ -50,8 +54,10 @@ public final class Changes {
     }
     deliveredByIndex =
         history.graph().hashes().stream()
-            .map(sha -> List.copyOf(deliveredBy.getOrDefault(sha, List.of())))
-            .toList();
+            .map(sha -> deliveredBy.getOrDefault(sha, List.of()))
+            .map(list -> list.stream().mapToInt(Change::index).toArray())
+            .toArray(int[][]::new);
+    pathIndex = new PathIndex(all);
     for (Change change : all) {
       if (!change.isPromotion() && isBackport(change)) {
         change.exclude("backport");
@@ -69,9 +75,24 @@ public final class Changes {
     return all;
   }
 
-  /** Returns the changes whose merge commit this is, or that it is a cherry-pick of. */
-  public List<Change> deliveredBy(int commitIndex) {
-    return deliveredByIndex.get(commitIndex);
+  /**
+   * Visits the indexes of the changes whose merge commit this is, or that it is a cherry-pick of.
+   */
+  public void visitDeliveredBy(int commitIndex, IntConsumer visitor) {
+    for (int change : deliveredByIndex[commitIndex]) {
+      visitor.accept(change);
+    }
+  }
+
+  /**
+   * Returns the indexes of the changes that touch one of some directories, each ending in a slash.
+   * One whose files are unknown does. Without directories, all do.
+   */
+  public BitSet touching(List<String> directories) {
+    BitSet found = new BitSet();
+    found.set(0, directories.isEmpty() ? all.size() : 0);
+    directories.forEach(directory -> pathIndex.addTouching(directory, found));
+    return found;
   }
 
   /** Returns the merged pull requests with this final head. */
@@ -115,9 +136,10 @@ public final class Changes {
       if (push.onDefaultBranch()
           && onDefaultBranch.add(commit.sha())
           && !push.created()
-          && commit.mentions().pullRequestNumbers().isEmpty()
+          && (commit.mentions().pullRequestNumbers().isEmpty()
+              || !commit.mentions().revertedTitle().isEmpty())
           && !commit.subject().startsWith("Merge ")) {
-        all.add(new Change(null, List.of(commit), commit.paths()));
+        all.add(new Change(all.size(), null, List.of(commit), commit.paths()));
       }
     }
   }
@@ -128,12 +150,15 @@ public final class Changes {
     // A true merge lists the branch's own commits. A rebase or squash lists new ones.
     boolean listsBranch =
         !head.equals(request.sha()) && cameWithMerge.stream().anyMatch(c -> c.sha().equals(head));
+    // A fast-forward makes no commit, so all of the branch's commits arrive as they are.
+    List<Commit> landed = head.equals(request.sha()) ? own : cameWithMerge;
     List<String> paths =
         pathsOf(
             Stream.concat(
-                listsBranch ? Stream.empty() : cameWithMerge.stream(),
+                listsBranch ? Stream.empty() : landed.stream(),
                 Stream.ofNullable(history.log().commits().get(request.sha()))));
-    Change change = new Change(request, own, paths.isEmpty() ? pathsOf(own.stream()) : paths);
+    Change change =
+        new Change(all.size(), request, own, paths.isEmpty() ? pathsOf(own.stream()) : paths);
     if (branches.isPromotion(request)) {
       change.exclude("promotion");
     }
@@ -157,12 +182,18 @@ public final class Changes {
     if (originals.isEmpty()) {
       for (String number : commit.mentions().pullRequestNumbers()) {
         Change change = byNumber.get(number);
-        if (change != null && !change.sha().equals(commit.sha())) {
+        if (change != null && !change.sha().equals(commit.sha()) && existedAt(change, commit)) {
           originals.add(change);
         }
       }
     }
     return originals;
+  }
+
+  /** On GitLab, (#12) is an issue. A later merge request with that number is not meant. */
+  private static boolean existedAt(Change change, Commit commit) {
+    PullRequestHistory request = change.request();
+    return request != null && !request.latest().createdAt().isAfter(commit.pushedAt());
   }
 
   private static boolean isWhole(Change change, String hash) {

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /**
  * An attempt to deploy a commit, found by any rule.
@@ -36,10 +37,16 @@ public record Deployment(
   /**
    * What was deployed. Each text may be empty.
    *
-   * @param ref the branch that was requested
+   * @param ref the branch or tag that was requested
    * @param hashes possible commits of another repository, for GitOps
    */
   public record Code(String sha, String ref, String tag, List<String> hashes) {
+    private static final Pattern REF_PREFIX = Pattern.compile("^refs/(heads|tags)/");
+
+    public Code {
+      ref = REF_PREFIX.matcher(ref).replaceFirst("");
+    }
+
     static Code of(String sha, String ref) {
       return new Code(sha, ref, "", List.of());
     }

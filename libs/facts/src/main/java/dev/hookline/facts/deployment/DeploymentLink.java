@@ -49,16 +49,22 @@ public record DeploymentLink(
       boolean isKnown = history.graph().isKnown(sha);
       boolean isFirst = success.rollout().equals(rollouts.all().get(0));
       Map<Change, String> found = new LinkedHashMap<>();
-      changes.withHead(sha).forEach(change -> found.put(change, "commit"));
+      for (Change change : changes.withHead(sha)) {
+        // The head of a promotion is the tip of another branch, which may be live long before.
+        if (!change.isPromotion() || !deployment.liveAt().isBefore(change.mergedAt())) {
+          found.put(change, "commit");
+        }
+      }
       Function<String, IntConsumer> collect =
-          method ->
-              commit -> {
-                for (Change change : changes.deliveredBy(commit)) {
+          method -> {
+            IntConsumer add =
+                change -> {
                   if (service.covers(change)) {
-                    found.putIfAbsent(change, method);
+                    found.putIfAbsent(changes.all().get(change), method);
                   }
-                }
-              };
+                };
+            return commit -> changes.visitDeliveredBy(commit, add);
+          };
       history
           .graph()
           .visitNew(
@@ -73,7 +79,7 @@ public record DeploymentLink(
               links.put(
                   change,
                   new DeploymentLink(service.name(), deployment, success.rollout(), method, isOld));
-              if (!isOld && change.whyNot() == null) {
+              if (!isOld && change.whyNot() == null && !change.isOnlyRevert()) {
                 success.rollout().changes().add(change);
               }
             }

@@ -2,8 +2,10 @@ package dev.hookline.facts.deployment;
 
 import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.facts.graph.History;
+import dev.hookline.facts.graph.PullRequestHistory;
 import dev.hookline.facts.graph.RepositoryObjects;
 import dev.hookline.facts.graph.Timeline;
+import dev.hookline.model.Commit;
 import dev.hookline.model.DeploymentReport;
 import dev.hookline.model.DeploymentStatus;
 import dev.hookline.model.Release;
@@ -200,6 +202,9 @@ final class DeploymentRules {
             release -> {
               Tag tag = tags.get(release.tag());
               String sha = release.sha().isEmpty() && tag != null ? tag.sha() : release.sha();
+              if (sha.isEmpty() && history.graph().isKnown(release.ref())) {
+                sha = release.ref();
+              }
               return new Deployment(
                   objects.source(),
                   "release",
@@ -230,19 +235,30 @@ final class DeploymentRules {
   }
 
   private Stream<Deployment> fromMerges(Catalog.Rule rule) {
-    String branch = rule.branch().isEmpty() ? history.defaultBranch() : rule.branch();
     return history.merged().stream()
-        .filter(request -> request.latest().baseRef().equals(branch))
+        .filter(
+            request ->
+                rule.branch().isEmpty()
+                    ? wentIntoDefaultBranch(request)
+                    : request.latest().baseRef().equals(rule.branch()))
         .map(
             request ->
                 deployment(
                     rule,
                     Long.toString(request.latest().number()),
-                    Deployment.Code.of(request.sha(), branch),
+                    Deployment.Code.of(request.sha(), request.latest().baseRef()),
                     request.end(),
                     Deployment.Progress.success(request.end()),
                     request.latest().url(),
                     "pull_request:" + request.latest().id()));
+  }
+
+  /** The default branch may have been renamed since. */
+  private boolean wentIntoDefaultBranch(PullRequestHistory request) {
+    String base = request.latest().baseRef();
+    Commit commit = history.log().commits().get(request.sha());
+    return base.equals(history.defaultBranch())
+        || (commit != null && commit.onDefaultBranch() && commit.branch().equals(base));
   }
 
   private Map<String, Tag> newestTags() {

@@ -11,52 +11,133 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntConsumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Turns deployments of a repository with manifests into deployments of one service's code. */
 final class GitOps {
+
   private static final Comparator<Commit> NEWEST_FIRST =
       Comparator.comparing(Commit::pushedAt)
           .thenComparingLong(Commit::position)
           .thenComparing(Commit::sha)
           .reversed();
 
+  /** What ran in one production environment. An unknown commit of the code is empty. */
+  private static final class Environment {
+    final BitSet seen = new BitSet();
+    final Map<String, String> codeByManifests = new HashMap<>();
+    String live = "";
+    String previous = "";
+  }
+
   private final History manifests;
-  private final List<String> paths;
+  private final String path;
   private final List<String> hashes;
   private final History code;
-  private final Map<String, BitSet> seenByEnvironment = new HashMap<>();
+  private final Map<String, Environment> environments = new HashMap<>();
 
   GitOps(History manifests, String path, History code) {
     this.manifests = manifests;
-    this.paths = List.of(path);
+    this.path = path;
     this.hashes = manifests.graph().hashes();
     this.code = code;
   }
 
-  /** Takes the next success. Returns nothing if it brings no change of the service's manifests. */
+  /**
+   * Takes the next deployment, in the order of success. Returns nothing if it brings no change of
+   * the service's manifests. A report to the API names its service, so it always counts.
+   */
   Optional<Deployment> next(Deployment deployment) {
+    boolean isReport = deployment.method().equals("api");
+    String sha = manifests.graph().expand(deployment.code().sha());
+    if (isReport && !manifests.graph().isKnown(sha)) {
+      return Optional.of(deployment);
+    }
+    Optional<String> found =
+        deployment.isLive() ? goLive(deployment, sha) : codeOfAttempt(deployment, sha);
+    if (isReport) {
+      String unchanged = deployment.isLive() ? environmentOf(deployment).live : "";
+      return Optional.of(deployment.ofCode(deployment.source(), found.orElse(unchanged)));
+    }
+    return found.map(commit -> deployment.ofCode(code.repository().source(), commit));
+  }
+
+  /** One that did not go live in production is judged by its own commit alone. */
+  private Optional<String> codeOfAttempt(Deployment deployment, String sha) {
+    return Optional.ofNullable(manifests.log().commits().get(sha))
+        .filter(this::touches)
+        .map(commit -> codeOf(deployment, List.of(commit), new Environment()));
+  }
+
+  private Optional<String> goLive(Deployment deployment, String sha) {
+    Environment environment = environmentOf(deployment);
     List<Commit> touching = new ArrayList<>();
-    BitSet seen = seenByEnvironment.computeIfAbsent(deployment.target(), unused -> new BitSet());
     IntConsumer collect =
         index -> {
           Commit commit = manifests.log().commits().get(hashes.get(index));
-          if (commit != null && Service.touches(commit.paths(), paths)) {
+          if (touches(commit)) {
             touching.add(commit);
           }
         };
-    manifests.graph().visitNew(deployment.code().sha(), seen, collect, collect);
-    if (touching.isEmpty()) {
-      return Optional.empty();
-    }
+    manifests.graph().visitNew(sha, environment.seen, collect, collect);
     touching.sort(NEWEST_FIRST);
-    String sha =
-        Stream.concat(
-                deployment.code().hashes().stream(),
-                touching.stream().flatMap(commit -> commit.mentions().hashes().stream()))
-            .map(code.graph()::expand)
-            .filter(code.graph()::isKnown)
+    // Manifests that were live before bring their code back.
+    String next =
+        touching.isEmpty()
+            ? environment.codeByManifests.getOrDefault(sha, environment.live)
+            : codeOf(deployment, touching, environment);
+    environment.codeByManifests.put(sha, next);
+    boolean isOther = !next.equals(environment.live);
+    if (isOther) {
+      environment.previous = environment.live;
+      environment.live = next;
+    }
+    return touching.isEmpty() && (!isOther || next.isEmpty())
+        ? Optional.empty()
+        : Optional.of(next);
+  }
+
+  /**
+   * The payload decides, or else the newest message that names a commit. Of "from A to B", the one
+   * that is not live is meant. The revert of "deploy B" brings back what B replaced.
+   */
+  private String codeOf(Deployment deployment, List<Commit> touching, Environment environment) {
+    Optional<String> inPayload = known(deployment.code().hashes()).findFirst();
+    if (inPayload.isPresent()) {
+      return inPayload.get();
+    }
+    for (Commit commit : touching) {
+      List<String> named = known(commit.mentions().hashes()).toList();
+      // The revert of a revert deploys what the title names.
+      String title = commit.mentions().revertedTitle();
+      if (named.size() == 1 && !title.isEmpty() && !title.startsWith("Revert ")) {
+        return named.get(0).equals(environment.live) ? environment.previous : environment.live;
+      }
+      if (!named.isEmpty()) {
+        return named.stream()
+            .filter(sha -> !sha.equals(environment.live))
             .findFirst()
-            .orElse("");
-    return Optional.of(deployment.ofCode(code.repository().source(), sha));
+            .orElse(environment.live);
+      }
+    }
+    return "";
+  }
+
+  private Stream<String> known(List<String> candidates) {
+    return candidates.stream().map(code.graph()::expand).filter(code.graph()::isKnown);
+  }
+
+  private Environment environmentOf(Deployment deployment) {
+    return environments.computeIfAbsent(deployment.target(), unused -> new Environment());
+  }
+
+  /** An entry that is a directory stands for any file below it. */
+  private boolean touches(@Nullable Commit commit) {
+    return commit != null
+        && commit.paths().stream()
+            .anyMatch(
+                entry ->
+                    entry.startsWith(path)
+                        || ((entry.isEmpty() || entry.endsWith("/")) && path.startsWith(entry)));
   }
 }

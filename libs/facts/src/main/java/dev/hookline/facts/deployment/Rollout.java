@@ -58,7 +58,10 @@ public final class Rollout {
   void add(Deployment deployment) {
     environments.add(deployment.target());
     for (Instant failure : deployment.progress().failures()) {
-      if (failure.isAfter(deployment.liveAt())) {
+      // Within one second, only the last state tells the order.
+      if (failure.isAfter(deployment.liveAt())
+          || (failure.equals(deployment.liveAt())
+              && !deployment.progress().state().equals("success"))) {
         failedAt = Timeline.min(failedAt, failure);
       }
     }

@@ -4,6 +4,7 @@ import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.facts.change.Change;
 import dev.hookline.facts.change.Changes;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -13,7 +14,7 @@ import java.util.stream.Stream;
 public final class Service {
   private final String name;
   private final Set<String> aliases;
-  private final List<String> paths;
+  private final BitSet covered;
   private final Changes changes;
   private final List<Deployment> deployments = new ArrayList<>();
 
@@ -25,10 +26,11 @@ public final class Service {
         Stream.concat(Stream.of(name), entries.stream().map(Catalog.Service::name))
             .map(ServiceDirectory::lower)
             .collect(Collectors.toSet());
-    this.paths =
-        entries.stream().anyMatch(entry -> entry.paths().isEmpty())
-            ? List.of()
-            : entries.stream().flatMap(entry -> entry.paths().stream()).toList();
+    this.covered =
+        changes.touching(
+            entries.stream().anyMatch(entry -> entry.paths().isEmpty())
+                ? List.of()
+                : entries.stream().flatMap(entry -> entry.paths().stream()).toList());
   }
 
   /** Returns its name. Services that are deployed together have that of their repository. */
@@ -53,19 +55,15 @@ public final class Service {
 
   /** Returns whether a change touches its paths. One whose files are unknown does. */
   public boolean covers(Change change) {
-    return paths.isEmpty() || change.paths().isEmpty() || touches(change.paths(), paths);
+    return covers(change.index());
   }
 
-  /** An entry that is a directory stands for any file below it. */
-  static boolean touches(List<String> entries, List<String> directories) {
-    for (String entry : entries) {
-      for (String directory : directories) {
-        if (entry.startsWith(directory)
-            || ((entry.isEmpty() || entry.endsWith("/")) && directory.startsWith(entry))) {
-          return true;
-        }
-      }
-    }
-    return false;
+  boolean covers(int changeIndex) {
+    return covered.get(changeIndex);
+  }
+
+  /** Leaves the changes of another service of its repository to that one. */
+  void exclude(Service other) {
+    covered.andNot(other.covered);
   }
 }

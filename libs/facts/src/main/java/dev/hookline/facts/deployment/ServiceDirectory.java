@@ -28,6 +28,7 @@ public final class ServiceDirectory {
   private final Map<String, String> keyByShortName = new HashMap<>();
   private final Map<String, String> keyByCatalogService = new HashMap<>();
   private final Map<String, String> keyByReportedService = new HashMap<>();
+  private final Map<String, String> manifestsByService = new HashMap<>();
   private final Map<String, String> parents = new HashMap<>();
 
   /** Indexes the repositories of an organisation, and the services that the API reports. */
@@ -46,6 +47,7 @@ public final class ServiceDirectory {
       Catalog.DeployedFrom from = service.deployedFrom();
       if (from != null) {
         join(key, withName(from.repository()));
+        manifestsByService.put(lower(service.name()), withName(from.repository()));
       }
       if (!service.project().isEmpty()) {
         keyByProject.merge(lower(service.project()), key, this::join);
@@ -100,11 +102,17 @@ public final class ServiceDirectory {
     return keyByName.getOrDefault(lower(name), UNKNOWN);
   }
 
-  /** Returns the repository that a report names, or else that of its service. */
+  /**
+   * Returns the repository that a report names, or else that of its service. A report may name a
+   * repository that was renamed since, or the one with the service's manifests.
+   */
   String repositoryOf(DeploymentReport report) {
-    return report.repository().isEmpty()
-        ? keyByCatalogService.getOrDefault(lower(report.service()), withAnyName(report.service()))
-        : withName(report.repository());
+    String service = lower(report.service());
+    String named = withName(report.repository());
+    return named.equals(UNKNOWN) || named.equals(manifestsByService.get(service))
+        ? keyByCatalogService.getOrDefault(
+            service, report.repository().isEmpty() ? withAnyName(service) : UNKNOWN)
+        : named;
   }
 
   static String lower(String text) {

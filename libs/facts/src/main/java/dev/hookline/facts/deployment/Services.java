@@ -68,7 +68,12 @@ public final class Services {
             .filter(entry -> directory.withName(entry.repository()).equals(key))
             .toList();
     List<Listed> listed =
-        key.equals(ServiceDirectory.UNKNOWN) ? List.of() : group(entries, changes);
+        key.equals(ServiceDirectory.UNKNOWN)
+            ? List.of()
+            : group(
+                entries,
+                changes,
+                !reports.isEmpty() && deployments.getOrDefault(key, List.of()).isEmpty());
     Service rest = new Service(changes.history().repository().name(), List.of(), changes);
     boolean hasManifests = hasManifests(key);
     for (Deployment deployment : deployments.getOrDefault(key, List.of())) {
@@ -79,11 +84,14 @@ public final class Services {
       }
     }
     List<Service> services = new ArrayList<>();
-    for (Listed one : listed) {
-      addFromManifests(one);
-      services.add(one.service());
-    }
+    listed.forEach(one -> services.add(one.service()));
     addReports(reports, entries, changes, services);
+    listed.forEach(this::addFromManifests);
+    // What the catalog does not know does not deliver the changes of a service that it knows.
+    listed.stream()
+        .map(Listed::service)
+        .filter(service -> service.deployments().stream().anyMatch(Deployment::isLive))
+        .forEach(rest::exclude);
     if (!rest.deployments().isEmpty()
         || (services.isEmpty() && !hasManifests && !key.equals(ServiceDirectory.UNKNOWN))) {
       services.add(rest);
@@ -91,14 +99,16 @@ public final class Services {
     return services;
   }
 
-  /** Services that no deployment tells apart count as one. */
-  private static List<Listed> group(List<Catalog.Service> entries, Changes changes) {
+  /** Services that no deployment tells apart count as one. Reports tell all of them apart. */
+  private static List<Listed> group(
+      List<Catalog.Service> entries, Changes changes, boolean hasOnlyReports) {
     Map<List<Object>, List<Catalog.Service>> groups = new LinkedHashMap<>();
     for (Catalog.Service entry : entries) {
       List<Object> key =
           List.of(
               ServiceDirectory.lower(entry.environment()),
               entry.tags(),
+              hasOnlyReports && entry.deployedFrom() == null ? entry.name() : "",
               Optional.ofNullable(entry.deployedFrom()));
       groups.computeIfAbsent(key, unused -> new ArrayList<>()).add(entry);
     }
@@ -113,6 +123,7 @@ public final class Services {
   /** Services that name its tag or environment win over those that name none. */
   private static List<Service> ownersOf(Deployment deployment, List<Listed> listed) {
     String tag = deployment.code().tag();
+    String ref = deployment.code().ref();
     String target = deployment.target();
     List<Service> named = new ArrayList<>();
     List<Service> general = new ArrayList<>();
@@ -121,7 +132,16 @@ public final class Services {
       if (entry.deployedFrom() != null) {
         continue;
       }
-      if (!tag.isEmpty() && !entry.tags().isEmpty()) {
+      boolean fitsEnvironment =
+          entry.environment().isEmpty() || entry.environment().equalsIgnoreCase(target);
+      // A deployment or workflow run that a tag started has that tag as its ref.
+      if (tag.isEmpty()
+          && fitsEnvironment
+          && !entry.tags().isEmpty()
+          && !ref.isEmpty()
+          && Glob.matches(entry.tags(), ref)) {
+        named.add(one.service());
+      } else if (!tag.isEmpty() && !entry.tags().isEmpty()) {
         if (Glob.matches(entry.tags(), tag)) {
           named.add(one.service());
         }
@@ -134,20 +154,22 @@ public final class Services {
     return named.isEmpty() ? general : named;
   }
 
+  /** Adds the deployments of its manifests. Reports may name a commit of those, too. */
   private void addFromManifests(Listed listed) {
     Catalog.DeployedFrom from = listed.entry().deployedFrom();
     String key = from == null ? ServiceDirectory.UNKNOWN : directory.withName(from.repository());
     Changes manifests = repositories.get(key);
     if (from != null && manifests != null) {
+      String environment = listed.entry().environment();
+      List<Deployment> own = listed.service().deployments();
+      deployments.getOrDefault(key, List.of()).stream()
+          .filter(one -> environment.isEmpty() || environment.equalsIgnoreCase(one.target()))
+          .forEach(own::add);
+      List<Deployment> all = own.stream().sorted(Deployment.ORDER).toList();
+      own.clear();
       GitOps gitOps =
           new GitOps(manifests.history(), from.path(), listed.service().changes().history());
-      String environment = listed.entry().environment();
-      for (Deployment deployment : deployments.getOrDefault(key, List.of())) {
-        if (deployment.isLive()
-            && (environment.isEmpty() || environment.equalsIgnoreCase(deployment.target()))) {
-          gitOps.next(deployment).ifPresent(listed.service().deployments()::add);
-        }
-      }
+      all.forEach(one -> gitOps.next(one).ifPresent(own::add));
     }
   }
 

@@ -6,7 +6,6 @@ import dev.hookline.model.Incident;
 import dev.hookline.model.IncidentReport;
 import dev.hookline.model.Issue;
 import java.time.Instant;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,8 +27,6 @@ public record IncidentCandidate(
     @Nullable String whyNot,
     String url,
     String entityId) {
-
-  private static final int MAX_MERGES = 10;
 
   /** Returns whether the catalog calls an issue an incident. A deleted one is none. */
   public static boolean isIncident(Issue issue, Catalog catalog) {
@@ -58,13 +55,8 @@ public record IncidentCandidate(
         "issue:" + issue.id());
   }
 
-  /** Returns the incident of an on-call tool. One that was merged ends with its target. */
-  public static IncidentCandidate of(
-      Incident incident, Map<String, Incident> byId, Suspects suspects) {
-    Incident target = incident;
-    for (int i = 0; i < MAX_MERGES && target != null && !target.mergedInto().isEmpty(); i++) {
-      target = byId.get(target.mergedInto());
-    }
+  /** Returns the incident of an on-call tool, after {@link MergedIncidents#resolve}. */
+  public static IncidentCandidate of(Incident incident, Suspects suspects) {
     return new IncidentCandidate(
         incident.origin().source(),
         incident.id(),
@@ -72,7 +64,7 @@ public record IncidentCandidate(
         incident.title(),
         suspects,
         incident.createdAt(),
-        target == null ? null : target.resolvedAt(),
+        incident.resolvedAt(),
         "",
         incident.urgency().equals("low") ? "low urgency" : null,
         incident.url(),

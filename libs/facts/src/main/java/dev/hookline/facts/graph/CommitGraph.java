@@ -3,6 +3,7 @@ package dev.hookline.facts.graph;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -12,6 +13,7 @@ import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 
 /**
  * Commits with edges "contains". An edge is certain or a guess. The graph may have cycles, because
@@ -44,6 +46,14 @@ public final class CommitGraph {
 
   private final Map<String, Node> nodes = new LinkedHashMap<>();
   private final NavigableSet<String> sortedHashes = new TreeSet<>();
+
+  /**
+   * All edges as indexes, because each service of a monorepo walks the whole graph. Those of commit
+   * i start at {@code firstEdge[i]}. A guess is stored as the complement of its index.
+   */
+  private int[] edges = {};
+
+  private int[] firstEdge = {};
   private long searches;
   private long visits;
 
@@ -105,24 +115,29 @@ public final class CommitGraph {
   public void visitNew(String sha, BitSet seen, IntConsumer certain, IntConsumer guessed) {
     Node start = nodes.get(sha);
     if (start != null) {
-      Deque<Node> guesses = new ArrayDeque<>();
-      visit(new ArrayDeque<>(List.of(start)), guesses, seen, certain);
-      visit(guesses, guesses, seen, guessed);
+      List<Integer> guesses = new ArrayList<>();
+      visit(start.index, guesses, seen, certain);
+      for (int i = 0; i < guesses.size(); i++) {
+        visit(guesses.get(i), guesses, seen, guessed);
+      }
     }
   }
 
-  private static void visit(
-      Deque<Node> open, Deque<Node> guesses, BitSet seen, IntConsumer visitor) {
-    while (!open.isEmpty()) {
-      Node node = open.remove();
-      if (!seen.get(node.index)) {
-        seen.set(node.index);
-        visitor.accept(node.index);
-        for (Node next : node.contained) {
-          open.add(next);
-        }
-        for (Node next : node.guessed) {
-          guesses.add(next);
+  private void visit(int start, List<Integer> guesses, BitSet seen, IntConsumer visitor) {
+    int[] open = {start};
+    int size = 1;
+    while (size > 0) {
+      int commit = open[--size];
+      if (!seen.get(commit)) {
+        seen.set(commit);
+        visitor.accept(commit);
+        for (int i = firstEdge[commit]; i < firstEdge[commit + 1]; i++) {
+          if (edges[i] < 0) {
+            guesses.add(~edges[i]);
+          } else {
+            open = size < open.length ? open : Arrays.copyOf(open, 2 * size);
+            open[size++] = edges[i];
+          }
         }
       }
     }
@@ -164,6 +179,15 @@ public final class CommitGraph {
         addEdge(gap.later(), gap.earlier());
       }
     }
+    firstEdge = new int[nodes.size() + 1];
+    IntStream.Builder all = IntStream.builder();
+    for (Node node : nodes.values()) {
+      node.contained.forEach(next -> all.add(next.index));
+      node.guessed.forEach(next -> all.add(~next.index));
+      firstEdge[node.index + 1] =
+          firstEdge[node.index] + node.contained.size() + node.guessed.size();
+    }
+    edges = all.build().toArray();
   }
 
   private Node node(String sha) {

@@ -36,6 +36,7 @@ final class Edges {
         edges.tips.add(push.after());
       }
     }
+    log.parents().forEach((sha, parents) -> parents.forEach(one -> edges.graph.addEdge(sha, one)));
     requests.forEach(edges::addRequest);
     edges
         .statesByBranch
@@ -72,25 +73,25 @@ final class Edges {
     String parent = "";
     if (!isNewBranch && !push.forced()) {
       parent = push.before().isEmpty() ? previous : push.before();
-      if (!previous.isEmpty() && !parent.equals(previous)) {
+      if (!previous.isEmpty() && !parent.equals(previous) && !log.parents().containsKey(parent)) {
         gaps.add(new CommitGraph.Gap(push.at(), parent, previous));
       }
     } else if (!push.commits().isEmpty() && !push.onDefaultBranch()) {
       parent = branchPoint(push, isNewBranch);
     }
-    graph.addEdge(push.after(), parent);
-    push.commits().forEach(commit -> graph.addEdge(push.after(), commit.sha()));
+    infer(push.after(), parent);
+    push.commits().forEach(commit -> infer(push.after(), commit.sha()));
     String previousForeign = "";
     for (Commit commit : push.firstSeen()) {
       // Its first push was lost. A rebase or merge brought it here, so it lacks this branch's work.
       boolean isForeign = !commit.isNew() && !push.onDefaultBranch();
       if (!tips.contains(commit.sha())) {
-        graph.addEdge(commit.sha(), isForeign ? previousForeign : parent);
+        infer(commit.sha(), isForeign ? previousForeign : parent);
       }
       parent = commit.sha();
       if (isForeign) {
         if (!tips.contains(commit.sha())) {
-          graph.addGuess(commit.sha(), log.tip(baseOf(push), commit.authoredAt()));
+          guess(commit.sha(), log.tip(baseOf(push), commit.authoredAt()));
         }
         previousForeign = commit.sha();
       }
@@ -106,6 +107,19 @@ final class Edges {
         && afterAt.isBefore(beforeAt)
         && beforeAt.isBefore(push.at())
         && push.firstSeen().isEmpty();
+  }
+
+  /** Adds an edge that a push suggests, unless the commit's real parents are known. */
+  private void infer(String sha, String contained) {
+    if (!log.parents().containsKey(sha)) {
+      graph.addEdge(sha, contained);
+    }
+  }
+
+  private void guess(String sha, String contained) {
+    if (!log.parents().containsKey(sha)) {
+      graph.addGuess(sha, contained);
+    }
   }
 
   /** Returns the base branch of the branch's next pull request event, if there is one. */
@@ -124,7 +138,7 @@ final class Edges {
       return state.baseSha().isEmpty() ? log.tip(state.baseRef(), push.at()) : state.baseSha();
     }
     if (isNewBranch) {
-      graph.addGuess(push.commits().get(0).sha(), log.tip(defaultBranch, push.at()));
+      guess(push.commits().get(0).sha(), log.tip(defaultBranch, push.at()));
     }
     return "";
   }

@@ -76,8 +76,9 @@ public record PullRequestHistory(
     for (BranchPush push : log.pushes()) {
       for (Commit commit : push.commits()) {
         List<String> numbers = commit.mentions().pullRequestNumbers();
-        if (push.byBot() && !numbers.isEmpty()) {
-          landed.putIfAbsent(List.of(push.branch(), numbers.get(numbers.size() - 1)), commit);
+        String number = numbers.isEmpty() ? "" : numbers.get(numbers.size() - 1);
+        if (push.byBot() && commit.subject().strip().endsWith("(#" + number + ")")) {
+          landed.putIfAbsent(List.of(push.branch(), number), commit);
         }
       }
     }

@@ -25,12 +25,16 @@ public final class PushLog {
 
   private final List<BranchPush> pushes = new ArrayList<>();
   private final Map<String, Commit> commits = new LinkedHashMap<>();
+  private final Map<String, List<String>> parents = new LinkedHashMap<>();
   private final SortedMap<String, List<BranchPush>> branches = new TreeMap<>();
 
   PushLog(RepositoryObjects objects, Predicate<Push> isByBot) {
     for (BranchPush listed : inOrder(read(objects, isByBot))) {
       List<Commit> firstSeen = new ArrayList<>();
       for (Commit commit : listed.commits()) {
+        if (!commit.parents().isEmpty()) {
+          parents.putIfAbsent(commit.sha(), commit.parents());
+        }
         if (commits.putIfAbsent(commit.sha(), commit) == null) {
           firstSeen.add(commit);
         }
@@ -68,6 +72,11 @@ public final class PushLog {
     List<BranchPush> line = to(branch);
     int next = Timeline.countUntil(line, BranchPush::at, at);
     return next < line.size() && !line.get(next).before().equals(tip(branch, at));
+  }
+
+  /** Returns the parents of the imported commits. */
+  Map<String, List<String>> parents() {
+    return parents;
   }
 
   Collection<List<BranchPush>> branches() {

@@ -20,16 +20,17 @@ import org.jspecify.annotations.Nullable;
  * @param createdAt when it was created
  * @param succeededAt when it succeeded first; null if it did not
  * @param brokeAt when it last reported the status failure or error; null if it did not
- * @param failed whether it succeeded and then needed intervention: an incident, a rollback, or a
- *     failure afterwards
+ * @param failed whether it succeeded and then needed intervention: an incident, a rollback, a
+ *     revert, or a failure afterwards
  * @param failure why it failed: incident, rolled back, reverted or failure status; null if it did
  *     not
- * @param recoveredAt when a failed deployment was fixed: its incidents were resolved, or else it or
- *     the next deployment succeeded
+ * @param recoveredAt when a failed deployment was fixed: by a rollback, a revert, the resolution of
+ *     its incidents, or else the next success
  * @param recoverySeconds from its success to its recovery
  * @param incidents number of its incidents
  * @param isRollback whether it brought back an older commit
- * @param isRework whether it was a rollback, or made while an incident of its service was open
+ * @param isRework whether it was a rollback or a revert, or was made between a failure and its
+ *     recovery
  * @param counted whether the DORA metrics count it
  * @param whyNot the reason if they do not
  * @param url page of the deployment, such as its log

@@ -82,6 +82,7 @@ final class BuiltHistory {
             false,
             "Change",
             List.of(path),
+            List.of(),
             Mentions.NONE));
   }
 

@@ -10,10 +10,14 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.URLEncoder;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The pushes to the default branch. Their order determines which deployment contains which merge.
@@ -25,7 +29,7 @@ final class PushEvents {
   /** A commit may be pushed long after it was made. */
   private static final Duration COMMIT_AGE = Duration.ofDays(30);
 
-  private record Commit(Instant authoredAt, String parent) {}
+  private record Commit(Instant authoredAt, List<String> parents) {}
 
   private PushEvents() {}
 
@@ -50,18 +54,16 @@ final class PushEvents {
                     text(commit, "/sha"),
                     new Commit(
                         time(commit, "/commit/author/date"),
-                        commit.at("/parents/0/sha").asText())));
+                        commit
+                            .path("parents")
+                            .valueStream()
+                            .map(parent -> parent.path("sha").asText(""))
+                            .toList())));
     // Oldest first: a commit belongs to the first push that brought it.
     for (int i = pushes.size() - 1; i >= 0; i--) {
       JsonNode push = pushes.get(i);
-      List<JsonNode> commits = new ArrayList<>();
       known.remove(text(push, "/before"));
-      String sha = text(push, "/after");
-      while (known.containsKey(sha) && commits.size() < MAX_COMMITS) {
-        Commit commit = known.remove(sha);
-        commits.add(0, commit(sha, commit.authoredAt(), List.of()));
-        sha = commit.parent();
-      }
+      List<JsonNode> commits = removeAncestors(text(push, "/after"), known);
       if (!commits.isEmpty()) {
         repository.offer(
             "push", time(push, "/timestamp"), push.path("actor"), push(branch, commits));
@@ -69,7 +71,31 @@ final class PushEvents {
     }
   }
 
-  static JsonNode commit(String sha, Instant authoredAt, List<String> files) {
+  /** Takes a commit and its ancestors out of the known ones. Returns the newest, parents first. */
+  private static List<JsonNode> removeAncestors(String head, Map<String, Commit> known) {
+    List<JsonNode> commits = new ArrayList<>();
+    Set<String> entered = new HashSet<>();
+    Deque<String> open = new ArrayDeque<>(List.of(head));
+    while (!open.isEmpty()) {
+      String sha = open.element();
+      Commit commit = known.get(sha);
+      if (commit == null) {
+        open.pop();
+      } else if (entered.add(sha)) {
+        for (int i = commit.parents().size() - 1; i >= 0; i--) {
+          open.push(commit.parents().get(i));
+        }
+      } else {
+        known.remove(open.pop());
+        commits.add(
+            commit(sha, commit.authoredAt(), List.of())
+                .setAll(object("parents", commit.parents())));
+      }
+    }
+    return commits.subList(Math.max(0, commits.size() - MAX_COMMITS), commits.size());
+  }
+
+  static ObjectNode commit(String sha, Instant authoredAt, List<String> files) {
     return object("id", sha, "distinct", true, "timestamp", authoredAt, "modified", files);
   }
 

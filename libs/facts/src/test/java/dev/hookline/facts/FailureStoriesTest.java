@@ -1,0 +1,184 @@
+package dev.hookline.facts;
+
+import static dev.hookline.facts.Story.commit;
+import static dev.hookline.facts.Story.sha;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import dev.hookline.facts.row.ChangeFact;
+import dev.hookline.facts.row.DeploymentFact;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Which rollouts fail and which repair them, in stories that the cases do not tell. */
+class FailureStoriesTest {
+
+  private static final String GITOPS =
+      "services: {shop: {repository: acme/shop, deployed_from: {repository: acme/fleet, path: shop}}}";
+
+  @ParameterizedTest
+  @ValueSource(strings = {"github", "gitlab"})
+  void aRollbackFailsWhatItReplacesAndTheRedeploymentIsANewRollout(String source) {
+    Story story = new Story(source);
+    story.squash(1, "main", "a");
+    story.squash(2, "main", "a");
+    for (String commit : new String[] {"m1", "m2", "m1", "m2"}) {
+      story.deploy(commit, "main", "prod-eu", "success");
+      story.deploy(commit, "main", "prod-us", "success");
+    }
+
+    assertThat(story.rows("").rollouts())
+        .extracting(DeploymentFact::deploymentId, DeploymentFact::failure, DeploymentFact::isRework)
+        .containsExactly(
+            tuple("1", null, false),
+            tuple("3", "rolled back", false),
+            tuple("5", null, true),
+            tuple("7", null, false));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"github", "gitlab"})
+  void reportsWithAbbreviatedCommitsShowARollback(String source) {
+    Story story = new Story(source);
+    story.squash(1, "main", "a");
+    story.squash(2, "main", "a");
+    for (String commit : new String[] {"m1", "m2", "m1"}) {
+      story.report("shop", "", commit, "success");
+    }
+
+    assertSecondWasRolledBack(story.rows(""));
+  }
+
+  @Test
+  void aFailureInTheSecondOfTheSuccessCountsIfItIsTheLastState() {
+    Story story = new Story("github");
+    story.squash(1, "main", "a");
+    story.deploy("root", "main", "production", "failure", "success");
+    story.deploy("m1", "main", "production", "success", "failure");
+
+    assertThat(story.rows("").rollouts())
+        .extracting(DeploymentFact::failure)
+        .containsExactly(null, "failure status");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"github", "gitlab"})
+  void aPushedRevertThatNamesAPullRequestIsNoChangeButFailsTheRollout(String source) {
+    Story story = new Story(source);
+    story.squash(1, "main", "a");
+    story.deploy("m1");
+    story.push("main", commit("r", "Revert \"Change 1 (#1)\"\n\nThis reverts commit " + sha("m1")));
+    story.deploy("r");
+
+    CaseRows rows = story.rows("");
+
+    assertThat(rows.all(ChangeFact.class)).hasSize(1);
+    assertThat(rows.rollouts())
+        .extracting(DeploymentFact::failure, DeploymentFact::isRework)
+        .containsExactly(tuple("reverted", false), tuple(null, true));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"github", "gitlab"})
+  void aRevertAfterTheWindowIsOnlyRework(String source) {
+    Story story = new Story(source);
+    story.squash(1, "main", "a");
+    story.deploy("m1");
+    story.skip(48);
+    story.push("main", commit("r", "Revert \"Change 1\""));
+    story.deploy("r");
+
+    assertThat(story.rows("").rollouts())
+        .extracting(DeploymentFact::failed, DeploymentFact::isRework)
+        .containsExactly(tuple(false, false), tuple(false, true));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"github", "gitlab"})
+  void aRevertOfTheManifestsIsARollback(String source) {
+    Story story = new Story(source);
+    twoManifests(story);
+    story.deploy("f1");
+    story.deploy("f2");
+    story.push("main", commit("f3", "Revert \"Deploy " + sha("m2") + "\"", "shop/values.yaml"));
+    story.deploy("f3");
+
+    assertSecondWasRolledBack(story.rows(GITOPS));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"github", "gitlab"})
+  void aMessageMayNameTheOldCommitBeforeTheNewOne(String source) {
+    Story story = new Story(source);
+    twoManifests(story);
+    story.deploy("f1");
+    story.deploy("f2");
+    story.push("main", commit("f3", "From " + sha("m2") + " to " + sha("m1"), "shop/values.yaml"));
+    story.deploy("f3");
+
+    assertSecondWasRolledBack(story.rows(GITOPS));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"github", "gitlab"})
+  void deployingOlderManifestsIsARollback(String source) {
+    Story story = new Story(source);
+    twoManifests(story);
+    for (String commit : new String[] {"f1", "f2", "f2", "f1"}) {
+      story.deploy(commit);
+    }
+
+    assertSecondWasRolledBack(story.rows(GITOPS));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"github", "gitlab"})
+  void aReportMayNameTheCommitOfTheManifests(String source) {
+    Story story = new Story(source);
+    twoManifests(story);
+    story.report("shop", "", "f1", "success");
+    story.report("shop", "acme/fleet", "f2", "success");
+    story.report("shop", "", "m1", "success");
+
+    assertSecondWasRolledBack(story.rows(GITOPS));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"github", "gitlab"})
+  void manifestsThatDidNotGoLiveAreListedAndShipNothing(String source) {
+    Story story = new Story(source);
+    twoManifests(story);
+    story.deploy("f2", "main", "staging", "success");
+    story.deploy("f2", "main", "production", "failure");
+    story.deploy("f1");
+
+    CaseRows rows = story.rows(GITOPS).in(1);
+
+    assertThat(rows.all(DeploymentFact.class))
+        .extracting(DeploymentFact::sha, DeploymentFact::whyNot)
+        .containsExactly(
+            tuple(sha("m1"), null),
+            tuple(sha("m2"), "not production"),
+            tuple(sha("m2"), "never succeeded"));
+    assertThat(rows.pullRequest(2).deployedAt()).isNull();
+  }
+
+  /** The manifests f1 and f2 name the commits m1 and m2 of the code. */
+  private static void twoManifests(Story story) {
+    story.squash(1, "main", "a");
+    story.squash(2, "main", "a");
+    story.in(2, "acme/fleet", "main");
+    story.push("main", commit("f1", "Deploy " + sha("m1").substring(0, 7), "shop/values.yaml"));
+    story.push("main", commit("f2", "Deploy " + sha("m2"), "shop/values.yaml"));
+  }
+
+  private static void assertSecondWasRolledBack(CaseRows rows) {
+    assertThat(rows.rollouts())
+        .extracting(DeploymentFact::sha, DeploymentFact::failure, DeploymentFact::isRollback)
+        .containsExactly(
+            tuple(sha("m1"), null, false),
+            tuple(sha("m2"), "rolled back", false),
+            tuple(sha("m1"), null, true));
+  }
+}

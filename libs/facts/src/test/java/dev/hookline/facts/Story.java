@@ -1,0 +1,315 @@
+package dev.hookline.facts;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hookline.facts.TestObjects.Delivery;
+import dev.hookline.facts.catalog.Catalog;
+import dev.hookline.facts.people.People;
+import dev.hookline.model.Account;
+import dev.hookline.model.DeploymentReport;
+import dev.hookline.model.ModelObject;
+import dev.hookline.model.Origin;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+/**
+ * Tells what a team did, as webhooks of GitHub or GitLab. Commits have short names such as "m1".
+ * Each event happens an hour after the one before. Deployments are numbered from 1.
+ */
+final class Story {
+
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final Map<String, Object> ADA = map("id", 7, "login", "ada", "username", "ada");
+
+  private final String source;
+  private final List<Delivery> deliveries = new ArrayList<>();
+  private final List<ModelObject> objects = new ArrayList<>();
+  private final Map<String, String> tips = new HashMap<>();
+  private Instant now = Instant.parse("2026-03-02T00:00:00Z");
+  private long repoId = 1;
+  private String repository = "acme/shop";
+  private String defaultBranch = "main";
+  private int deployments;
+
+  Story(String source) {
+    this.source = source;
+    push("main", commit("root", "Start", "README"));
+  }
+
+  static String sha(String name) {
+    return UUID.nameUUIDFromBytes(name.getBytes(UTF_8)).toString().replace("-", "") + "00000000";
+  }
+
+  static Map<String, Object> commit(String name, String message, String... paths) {
+    return map("id", sha(name), "message", message, "modified", List.of(paths));
+  }
+
+  static Map<String, Object> imported(String name, String... parents) {
+    return map("id", sha(name), "parents", List.of(parents).stream().map(Story::sha).toList());
+  }
+
+  /** Tells the following events in this repository. */
+  void in(long id, String name, String branch) {
+    repoId = id;
+    repository = name;
+    defaultBranch = branch;
+  }
+
+  void skip(int hours) {
+    now = now.plus(Duration.ofHours(hours));
+  }
+
+  Instant now() {
+    return now;
+  }
+
+  /** Creates a branch at a commit, without an event. */
+  void branch(String branch, String commit) {
+    tips.put(repoId + branch, sha(commit));
+  }
+
+  void push(String branch, Map<?, ?>... commits) {
+    String after = String.valueOf(commits[commits.length - 1].get("id"));
+    String before = tips.getOrDefault(repoId + branch, "0".repeat(40));
+    tips.put(repoId + branch, after);
+    send(
+        "push",
+        map(
+            "ref",
+            "refs/heads/" + branch,
+            "before",
+            before,
+            "after",
+            after,
+            "commits",
+            List.of(commits)));
+  }
+
+  /** Pushes an annotated tag. */
+  void tag(String name, String commit) {
+    send(
+        isGitLab() ? "tag_push" : "push",
+        map(
+            "ref",
+            "refs/tags/" + name,
+            "after",
+            sha(name),
+            "checkout_sha",
+            sha(commit),
+            "head_commit",
+            map("id", sha(commit))));
+  }
+
+  /** Opens and merges a pull request. Its push is told on its own. */
+  void merge(int number, String branch, String head, String base, String mergeCommit) {
+    String created = now.plus(Duration.ofHours(1)).toString();
+    for (boolean merged : List.of(false, true)) {
+      String at = now.plus(Duration.ofHours(1)).toString();
+      Map<String, Object> request =
+          map(
+              "id",
+              100 * repoId + number,
+              "title",
+              "Change " + number,
+              "created_at",
+              created,
+              "updated_at",
+              at);
+      if (merged) {
+        request.putAll(map("merged", true, "merged_at", at, "merge_commit_sha", sha(mergeCommit)));
+      }
+      if (isGitLab()) {
+        request.putAll(
+            map(
+                "iid",
+                number,
+                "author_id",
+                7,
+                "action",
+                merged ? "merge" : "open",
+                "state",
+                merged ? "merged" : "opened"));
+        request.putAll(
+            map(
+                "source_project_id",
+                repoId,
+                "source_branch",
+                branch,
+                "target_branch",
+                base,
+                "last_commit",
+                map("id", sha(head))));
+        send("merge_request", map("object_attributes", request));
+      } else {
+        request.putAll(
+            map(
+                "number",
+                number,
+                "user",
+                ADA,
+                "state",
+                merged ? "closed" : "open",
+                "base",
+                map("ref", base)));
+        request.put("head", map("ref", branch, "sha", sha(head), "repo", map("id", repoId)));
+        send("pull_request", map("action", merged ? "closed" : "opened", "pull_request", request));
+      }
+    }
+  }
+
+  /** Squashes the new branch with the commit "hN" into the commit "mN". */
+  void squash(int number, String base, String path) {
+    push("topic-" + number, commit("h" + number, "Work", path));
+    merge(number, "topic-" + number, "h" + number, base, "m" + number);
+    push(base, commit("m" + number, "Change " + number, path));
+  }
+
+  void deploy(String commit) {
+    deploy(commit, defaultBranch, "production", "success");
+  }
+
+  /** Reports the states within one second. */
+  void deploy(String commit, String ref, String environment, String... states) {
+    int id = ++deployments;
+    String at = now.plus(Duration.ofHours(1)).toString();
+    skip(1);
+    for (int i = 0; i < states.length; i++) {
+      skip(-1);
+      if (isGitLab()) {
+        send(
+            "deployment",
+            map(
+                "deployment_id",
+                id,
+                "status",
+                states[i].replace("failure", "failed"),
+                "status_changed_at",
+                at,
+                "environment",
+                environment,
+                "ref",
+                ref,
+                "commit_url",
+                "https://git.example/commit/" + sha(commit)));
+      } else {
+        send(
+            "deployment_status",
+            map(
+                "action",
+                "created",
+                "deployment",
+                map(
+                    "id",
+                    id,
+                    "sha",
+                    sha(commit),
+                    "ref",
+                    ref,
+                    "environment",
+                    environment,
+                    "created_at",
+                    at),
+                "deployment_status",
+                map(
+                    "id",
+                    10 * id + i,
+                    "state",
+                    states[i],
+                    "environment",
+                    environment,
+                    "created_at",
+                    at)));
+      }
+    }
+  }
+
+  /** Publishes a release on GitHub. */
+  void release(String tag, String target, boolean isPrerelease) {
+    String at = now.plus(Duration.ofHours(1)).toString();
+    send(
+        "release",
+        map(
+            "action",
+            "published",
+            "release",
+            map(
+                "id",
+                ++deployments,
+                "tag_name",
+                tag,
+                "target_commitish",
+                target,
+                "prerelease",
+                isPrerelease,
+                "published_at",
+                at)));
+  }
+
+  /** Reports a deployment to the API, with an abbreviated commit. */
+  void report(String service, String named, String commit, String status) {
+    skip(1);
+    String id = Integer.toString(++deployments);
+    Origin origin = new Origin(TestObjects.ORG, "api", id, 1);
+    objects.add(
+        new DeploymentReport(
+            origin,
+            id,
+            service,
+            named,
+            sha(commit).substring(0, 7),
+            "production",
+            status,
+            now,
+            "",
+            ""));
+  }
+
+  /** Computes the rows, and checks that the reverse order gives the same. */
+  CaseRows rows(String yaml) {
+    Catalog catalog = TestCatalogs.parse(yaml);
+    List<ModelObject> all = new ArrayList<>(TestObjects.of(deliveries));
+    all.addAll(objects);
+    People people = People.of(catalog, TestObjects.only(Account.class, all), List.of());
+    CaseRows rows =
+        new CaseRows(DeliveryFacts.compute(TestObjects.ORG, catalog, people, all).all());
+    Collections.reverse(all);
+    assertThat(DeliveryFacts.compute(TestObjects.ORG, catalog, people, all).all())
+        .isEqualTo(rows.facts());
+    return rows;
+  }
+
+  private boolean isGitLab() {
+    return source.equals("gitlab");
+  }
+
+  private void send(String event, Map<String, Object> body) {
+    skip(1);
+    body.put(isGitLab() ? "user" : "sender", ADA);
+    body.put(
+        isGitLab() ? "project" : "repository",
+        map(
+            "id",
+            repoId,
+            isGitLab() ? "path_with_namespace" : "full_name",
+            repository,
+            "default_branch",
+            defaultBranch));
+    deliveries.add(new Delivery(source, event, JSON.valueToTree(body).toString(), now));
+  }
+
+  private static Map<String, Object> map(Object... keysAndValues) {
+    Map<String, Object> map = new HashMap<>();
+    for (int i = 0; i < keysAndValues.length; i += 2) {
+      map.put((String) keysAndValues[i], keysAndValues[i + 1]);
+    }
+    return map;
+  }
+}
