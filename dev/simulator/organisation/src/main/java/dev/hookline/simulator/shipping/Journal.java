@@ -17,7 +17,7 @@ final class Journal {
 
   static final ObjectMapper JSON = new ObjectMapper();
 
-  private record Landed(Revision commit, Revision work, String title, boolean isNewWork) {}
+  private record Landed(Revision commit, String title, boolean isNewWork) {}
 
   private record Live(Revision version, Predicate<String> isBuiltFrom, Instant at) {
     boolean runs(Revision work) {
@@ -75,10 +75,9 @@ final class Journal {
    * Notes a change. Promotions, backports and manifests are no new work.
    *
    * @param commit what its merge or push made
-   * @param work the last commit of the work that it brings
    */
-  void land(Revision commit, Revision work, String title, boolean isNewWork) {
-    landed.add(new Landed(commit, work, title, isNewWork));
+  void land(Revision commit, String title, boolean isNewWork) {
+    landed.add(new Landed(commit, title, isNewWork));
   }
 
   /** Notes that a version of a service, which is built from some paths, is live from now on. */
@@ -99,7 +98,7 @@ final class Journal {
       String sha = change.commit().sha();
       Instant at =
           versions.stream()
-              .filter(live -> live.runs(change.work()))
+              .filter(live -> live.runs(change.commit()))
               .map(Live::at)
               .findFirst()
               .orElse(null);

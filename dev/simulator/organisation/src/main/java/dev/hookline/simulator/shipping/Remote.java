@@ -49,7 +49,7 @@ final class Remote {
   void pushDirectly(String branch, String path) {
     List<Revision> commits = write(tip(branch), path);
     push(branch, last(commits), commits);
-    commits.forEach(commit -> journal.land(commit, commit, commit.subject(), true));
+    commits.forEach(commit -> journal.land(commit, commit.subject(), true));
   }
 
   /** Opens a pull request with one to three new commits. */
@@ -178,9 +178,7 @@ final class Remote {
         .put("merge_commit_sha", result.sha());
     journal.send("pull_request", body);
     sendPush(request.base(), result, commits);
-    // A promotion writes nothing. What it brings may be live already, as when main is merged back.
-    Revision work = request.commits().isEmpty() ? tip(request.branch()) : result;
-    journal.land(result, work, request.title(), isNewWork);
+    journal.land(result, request.title(), isNewWork);
     return result;
   }
 
