@@ -32,7 +32,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
-import org.jspecify.annotations.Nullable;
 
 /** The facts that a file of resources/cases gives. */
 record CaseRows(List<Fact> facts) {
@@ -51,10 +50,6 @@ record CaseRows(List<Fact> facts) {
           .containsExactlyElementsOf(facts);
     }
     return new CaseRows(facts);
-  }
-
-  static @Nullable Double hours(@Nullable Long seconds) {
-    return seconds == null ? null : Math.round(seconds / 36.0) / 100.0;
   }
 
   <T extends Fact> List<T> all(Class<T> type) {
@@ -77,31 +72,11 @@ record CaseRows(List<Fact> facts) {
     return found.get(0);
   }
 
-  @Nullable Double leadHoursOf(long number) {
-    return hours(pullRequest(number).leadSeconds());
-  }
-
-  /** Returns the lead times of the counted changes, shortest first. */
-  List<Double> leadHours() {
-    return all(ChangeFact.class).stream()
-        .filter(ChangeFact::counted)
-        .map(change -> requireNonNull(hours(change.leadSeconds())))
-        .sorted()
-        .toList();
-  }
-
   /** Returns the counted deployments, oldest first. */
   List<DeploymentFact> rollouts() {
     return all(DeploymentFact.class).stream()
         .filter(DeploymentFact::counted)
         .sorted(Comparator.comparing(DeploymentFact::succeededAt))
-        .toList();
-  }
-
-  List<Double> recoveryHours() {
-    return rollouts().stream()
-        .filter(rollout -> rollout.recoverySeconds() != null)
-        .map(rollout -> hours(rollout.recoverySeconds()))
         .toList();
   }
 
