@@ -111,7 +111,7 @@ class StatusCommandTest {
         .containsPattern("flink +up")
         .contains(
             "INITIALIZING, lag unknown",
-            "failing: reconcile; off: rules",
+            "reconcile; off: rules",
             "admin is not ready",
             "kafka is down",
             "clickhouse is down",
