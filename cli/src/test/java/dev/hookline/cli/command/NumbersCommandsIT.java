@@ -161,7 +161,7 @@ class NumbersCommandsIT {
         .containsPattern("Change failure rate +20 % +1 of 5 deployments")
         .contains("0 of 1 failure recovered")
         .doesNotContainPattern(" (low|medium|high|elite) ")
-        .doesNotContain("api.md");
+        .doesNotContain("Failures are unknown", "No production deployment");
     assertThat(lastWeek("explain deployment-frequency --org=wayne"))
         .startsWith("Deployment frequency: 5 a week, 5 deployments\n");
   }

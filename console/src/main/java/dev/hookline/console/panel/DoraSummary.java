@@ -29,6 +29,11 @@ final class DoraSummary {
         "No production deployment is known for this time and filter. If there were some, name"
             + " their workflow, tags or releases under 'deployments' in the catalog"
             + " (docs/guides/catalog.md). Or report them to the API (docs/guides/api.md)."),
+    CHANGES(
+        "no changes",
+        "The deployments delivered no change that counts, so the lead time is unknown. A deployment"
+            + " needs its repository and commit (docs/guides/api.md), and the repository must send"
+            + " its pushes and pull requests. The column why_not of v_changes has each reason."),
     FAILURES(
         "no source of failures",
         "Failures are unknown: no incident, rollback or revert has ever been seen in this"
@@ -173,6 +178,9 @@ final class DoraSummary {
     boolean hasChanges = metric == DoraMetric.LEAD_TIME && total.path("changes").asLong() > 0;
     if (total.path("deployments").asLong() == 0 && !hasChanges) {
       return Optional.of(Missing.DEPLOYMENTS);
+    }
+    if (metric == DoraMetric.LEAD_TIME && !hasChanges) {
+      return Optional.of(Missing.CHANGES);
     }
     return metric.needsFailures() && total.path("failure_signs").asLong() == 0
         ? Optional.of(Missing.FAILURES)

@@ -34,7 +34,8 @@ public record KnownNames(ClickHouseClient clickhouse) {
     if (known.size() != 1) {
       throw new ParameterException(
           known.isEmpty()
-              ? "org: there are no events yet; './hookline send --help' shows how to send some"
+              ? "org has no default, as there are no events yet; docs/guides/webhooks.md shows how"
+                  + " to send them"
               : "org is missing; choose one of " + String.join(", ", known));
     }
     return known.iterator().next();

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -60,8 +61,20 @@ class DoraSummaryTest {
     assertThat(metric.band(value)).isEqualTo(band);
   }
 
-  /** One service was deployed 8 times in the four weeks from 2 March, and 4 times before. */
+  @Test
+  void deploymentsWithoutChangesNameTheNextStep() throws IOException {
+    Table table = summary("2025-01-01", "2026-03-30", "").table();
+    assertThat(table.rows().get(1).get(2).text()).isEqualTo("no changes");
+    assertThat(table.notes()).anyMatch(note -> note.contains("needs its repository and commit"));
+  }
+
   private static List<Cell> frequency(String firstEvent, String now, String team)
+      throws IOException {
+    return summary(firstEvent, now, team).table().rows().get(0);
+  }
+
+  /** One service was deployed 8 times in the four weeks from 2 March, and 4 times before. */
+  private static DoraSummary summary(String firstEvent, String now, String team)
       throws IOException {
     String rows =
         """
@@ -72,10 +85,7 @@ class DoraSummaryTest {
     PanelFilter filter =
         new PanelFilter(
             "acme", "", 0, team, day("2026-03-02"), day("2026-03-30"), "week", ZoneOffset.UTC);
-    return new DoraSummary(new ObjectMapper().readTree(rows), filter, day(now))
-        .table()
-        .rows()
-        .get(0);
+    return new DoraSummary(new ObjectMapper().readTree(rows), filter, day(now));
   }
 
   private static Instant day(String day) {
