@@ -51,6 +51,43 @@ class FailureStoriesTest {
   }
 
   @Test
+  void reportsOfAnUnknownRepositoryMayAbbreviateDifferently() {
+    Story story = new Story("github");
+    story.reportHash("mainframe", "", sha("m1"), "success");
+    story.report("mainframe", "", "m2", "success");
+    story.reportHash("mainframe", "", sha("m2"), "success");
+    story.reportHash("mainframe", "", sha("m1").substring(0, 8), "success");
+
+    assertSecondWasRolledBack(story.rows(""));
+  }
+
+  @Test
+  void aReportWithoutARepositoryHasThatOfTheOtherReportsOfItsService() {
+    Story story = new Story("github");
+    story.squash(1, "main", "a");
+    story.squash(2, "main", "a");
+    story.report("checkout", "acme/shop", "m1", "success");
+    story.report("checkout", "", "m2", "success");
+    story.report("checkout", "acme/shop", "m1", "success");
+
+    assertSecondWasRolledBack(story.rows(""));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"shop", "acme/shop"})
+  void aServiceWithTheNameOfItsRepositoryAlsoHasTheDeploymentsOfTheWebhooks(String service) {
+    Story story = new Story("github");
+    story.squash(1, "main", "a");
+    story.squash(2, "main", "a");
+    story.deploy("m1");
+    story.deploy("m2");
+    story.report(service, "", "m2", "success");
+    story.report(service, "", "m1", "success");
+
+    assertSecondWasRolledBack(story.rows(""));
+  }
+
+  @Test
   void aFailureInTheSecondOfTheSuccessCountsIfItIsTheLastState() {
     Story story = new Story("github");
     story.squash(1, "main", "a");

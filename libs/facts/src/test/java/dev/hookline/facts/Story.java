@@ -255,21 +255,15 @@ final class Story {
 
   /** Reports a deployment to the API, with an abbreviated commit. */
   void report(String service, String named, String commit, String status) {
+    reportHash(service, named, sha(commit).substring(0, 7), status);
+  }
+
+  void reportHash(String service, String named, String hash, String status) {
     skip(1);
     String id = Integer.toString(++deployments);
     Origin origin = new Origin(TestObjects.ORG, "api", id, 1);
     objects.add(
-        new DeploymentReport(
-            origin,
-            id,
-            service,
-            named,
-            sha(commit).substring(0, 7),
-            "production",
-            status,
-            now,
-            "",
-            ""));
+        new DeploymentReport(origin, id, service, named, hash, "production", status, now, "", ""));
   }
 
   /** Computes the rows, and checks that the reverse order gives the same. */

@@ -65,14 +65,14 @@ final class DeploymentRules {
   }
 
   /** Returns the deployment that a report to the API stands for. */
-  Deployment fromReport(DeploymentReport report) {
+  Deployment fromReport(DeploymentReport report, String commit) {
     return new Deployment(
         report.origin().source(),
         "api",
         report.id(),
         report.environment(),
         isProduction(report.environment(), false, false),
-        Deployment.Code.of(history.graph().expand(report.commit()), ""),
+        Deployment.Code.of(history.graph().expand(commit), ""),
         report.at(),
         report.status().equals("success")
             ? Deployment.Progress.success(report.at())

@@ -28,6 +28,7 @@ public final class ServiceDirectory {
   private final Map<String, String> keyByShortName = new HashMap<>();
   private final Map<String, String> keyByCatalogService = new HashMap<>();
   private final Map<String, String> keyByReportedService = new HashMap<>();
+  private final Map<String, String> namedKeyByService = new HashMap<>();
   private final Map<String, String> manifestsByService = new HashMap<>();
   private final Map<String, String> parents = new HashMap<>();
 
@@ -51,6 +52,13 @@ public final class ServiceDirectory {
       }
       if (!service.project().isEmpty()) {
         keyByProject.merge(lower(service.project()), key, this::join);
+      }
+    }
+    for (DeploymentReport report : reports) {
+      String named = withName(report.repository());
+      if (!report.status().equals("void") && !named.equals(UNKNOWN)) {
+        namedKeyByService.merge(
+            lower(report.service()), named, (a, b) -> a.equals(b) ? a : UNKNOWN);
       }
     }
     for (DeploymentReport report : reports) {
@@ -111,8 +119,14 @@ public final class ServiceDirectory {
     String named = withName(report.repository());
     return named.equals(UNKNOWN) || named.equals(manifestsByService.get(service))
         ? keyByCatalogService.getOrDefault(
-            service, report.repository().isEmpty() ? withAnyName(service) : UNKNOWN)
+            service, report.repository().isEmpty() ? usualRepository(service) : UNKNOWN)
         : named;
+  }
+
+  /** Returns the repository with a service's name, or else the only one that its reports name. */
+  private String usualRepository(String service) {
+    String key = withAnyName(service);
+    return key.equals(UNKNOWN) ? namedKeyByService.getOrDefault(service, UNKNOWN) : key;
   }
 
   static String lower(String text) {

@@ -10,8 +10,11 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -86,6 +89,9 @@ public final class Services {
     List<Service> services = new ArrayList<>();
     listed.forEach(one -> services.add(one.service()));
     addReports(reports, entries, changes, services);
+    if (listed.isEmpty()) {
+      moveToNamesake(key, rest, services);
+    }
     listed.forEach(this::addFromManifests);
     // What the catalog does not know does not deliver the changes of a service that it knows.
     listed.stream()
@@ -97,6 +103,16 @@ public final class Services {
       services.add(rest);
     }
     return services;
+  }
+
+  /** A reported service with its repository's name is the one that the webhooks are about. */
+  private void moveToNamesake(String key, Service rest, List<Service> services) {
+    for (Service service : services) {
+      if (directory.withAnyName(service.name()).equals(key)) {
+        service.deployments().addAll(rest.deployments());
+        rest.deployments().clear();
+      }
+    }
   }
 
   /** Services that no deployment tells apart count as one. Reports tell all of them apart. */
@@ -182,6 +198,8 @@ public final class Services {
     DeploymentRules rules = new DeploymentRules(catalog, changes.history());
     Map<String, Service> byName = new HashMap<>();
     services.forEach(service -> byName.put(ServiceDirectory.lower(service.name()), service));
+    NavigableSet<String> commits = new TreeSet<>();
+    reports.forEach(report -> commits.add(report.commit()));
     for (DeploymentReport report : reports) {
       Service service = byName.get(ServiceDirectory.lower(report.service()));
       if (service == null) {
@@ -193,7 +211,15 @@ public final class Services {
         byName.put(ServiceDirectory.lower(report.service()), service);
         services.add(service);
       }
-      service.deployments().add(rules.fromReport(report));
+      service.deployments().add(rules.fromReport(report, longestForm(report.commit(), commits)));
     }
+  }
+
+  /** Pipelines abbreviate differently. A hash that fits two reported commits stays as it is. */
+  private static String longestForm(String hash, NavigableSet<String> reported) {
+    SortedSet<String> forms = reported.subSet(hash, hash + Character.MAX_VALUE);
+    return !hash.isEmpty() && forms.stream().allMatch(forms.last()::startsWith)
+        ? forms.last()
+        : hash;
   }
 }
