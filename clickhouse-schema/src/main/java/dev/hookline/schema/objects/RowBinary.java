@@ -7,6 +7,7 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.RecordComponent;
+import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,9 +47,8 @@ public final class RowBinary {
       writeLength(utf8.length, out);
       out.writeBytes(utf8);
     } else if (value instanceof Long number) {
-      for (int shift = 0; shift < Long.SIZE; shift += Byte.SIZE) {
-        out.write((int) (number >>> shift));
-      }
+      // One call, because each takes the stream's lock.
+      out.writeBytes(ByteBuffer.allocate(Long.BYTES).putLong(Long.reverseBytes(number)).array());
     } else if (value instanceof Boolean flag) {
       out.write(flag ? 1 : 0);
     } else if (value instanceof Instant time) {

@@ -15,7 +15,6 @@ import dev.hookline.schema.objects.RowBinary;
 import java.io.ByteArrayOutputStream;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +35,8 @@ record FactTable(
           table(WorkflowRunFact.class, "workflow_runs", "run_id", "attempt"),
           table(TeamFact.class, "teams", "team", "person", "member_from"));
 
+  private static final int USUAL_ROW_BYTES = 512;
+
   /** A fact in RowBinary: the columns that identify it, and all columns. */
   record Row(byte[] key, byte[] content) {}
 
@@ -48,16 +49,16 @@ record FactTable(
   }
 
   Row encode(Fact fact) {
-    Map<String, @Nullable Object> values = ObjectType.rowOf(fact);
     ByteArrayOutputStream identity = new ByteArrayOutputStream();
-    ByteArrayOutputStream content = new ByteArrayOutputStream();
-    for (ObjectType.Column column : columns) {
-      Object value = values.get(column.name());
-      write(column, value, content);
-      if (key.contains(column.name())) {
-        write(column, value, identity);
-      }
-    }
+    ByteArrayOutputStream content = new ByteArrayOutputStream(USUAL_ROW_BYTES);
+    ObjectType.visitValues(
+        fact,
+        (column, value) -> {
+          write(column, value, content);
+          if (key.contains(column.name())) {
+            write(column, value, identity);
+          }
+        });
     return new Row(identity.toByteArray(), content.toByteArray());
   }
 

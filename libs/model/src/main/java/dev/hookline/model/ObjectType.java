@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,13 +52,8 @@ public record ObjectType(Class<? extends ModelObject> type, String table) {
 
   /** Returns an object's values by column name, in the order of {@link #columns}. */
   public Map<String, @Nullable Object> row(ModelObject object) {
-    return rowOf(type.cast(object));
-  }
-
-  /** Returns the values of any record, in the order of {@link #columnsOf}. */
-  public static Map<String, @Nullable Object> rowOf(Object record) {
     Map<String, @Nullable Object> row = new LinkedHashMap<>();
-    addValues(record, row);
+    visitValues(type.cast(object), (column, value) -> row.put(column.name(), value));
     return row;
   }
 
@@ -71,7 +67,8 @@ public record ObjectType(Class<? extends ModelObject> type, String table) {
     }
   }
 
-  private static void addValues(Object record, Map<String, @Nullable Object> row) {
+  /** Visits the values of any record, in the order of {@link #columnsOf}. */
+  public static void visitValues(Object record, BiConsumer<Column, @Nullable Object> visitor) {
     for (Component component : COMPONENTS.get(record.getClass())) {
       Object value;
       try {
@@ -80,9 +77,9 @@ public record ObjectType(Class<? extends ModelObject> type, String table) {
         throw new IllegalStateException("cannot read " + component.accessor(), e);
       }
       if (value instanceof Record) {
-        addValues(value, row);
+        visitValues(value, visitor);
       } else {
-        row.put(component.column().name(), value);
+        visitor.accept(component.column(), value);
       }
     }
   }

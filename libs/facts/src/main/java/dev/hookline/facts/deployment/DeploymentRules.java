@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -44,7 +45,8 @@ final class DeploymentRules {
 
   /** Returns the deployments in the order of their success. */
   List<Deployment> find() {
-    Map<List<String>, Deployment> found = new HashMap<>();
+    // Rules find them nearly in order. Keeping that order makes the final sort cheap.
+    Map<List<String>, Deployment> found = new LinkedHashMap<>();
     for (Catalog.Rule rule : catalog.rulesFor(objects.name())) {
       Stream<Deployment> deployments =
           switch (rule.by()) {
@@ -88,7 +90,9 @@ final class DeploymentRules {
             Comparator.comparing(DeploymentStatus::at)
                 .thenComparingLong(DeploymentStatus::id)
                 .thenComparing(DeploymentStatus::state))
-        .collect(Collectors.groupingBy(DeploymentStatus::deploymentId))
+        .collect(
+            Collectors.groupingBy(
+                DeploymentStatus::deploymentId, LinkedHashMap::new, Collectors.toList()))
         .values()
         .stream()
         .map(statuses -> fromStatuses(rule, statuses));
