@@ -145,8 +145,8 @@ class ConsoleServerIT {
             "\"clickhouse\"} 1",
             "_rejected 1",
             "_too_large 0",
-            "_facts_age_seconds ")
-        .doesNotContain("lag");
+            "_failed_scopes 0")
+        .doesNotContain("lag", "_facts_age_seconds");
   }
 
   @Test
