@@ -1,5 +1,7 @@
 package dev.hookline.cli.installation;
 
+import dev.hookline.backup.BackupConfig;
+import dev.hookline.backup.Backups;
 import dev.hookline.clients.Connections;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
@@ -33,6 +35,7 @@ import java.util.Optional;
  * @param kafka the cluster
  * @param flink the JobManager's REST API
  * @param clickhouse the server and its users
+ * @param backup where ClickHouse keeps its backups
  * @param worker where the worker responds to {@code /readyz}
  * @param console the web page
  * @param gatewayConfig the gateway's file, with the secrets that sign webhooks; required for
@@ -45,6 +48,7 @@ public record Installation(
     KafkaConfig kafka,
     @Setting(example = "http://127.0.0.1:8082") URI flink,
     ClickHouse clickhouse,
+    BackupConfig backup,
     Optional<URI> worker,
     Optional<URI> console,
     Optional<String> gatewayConfig) {
@@ -85,6 +89,7 @@ public record Installation(
           loaded.kafka,
           loaded.flink,
           loaded.clickhouse,
+          loaded.backup,
           loaded.worker,
           loaded.console,
           loaded.gatewayConfig.map(path -> directory.resolve(path).toString()));
@@ -143,6 +148,11 @@ public record Installation(
   /** Returns the writer's client, or fails if its password is not set. */
   public ClickHouseClient requireWriter() {
     return writer().orElseThrow(Installation::noWriter);
+  }
+
+  /** Returns the backups, or fails if their location or the writer's password is not set. */
+  public Backups backups() {
+    return new Backups(requireWriter(), backup);
   }
 
   /** Returns the writer's password, or fails if it is not set. */

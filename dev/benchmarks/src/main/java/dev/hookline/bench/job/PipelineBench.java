@@ -1,5 +1,6 @@
 package dev.hookline.bench.job;
 
+import dev.hookline.backup.BackupConfig;
 import dev.hookline.bench.BenchException;
 import dev.hookline.bench.Benchmark;
 import dev.hookline.bench.CpuTimes;
@@ -220,6 +221,7 @@ public final class PipelineBench extends Benchmark {
                 server.analystPassword(),
                 "writerPassword",
                 server.writerPassword())),
+        Settings.of(BackupConfig.class, Map.of()),
         Optional.empty(),
         Optional.empty(),
         Optional.empty());

@@ -76,6 +76,11 @@ public final class ClickHouseClient {
     this.timeout = timeout;
   }
 
+  /** Returns a client of the same user with another timeout for one statement. */
+  public ClickHouseClient withTimeout(Duration timeout) {
+    return new ClickHouseClient(url, user, password, database, timeout);
+  }
+
   /** Returns the address of the server. */
   public URI url() {
     return url;
