@@ -1,4 +1,4 @@
--- Events with their JSON, and whether ClickHouse can read it.
+-- Events with their JSON, and whether ClickHouse can read it. Without those that the job counted for nobody by its setting.
 SELECT *, isValidJSON(body) AS readable
 FROM
 (
@@ -11,3 +11,4 @@ FROM
     FROM ${database}.normalized_events FINAL
     PREWHERE ${recounted_events} -- with WHERE, FINAL would read the payloads of all other events too
 )
+WHERE hourly_off = 0

@@ -1,4 +1,5 @@
--- Every stored row, including copies that FINAL hides. payload_hash is empty if the payload is NULL.
+-- Every stored row, including copies that FINAL hides. payload_hash is 'expired' if the retention has deleted
+-- the payload, and empty for any other NULL.
 SELECT
     org,
     source,
@@ -7,6 +8,6 @@ SELECT
     kafka_offset,
     content_hash,
     late,
-    ifNull(lower(hex(SHA256(payload))), '') AS payload_hash
+    ifNull(lower(hex(SHA256(payload))), if(payload_expired, 'expired', '')) AS payload_hash
 FROM ${database}.normalized_events
 WHERE ${in_range}
