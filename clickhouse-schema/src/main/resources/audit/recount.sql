@@ -18,6 +18,7 @@ SELECT
     fromUnixTimestamp64Milli(intDiv(assumeNotNull(happened_ms), 3600000) * 3600000, 'UTC') AS hour,
     added.1 AS metric,
     added.2 AS amount,
+    topic_id,
     kafka_partition,
     kafka_offset
 FROM (${providers})

@@ -24,6 +24,7 @@ CREATE TABLE IF NOT EXISTS ${database}.normalized_events
     received_at       DateTime64(3, 'UTC') COMMENT 'when the gateway received the delivery',
     late              UInt8 COMMENT '1 if received 4 days or more after the end of its hour; employee_metrics_hourly does not include it then',
     content_hash      String COMMENT 'SHA-256 of the request body, in hex',
+    topic_id          LowCardinality(String) COMMENT 'Kafka''s id of the topic; a recreated topic has a new one, and uses the offsets again',
     kafka_partition   Int32 COMMENT 'partition of the Kafka record',
     kafka_offset      Int64 COMMENT 'offset of the Kafka record',
     person_id         String COMMENT 'account whose metrics the event feeds; empty if it feeds none',

@@ -6,6 +6,7 @@
 CREATE TABLE IF NOT EXISTS ${database}.rejected_events
 (
     topic           LowCardinality(String) COMMENT 'Kafka topic',
+    topic_id        LowCardinality(String) COMMENT 'Kafka''s id of the topic; a recreated topic has a new one, and uses the offsets again',
     kafka_partition Int32 COMMENT 'partition of the Kafka record',
     kafka_offset    Int64 COMMENT 'offset of the Kafka record',
     reason          LowCardinality(String) COMMENT 'why, as a constant such as malformed_body',
@@ -26,7 +27,7 @@ CREATE TABLE IF NOT EXISTS ${database}.rejected_events
     INDEX by_ingest_block ingest_block TYPE bloom_filter GRANULARITY 1
 )
 ENGINE = ReplacingMergeTree(version)
-ORDER BY (topic, kafka_partition, kafka_offset, reason)
+ORDER BY (topic, topic_id, kafka_partition, kafka_offset, reason)
 SETTINGS -- as normalized_events
     non_replicated_deduplication_window = 10000,
     min_free_disk_bytes_to_perform_insert = 268435456;
@@ -36,15 +37,16 @@ SETTINGS -- as normalized_events
 CREATE TABLE IF NOT EXISTS ${database}.reject_decisions
 (
     topic           LowCardinality(String) COMMENT 'Kafka topic',
+    topic_id        LowCardinality(String) COMMENT 'Kafka''s id of the topic',
     kafka_partition Int32 COMMENT 'partition of the rejected record',
     kafka_offset    Int64 COMMENT 'offset of the rejected record',
     reason          LowCardinality(String) COMMENT 'why it was rejected',
-    event_id        String COMMENT 'distinguishes records at the same offset of a recreated topic',
+    event_id        String COMMENT 'the event of the rejected record',
     decision        Enum8('dropped' = 1, 'replayed' = 2) COMMENT 'if there are both, replayed counts',
     decided_at      DateTime64(3, 'UTC') DEFAULT now64(3) COMMENT 'when the command ran'
 )
 ENGINE = ReplacingMergeTree
-ORDER BY (topic, kafka_partition, kafka_offset, reason, event_id, decision)
+ORDER BY (topic, topic_id, kafka_partition, kafka_offset, reason, event_id, decision)
 SETTINGS
     non_replicated_deduplication_window = 0,
     min_free_disk_bytes_to_perform_insert = 268435456;

@@ -3,11 +3,11 @@ CREATE VIEW ${database}.v_rejected_events AS
 SELECT
     *,
     multiIf(
-        (topic, kafka_partition, kafka_offset, reason, event_id) IN (
-            SELECT topic, kafka_partition, kafka_offset, reason, event_id
+        (topic, topic_id, kafka_partition, kafka_offset, reason, event_id) IN (
+            SELECT topic, topic_id, kafka_partition, kafka_offset, reason, event_id
             FROM ${database}.reject_decisions WHERE decision = 'replayed'), 'replayed',
-        (topic, kafka_partition, kafka_offset, reason, event_id) IN (
-            SELECT topic, kafka_partition, kafka_offset, reason, event_id
+        (topic, topic_id, kafka_partition, kafka_offset, reason, event_id) IN (
+            SELECT topic, topic_id, kafka_partition, kafka_offset, reason, event_id
             FROM ${database}.reject_decisions WHERE decision = 'dropped'), 'dropped',
         'open') AS state
 FROM ${database}.rejected_events FINAL;

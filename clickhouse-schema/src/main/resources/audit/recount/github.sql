@@ -11,6 +11,7 @@ SELECT
             ('review_latency_count', 1)],
         [(metric, toInt64(1))]) AS amounts,
     received_at,
+    topic_id,
     kafka_partition,
     kafka_offset
 FROM

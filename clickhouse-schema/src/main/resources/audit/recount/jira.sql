@@ -8,6 +8,7 @@ SELECT
         AS happened_ms,
     [(if(created, 'issues_created', 'issues_resolved'), toInt64(1))] AS amounts,
     received_at,
+    topic_id,
     kafka_partition,
     kafka_offset
 FROM

@@ -56,6 +56,7 @@ public final class AuditQueries {
             .sql("partial", Boolean.toString(partial))
             .identifier("database", database)
             .text("topic", topic)
+            .sql("in_topic", audited.isTopicSql())
             .sql("in_range", inRange)
             .sql("beyond_range", audited.beyondSql())
             .sql("recounted_sources", quoted(RECOUNTED));

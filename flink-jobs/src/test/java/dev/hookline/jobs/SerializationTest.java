@@ -52,7 +52,8 @@ class SerializationTest {
   void aRejectWithoutARecordRoundTrips() throws IOException {
     Reject conflict = Reject.ofConflict(TestEvent.event("a").normalized(), "detail");
     Reject bare =
-        new Reject(conflict.reason(), "d", conflict.topic(), 1, 2, conflict.metadata(), null, 0);
+        new Reject(
+            conflict.reason(), "d", conflict.topic(), "id", 1, 2, conflict.metadata(), null, 0);
     assertThat(roundTrip(bare, Reject.class)).isEqualTo(bare);
   }
 

@@ -21,12 +21,14 @@ public record RejectRow(
     String hookId,
     Instant receivedAt,
     String contentHash,
-    long size) {
+    long size,
+    String topicId) {
 
   /** The columns that {@link #of} reads. */
   static final String COLUMNS =
       "kafka_partition, kafka_offset, state, reason, detail, org, source, event_id, event_type,"
-          + " delivery_id, hook_id, toUnixTimestamp64Milli(received_at), content_hash, payload_size";
+          + " delivery_id, hook_id, toUnixTimestamp64Milli(received_at), content_hash, payload_size,"
+          + " topic_id";
 
   static RejectRow of(JsonNode row) {
     return new RejectRow(
@@ -43,7 +45,8 @@ public record RejectRow(
         row.get(10).asText(),
         Instant.ofEpochMilli(row.get(11).asLong()),
         row.get(12).asText(),
-        row.get(13).asLong());
+        row.get(13).asLong(),
+        row.get(14).asText());
   }
 
   /** Its name in commands: {@code partition/offset}. */

@@ -83,9 +83,12 @@ public final class RejectTable {
   /** Returns the stored payload; empty if there is none, as for a body over 1 MiB. */
   public Optional<String> payload(RejectRow reject) {
     List<String> found = new ArrayList<>();
-    clickHouse.rows(
-        "SELECT payload" + RejectFilter.of(reject.id()).sql() + " AND payload IS NOT NULL LIMIT 1",
-        row -> found.add(row.get(0).asText()));
+    clickHouse.forEachRow(
+        "SELECT payload"
+            + RejectFilter.of(reject.id()).sql()
+            + " AND topic_id = {topic:String} AND payload IS NOT NULL LIMIT 1",
+        Map.of("topic", reject.topicId()),
+        row -> found.add(row.path("payload").asText()));
     return found.stream().findFirst();
   }
 
@@ -102,6 +105,7 @@ public final class RejectTable {
           JsonNodeFactory.instance
               .objectNode()
               .put("topic", Topics.WEBHOOK_EVENTS)
+              .put("topic_id", reject.topicId())
               .put("kafka_partition", reject.partition())
               .put("kafka_offset", reject.offset())
               .put("reason", reject.reason())

@@ -25,6 +25,7 @@ public record StoredEvent(
     String eventType,
     Instant payloadTime,
     String eventId,
+    String topicId,
     int partition,
     long offset,
     boolean hasPayload,
@@ -32,8 +33,8 @@ public record StoredEvent(
 
   /** What {@link #read} expects. */
   static final String COLUMNS =
-      "org, source, event_type, payload_time, event_id, toInt64(kafka_partition), kafka_offset,"
-          + " hook_id, delivery_id, received_at, content_hash, payload";
+      "org, source, event_type, payload_time, event_id, topic_id, toInt64(kafka_partition),"
+          + " kafka_offset, hook_id, delivery_id, received_at, content_hash, payload";
 
   /** No object depends on the lateness. */
   private static final Normalizer NORMALIZER =
@@ -51,6 +52,7 @@ public record StoredEvent(
     String eventType = RowBinary.readString(in);
     Instant payloadTime = Instant.ofEpochMilli(RowBinary.readLong(in));
     String eventId = RowBinary.readString(in);
+    String topicId = RowBinary.readString(in);
     int partition = (int) RowBinary.readLong(in);
     long offset = RowBinary.readLong(in);
     String hookId = RowBinary.readString(in);
@@ -83,6 +85,15 @@ public record StoredEvent(
       }
     }
     return new StoredEvent(
-        org, source, eventType, payloadTime, eventId, partition, offset, hasPayload, objects);
+        org,
+        source,
+        eventType,
+        payloadTime,
+        eventId,
+        topicId,
+        partition,
+        offset,
+        hasPayload,
+        objects);
   }
 }

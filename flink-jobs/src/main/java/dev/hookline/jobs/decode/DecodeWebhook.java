@@ -69,7 +69,7 @@ public final class DecodeWebhook extends ProcessFunction<KafkaRecord, Normalized
         .match(
             normalized -> {
               decodedTotal.inc();
-              out.collect(normalized.event());
+              out.collect(normalized.event().inTopic(kafkaRecord.topicId()));
               return null;
             },
             unreadable -> {

@@ -30,7 +30,12 @@ public record Contribution(
    * @param partition the partition of the main topic
    */
   public record Origin(
-      String eventType, String eventId, long receivedAt, int partition, long offset) {}
+      String eventType,
+      String eventId,
+      long receivedAt,
+      String topicId,
+      int partition,
+      long offset) {}
 
   /**
    * Returns whether the windows count an event: it adds to a person's metric and is not late. This
@@ -54,6 +59,7 @@ public record Contribution(
             event.receipt().eventType(),
             event.identity().eventId(),
             event.receipt().receivedAt().toEpochMilli(),
+            event.receipt().topicId(),
             event.receipt().kafkaPartition(),
             event.receipt().kafkaOffset()));
   }

@@ -150,6 +150,7 @@ public final class HourlyMetrics
             + contribution.personId()
             + " was removed before this event was read, although the event was not late",
         Topics.WEBHOOK_EVENTS,
+        origin.topicId(),
         origin.partition(),
         origin.offset(),
         new Reject.Metadata(

@@ -23,6 +23,7 @@ import java.util.Objects;
  * @param detail the error message; truncated to {@link DecodeResult.Rejected#MAX_DETAIL_LENGTH}
  *     characters
  * @param topic the topic of the original record
+ * @param topicId Kafka's id of that topic
  * @param partition the partition of the original record
  * @param offset the offset of the original record
  * @param metadata the header values that could be read
@@ -34,6 +35,7 @@ public record Reject(
     RejectReason reason,
     String detail,
     String topic,
+    String topicId,
     int partition,
     long offset,
     Metadata metadata,
@@ -83,6 +85,7 @@ public record Reject(
         reason,
         detail,
         record.topic(),
+        record.topicId(),
         record.partition(),
         record.offset(),
         metadataOf(record.wire()),
@@ -117,6 +120,7 @@ public record Reject(
         RejectReason.IDENTITY_CONFLICT,
         detail,
         Topics.WEBHOOK_EVENTS,
+        receipt.topicId(),
         receipt.kafkaPartition(),
         receipt.kafkaOffset(),
         metadataOf(wire),

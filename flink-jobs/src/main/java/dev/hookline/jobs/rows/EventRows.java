@@ -44,6 +44,7 @@ public final class EventRows {
           Column.of("received_at", "DateTime64(3, 'UTC')"),
           Column.of("late", "UInt8"),
           Column.of("content_hash", "String"),
+          Column.of("topic_id", "LowCardinality(String)"),
           Column.of("kafka_partition", "Int32"),
           Column.of("kafka_offset", "Int64"),
           Column.of("person_id", "String"),
@@ -88,6 +89,7 @@ public final class EventRows {
         .timestamp("received_at", receipt.receivedAt())
         .integer("late", time.late() ? 1 : 0)
         .string("content_hash", receipt.contentHash())
+        .string("topic_id", receipt.topicId())
         .integer("kafka_partition", receipt.kafkaPartition())
         .integer("kafka_offset", receipt.kafkaOffset())
         .string("person_id", event.credit().personId())

@@ -21,6 +21,7 @@ public final class RejectRows {
   public static final TableSchema SCHEMA =
       TableSchema.of(
           Column.of("topic", "LowCardinality(String)"),
+          Column.of("topic_id", "LowCardinality(String)"),
           Column.of("kafka_partition", "Int32"),
           Column.of("kafka_offset", "Int64"),
           Column.of("reason", "LowCardinality(String)"),
@@ -43,6 +44,7 @@ public final class RejectRows {
   public static void write(Reject reject, RowWriter row) {
     Reject.Metadata metadata = reject.metadata();
     row.string("topic", reject.topic())
+        .string("topic_id", reject.topicId())
         .integer("kafka_partition", reject.partition())
         .integer("kafka_offset", reject.offset())
         .string("reason", reject.reason().wireName())

@@ -125,7 +125,7 @@ public final class TopicGuard extends AbstractStreamOperator<KafkaRecord>
   public void processElement(StreamRecord<KafkaRecord> element) {
     KafkaRecord record = element.getValue();
     nextOffsets.put(record.partition(), record.offset() + 1);
-    output.collect(element);
+    output.collect(element.replace(record.inTopic(topicId)));
     // The source holds this object until the partition's next record, which could fill a small
     // heap with large records. All chained operators have processed the record by now.
     element.replace(null);

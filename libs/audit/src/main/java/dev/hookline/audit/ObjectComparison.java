@@ -112,7 +112,7 @@ public final class ObjectComparison implements AutoCloseable {
 
   private static boolean isAfter(OffsetRanges offsets, StoredEvent event) {
     OffsetRanges.Range range = offsets.ranges().get(event.partition());
-    return range == null || event.offset() >= range.to();
+    return offsets.isTopic(event.topicId()) && (range == null || event.offset() >= range.to());
   }
 
   private void add(ObjectTable table, Side side, ObjectTable.Digest row) {

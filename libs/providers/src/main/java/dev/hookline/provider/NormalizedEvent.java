@@ -29,12 +29,13 @@ public record NormalizedEvent(
 
   /**
    * The delivery's metadata: columns event_type, delivery_id, hook_id, received_at, content_hash,
-   * kafka_partition and kafka_offset.
+   * topic_id, kafka_partition and kafka_offset.
    *
    * @param deliveryId empty if the provider sends none
    * @param hookId empty if the provider sends none
    * @param receivedAt when the gateway received it
    * @param contentHash the body's SHA-256, as 64 hex digits
+   * @param topicId Kafka's id of the topic; empty until {@link NormalizedEvent#inTopic} sets it
    */
   public record Receipt(
       String eventType,
@@ -42,8 +43,22 @@ public record NormalizedEvent(
       String hookId,
       Instant receivedAt,
       String contentHash,
+      String topicId,
       int kafkaPartition,
-      long kafkaOffset) {}
+      long kafkaOffset) {
+
+    /** Creates a receipt without the topic's id. */
+    public Receipt(
+        String eventType,
+        String deliveryId,
+        String hookId,
+        Instant receivedAt,
+        String contentHash,
+        int kafkaPartition,
+        long kafkaOffset) {
+      this(eventType, deliveryId, hookId, receivedAt, contentHash, "", kafkaPartition, kafkaOffset);
+    }
+  }
 
   /**
    * The action, its repository, actor and entity: columns action, repo_id, repo_name, actor_id,
@@ -133,5 +148,20 @@ public record NormalizedEvent(
     Objects.requireNonNull(credit, "credit");
     Objects.requireNonNull(payload, "payload");
     objects = List.copyOf(objects);
+  }
+
+  /** Returns a copy whose receipt has this id of Kafka's topic. */
+  public NormalizedEvent inTopic(String topicId) {
+    Receipt placed =
+        new Receipt(
+            receipt.eventType(),
+            receipt.deliveryId(),
+            receipt.hookId(),
+            receipt.receivedAt(),
+            receipt.contentHash(),
+            topicId,
+            receipt.kafkaPartition(),
+            receipt.kafkaOffset());
+    return new NormalizedEvent(identity, placed, subject, time, credit, payload, objects);
   }
 }

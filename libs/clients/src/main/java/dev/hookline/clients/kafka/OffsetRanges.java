@@ -9,9 +9,10 @@ import java.util.stream.Collectors;
 /**
  * The offsets of a topic that an audit compares.
  *
+ * @param topicId Kafka's id of the topic; empty if it is not known, which matches every row
  * @param ranges the ranges by partition, in ascending order
  */
-public record OffsetRanges(Map<Integer, Range> ranges) {
+public record OffsetRanges(String topicId, Map<Integer, Range> ranges) {
 
   /**
    * Offsets of one partition.
@@ -37,9 +38,31 @@ public record OffsetRanges(Map<Integer, Range> ranges) {
     }
   }
 
-  /** Sorts by partition. */
+  /**
+   * Sorts by partition.
+   *
+   * @throws IllegalArgumentException if the id is not in URL-safe Base64
+   */
   public OffsetRanges {
+    if (!topicId.matches("[A-Za-z0-9_-]*")) {
+      throw new IllegalArgumentException("a topic's id is URL-safe Base64; got " + topicId);
+    }
     ranges = Collections.unmodifiableMap(new TreeMap<>(ranges));
+  }
+
+  /** Creates ranges of a topic whose id is not known. */
+  public OffsetRanges(Map<Integer, Range> ranges) {
+    this("", ranges);
+  }
+
+  /** Whether a row with this topic_id claims to be of this topic. One without an id does. */
+  public boolean isTopic(String id) {
+    return topicId.isEmpty() || id.isEmpty() || id.equals(topicId);
+  }
+
+  /** SQL condition: {@link #isTopic} holds for a row's topic_id. */
+  public String isTopicSql() {
+    return topicId.isEmpty() ? "1" : "topic_id IN ('', '" + topicId + "')";
   }
 
   /** Whether the offset is in the range of its partition. */
@@ -53,15 +76,20 @@ public record OffsetRanges(Map<Integer, Range> ranges) {
     return ranges.values().stream().mapToLong(range -> range.to() - range.from()).sum();
   }
 
-  /** SQL condition: a row's kafka_partition and kafka_offset are in the ranges. */
+  /** SQL condition: a row's topic_id, kafka_partition and kafka_offset are in the ranges. */
   public String containsSql() {
-    return anyPartition(
-        range -> "kafka_offset >= " + range.from() + " AND kafka_offset < " + range.to());
+    return inTopic(
+        anyPartition(
+            range -> "kafka_offset >= " + range.from() + " AND kafka_offset < " + range.to()));
   }
 
-  /** SQL condition: a row's offset is after the range of its partition, or it has no range. */
+  /** SQL condition: a row of this topic is after the range of its partition, or has no range. */
   public String beyondSql() {
-    return "(NOT " + anyPartition(range -> "kafka_offset < " + range.to()) + ")";
+    return inTopic("NOT " + anyPartition(range -> "kafka_offset < " + range.to()));
+  }
+
+  private String inTopic(String condition) {
+    return "(" + (topicId.isEmpty() ? "" : isTopicSql() + " AND ") + condition + ")";
   }
 
   private String anyPartition(Function<Range, String> condition) {

@@ -9,21 +9,28 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the topic of accepted deliveries and the job's committed offsets. Every method throws
@@ -46,10 +53,13 @@ public final class WebhookLog implements AutoCloseable {
 
   private final String servers;
   private final KafkaConsumer<byte[], byte[]> consumer;
+  private final Map<String, Object> adminSettings;
+  private @Nullable Admin admin;
 
   /** Opens a consumer. */
   public WebhookLog(KafkaConfig kafka) {
     this.servers = kafka.bootstrapServers();
+    this.adminSettings = kafka.clientSettings();
     Map<String, Object> settings = new HashMap<>(kafka.clientSettings());
     // for committed() alone: the client assigns its partitions itself and joins no group
     settings.put(ConsumerConfig.GROUP_ID_CONFIG, kafka.jobGroupId());
@@ -71,8 +81,35 @@ public final class WebhookLog implements AutoCloseable {
    */
   public record Lag(long records, Duration age) {}
 
-  /** Returns the topic's current offset ranges. */
+  /** Returns the topic's id and current offset ranges. */
   public OffsetRanges now() {
+    Map<Integer, OffsetRanges.Range> ranges = ranges();
+    return new OffsetRanges(topicId(), ranges);
+  }
+
+  private String topicId() {
+    var topics = request(client -> client.describeTopics(List.of(TOPIC)).allTopicNames());
+    return Objects.requireNonNull(topics.get(TOPIC)).topicId().toString();
+  }
+
+  /** The client's default.api.timeout.ms bounds the wait. */
+  private <T> T request(Function<Admin, KafkaFuture<T>> call) {
+    try {
+      if (admin == null) {
+        admin = Admin.create(adminSettings);
+      }
+      return call.apply(admin).get();
+    } catch (ExecutionException e) {
+      throw noResponse(new KafkaException(e.getMessage(), e));
+    } catch (KafkaException e) {
+      throw noResponse(e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw HooklineException.error("interrupted", e);
+    }
+  }
+
+  private Map<Integer, OffsetRanges.Range> ranges() {
     try {
       Collection<TopicPartition> partitions = partitions();
       Map<TopicPartition, Long> from = consumer.beginningOffsets(partitions);
@@ -82,7 +119,7 @@ public final class WebhookLog implements AutoCloseable {
         ranges.put(
             partition.partition(), new OffsetRanges.Range(from.get(partition), to.get(partition)));
       }
-      return new OffsetRanges(ranges);
+      return ranges;
     } catch (KafkaException e) {
       throw noResponse(e);
     }
@@ -93,7 +130,8 @@ public final class WebhookLog implements AutoCloseable {
    * time.
    */
   public OffsetRanges since(Instant time) {
-    Map<Integer, OffsetRanges.Range> ranges = new TreeMap<>(now().ranges());
+    OffsetRanges whole = now();
+    Map<Integer, OffsetRanges.Range> ranges = new TreeMap<>(whole.ranges());
     Map<TopicPartition, Long> times = new HashMap<>();
     ranges
         .keySet()
@@ -108,7 +146,7 @@ public final class WebhookLog implements AutoCloseable {
             return new OffsetRanges.Range(
                 first == null ? all.to() : Math.min(first.offset(), all.to()), all.to());
           });
-      return new OffsetRanges(ranges);
+      return new OffsetRanges(whole.topicId(), ranges);
     } catch (KafkaException e) {
       throw noResponse(e);
     }
@@ -132,13 +170,48 @@ public final class WebhookLog implements AutoCloseable {
     }
   }
 
+  /** Sets the committed offsets of the stopped job to the first record of each partition. */
+  public void rewindJob() {
+    Map<TopicPartition, OffsetAndMetadata> first = new HashMap<>();
+    ranges()
+        .forEach(
+            (partition, range) ->
+                first.put(
+                    new TopicPartition(TOPIC, partition), new OffsetAndMetadata(range.from())));
+    try {
+      consumer.commitSync(first);
+    } catch (KafkaException e) {
+      throw noResponse(e);
+    }
+  }
+
+  /** Returns the timestamp of the first record of each partition that has a record. */
+  public Map<Integer, Instant> firstTimes() {
+    Map<TopicPartition, Long> always = new HashMap<>();
+    Map<Integer, Instant> times = new TreeMap<>();
+    try {
+      partitions().forEach(partition -> always.put(partition, 0L));
+      consumer
+          .offsetsForTimes(always)
+          .forEach(
+              (partition, first) -> {
+                if (first != null) {
+                  times.put(partition.partition(), Instant.ofEpochMilli(first.timestamp()));
+                }
+              });
+      return times;
+    } catch (KafkaException e) {
+      throw noResponse(e);
+    }
+  }
+
   /** Measures how far the job is behind. */
   public Lag lag() {
     Map<Integer, Long> committed = committed();
     long records = 0;
     Instant now = Instant.now();
     Instant oldest = now;
-    for (Map.Entry<Integer, OffsetRanges.Range> entry : now().ranges().entrySet()) {
+    for (Map.Entry<Integer, OffsetRanges.Range> entry : ranges().entrySet()) {
       OffsetRanges.Range range = entry.getValue();
       long next = Math.max(range.from(), committed.getOrDefault(entry.getKey(), range.from()));
       if (next < range.to()) {
@@ -240,6 +313,9 @@ public final class WebhookLog implements AutoCloseable {
 
   @Override
   public void close() {
+    if (admin != null) {
+      admin.close(Duration.ofSeconds(1));
+    }
     consumer.close(CloseOptions.timeout(Duration.ofSeconds(5)));
   }
 }
