@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 public final class Worker implements AutoCloseable {
 
   /** A round without new objects is one query of ClickHouse's metadata. */
-  private static final Duration FACTS_INTERVAL = Duration.ofMillis(500);
+  private static final Duration FACTS_INTERVAL = Duration.ofSeconds(1);
 
   private static final Duration CLEANUP_INTERVAL = Duration.ofMinutes(1);
 
