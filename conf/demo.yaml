@@ -16,6 +16,8 @@ redis:
   url: "${HOOKLINE_REDIS:-redis://127.0.0.1:6379}"
   user: "${HOOKLINE_REDIS_USER:-}"
   password: "${HOOKLINE_REDIS_PASSWORD:-}"
+# Accepts the public secrets below. Remove this line from your copy.
+demo: true
 organisations:
   acme:
     secrets:

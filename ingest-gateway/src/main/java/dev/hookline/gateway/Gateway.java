@@ -97,7 +97,7 @@ public final class Gateway implements AutoCloseable {
         new SettingsReloader(config, loader, server.organisations(), clock, metrics);
     components.push(settings);
     AdminServer admin =
-        new AdminServer(config.admin(), () -> readinessError(topic), settings::describe, metrics);
+        new AdminServer(config, () -> readinessError(topic), settings::describe, metrics);
     components.push(admin);
     components.push(server);
     settings.start();

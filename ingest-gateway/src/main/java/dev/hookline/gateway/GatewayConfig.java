@@ -1,5 +1,6 @@
 package dev.hookline.gateway;
 
+import dev.hookline.config.HostCheck;
 import dev.hookline.config.KafkaAccess;
 import dev.hookline.config.Secret;
 import dev.hookline.config.Setting;
@@ -24,6 +25,8 @@ import java.util.Set;
  *
  * @param listen the address for webhooks; port 0 picks a free port
  * @param admin the address for health and metrics
+ * @param allowedHosts further names at which the admin address answers
+ * @param demo whether the public secrets of conf/demo.yaml are accepted
  * @param durability where an event must be stored before the gateway responds with 202
  * @param outbox used if the durability is kafka-or-outbox
  * @param redis stores the claims; if it is empty, they are kept in memory
@@ -32,6 +35,8 @@ import java.util.Set;
 public record GatewayConfig(
     @Setting("127.0.0.1:8080") InetSocketAddress listen,
     @Setting("127.0.0.1:8081") InetSocketAddress admin,
+    List<String> allowedHosts,
+    @Setting("false") boolean demo,
     @Setting("kafka") Durability durability,
     OutboxConfig outbox,
     Kafka kafka,
@@ -39,7 +44,7 @@ public record GatewayConfig(
     Limits limits,
     @Setting(min = "1") Map<String, Organisation> organisations) {
 
-  /** Validates the ports, the outbox and the organisations' names. */
+  /** Validates the ports, the outbox, and the organisations' names and secrets. */
   public GatewayConfig {
     if (listen.getPort() != 0 && listen.getPort() == admin.getPort()) {
       throw new SettingException("admin", "has the same port as 'listen'; choose another one");
@@ -53,6 +58,10 @@ public record GatewayConfig(
             "organisations." + name,
             "must be renamed: 1 to 64 of a-z, 0-9, _ and -, starting with a letter or digit");
       }
+    }
+    HostCheck.validate(allowedHosts);
+    if (!demo) {
+      PublicSecrets.reject(organisations);
     }
   }
 

@@ -113,6 +113,8 @@ final class SettingsReloader implements AutoCloseable {
         config.listen(),
         "admin",
         config.admin(),
+        "allowedHosts",
+        config.allowedHosts(),
         "kafka",
         config.kafka(),
         "durability",

@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -37,12 +38,25 @@ class GatewayConfigTest {
   }
 
   @Test
+  void aPublicSecretNeedsDemoToBeTrue() throws IOException {
+    String yaml = KAFKA + "organisations: {my: {secrets: {github: [own, demo-jira-secret]}}}\n";
+    for (String demo : List.of("", "demo: false\n")) {
+      assertThatThrownBy(() -> load(demo + yaml))
+          .hasMessageContainingAll("organisations.my.secrets.github", "openssl rand", "demo: true");
+    }
+    assertThatThrownBy(() -> load("demo: maybe\n" + yaml)).hasMessageContaining("true or false");
+    assertThat(load("demo: true\n" + yaml).organisations()).containsKey("my");
+  }
+
+  @Test
   void everySettingIsRead() throws IOException {
     GatewayConfig config =
         load(
             """
             listen: 0.0.0.0:80
             admin: 127.0.0.2:0
+            allowedHosts: [admin.example.org]
+            demo: true
             kafka: {bootstrapServers: "a:1,b:2", buffer: 64MiB}
             redis: {url: "rediss://r:6380/2", timeout: 50ms, user: gateway, password: "a@b:c/%"}
             limits: {maxInFlightBytes: 1GiB, maxInFlightRequests: 7, requestTimeout: 9s}
@@ -56,6 +70,8 @@ class GatewayConfigTest {
             new GatewayConfig(
                 InetSocketAddress.createUnresolved("0.0.0.0", 80),
                 InetSocketAddress.createUnresolved("127.0.0.2", 0),
+                List.of("admin.example.org"),
+                true,
                 GatewayConfig.Durability.KAFKA,
                 OutboxConfig.NONE,
                 new GatewayConfig.Kafka("a:1,b:2", Size.parse("64MiB"), KafkaAccess.NONE),

@@ -14,6 +14,7 @@ import dev.hookline.gateway.publish.KafkaEventPublisher;
 import dev.hookline.gateway.publish.PublishTimeouts;
 import dev.hookline.gateway.testing.Admin;
 import dev.hookline.gateway.testing.ProviderClient;
+import dev.hookline.testsupport.junit.RawHttp;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,6 +47,7 @@ class SettingsReloaderTest {
   private SettingsReloader reloader;
   private ProviderClient sender;
   private Admin admin;
+  private int adminPort;
 
   @BeforeEach
   void start() throws IOException {
@@ -59,9 +61,10 @@ class SettingsReloaderTest {
         new KafkaEventPublisher(config.kafka(), PublishTimeouts.within(Duration.ofMinutes(1)));
     server = new GatewayServer(config, claims, publisher, CLOCK, metrics);
     reloader = new SettingsReloader(config, load, server.organisations(), CLOCK, metrics);
-    adminServer = new AdminServer(config.admin(), Optional::empty, reloader::describe, metrics);
+    adminServer = new AdminServer(config, Optional::empty, reloader::describe, metrics);
     sender = new ProviderClient(server.start());
-    admin = new Admin(adminServer.start());
+    adminPort = adminServer.start();
+    admin = new Admin(adminPort);
   }
 
   @AfterEach
@@ -124,12 +127,34 @@ class SettingsReloaderTest {
     assertThat(send("s")).isEqualTo(429);
   }
 
+  @Test
+  void aReloadAcceptsAPublicSecretOnlyInADemo() throws IOException {
+    String organisations = "{acme: {secrets: {github: [demo-github-secret]}}}";
+    reload(organisations);
+    assertThat(admin.get("/settings").body()).contains("public secret", "demo: true");
+    assertThat(List.of(send("demo-github-secret"), send("s3cr3t-a"))).containsExactly(401, SIGNED);
+
+    reload(organisations + "\ndemo: true");
+    assertThat(send("demo-github-secret")).isEqualTo(SIGNED);
+  }
+
+  @Test
+  void theAdminPortRefusesForeignHostsAndOrigins() throws IOException {
+    for (String path : List.of("/settings", "/metrics", "/livez", "/readyz")) {
+      assertThat(RawHttp.get(adminPort, path, "Host: admin.example.org")).startsWith("200");
+      assertThat(RawHttp.get(adminPort, path, "Host: evil.test")).startsWith("403");
+      assertThat(RawHttp.get(adminPort, path, "Host: gateway", "Origin: http://evil.test"))
+          .startsWith("403");
+    }
+  }
+
   private Path write(String organisations) throws IOException {
     return Files.writeString(
         directory.resolve("gateway.yaml"),
         """
         listen: 127.0.0.1:0
         admin: 127.0.0.1:0
+        allowedHosts: [admin.example.org]
         kafka: {bootstrapServers: "127.0.0.1:1"}
         organisations: %s
         """

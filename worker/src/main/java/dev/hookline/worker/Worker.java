@@ -1,5 +1,6 @@
 package dev.hookline.worker;
 
+import dev.hookline.config.HostCheck;
 import dev.hookline.factstore.FactStore;
 import dev.hookline.importer.api.ApiConfig;
 import dev.hookline.outbox.DestinationQueue;
@@ -52,7 +53,9 @@ public final class Worker implements AutoCloseable {
                 new OutboxReport(new OutboxAdmin(outbox), config.activeDestinations().keySet()));
     Optional<FactStore> facts = config.clickhouse().writer().map(FactStore::new);
     // First, so that no task is running if the port is taken.
-    server = new WorkerServer(config.listen(), this::tasks, facts, report);
+    server =
+        new WorkerServer(
+            config.listen(), new HostCheck(config.allowedHosts()), this::tasks, facts, report);
     if (facts.isPresent()) {
       start("facts", () -> facts.get()::update, FACTS_INTERVAL);
       start("large-facts", () -> facts.get()::updateLarge, FACTS_INTERVAL);

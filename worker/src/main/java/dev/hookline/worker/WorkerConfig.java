@@ -2,6 +2,7 @@ package dev.hookline.worker;
 
 import dev.hookline.clients.clickhouse.ClickHouseConfig;
 import dev.hookline.clients.kafka.KafkaConfig;
+import dev.hookline.config.HostCheck;
 import dev.hookline.config.Setting;
 import dev.hookline.config.SettingException;
 import dev.hookline.config.Settings;
@@ -24,6 +25,7 @@ import java.util.TreeMap;
  * The worker's settings, described in docs/reference/configuration.md.
  *
  * @param listen address for health, metrics and the console
+ * @param allowedHosts further names at which that address answers
  * @param flink the JobManager's REST API
  * @param rules the directory of the rules, relative to the settings file
  * @param interval between two runs of the rules
@@ -31,6 +33,7 @@ import java.util.TreeMap;
  */
 public record WorkerConfig(
     @Setting("127.0.0.1:8084") InetSocketAddress listen,
+    List<String> allowedHosts,
     OutboxConfig outbox,
     KafkaConfig kafka,
     ClickHouseConfig clickhouse,
@@ -42,6 +45,7 @@ public record WorkerConfig(
 
   /** Validates the destinations' names and topics. */
   public WorkerConfig {
+    HostCheck.validate(allowedHosts);
     destinations.forEach(
         (name, destination) -> {
           if (!name.matches("[a-z0-9-]{1,64}") || name.equals(Message.EVENTS)) {
@@ -99,6 +103,7 @@ public record WorkerConfig(
     WorkerConfig config =
         new WorkerConfig(
             read.listen,
+            read.allowedHosts,
             read.outbox,
             read.kafka,
             read.clickhouse,

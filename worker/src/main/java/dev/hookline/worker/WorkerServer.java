@@ -1,9 +1,11 @@
 package dev.hookline.worker;
 
+import dev.hookline.config.HostCheck;
 import dev.hookline.factstore.FactStore;
 import dev.hookline.outbox.OutboxException;
 import io.javalin.Javalin;
 import io.javalin.http.Context;
+import io.javalin.http.ForbiddenResponse;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +28,7 @@ final class WorkerServer implements AutoCloseable {
 
   WorkerServer(
       InetSocketAddress listen,
+      HostCheck hosts,
       Supplier<List<TaskStatus>> tasks,
       Optional<FactStore> facts,
       Optional<OutboxReport> outbox) {
@@ -40,6 +43,7 @@ final class WorkerServer implements AutoCloseable {
                   javalin.jetty.host = listen.getHostString();
                   javalin.jetty.port = listen.getPort();
                   javalin.jetty.threadPool = new QueuedThreadPool(THREADS, 2);
+                  javalin.routes.before(request -> checkHost(request, hosts));
                   javalin.routes.get("/healthz", request -> request.result("ok\n"));
                   javalin.routes.get("/readyz", this::ready);
                   javalin.routes.get("/tasks", request -> request.json(tasks.get()));
@@ -59,6 +63,13 @@ final class WorkerServer implements AutoCloseable {
                               .result("The worker cannot read the outbox. " + e.getMessage()));
                 })
             .start();
+  }
+
+  private static void checkHost(Context request, HostCheck hosts) {
+    Optional<String> error = hosts.error(request::header);
+    if (error.isPresent()) {
+      throw new ForbiddenResponse(error.get());
+    }
   }
 
   private void ready(Context request) {

@@ -12,6 +12,7 @@ import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.standalone.servers.LoopbackPort;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import dev.hookline.testsupport.junit.RawHttp;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.io.IOException;
 import java.net.URI;
@@ -68,6 +69,20 @@ class WorkerIT {
     }
   }
 
+  @Test
+  @SuppressWarnings("try")
+  void foreignHostsAndOriginsAreRefused(@TempDir Path directory) throws Exception {
+    try (Worker worker = start(directory)) {
+      int port = address.getPort();
+      for (String path : List.of("/alerts", "/tasks", "/metrics", "/healthz")) {
+        assertThat(RawHttp.get(port, path, "Host: worker.example.org")).startsWith("200");
+        assertThat(RawHttp.get(port, path, "Host: evil.test")).startsWith("403");
+        assertThat(RawHttp.get(port, path, "Host: worker", "Origin: http://evil.test"))
+            .startsWith("403");
+      }
+    }
+  }
+
   private Health readiness() {
     return Health.ofHttp(address, "/readyz");
   }
@@ -83,6 +98,7 @@ class WorkerIT {
             directory.resolve("worker.yaml"),
             """
             listen: %s
+            allowedHosts: [worker.example.org]
             kafka: {bootstrapServers: "127.0.0.1:1"}
             flink: http://127.0.0.1:1
             clickhouse: {url: "%s", database: reconciled, analystPassword: "%s", writerPassword: "%s"}

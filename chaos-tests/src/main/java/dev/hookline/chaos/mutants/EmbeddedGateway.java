@@ -23,6 +23,7 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
@@ -59,6 +60,8 @@ final class EmbeddedGateway implements AutoCloseable {
         new GatewayConfig(
             ANY_PORT,
             ANY_PORT,
+            List.of(),
+            false,
             GatewayConfig.Durability.KAFKA,
             OutboxConfig.NONE,
             Settings.of(GatewayConfig.Kafka.class, Map.of("bootstrapServers", bootstrapServers)),

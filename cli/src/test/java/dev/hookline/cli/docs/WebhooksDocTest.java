@@ -14,7 +14,7 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
 
 /**
  * The gateway's file that docs/guides/webhooks.md shows equals the demo's, except for the
- * organisations.
+ * organisations and {@code demo}.
  */
 class WebhooksDocTest {
 
@@ -32,6 +32,7 @@ class WebhooksDocTest {
     assertThat(block.find()).isTrue();
     Map<String, Object> example = yaml(block.group(1));
     Map<String, Object> demo = yaml(Files.readString(ROOT.resolve("conf/demo.yaml")));
+    demo.remove("demo");
     demo.put("organisations", example.get("organisations"));
     assertThat(example).isEqualTo(demo);
     // another name cannot come as a file

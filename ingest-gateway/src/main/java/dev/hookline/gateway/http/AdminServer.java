@@ -3,9 +3,11 @@ package dev.hookline.gateway.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.config.HostCheck;
+import dev.hookline.gateway.GatewayConfig;
 import io.javalin.Javalin;
 import io.javalin.http.Context;
-import java.net.InetSocketAddress;
+import io.javalin.http.ForbiddenResponse;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
@@ -28,14 +30,16 @@ public final class AdminServer implements AutoCloseable {
    * @param settings the response body of {@code /settings}
    */
   public AdminServer(
-      InetSocketAddress listen,
+      GatewayConfig config,
       Supplier<Optional<String>> readinessError,
       Supplier<JsonNode> settings,
       GatewayMetrics metrics) {
+    HostCheck hosts = new HostCheck(config.allowedHosts());
     server =
         Javalin.create(
             javalin -> {
-              Servers.configure(javalin, listen, new QueuedThreadPool(THREADS, 2));
+              Servers.configure(javalin, config.admin(), new QueuedThreadPool(THREADS, 2));
+              javalin.routes.before(context -> checkHost(context, hosts));
               javalin.routes.get("/livez", context -> context.result("ok\n"));
               javalin.routes.get("/readyz", context -> ready(context, readinessError.get()));
               javalin.routes.get(
@@ -51,6 +55,13 @@ public final class AdminServer implements AutoCloseable {
                           .contentType("text/plain; version=0.0.4; charset=utf-8")
                           .result(metrics.scrape()));
             });
+  }
+
+  private static void checkHost(Context context, HostCheck hosts) {
+    Optional<String> error = hosts.error(context::header);
+    if (error.isPresent()) {
+      throw new ForbiddenResponse(error.get());
+    }
   }
 
   private static void ready(Context context, Optional<String> readinessError) {

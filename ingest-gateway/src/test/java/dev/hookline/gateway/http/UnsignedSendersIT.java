@@ -186,6 +186,8 @@ class UnsignedSendersIT {
     return new GatewayConfig(
         config.listen(),
         config.admin(),
+        config.allowedHosts(),
+        config.demo(),
         config.durability(),
         config.outbox(),
         config.kafka(),

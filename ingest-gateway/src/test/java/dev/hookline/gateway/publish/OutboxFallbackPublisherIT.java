@@ -89,6 +89,8 @@ class OutboxFallbackPublisherIT {
             new GatewayConfig(
                 defaults.listen(),
                 defaults.admin(),
+                defaults.allowedHosts(),
+                defaults.demo(),
                 GatewayConfig.Durability.KAFKA_OR_OUTBOX,
                 outbox,
                 defaults.kafka(),

@@ -13,6 +13,7 @@ import dev.hookline.outbox.OutboxConfig;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -53,6 +54,8 @@ public final class Configs {
     return new GatewayConfig(
         config.listen(),
         config.admin(),
+        config.allowedHosts(),
+        config.demo(),
         GatewayConfig.Durability.KAFKA,
         OutboxConfig.NONE,
         config.kafka(),
@@ -66,6 +69,8 @@ public final class Configs {
     return new GatewayConfig(
         anyPort,
         anyPort,
+        List.of(),
+        false,
         GatewayConfig.Durability.KAFKA,
         OutboxConfig.NONE,
         Settings.of(Kafka.class, Map.of("bootstrapServers", kafka)),

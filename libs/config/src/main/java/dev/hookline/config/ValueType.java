@@ -29,6 +29,7 @@ record ValueType<T>(String description, String example, Function<String, T> pars
   static final Map<Class<?>, ValueType<?>> ALL =
       Map.of(
           int.class, WHOLE_NUMBER,
+          boolean.class, new ValueType<>("true or false", "", ValueType::bool),
           double.class, new ValueType<>("a number", "", Double::valueOf),
           String.class, new ValueType<>("text", "", text -> text),
           Secret.class, new ValueType<>("a secret", "", Secret::new),
@@ -112,6 +113,13 @@ record ValueType<T>(String description, String example, Function<String, T> pars
     return "'"
         + (text.length() > MAX_QUOTED_LENGTH ? text.substring(0, MAX_QUOTED_LENGTH) + "…" : text)
         + "'";
+  }
+
+  private static Boolean bool(String text) {
+    if (!text.equals("true") && !text.equals("false")) {
+      throw new IllegalArgumentException("not a boolean");
+    }
+    return Boolean.valueOf(text);
   }
 
   private static Instant time(String text) {

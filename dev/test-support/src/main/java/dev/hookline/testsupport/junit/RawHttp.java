@@ -1,0 +1,32 @@
+package dev.hookline.testsupport.junit;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+
+/** Sends a GET to loopback with any headers. Java's HTTP client refuses to send another Host. */
+public final class RawHttp {
+  private static final int TIMEOUT_MILLIS = 120_000;
+
+  private RawHttp() {}
+
+  /** Returns the response from its status code on, with the headers. */
+  public static String get(int port, String path, String... headers) throws IOException {
+    return getFrom("127.0.0.1", port, path, headers);
+  }
+
+  /** The same from another address of this machine, such as 127.0.0.2. */
+  public static String getFrom(String address, int port, String path, String... headers)
+      throws IOException {
+    try (Socket socket =
+        new Socket(InetAddress.getLoopbackAddress(), port, InetAddress.getByName(address), 0)) {
+      socket.setSoTimeout(TIMEOUT_MILLIS);
+      String request = "GET " + path + " HTTP/1.0\r\n" + String.join("\r\n", headers) + "\r\n\r\n";
+      socket.getOutputStream().write(request.getBytes(UTF_8));
+      return new String(socket.getInputStream().readAllBytes(), UTF_8)
+          .substring("HTTP/1.1 ".length());
+    }
+  }
+}

@@ -1,0 +1,67 @@
+package dev.hookline.config;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps web pages of other sites away from a server. Such a page can send a request across origins,
+ * or point its own name at the server's address (DNS rebinding).
+ *
+ * <p>No other site can own an IP address or a name without a dot. So these always pass: {@code
+ * localhost}, the probes of Kubernetes, and the names of services.
+ *
+ * @param allowedHosts further host names, without a port
+ */
+public record HostCheck(List<String> allowedHosts) {
+
+  private static final Pattern ALWAYS_ALLOWED =
+      Pattern.compile("[\\w-]*|\\d{1,3}(\\.\\d{1,3}){3}|\\[[\\p{XDigit}:.]+]");
+
+  /**
+   * Validates the setting {@code allowedHosts}.
+   *
+   * @throws SettingException if an entry is not a host name
+   */
+  public static void validate(List<String> allowedHosts) {
+    for (int i = 0; i < allowedHosts.size(); i++) {
+      if (!allowedHosts.get(i).matches("[\\w.-]+")) {
+        throw new SettingException(
+            "allowedHosts[" + i + "]",
+            "must be a host name such as hookline.example.org, without scheme, port or *");
+      }
+    }
+  }
+
+  /**
+   * Returns why a request must get 403; empty if it may be answered.
+   *
+   * @param header returns the request's header of a name, or null
+   */
+  public Optional<String> error(Function<String, @Nullable String> header) {
+    String host = Objects.requireNonNullElse(header.apply("Host"), "");
+    String name = host.replaceFirst(":\\d*$", "");
+    if (!ALWAYS_ALLOWED.matcher(name).matches()
+        && allowedHosts.stream().noneMatch(name::equalsIgnoreCase)) {
+      return Optional.of(
+          "This server does not answer to the name in the Host header. Use its IP address,"
+              + " or add the name to 'allowedHosts' in its settings.");
+    }
+    return isFromOtherOrigin(header, host)
+        ? Optional.of("Pages of other origins may not read this server.")
+        : Optional.empty();
+  }
+
+  private static boolean isFromOtherOrigin(Function<String, @Nullable String> header, String host) {
+    String site = header.apply("Sec-Fetch-Site");
+    if (site != null) {
+      boolean followsLink = "document".equals(header.apply("Sec-Fetch-Dest"));
+      return !site.equals("same-origin") && !followsLink;
+    }
+    String origin = header.apply("Origin");
+    return origin != null && !origin.replaceFirst("^https?://", "").equalsIgnoreCase(host);
+  }
+}
