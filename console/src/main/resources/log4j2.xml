@@ -2,7 +2,10 @@
 <Configuration status="WARN">
   <Appenders>
     <Console name="stdout" target="SYSTEM_OUT">
-      <PatternLayout pattern="%d{yyyy-MM-dd'T'HH:mm:ss.SSS'Z'}{UTC} %-5level %c{1} %enc{%m}{CRLF}%n%xEx"/>
+      <PatternLayout pattern="%d{yyyy-MM-dd'T'HH:mm:ss.SSS'Z'}{UTC} %-5level %c{1} %enc{%m}{CRLF}%n%xEx">
+        <!-- Text from a request must not steer a terminal. -->
+        <Replace regex="[\x00-\x08\x0B-\x1F\x7F-\x9F\x{61C}\x{200E}\x{200F}\x{2028}-\x{202E}\x{2066}-\x{2069}]" replacement="?"/>
+      </PatternLayout>
     </Console>
   </Appenders>
   <Loggers>

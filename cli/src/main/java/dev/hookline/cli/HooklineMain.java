@@ -15,9 +15,11 @@ import dev.hookline.cli.command.ReconcileCommand;
 import dev.hookline.cli.command.RejectsCommand;
 import dev.hookline.cli.command.ReportCommand;
 import dev.hookline.cli.command.StatusCommand;
+import dev.hookline.clients.ControlCharacters;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -82,7 +84,7 @@ public final class HooklineMain {
     line.setErr(new PrintWriter(context.err(), true, StandardCharsets.UTF_8));
     line.setParameterExceptionHandler(
         (failure, given) -> {
-          context.err().println("hookline: " + FailureLine.of(failure));
+          context.terminal(false).log(FailureLine.of(failure));
           context
               .err()
               .println(
@@ -108,9 +110,11 @@ public final class HooklineMain {
   }
 
   private int report(CliContext context, Exception failure) {
-    context.err().println("hookline: " + FailureLine.of(failure));
+    context.terminal(false).log(FailureLine.of(failure));
     if (verbose) {
-      failure.printStackTrace(context.err());
+      StringWriter trace = new StringWriter();
+      failure.printStackTrace(new PrintWriter(trace));
+      context.err().print(ControlCharacters.escape(trace.toString()));
     }
     return failure instanceof HooklineException known ? known.exitCode() : ExitCode.ERROR;
   }

@@ -1,11 +1,13 @@
 package dev.hookline.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.clients.ControlCharacters;
 import java.io.PrintStream;
 
 /**
  * Writes a command's output. With {@code --json} the result is one object on the last line of
- * stdout and everything else goes to stderr; without it the human-readable text is on stdout.
+ * stdout and everything else goes to stderr; without it the human-readable text is on stdout. Any
+ * text may come from a payload, so control characters are escaped.
  */
 public final class Terminal {
 
@@ -27,18 +29,18 @@ public final class Terminal {
 
   /** Prints text to stdout, or to stderr with {@code --json}. */
   public void print(String line) {
-    (json ? err : out).println(line);
+    (json ? err : out).println(ControlCharacters.escape(line));
   }
 
   /** Prints a progress message or a warning to stderr. */
   public void log(String line) {
-    err.println("hookline: " + line);
+    err.println("hookline: " + ControlCharacters.escape(line));
   }
 
   /** Prints the JSON result, only with {@code --json}. Call it last. */
   public void result(JsonNode object) {
     if (json) {
-      out.println(object);
+      out.println(ControlCharacters.escape(object.toString()));
       out.flush();
     }
   }

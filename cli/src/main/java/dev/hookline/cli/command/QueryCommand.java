@@ -4,6 +4,7 @@ import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.installation.Installation;
+import dev.hookline.clients.ControlCharacters;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseException;
@@ -36,15 +37,25 @@ public final class QueryCommand implements Callable<Integer> {
       description = "A ClickHouse output format. Default: ${DEFAULT-VALUE}.")
   private String format;
 
+  @Option(
+      names = "--raw",
+      description = "Do not escape control characters. For files, and formats such as Parquet.")
+  private boolean raw;
+
   QueryCommand(CliContext context) {
     this.context = context;
   }
 
   @Override
   public Integer call() throws IOException {
-    try (InputStream result = run(context.terminal(false), installationOption.load(context))) {
-      result.transferTo(context.out());
-      context.out().flush();
+    Terminal terminal = context.terminal(false);
+    try (InputStream result = run(terminal, installationOption.load(context))) {
+      if (raw) {
+        result.transferTo(context.out());
+        context.out().flush();
+      } else if (ControlCharacters.copyEscaped(result, context.out())) {
+        terminal.log("escaped control characters or binary data; --raw keeps the bytes");
+      }
     }
     return ExitCode.OK;
   }

@@ -8,6 +8,7 @@ import dev.hookline.cli.Terminal;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.cli.status.Organisations;
 import dev.hookline.cli.status.StatusReport;
+import dev.hookline.clients.ControlCharacters;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.status.Status;
 import java.util.List;
@@ -66,7 +67,7 @@ public final class StatusCommand implements Callable<Integer> {
               Organisations.read(status, installation.analyst()),
               local.map(LocalInstallation::processes).orElse(List.of()));
     }
-    report.lines(all).forEach(terminal::print);
+    report.lines(all).stream().map(ControlCharacters::toOneLine).forEach(terminal::print);
     terminal.result(report.json());
     return report.status().isHealthy() ? ExitCode.OK : ExitCode.CHECK_FAILED;
   }

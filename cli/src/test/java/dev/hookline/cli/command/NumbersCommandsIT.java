@@ -105,6 +105,22 @@ class NumbersCommandsIT {
   }
 
   @Test
+  void aQueryEscapesControlCharactersInResultsAndErrors() {
+    String text = "unhex('611B5B324AC29BE280AE')";
+    assertThat(run("query", "SELECT 'é😀'").err()).doesNotContain("--raw");
+    for (String format : List.of("PrettyCompactMonoBlock", "TSV", "JSONEachRow")) {
+      CommandRun run = run("query", "SELECT " + text + " AS title", "--format", format);
+      assertThat(run.out()).containsIgnoringCase("a\\u001b[2J\\u009b\\u202e");
+      assertThat(run.err()).contains("--raw");
+    }
+    assertThat(run("query", "SELECT " + text, "--format=TSV", "--raw").out())
+        .isEqualTo("a\u001b[2J\u009b\u202e\n");
+    assertThat(run("query", "SELECT throwIf(1, " + text + ")", "--verbose").err())
+        .contains("[2J")
+        .doesNotContain("\u001b", "\u009b", "\u202e");
+  }
+
+  @Test
   void aReportIsOneHtmlFile() {
     Path file = home.resolve("report.html");
     CommandRun run = run("report", "--org=acme", "--out=" + file);

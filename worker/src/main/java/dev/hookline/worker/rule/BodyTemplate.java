@@ -13,7 +13,7 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.UnaryOperator;
+import java.util.function.BinaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -69,12 +69,18 @@ public final class BodyTemplate {
     return PLACEHOLDER.matcher(text).results().map(found -> found.group(1)).toList();
   }
 
-  /** Replaces the placeholders in a text. NULL is written as nothing, an array as a list. */
-  static String fill(String text, JsonNode values, UnaryOperator<String> escape) {
+  /**
+   * Replaces the placeholders in a text. NULL is written as nothing, an array as a list.
+   *
+   * @param escape takes a placeholder's name and its value
+   */
+  static String fill(String text, JsonNode values, BinaryOperator<String> escape) {
     return PLACEHOLDER
         .matcher(text)
         .replaceAll(
-            found -> Matcher.quoteReplacement(escape.apply(plain(values.path(found.group(1))))));
+            found ->
+                Matcher.quoteReplacement(
+                    escape.apply(found.group(1), plain(values.path(found.group(1))))));
   }
 
   private static String plain(JsonNode value) {
@@ -105,6 +111,6 @@ public final class BodyTemplate {
     Matcher whole = PLACEHOLDER.matcher(node.asText());
     return whole.matches()
         ? values.path(whole.group(1))
-        : TextNode.valueOf(fill(node.asText(), values, text -> text));
+        : TextNode.valueOf(fill(node.asText(), values, (name, text) -> text));
   }
 }

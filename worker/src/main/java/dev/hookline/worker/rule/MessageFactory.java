@@ -9,13 +9,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Turns a row of a rule into its message. */
 record MessageFactory(Rule rule, DestinationConfig destination, BodyTemplate template) {
   /** The placeholders that a template may use besides the columns and the destination's fields. */
   private static final List<String> PROVIDED =
-      List.of("id", "org", "rule", "text", "slack_text", "order_key", "event_action", "row");
+      List.of(
+          "id",
+          "org",
+          "rule",
+          "text",
+          "slack_text",
+          "jira_text",
+          "order_key",
+          "event_action",
+          "row",
+          "safe_row");
 
   /** PagerDuty rejects a summary over 1,024 characters. */
   private static final int MAX_TEXT_LENGTH = 1_000;
@@ -62,21 +73,20 @@ record MessageFactory(Rule rule, DestinationConfig destination, BodyTemplate tem
             row.path("ordinal").asText("0"));
     UUID orderKey = MessageIds.of(org, rule.destination(), subject);
     boolean resolves = row.path("resolves").asBoolean();
-    String text =
-        truncate(
-            BodyTemplate.fill(rule.text(), row, value -> truncate(value, MAX_VALUE_LENGTH)),
-            MAX_TEXT_LENGTH);
-    ObjectNode values = row.deepCopy();
+    String text = truncate(text(row, SafeValues::forText), MAX_TEXT_LENGTH);
+    ObjectNode safeRow = SafeValues.of(row);
+    ObjectNode values = safeRow.deepCopy();
     destination.fields().forEach((name, value) -> values.put(name, value.reveal()));
     values
         .put("id", id.toString())
         .put("org", org)
         .put("rule", rule.name())
         .put("text", text)
-        .put("slack_text", BodyTemplate.fill(rule.text(), row, MessageFactory::escapeForSlack))
+        .put("slack_text", text(row, SafeValues::forSlack))
+        .put("jira_text", text(row, SafeValues::forJira))
         .put("order_key", orderKey.toString())
         .put("event_action", resolves ? "resolve" : "trigger")
-        .set("row", row);
+        .setAll(Map.of("row", row, "safe_row", safeRow));
     return new Message(
         id,
         org,
@@ -92,17 +102,11 @@ record MessageFactory(Rule rule, DestinationConfig destination, BodyTemplate tem
         rule.expire());
   }
 
-  /**
-   * Escapes a value, so that a pull request's title cannot mention a whole channel or disguise a
-   * link.
-   */
-  private static String escapeForSlack(String value) {
-    return truncate(value, MAX_VALUE_LENGTH)
-        .replace("&", "&amp;")
-        .replace("<", "&lt;")
-        .replace(">", "&gt;")
-        .replace("](", "] (")
-        .replaceAll("(?i)@(?=channel|here|all|everyone)", "@ ");
+  private String text(ObjectNode row, BinaryOperator<String> escape) {
+    return BodyTemplate.fill(
+        rule.text(),
+        row,
+        (column, value) -> escape.apply(column, truncate(value, MAX_VALUE_LENGTH)));
   }
 
   private static String truncate(String text, int length) {

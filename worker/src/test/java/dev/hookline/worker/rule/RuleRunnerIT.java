@@ -118,8 +118,8 @@ class RuleRunnerIT extends RuleFixture {
 
   @ParameterizedTest
   @CsvSource({
-    "slack, /text, Look: &lt;!channel&gt; \"$1\" {org} @ here",
-    "jira-comment, /body, Look: <!channel> \"$1\" {org} @here",
+    "slack, /text, Look: &lt; !channel&gt; \"$1\" {org} @ here",
+    "jira-comment, /body, Look: < \\!channel> \"$1\" \\{org\\} @ here",
     "json, /data/cause, c",
     "pagerduty, /routing_key, k",
     "pagerduty, /event_action, resolve",

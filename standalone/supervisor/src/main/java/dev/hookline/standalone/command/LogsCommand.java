@@ -1,6 +1,7 @@
 package dev.hookline.standalone.command;
 
 import dev.hookline.cli.CliContext;
+import dev.hookline.clients.ControlCharacters;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.standalone.supervisor.Home;
@@ -71,7 +72,7 @@ public final class LogsCommand implements Callable<Integer> {
     tail.add(file.toString());
     Process process =
         new ProcessBuilder(tail).redirectError(ProcessBuilder.Redirect.INHERIT).start();
-    process.getInputStream().transferTo(context.out());
+    ControlCharacters.copyEscaped(process.getInputStream(), context.out());
     return process.waitFor() == 0 ? ExitCode.OK : ExitCode.ERROR;
   }
 }

@@ -125,6 +125,8 @@ class HooklineMainTest {
     Files.createDirectories(home.resolve("logs"));
     Files.writeString(home.resolve("logs/kafka.log"), "one\ntwo\nthree\n");
     assertThat(CommandRun.of(home, "logs", "kafka", "-n", "2").out()).isEqualTo("two\nthree\n");
+    Files.writeString(home.resolve("logs/kafka.log"), "a\u001b[2J\n");
+    assertThat(CommandRun.of(home, "logs", "kafka").out()).isEqualTo("a\\u001b[2J\n");
     CommandRun unknown = CommandRun.of(home, "logs", "kafak");
     assertThat(unknown.exitCode()).isEqualTo(2);
     assertThat(unknown.err()).contains("[kafka]");

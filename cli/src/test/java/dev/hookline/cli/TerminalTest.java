@@ -1,0 +1,78 @@
+package dev.hookline.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
+
+/** Text from a payload cannot steer a terminal. All commands print through {@link Terminal}. */
+class TerminalTest {
+  private static final String HOSTILE = "a\u001b[2J\u0007\b\u009b\u202e\u2066é😀";
+
+  private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+  private final ByteArrayOutputStream err = new ByteArrayOutputStream();
+
+  @Test
+  void textIsEscaped() {
+    terminal(false).print(HOSTILE + "\r\n\tb");
+    terminal(false).log(HOSTILE);
+    String escaped = "a\\u001b[2J\\u0007\\u0008\\u009b\\u202e\\u2066é😀";
+    assertThat(out.toString(UTF_8)).isEqualTo(escaped + "\\u000d\n\tb\n");
+    assertThat(err.toString(UTF_8)).isEqualTo("hookline: " + escaped + "\n");
+  }
+
+  @Test
+  void jsonIsEscapedAndKeepsItsValue() throws IOException {
+    JsonNode result = new ObjectMapper().createObjectNode().put("title", "\\\u009b" + HOSTILE);
+    terminal(true).result(result);
+    assertThat(out.toString(UTF_8).strip()).doesNotContainPattern("[\\p{Cc}\\p{Cf}]");
+    assertThat(new ObjectMapper().readTree(out.toByteArray())).isEqualTo(result);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "cli/src/main/resources/log4j2.properties",
+        "console/src/main/resources/log4j2.xml",
+        "ingest-gateway/src/main/resources/log4j2.xml",
+        "worker/src/main/resources/worker-log4j2.xml",
+        "deploy/docker/log4j2.properties"
+      })
+  void logsReplaceThemInMessagesAndExceptions(String file) throws IOException {
+    Process process =
+        new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-Dfile.encoding=UTF-8",
+                "-Dlog4j2.configurationFile=" + Path.of(System.getProperty("hookline.root"), file),
+                "-cp",
+                System.getProperty("java.class.path"),
+                LogOnce.class.getName())
+            .redirectErrorStream(true)
+            .start();
+    assertThat(new String(process.getInputStream().readAllBytes(), UTF_8))
+        .contains("message a?[2J?????", "IOException: a?[2J?????", "\n\tat ");
+  }
+
+  private Terminal terminal(boolean json) {
+    return new Terminal(new PrintStream(out, true, UTF_8), new PrintStream(err, true, UTF_8), json);
+  }
+
+  /** Runs in a JVM of its own, because Log4j is configured once. */
+  static final class LogOnce {
+    private LogOnce() {}
+
+    public static void main(String[] arguments) {
+      LoggerFactory.getLogger(LogOnce.class).error("message {}", HOSTILE, new IOException(HOSTILE));
+    }
+  }
+}

@@ -1,0 +1,85 @@
+package dev.hookline.worker.rule;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.hookline.clients.ControlCharacters;
+import java.util.regex.Pattern;
+
+/**
+ * Escapes the values of a rule's row. An outsider may have written them, as a pull request's title.
+ * They must not add a line, a link or a mention to a message.
+ */
+final class SafeValues {
+  private static final Pattern URL = Pattern.compile("https?://[^\\s\\p{Z}]+");
+  private static final Pattern MARKUP_IN_URL = Pattern.compile("[<>|\\[\\]{}\\\\\"@]");
+
+  /** A space at these positions breaks the links and mentions of Slack, Markdown and Jira. */
+  private static final Pattern INSIDE_MARKUP =
+      Pattern.compile(
+          String.join(
+              "|",
+              "(?<=:)(?=//)",
+              "(?<=\\b(?i:www))(?=\\.)",
+              "(?<=@)(?=\\p{L})",
+              "(?<=<)(?=[!#]|users/|[^<>\\s]{1,400}\\|)",
+              "(?<=])(?=\\()",
+              "(?<=\\[)(?=~)"));
+
+  /**
+   * Slack links a bare domain name. A zero-width space prevents that, and file names still read.
+   */
+  private static final Pattern INSIDE_DOMAIN = Pattern.compile("(?<=[\\p{L}\\d]\\.)(?=\\p{L}{2})");
+
+  private SafeValues() {}
+
+  /** Returns a copy of a row with all texts escaped. The column {@code payload} stays JSON. */
+  static ObjectNode of(JsonNode row) {
+    ObjectNode safe = JsonNodeFactory.instance.objectNode();
+    row.forEachEntry(
+        (name, value) -> safe.set(name, name.equals("payload") ? value : of(name, value)));
+    return safe;
+  }
+
+  private static JsonNode of(String column, JsonNode value) {
+    if (value.isObject()) {
+      return of(value);
+    }
+    if (value.isArray()) {
+      return JsonNodeFactory.instance
+          .arrayNode()
+          .addAll(value.valueStream().map(element -> of(column, element)).toList());
+    }
+    return value.isTextual() ? TextNode.valueOf(forText(column, value.asText())) : value;
+  }
+
+  /** Escapes a value for any receiver. Only a column {@code url} or {@code *_url} stays a link. */
+  static String forText(String column, String value) {
+    String line = ControlCharacters.toOneLine(value);
+    return isLink(column, line)
+        ? MARKUP_IN_URL.matcher(line).replaceAll(c -> "%%%02X".formatted((int) c.group().charAt(0)))
+        : INSIDE_MARKUP.matcher(line).replaceAll(" ");
+  }
+
+  /** Escapes a value for Slack, Mattermost and Google Chat. */
+  static String forSlack(String column, String value) {
+    String text = forText(column, value);
+    return (isLink(column, text) ? text : INSIDE_DOMAIN.matcher(text).replaceAll("\u200b"))
+        .replace("&", "&amp;")
+        .replace("<", "&lt;")
+        .replace(">", "&gt;");
+  }
+
+  /** Escapes a value for Jira's wiki markup, in which two backslashes break the line. */
+  static String forJira(String column, String value) {
+    String text = forText(column, value);
+    return isLink(column, text)
+        ? text
+        : text.replace("&#", "& #").replace("\\", "&#92;").replaceAll("[\\[\\]{}!|]", "\\\\$0");
+  }
+
+  private static boolean isLink(String column, String value) {
+    return (column.equals("url") || column.endsWith("_url")) && URL.matcher(value).matches();
+  }
+}
