@@ -106,6 +106,7 @@ services:
       HOOKLINE_CONSOLE_HOST: 0.0.0.0
       # as under ports: any other address than loopback needs the password
       HOOKLINE_CONSOLE_PUBLISHED_ON: "${HOOKLINE_CONSOLE_HOST:-127.0.0.1}"
+      HOOKLINE_CONSOLE_NAME: "${HOOKLINE_CONSOLE_NAME:-}"
       HOOKLINE_CONSOLE_PASSWORD: "${HOOKLINE_CONSOLE_PASSWORD:-}"
       HOOKLINE_WORKER: http://worker:8084
       HOOKLINE_PEOPLE: "${HOOKLINE_PEOPLE:-}"

@@ -2,8 +2,12 @@
 listen: "${HOOKLINE_CONSOLE_HOST:-127.0.0.1}:${HOOKLINE_CONSOLE_PORT:-8083}"
 # in a container: the address of the host at which the port is published
 publishedOn: "${HOOKLINE_CONSOLE_PUBLISHED_ON:-}"
-# required unless the console is reached on loopback only
+# the DNS name under which browsers reach it
+allowedHosts: ["${HOOKLINE_CONSOLE_NAME:-localhost}"]
+# at least 16 characters; beyond loopback, this or signOn is required
 password: "${HOOKLINE_CONSOLE_PASSWORD:-}"
+# docs/guides/sign-on.md
+#signOn: {proxies: [127.0.0.1], peopleGroup: hookline-people}
 # visible: show logins and payloads
 people: "${HOOKLINE_PEOPLE:-hidden}"
 clickhouse:

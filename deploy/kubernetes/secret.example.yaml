@@ -5,6 +5,7 @@ metadata: {name: hookline}
 stringData:
   github-secret: ""
   jira-secret: ""
+  # at least 16 characters
   console-password: ""
   # an existing user of ClickHouse, who creates the tables, the writer and the analyst
   migration-user: ""

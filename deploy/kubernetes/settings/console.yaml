@@ -1,4 +1,6 @@
 listen: 0.0.0.0:8083
+# the name of your Ingress
+#allowedHosts: [hookline.example.org]
 password: "${HOOKLINE_CONSOLE_PASSWORD}"
 admin: http://hookline-admin:8081
 flink: http://hookline-job-rest:8081

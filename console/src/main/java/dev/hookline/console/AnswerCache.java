@@ -3,6 +3,7 @@ package dev.hookline.console;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.hookline.console.panel.People;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -18,7 +19,7 @@ final class AnswerCache {
 
   private final Cache<Key, byte[]> answers;
 
-  private record Key(String name, Map<String, String> parameters) {}
+  private record Key(String name, People people, Map<String, String> parameters) {}
 
   AnswerCache(LongSupplier nanoTime) {
     answers =
@@ -30,10 +31,16 @@ final class AnswerCache {
             .build();
   }
 
-  /** Returns an endpoint's answer as JSON, or throws what the endpoint throws. */
+  /**
+   * Returns an endpoint's answer as JSON, or throws what the endpoint throws. An answer that shows
+   * people is kept apart.
+   */
   byte[] get(
-      String name, Map<String, String> parameters, Function<Map<String, String>, Object> endpoint) {
-    Key key = new Key(name, Map.copyOf(parameters));
+      String name,
+      People people,
+      Map<String, String> parameters,
+      Function<Map<String, String>, Object> endpoint) {
+    Key key = new Key(name, people, Map.copyOf(parameters));
     byte[] json = answers.getIfPresent(key);
     if (json == null) {
       try {

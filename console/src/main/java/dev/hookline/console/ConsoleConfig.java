@@ -1,21 +1,26 @@
 package dev.hookline.console;
 
 import dev.hookline.clients.clickhouse.ClickHouseConfig;
+import dev.hookline.config.HostCheck;
 import dev.hookline.config.Secret;
 import dev.hookline.config.Setting;
 import dev.hookline.config.SettingException;
 import dev.hookline.console.panel.People;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * The console's settings; docs/reference/configuration.md describes the file.
  *
  * @param listen address of the web page
  * @param publishedOn in a container, the host's address at which the port is published
+ * @param allowedHosts further names at which the console answers
  * @param password accepted in Basic authentication with any user name, or as a bearer token
- * @param people whether logins and payloads are shown
+ * @param signOn the proxy that signs users on
+ * @param people whether everyone sees logins and payloads
  * @param clickhouse the server, which is read as the analyst
  * @param admin where the gateway answers {@code /readyz} and {@code /metrics}
  * @param flink the JobManager's REST API
@@ -24,22 +29,40 @@ import java.util.Optional;
 public record ConsoleConfig(
     @Setting("127.0.0.1:8083") InetSocketAddress listen,
     Optional<String> publishedOn,
+    List<String> allowedHosts,
     Optional<Secret> password,
+    Optional<SignOnConfig> signOn,
     @Setting("hidden") People people,
     ClickHouseConfig clickhouse,
     @Setting(example = "http://127.0.0.1:8081") URI admin,
     @Setting(example = "http://127.0.0.1:8082") URI flink,
     @Setting(example = "http://127.0.0.1:8084") Optional<URI> worker) {
 
-  /** Rejects a console that other machines can reach without a password. */
+  private static final int MIN_PASSWORD_LENGTH = 16;
+  private static final Pattern LOOPBACK =
+      Pattern.compile("(?i)localhost|127(\\.\\d{1,3}){3}|\\[::1]");
+
+  /** Rejects a short password, and a console that other machines can read without a check. */
   public ConsoleConfig {
+    HostCheck.validate(allowedHosts);
     String host = publishedOn.orElse(listen.getHostString());
-    if (password.isEmpty() && !AccessCheck.isLoopback(host)) {
+    if (password.isEmpty() && signOn.isEmpty() && !LOOPBACK.matcher(host).matches()) {
       throw new SettingException(
           "password",
           "is missing, and other machines can reach the console at "
               + host
-              + "; set one, or listen on 127.0.0.1");
+              + "; set it or 'signOn', or listen on 127.0.0.1");
+    }
+    if (password.isPresent() && password.get().reveal().length() < MIN_PASSWORD_LENGTH) {
+      throw new SettingException(
+          "password",
+          "must have at least "
+              + MIN_PASSWORD_LENGTH
+              + " characters; generate one with 'openssl rand -hex 16'");
+    }
+    if (signOn.isPresent() && people == People.VISIBLE) {
+      throw new SettingException(
+          "people", "must be hidden with 'signOn'; set 'signOn.peopleGroup' instead");
     }
   }
 }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.console.panel.ParameterException;
+import dev.hookline.console.panel.People;
 import io.javalin.Javalin;
 import io.javalin.compression.CompressionStrategy;
 import io.javalin.config.JavalinConfig;
@@ -14,8 +15,10 @@ import io.javalin.http.Context;
 import io.javalin.http.HttpResponseException;
 import io.javalin.http.staticfiles.Location;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
+import java.util.Objects;
+import java.util.function.BiFunction;
 import org.eclipse.jetty.server.NetworkConnectionLimit;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 
@@ -24,6 +27,9 @@ public final class ConsoleServer implements AutoCloseable {
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final int THREADS = 32;
   private static final int MAX_CONNECTIONS = 500;
+
+  /** The attribute of a request that says whether its answer may show people. */
+  private static final String PEOPLE = "people";
 
   /** ECharts needs inline styles. */
   private static final String POLICY =
@@ -59,9 +65,7 @@ public final class ConsoleServer implements AutoCloseable {
   }
 
   private void addRoutes(JavalinConfig javalin, ConsoleConfig config) {
-    AccessCheck access = new AccessCheck(config.password());
-
-    PanelApi panels = new PanelApi(clickhouse, config.people());
+    AccessCheck access = new AccessCheck(config);
     StatusApi status = new StatusApi(config);
     JsonNode pages = JSON.valueToTree(PanelApi.pages());
     var routes = javalin.routes;
@@ -70,9 +74,7 @@ public final class ConsoleServer implements AutoCloseable {
           request.header("Content-Security-Policy", POLICY);
           request.header("X-Content-Type-Options", "nosniff");
           request.header("Referrer-Policy", "no-referrer");
-          if (!request.path().equals("/readyz")) {
-            access.check(request);
-          }
+          request.attribute(PEOPLE, access.check(request));
         });
     routes.get("/readyz", request -> request.result("ok\n"));
     routes.get(
@@ -80,16 +82,19 @@ public final class ConsoleServer implements AutoCloseable {
         request ->
             request.contentType("text/plain; version=0.0.4").result(status.status().metrics()));
     routes.get(
-        "/api/pipeline", request -> send(request, JSON.writeValueAsBytes(status.pipeline())));
-    routes.get("/api/alerts", request -> send(request, JSON.writeValueAsBytes(status.alerts())));
-    addCached(javalin, "pages", parameters -> pages);
-    addCached(javalin, "choices", panels::choices);
-    addCached(javalin, "panel", panels::panel);
-    addCached(javalin, "explain", panels::explain);
-    addCached(javalin, "events", panels::events);
+        "/api/pipeline",
+        request -> send(request, JSON.writeValueAsBytes(status.pipeline(people(request)))));
+    routes.get(
+        "/api/alerts",
+        request -> send(request, JSON.writeValueAsBytes(status.alerts(people(request)))));
+    addCached(javalin, "pages", (panels, parameters) -> pages);
+    addCached(javalin, "choices", PanelApi::choices);
+    addCached(javalin, "panel", PanelApi::panel);
+    addCached(javalin, "explain", PanelApi::explain);
+    addCached(javalin, "events", PanelApi::events);
     routes.get(
         "/api/payload",
-        request -> send(request, panels.payload(parameters(request)).getBytes(UTF_8)));
+        request -> send(request, panels(request).payload(parameters(request)).getBytes(UTF_8)));
     routes.exception(ParameterException.class, (e, request) -> sendError(request, 400, e));
     routes.exception(ClickHouseException.class, (e, request) -> sendError(request, 503, e));
     routes.exception(
@@ -97,9 +102,27 @@ public final class ConsoleServer implements AutoCloseable {
   }
 
   private void addCached(
-      JavalinConfig javalin, String name, Function<Map<String, String>, Object> endpoint) {
+      JavalinConfig javalin,
+      String name,
+      BiFunction<PanelApi, Map<String, String>, Object> endpoint) {
     javalin.routes.get(
-        "/api/" + name, request -> send(request, answers.get(name, parameters(request), endpoint)));
+        "/api/" + name,
+        request ->
+            send(
+                request,
+                answers.get(
+                    name,
+                    people(request),
+                    parameters(request),
+                    given -> endpoint.apply(panels(request), given))));
+  }
+
+  private PanelApi panels(Context request) {
+    return new PanelApi(clickhouse, people(request));
+  }
+
+  private static People people(Context request) {
+    return Objects.requireNonNull(request.attribute(PEOPLE));
   }
 
   private static Map<String, String> parameters(Context request) {
@@ -115,7 +138,20 @@ public final class ConsoleServer implements AutoCloseable {
   }
 
   private static void sendError(Context request, int status, Exception reason) {
+    if (status == 401) {
+      request.header("WWW-Authenticate", "Basic realm=\"Hookline\", charset=\"UTF-8\"");
+    } else if (status == 429) {
+      request.header("Retry-After", Long.toString(PasswordCheck.LOCKOUT.toSeconds()));
+    }
     request.status(status).contentType("text/plain; charset=utf-8").result(reason.getMessage());
+  }
+
+  /** Returns the path of every route, so that a test can ask them all. */
+  List<String> paths() {
+    return server.unsafe.internalRouter.allHttpHandlers().stream()
+        .filter(route -> route.endpoint.method.isHttpMethod())
+        .map(route -> route.endpoint.path)
+        .toList();
   }
 
   /**

@@ -100,7 +100,8 @@ final class PanelApi {
   String payload(Map<String, String> parameters) {
     if (people == People.HIDDEN) {
       throw new ForbiddenResponse(
-          "Payloads are hidden. To show them, set 'people: visible' in the console's settings.");
+          "Payloads are hidden. They need 'people: visible' in the console's settings,"
+              + " or a user in its 'signOn.peopleGroup'.");
     }
     return reader
         .payload(

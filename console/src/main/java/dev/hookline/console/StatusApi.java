@@ -1,12 +1,17 @@
 package dev.hookline.console;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.clients.status.Completeness;
 import dev.hookline.clients.status.Status;
 import dev.hookline.clients.status.StatusReader;
 import dev.hookline.clients.status.WorkerProbe;
+import dev.hookline.console.panel.People;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -61,8 +66,11 @@ final class StatusApi {
     }
   }
 
-  /** Returns the body of {@code /api/pipeline}. It leaves out the gateway's settings. */
-  Map<String, Object> pipeline() {
+  /**
+   * Returns the body of {@code /api/pipeline}. It leaves out the gateway's settings. An error may
+   * quote a payload, so it is hidden with people.
+   */
+  Map<String, Object> pipeline(People people) {
     Status status = status();
     Map<String, String> components = new TreeMap<>();
     status
@@ -71,18 +79,45 @@ final class StatusApi {
     return Map.of(
         "completeness", Completeness.of(status),
         "components", components,
-        "problems", status.outages(),
+        "problems", people == People.VISIBLE ? status.outages() : outagesWithoutErrors(status),
         "figures", status.figures(),
         "texts",
             status.figures().keySet().stream()
                 .collect(Collectors.toMap(name -> name, status::text)));
   }
 
+  private static List<String> outagesWithoutErrors(Status status) {
+    return status.components().entrySet().stream()
+        .filter(entry -> !entry.getValue().isUp())
+        .map(
+            entry ->
+                "%s is %s: 'hookline status' says why"
+                    .formatted(entry.getKey().label(), entry.getValue().state().label()))
+        .toList();
+  }
+
   /** Returns the body of {@code /api/alerts}. */
-  Object alerts() {
+  Object alerts(People people) {
     return worker
-        .<Object>map(WorkerProbe::alerts)
+        .map(WorkerProbe::alerts)
+        .<Object>map(alerts -> people == People.VISIBLE ? alerts : withoutTexts(alerts))
         .orElse(
             Map.of("problem", "No worker is configured. Set “worker” in the console's settings."));
+  }
+
+  /** A rule may select any column, and its error or a receiver's response may quote one. */
+  private static JsonNode withoutTexts(JsonNode alerts) {
+    for (JsonNode message : alerts.path("messages")) {
+      ((ObjectNode) message)
+          .put("text", "The text is hidden, as it may name people.")
+          .remove("subject");
+      message.path("history").forEach(attempt -> ((ObjectNode) attempt).put("detail", ""));
+    }
+    for (JsonNode rule : alerts.path("rules")) {
+      if (!Set.of("running", "off").contains(rule.path("state").asText())) {
+        ((ObjectNode) rule).put("detail", "The worker's log says why.");
+      }
+    }
+    return alerts;
   }
 }

@@ -12,11 +12,11 @@ import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import dev.hookline.testsupport.junit.RawHttp;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.net.URI;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -103,16 +103,22 @@ class ConsoleServerIT {
   }
 
   @Test
-  void aPasswordIsAskedForEverywhere() throws IOException {
-    start(Map.of("password", "a:b"));
-    String host = "Host: numbers.example.org";
-    for (String path : List.of("/", "/metrics", EVENTS)) {
-      assertThat(get(path, host)).startsWith("401").contains("WWW-Authenticate: Basic");
-      assertThat(get(path, host, "Authorization: Bearer a")).startsWith("401");
-      assertThat(get(path, host, "Authorization: Basic !")).startsWith("401");
-      assertThat(get(path, host, "Authorization: Bearer a:b")).startsWith("200");
-      assertThat(get(path, host, "Authorization: Basic bWU6YTpi")).as("me:a:b").startsWith("200");
+  void aPasswordIsAskedForEverywhereAndGuessesAreThrottled() throws IOException {
+    start(Map.of("password", "sixteen:letters!"));
+    String bearer = "Authorization: Bearer sixteen:letters!";
+    String basic = Base64.getEncoder().encodeToString("me:sixteen:letters!".getBytes(UTF_8));
+    for (String path : List.of("/", "/app.js", "/metrics", "/api/alerts", EVENTS)) {
+      assertThat(get(path, LOCAL)).startsWith("401").contains("WWW-Authenticate: Basic");
+      assertThat(get(path, LOCAL, bearer)).startsWith("200");
+      assertThat(get(path, LOCAL, "Authorization: Basic " + basic)).startsWith("200");
+      assertThat(get(path, "Host: evil.test", bearer)).startsWith("403");
     }
+    for (int i = 0; i < 5; i++) {
+      String forwarded = "X-Forwarded-For: 10.0.0." + i;
+      assertThat(get("/", LOCAL, forwarded, "Authorization: Bearer sixteen")).startsWith("401");
+      assertThat(get("/", LOCAL, forwarded, "Authorization: Basic !")).startsWith("401");
+    }
+    assertThat(get("/", LOCAL, bearer)).startsWith("429").contains("Retry-After: 60");
   }
 
   @Test
@@ -121,6 +127,8 @@ class ConsoleServerIT {
         .hasMessageContainingAll("password", "0.0.0.0");
     assertThatThrownBy(() -> config(Map.of("publishedOn", "0.0.0.0")))
         .hasMessageContaining("password");
+    assertThatThrownBy(() -> config(Map.of("password", "fifteen letters")))
+        .hasMessageContaining("password: must have at least 16 characters");
     assertThatThrownBy(() -> config(Map.of("people", "yes")))
         .hasMessageContaining("must be hidden or visible");
     assertThat(config(Map.of("listen", "0.0.0.0:1", "publishedOn", "127.0.0.1")).password())
@@ -239,17 +247,7 @@ class ConsoleServerIT {
     port = console.start();
   }
 
-  /** The answer from its status on. Java's HTTP client would refuse to send another Host. */
   private String get(String path, String... headers) throws IOException {
-    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-      socket.setSoTimeout(120_000);
-      socket
-          .getOutputStream()
-          .write(
-              ("GET " + path + " HTTP/1.0\r\n" + String.join("\r\n", headers) + "\r\n\r\n")
-                  .getBytes(UTF_8));
-      return new String(socket.getInputStream().readAllBytes(), UTF_8)
-          .substring("HTTP/1.1 ".length());
-    }
+    return RawHttp.get(port, path, headers);
   }
 }

@@ -62,6 +62,19 @@ final class SimulatedDatabase {
     FactStore.updateAll(writer);
   }
 
+  /** Adds a rejected event of acme. */
+  static void reject(EmbeddedClickHouse server, String database, String detail) {
+    new ClickHouseClient(
+            URI.create(server.httpUrl()),
+            EmbeddedClickHouse.WRITER,
+            server.writerPassword(),
+            database)
+        .text(
+            "INSERT INTO rejected_events (org, reason, detail, received_at)"
+                + " SELECT 'acme', 'malformed_body', '%s', now() - 60".formatted(detail),
+            "TSV");
+  }
+
   private static NormalizedEvent event(Webhook webhook) {
     EventIdentity identity = new EventIdentity("acme", webhook.source(), webhook.deliveryId());
     return EventRows.normalize(identity, webhook.eventType(), webhook.body(), webhook.at());

@@ -1,0 +1,91 @@
+package dev.hookline.console;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.hookline.config.Secret;
+import io.javalin.http.TooManyRequestsResponse;
+import io.javalin.http.UnauthorizedResponse;
+import java.net.InetAddress;
+import java.security.MessageDigest;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Checks the console's single password. It logs failures, and throttles their address. */
+final class PasswordCheck {
+
+  /** An address's failures are forgotten this long after its last one. */
+  static final Duration LOCKOUT = Duration.ofMinutes(1);
+
+  private static final int MAX_FAILURES = 10;
+  private static final int MAX_ADDRESSES = 10_000;
+
+  /** One IPv6 client has a whole /64. */
+  private static final int MAX_PREFIX_BYTES = 8;
+
+  private final Secret password;
+  private final Consumer<String> log;
+  private final Cache<String, Integer> failures;
+
+  PasswordCheck(Secret password, LongSupplier nanoTime, Consumer<String> log) {
+    this.password = password;
+    this.log = log;
+    failures =
+        Caffeine.newBuilder()
+            .ticker(nanoTime::getAsLong)
+            .expireAfterWrite(LOCKOUT)
+            .maximumSize(MAX_ADDRESSES)
+            .build();
+  }
+
+  /**
+   * Returns if the header has the password. Synchronized, so that parallel guesses all count.
+   *
+   * @throws UnauthorizedResponse if it has none or a wrong one
+   * @throws TooManyRequestsResponse while the address is locked out, also for the right password
+   */
+  synchronized void check(InetAddress peer, @Nullable String authorization) {
+    // A browser's first request has no header. That is no guess.
+    if (authorization != null) {
+      byte[] address = peer.getAddress();
+      String key = HexFormat.of().formatHex(address, 0, Math.min(address.length, MAX_PREFIX_BYTES));
+      int before = Objects.requireNonNullElse(failures.getIfPresent(key), 0);
+      if (before >= MAX_FAILURES) {
+        throw new TooManyRequestsResponse(
+            "Too many wrong passwords came from your address. Try again in a minute.");
+      }
+      if (MessageDigest.isEqual(given(authorization).getBytes(UTF_8), password.bytes())) {
+        return;
+      }
+      failures.put(key, before + 1);
+      log.accept(
+          "authentication failed for %s: wrong password, attempt %d of %d"
+              .formatted(peer.getHostAddress(), before + 1, MAX_FAILURES));
+    }
+    throw new UnauthorizedResponse(
+        "Give the console's password, with any user name or as a bearer token.");
+  }
+
+  /** The password in the header; empty if it has none that can be read. */
+  private static String given(String authorization) {
+    String[] header = authorization.split(" ", 2);
+    if (header.length < 2) {
+      return "";
+    }
+    if (header[0].equalsIgnoreCase("Bearer")) {
+      return header[1];
+    }
+    try {
+      String credentials = new String(Base64.getDecoder().decode(header[1]), UTF_8);
+      return credentials.substring(credentials.indexOf(':') + 1);
+    } catch (IllegalArgumentException notBase64) {
+      return "";
+    }
+  }
+}

@@ -1,0 +1,43 @@
+package dev.hookline.console;
+
+import dev.hookline.console.panel.People;
+import io.javalin.http.Context;
+import io.javalin.http.ForbiddenResponse;
+import java.net.InetAddress;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import org.eclipse.jetty.util.InetAddressSet;
+
+/** Reads the user and the groups that a trusted proxy has put into a request. */
+final class ProxySignOn {
+  private final SignOnConfig config;
+  private final InetAddressSet proxies = new InetAddressSet();
+
+  ProxySignOn(SignOnConfig config) {
+    this.config = config;
+    proxies.addAll(config.proxies());
+  }
+
+  /** Returns what the user may see; empty if the peer is no proxy, or names no user. */
+  Optional<People> check(InetAddress peer, Context request) {
+    if (!proxies.test(peer) || header(request, config.userHeader()).isBlank()) {
+      return Optional.empty();
+    }
+    boolean isMember =
+        Arrays.stream(header(request, config.groupsHeader()).split(","))
+            .anyMatch(group -> config.peopleGroup().equals(Optional.of(group.strip())));
+    return Optional.of(isMember ? People.VISIBLE : People.HIDDEN);
+  }
+
+  /** Of two headers, one may be the client's own. */
+  private static String header(Context request, String name) {
+    List<String> values = Collections.list(request.req().getHeaders(name));
+    if (values.size() > 1) {
+      throw new ForbiddenResponse(
+          "The header " + name + " occurs twice. The proxy must replace it, not add to it.");
+    }
+    return values.isEmpty() ? "" : values.get(0);
+  }
+}

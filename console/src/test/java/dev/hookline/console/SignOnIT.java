@@ -1,0 +1,191 @@
+package dev.hookline.console;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.hookline.config.Settings;
+import dev.hookline.schema.Panels;
+import dev.hookline.simulator.organisation.OrganisationHistory;
+import dev.hookline.simulator.organisation.Webhook;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.testsupport.junit.RawHttp;
+import dev.hookline.testsupport.junit.ServersExtension;
+import dev.hookline.testsupport.junit.StubServer;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+/** Asks every route of the console, with every panel and explanation, as each kind of user. */
+class SignOnIT {
+  @RegisterExtension
+  static final ServersExtension SERVERS = ServersExtension.with(ServerType.CLICKHOUSE);
+
+  private static final String DATABASE = "sign_on";
+  private static final String PROXY = "127.0.0.2";
+  private static final String ELSEWHERE = "127.0.0.1";
+  private static final String HOST = "Host: hookline.example.org";
+  private static final String USER = "X-Forwarded-User: grace";
+  private static final String MEMBER = "X-Forwarded-Groups: staff, leads";
+  private static final String PASSWORD = "a-password-for-prometheus";
+
+  /** Starts every login and name in the data. */
+  private static final String PERSONAL = "personal-";
+
+  private static final String ISSUE =
+      """
+      {"action":"opened","repository":{"id":7,"full_name":"acme/tools"},"sender":{"login":"ada","id":5},
+       "issue":{"id":11,"number":1,"title":"Bug","state":"open","created_at":"2020-05-15T15:20:33Z",
+         "updated_at":"2020-05-15T15:20:33Z","user":{"login":"ada","id":5}}}
+      """;
+  private static final String ALERTS =
+      """
+      {"destinations": [], "rules": [{"rule": "r", "state": "broken", "detail": "personal-1"}],
+       "messages": [{"state": "failed", "subject": "personal-2", "text": "personal-3",
+                     "history": [{"result": "rejected", "detail": "personal-4"}]}]}
+      """;
+
+  @AutoClose
+  private final StubServer worker =
+      new StubServer()
+          .stub("/alerts", ALERTS)
+          .stub("/readyz", "task facts is failing: personal-5")
+          .failNext("/readyz", Integer.MAX_VALUE);
+
+  private ConsoleServer console;
+  private int port;
+
+  SignOnIT() throws IOException {}
+
+  @BeforeAll
+  static void insertEvents() {
+    Instant now = Instant.now();
+    Stream<Webhook> webhooks =
+        Stream.concat(
+            new OrganisationHistory(1, now).span(Duration.ofDays(7)).size(4, 1).webhooks(),
+            Stream.of(new Webhook("github", "issues", "e1", now, ISSUE.getBytes(UTF_8))));
+    SimulatedDatabase.create(SERVERS.clickHouse(), DATABASE, webhooks.map(SignOnIT::marked));
+    SimulatedDatabase.reject(SERVERS.clickHouse(), DATABASE, "unknown token personal-6");
+  }
+
+  private static Webhook marked(Webhook hook) {
+    String body =
+        new String(hook.body(), UTF_8)
+            .replaceAll("\"(login|username|displayName|email)\": ?\"", "$0" + PERSONAL);
+    return new Webhook(
+        hook.source(), hook.eventType(), hook.deliveryId(), hook.at(), body.getBytes(UTF_8));
+  }
+
+  @AfterEach
+  void stop() {
+    if (console != null) {
+      console.close();
+    }
+  }
+
+  @Test
+  void onlyTheGroupSeesPeopleAlsoWhileItsAnswersAreCached() throws IOException {
+    start(Map.of("password", PASSWORD));
+    Set<String> withPeople = new TreeSet<>();
+    for (String request : requests()) {
+      String ofMember = RawHttp.getFrom(PROXY, port, request, HOST, USER, MEMBER);
+      assertThat(ofMember).as(request).startsWith("200");
+      if (ofMember.contains(PERSONAL)) {
+        withPeople.add(request.replaceFirst("\\?.*", ""));
+      }
+      String bearer = "Authorization: Bearer " + PASSWORD;
+      List<String> ofOthers =
+          List.of(
+              RawHttp.getFrom(PROXY, port, request, HOST, USER),
+              RawHttp.getFrom(PROXY, port, request, HOST, USER, "X-Forwarded-Groups: ex-leads,"),
+              RawHttp.getFrom(PROXY, port, request, HOST, MEMBER, bearer),
+              RawHttp.getFrom(ELSEWHERE, port, request, HOST, USER, MEMBER, bearer));
+      for (String response : ofOthers) {
+        assertThat(response)
+            .as(request)
+            .startsWith(request.startsWith("/api/payload") ? "403" : "200")
+            .doesNotContain(PERSONAL);
+      }
+    }
+    assertThat(withPeople)
+        .contains("/api/alerts", "/api/events", "/api/panel", "/api/payload", "/api/pipeline");
+  }
+
+  @Test
+  void forgedHeadersOpenNothing() throws IOException {
+    start(Map.of("listen", "0.0.0.0:0"));
+    String[] forged = {
+      HOST,
+      USER,
+      MEMBER,
+      "X-Forwarded-For: " + PROXY,
+      "X-Real-IP: " + PROXY,
+      "Forwarded: for=" + PROXY
+    };
+    for (String request : requests()) {
+      assertThat(
+              List.of(
+                  RawHttp.getFrom(ELSEWHERE, port, request, forged),
+                  RawHttp.getFrom(PROXY, port, request, HOST, MEMBER),
+                  RawHttp.getFrom(
+                      PROXY, port, request, HOST, USER, MEMBER, "X-Forwarded-Groups: a")))
+          .as(request)
+          .allMatch(response -> response.startsWith(request.startsWith("/readyz") ? "200" : "403"));
+    }
+  }
+
+  @Test
+  void peopleCannotBeVisibleToEveryone() {
+    assertThatThrownBy(() -> start(Map.of("people", "visible")))
+        .hasMessageContaining("signOn.peopleGroup");
+  }
+
+  /** A new route is asked too, and fails the test if it needs another parameter. */
+  private List<String> requests() {
+    Map<String, Set<String>> names =
+        Map.of("/api/panel", Panels.all().keySet(), "/api/explain", Panels.explanations().keySet());
+    List<String> requests = new ArrayList<>(List.of("/", "/app.js"));
+    for (String path : console.paths()) {
+      for (String name : names.getOrDefault(path, Set.of(""))) {
+        requests.add(path + "?org=acme&entity=issue:11&source=github&event=e1&name=" + name);
+      }
+    }
+    return requests;
+  }
+
+  private void start(Map<String, String> changes) {
+    Map<String, Object> values = new HashMap<>();
+    values.put("listen", "127.0.0.1:0");
+    values.put("allowedHosts", List.of("hookline.example.org"));
+    values.put("signOn", Map.of("proxies", List.of(PROXY + "/31"), "peopleGroup", "leads"));
+    values.put("admin", "http://127.0.0.1:1");
+    values.put("flink", "http://127.0.0.1:1");
+    values.put("worker", worker.base().toString());
+    values.put(
+        "clickhouse",
+        Map.of(
+            "url",
+            SERVERS.clickHouse().httpUrl(),
+            "database",
+            DATABASE,
+            "analystPassword",
+            SERVERS.clickHouse().analystPassword(),
+            "queryTimeout",
+            "1min"));
+    values.putAll(changes);
+    console = new ConsoleServer(Settings.of(ConsoleConfig.class, values));
+    port = console.start();
+  }
+}
