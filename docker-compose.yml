@@ -27,6 +27,7 @@ x-job: &job
     HOOKLINE_KAFKA_PROPERTIES: /etc/hookline/kafka.properties
     HOOKLINE_CLICKHOUSE: "${HOOKLINE_CLICKHOUSE:-http://clickhouse:8123}"
     HOOKLINE_WRITER_PASSWORD: "${HOOKLINE_WRITER_PASSWORD:-demo-writer-password}"
+    HOOKLINE_HOURLY_ACTIVITY: "${HOOKLINE_HOURLY_ACTIVITY:-}"
     HOOKLINE_REJECTED_BLOCKS_DIR: /var/lib/hookline/flink/rejected-blocks
     HOOKLINE_RESTORE_FROM: "${HOOKLINE_RESTORE_FROM:-}"
   volumes:
@@ -167,6 +168,7 @@ services:
     stop_grace_period: 30s
     environment:
       HOOKLINE_WORKER_HOST: 0.0.0.0
+      HOOKLINE_PAYLOAD_RETENTION: "${HOOKLINE_PAYLOAD_RETENTION:-}"
       HOOKLINE_OUTBOX: "${HOOKLINE_OUTBOX:-}"
       HOOKLINE_OUTBOX_PASSWORD: "${HOOKLINE_OUTBOX_PASSWORD:-}"
       HOOKLINE_KAFKA: "${HOOKLINE_KAFKA:-kafka:9092}"

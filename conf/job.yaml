@@ -8,3 +8,6 @@ clickhouse:
   password: "${HOOKLINE_WRITER_PASSWORD:-demo-writer-password}"
   # directory for blocks whose data ClickHouse rejects
   rejectedBlocksDirectory: "${HOOKLINE_REJECTED_BLOCKS_DIR:-}"
+windows:
+  # 'off' records no hourly activity per person (docs/guides/personal-data.md)
+  hourlyActivity: "${HOOKLINE_HOURLY_ACTIVITY:-on}"

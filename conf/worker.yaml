@@ -14,6 +14,8 @@ clickhouse:
   analystPassword: "${HOOKLINE_ANALYST_PASSWORD:-demo-analyst-password}"
   writerPassword: "${HOOKLINE_WRITER_PASSWORD:-demo-writer-password}"
 flink: "${HOOKLINE_FLINK:-http://127.0.0.1:8082}"
+# Deletes payloads after this time, such as 90d. Empty keeps them (docs/guides/personal-data.md).
+payloadRetention: "${HOOKLINE_PAYLOAD_RETENTION:-}"
 destinations:
   # The shipped rules send here. Without a URL they are off.
   team:

@@ -64,6 +64,16 @@ class RecountComparisonIT extends RecountedTables {
   }
 
   @Test
+  void anEventCountsForNobodyOnlyIfHourlyActivityWasOff() {
+    insertConsistentHours();
+    String opened = MetricPayloads.opened(MetricPayloads.HUMAN, TEN);
+    insert("github", PR, opened, RECEIVED_AT, "hourly_off", "1");
+    assertThat(summary()).isEqualTo("4 0 0 []");
+    insert("github", PR, opened, RECEIVED_AT, "hourly_off", "0");
+    assertThat(summary()).startsWith("4 0 1 ");
+  }
+
+  @Test
   void aCellWithAnUnparsablePayloadIsUnverified() {
     insertConsistentHours();
     database.run(

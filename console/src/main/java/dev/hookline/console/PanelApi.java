@@ -109,7 +109,9 @@ final class PanelApi {
             required(parameters, "source"),
             required(parameters, "event"))
         .orElseThrow(
-            () -> new NotFoundResponse("There is no such event, or its payload is over 1 MiB."));
+            () ->
+                new NotFoundResponse(
+                    "There is no such event, or its payload has expired or is over 1 MiB."));
   }
 
   private static <T> T named(Map<String, String> parameters, Map<String, T> known) {

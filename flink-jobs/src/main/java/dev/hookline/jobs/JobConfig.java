@@ -64,6 +64,11 @@ public record JobConfig(Kafka kafka, ClickHouse clickhouse, Dedup dedup, Windows
     return DedupHorizon.of(dedup.horizon(), kafka.maxRecordAge());
   }
 
+  /** Returns whether events count for a person's hour. */
+  public boolean hasHourlyActivity() {
+    return windows.hourlyActivity() == HourlyActivity.ON;
+  }
+
   /** Returns the rule that decides which events are late. */
   public Lateness lateness() {
     return new Lateness(windows.lateness());
@@ -141,8 +146,16 @@ public record JobConfig(Kafka kafka, ClickHouse clickhouse, Dedup dedup, Windows
    * @param lateness how long after its end an hourly window accepts events, measured by {@code
    *     received_at}
    * @param fireInterval how often changed hourly windows are written
+   * @param hourlyActivity whether events count for a person's hour
    */
   public record Windows(
       @Setting(value = "4d", min = "1min") Duration lateness,
-      @Setting(value = "5s", min = "100ms", max = "1h") Duration fireInterval) {}
+      @Setting(value = "5s", min = "100ms", max = "1h") Duration fireInterval,
+      @Setting("on") HourlyActivity hourlyActivity) {}
+
+  /** Whether the job records hourly activity per person. Its state fits both values. */
+  public enum HourlyActivity {
+    ON,
+    OFF
+  }
 }

@@ -93,9 +93,11 @@ public final class WebhookPipeline {
     events.sinkTo(sinks.events()).uid(OperatorIds.EVENTS_SINK).name(OperatorIds.EVENTS_SINK);
     events.sinkTo(sinks.objects()).uid(OperatorIds.OBJECTS_SINK).name(OperatorIds.OBJECTS_SINK);
 
+    // Switched off, the operators stay, so that a checkpoint of either value can be restored.
+    boolean hourly = config.hasHourlyActivity();
     SingleOutputStreamOperator<PersonHour> hours =
         events
-            .filter(Contribution::isWindowed)
+            .filter(event -> hourly && Contribution.isWindowed(event))
             .uid(OperatorIds.WINDOWED)
             .name(OperatorIds.WINDOWED)
             .map(Contribution::of)

@@ -59,7 +59,10 @@ public record WebhookSinks(
     JobConfig.ClickHouse server = config.clickhouse();
     return new WebhookSinks(
         WebhookSinks.<NormalizedEvent>table(
-                server, EventRows.TABLE, EventRows.SCHEMA, EventRows::write)
+                server,
+                EventRows.TABLE,
+                EventRows.SCHEMA,
+                config.hasHourlyActivity() ? EventRows::write : EventRows::writeWithoutPerson)
             .partitionedBy(EventRows.PARTITION_BY, EventRows::partition)
             .deliveryMode(DeliveryMode.EXACTLY_ONCE)
             .maxBlockBytes(MAX_EVENT_BLOCK_BYTES)

@@ -55,7 +55,8 @@ class JobConfigTest {
                     Size.parse("16MiB"),
                     Optional.empty()),
                 new JobConfig.Dedup(Duration.ofDays(7)),
-                new JobConfig.Windows(Duration.ofDays(4), Duration.ofSeconds(5))));
+                new JobConfig.Windows(
+                    Duration.ofDays(4), Duration.ofSeconds(5), JobConfig.HourlyActivity.ON)));
     assertThat(shipped.toString()).contains("hookline_writer").doesNotContain("sesame");
   }
 

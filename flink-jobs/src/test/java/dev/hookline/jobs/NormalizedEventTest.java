@@ -42,6 +42,7 @@ class NormalizedEventTest {
               false),
           new Credit("9", "ada", Map.of(Metric.PR_MERGED, 1L, Metric.PR_OPENED, 2L)),
           Payload.of(new byte[] {'{', '}'}, ContentType.JSON),
+          List.of(-1L, 2L),
           List.of(
               new Account(new Origin("acme", "github", "guid", 3), "9", "ada", "human"),
               new Repository(new Origin("acme", "github", "guid", 4), 5, "o/r", "main")));
@@ -64,6 +65,7 @@ class NormalizedEventTest {
             EVENT.time(),
             Credit.NOTHING,
             large,
+            List.of(),
             List.of());
     assertThat(roundTrip(event)).isEqualTo(event);
     assertThat(roundTrip(event).payload().body()).isNull();

@@ -123,6 +123,7 @@ public record TestEvent(
             eventTime, eventTime, EventTimeSource.PAYLOAD, LATENESS.isLate(eventTime, receivedAt)),
         new Credit(personId, personId.isEmpty() ? "" : "ada", contributions),
         Payload.of(bytes, contentType),
+        List.of(11L),
         List.of());
   }
 

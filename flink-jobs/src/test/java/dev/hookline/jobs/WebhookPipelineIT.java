@@ -127,6 +127,40 @@ class WebhookPipelineIT extends PipelineFixture {
   }
 
   @Test
+  void hourlyActivityCanBeSwitchedOffAndOnAcrossRestores() throws Exception {
+    append(merged("before", threeHoursAgo));
+    awaitWindowed(1);
+
+    restartWith(JobConfig.HourlyActivity.OFF);
+    append(merged("off", threeHoursAgo), merged("off-late", now.minus(Duration.ofDays(6))));
+    awaitEvents(3);
+
+    restartWith(JobConfig.HourlyActivity.ON);
+    append(merged("after", threeHoursAgo));
+    awaitEvents(4);
+    awaitWindowed(2);
+    assertThat(tables.value("SELECT sum(pr_merged) FROM v_employee_metrics_hourly")).isEqualTo("2");
+    assertThat(
+            tables.lines(
+                "SELECT event_id, hourly_off, concat(person_id, person_login), length(import_keys)"
+                    + " FROM normalized_events ORDER BY event_id"))
+        .containsExactly(
+            "after\t0\t9ada\t1", "before\t0\t9ada\t1", "off\t1\t\t1", "off-late\t1\t\t1");
+  }
+
+  private void restartWith(JobConfig.HourlyActivity activity) throws Exception {
+    String savepoint = job.stop();
+    JobConfig.Windows windows = config.windows();
+    config =
+        new JobConfig(
+            config.kafka(),
+            config.clickhouse(),
+            config.dedup(),
+            new JobConfig.Windows(windows.lateness(), windows.fireInterval(), activity));
+    startFrom(savepoint);
+  }
+
+  @Test
   void failsOnARecreatedTopicUntilStartedWithoutState() throws Exception {
     append(merged("a", now));
     awaitEvents(1);

@@ -1,5 +1,6 @@
 package dev.hookline.worker;
 
+import dev.hookline.clients.HooklineException;
 import dev.hookline.config.HostCheck;
 import dev.hookline.factstore.FactStore;
 import dev.hookline.importer.api.ApiConfig;
@@ -11,6 +12,7 @@ import dev.hookline.worker.rule.RuleRunner;
 import dev.hookline.worker.send.HttpDestination;
 import dev.hookline.worker.send.KafkaDestination;
 import dev.hookline.worker.send.MessageSender;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -27,6 +29,7 @@ import java.util.stream.Stream;
  *   <li>{@code rules} turns query results into messages in the outbox ({@link RuleRunner}).
  *   <li>{@code send-<destination>} sends them ({@link MessageSender}). One of these destinations is
  *       Kafka, for events that the gateway accepted during an outage.
+ *   <li>{@code retention} deletes old payloads ({@link PayloadRetention}).
  *   <li>{@code cleanup} deletes old messages.
  *   <li>{@code reconcile} requests redelivery of what never arrived from GitHub ({@link
  *       ReconcileTask}).
@@ -62,6 +65,7 @@ public final class Worker implements AutoCloseable {
     } else {
       off.add(new TaskStatus("facts", TaskStatus.OFF, "clickhouse.writerPassword is not set"));
     }
+    config.payloadRetention().ifPresent(retention -> startRetention(config, retention));
     if (database.isPresent()) {
       startOutboxTasks(config, database.get(), report.get());
     } else {
@@ -75,6 +79,22 @@ public final class Worker implements AutoCloseable {
                     "reconcile",
                     () -> new ReconcileTask(config, apis),
                     config.reconcile().interval()));
+  }
+
+  /** Without the writer's password the task fails: nobody must believe that payloads expire. */
+  private void startRetention(WorkerConfig config, Duration retention) {
+    start(
+        "retention",
+        () ->
+            new PayloadRetention(
+                config
+                    .clickhouse()
+                    .writer()
+                    .orElseThrow(
+                        () -> HooklineException.error("clickhouse.writerPassword is not set")),
+                retention,
+                Clock.systemUTC()),
+        PayloadRetention.INTERVAL);
   }
 
   private void startOutboxTasks(WorkerConfig config, OutboxDatabase outbox, OutboxReport report) {

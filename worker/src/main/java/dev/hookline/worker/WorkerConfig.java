@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -29,6 +30,7 @@ import java.util.TreeMap;
  * @param flink the JobManager's REST API
  * @param rules the directory of the rules, relative to the settings file
  * @param interval between two runs of the rules
+ * @param payloadRetention how long payloads are kept after their receipt; empty: for ever
  * @param destinations by the name that rules use
  */
 public record WorkerConfig(
@@ -40,6 +42,7 @@ public record WorkerConfig(
     @Setting(example = "http://127.0.0.1:8082") URI flink,
     @Setting("rules") String rules,
     @Setting(value = "5s", min = "100ms", max = "30s") Duration interval,
+    @Setting(min = "1d", max = "3650d") Optional<Duration> payloadRetention,
     @Setting(max = "100") Map<String, DestinationConfig> destinations,
     Reconcile reconcile) {
 
@@ -110,6 +113,7 @@ public record WorkerConfig(
             read.flink,
             file.toAbsolutePath().resolveSibling(read.rules).toString(),
             read.interval,
+            read.payloadRetention,
             read.destinations,
             new Reconcile(
                 file.toAbsolutePath().resolveSibling(read.reconcile.apis).toString(),

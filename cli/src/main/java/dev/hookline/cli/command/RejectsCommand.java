@@ -88,8 +88,15 @@ public final class RejectsCommand {
     for (var field : result.properties()) {
       terminal.print("%-13s %s".formatted(field.getKey(), printable(field.getValue().asText())));
     }
-    Optional<String> body = table.payload(reject).or(() -> fromKafka(installation, reject));
-    String text = body.orElse("no body: the table keeps up to 1 MiB, and Kafka does not have it");
+    Optional<String> body =
+        reject.payloadExpired()
+            ? Optional.empty()
+            : table.payload(reject).or(() -> fromKafka(installation, reject));
+    String text =
+        body.orElse(
+            reject.payloadExpired()
+                ? "no body: the worker's payloadRetention has deleted it"
+                : "no body: the table keeps up to 1 MiB, and Kafka does not have it");
     if (!options.json) {
       terminal.print("");
       text.substring(0, Math.min(text.length(), MAX_BODY_CHARACTERS))

@@ -22,13 +22,14 @@ public record RejectRow(
     Instant receivedAt,
     String contentHash,
     long size,
-    String topicId) {
+    String topicId,
+    boolean payloadExpired) {
 
   /** The columns that {@link #of} reads. */
   static final String COLUMNS =
       "kafka_partition, kafka_offset, state, reason, detail, org, source, event_id, event_type,"
           + " delivery_id, hook_id, toUnixTimestamp64Milli(received_at), content_hash, payload_size,"
-          + " topic_id";
+          + " topic_id, payload_expired";
 
   static RejectRow of(JsonNode row) {
     return new RejectRow(
@@ -46,7 +47,8 @@ public record RejectRow(
         Instant.ofEpochMilli(row.get(11).asLong()),
         row.get(12).asText(),
         row.get(13).asLong(),
-        row.get(14).asText());
+        row.get(14).asText(),
+        row.get(15).asBoolean());
   }
 
   /** Its name in commands: {@code partition/offset}. */
@@ -78,6 +80,7 @@ public record RejectRow(
         .put("hook_id", hookId)
         .put("received_at", receivedAt.toString())
         .put("content_hash", contentHash)
-        .put("payload_size", size);
+        .put("payload_size", size)
+        .put("payload_expired", payloadExpired);
   }
 }

@@ -94,6 +94,11 @@ public final class Replay implements AutoCloseable {
       throw new ReplayPlan.NotReplayableException(
           "another body counts under this identity; drop it");
     }
+    // Also if Kafka still has it: an import no longer recognises this reject, and may have sent it.
+    if (reject.payloadExpired()) {
+      throw new ReplayPlan.NotReplayableException(
+          "the worker's payloadRetention has deleted its payload; import the event, or drop it");
+    }
     Optional<WireRecord> original = records.find(reject);
     WebhookRecord record =
         original.isPresent()

@@ -121,6 +121,14 @@ class RejectsCommandIT extends AuditedLog {
   }
 
   @Test
+  void aRejectWhosePayloadHasExpiredIsNeitherReplayedNorShown() {
+    run(
+        "ALTER TABLE rejected_events UPDATE payload_expired = 1 WHERE true SETTINGS mutations_sync = 2");
+    assertThat(rejects("replay 1/0").out()).contains("refused", "payloadRetention has deleted");
+    assertThat(rejects("show 1/0").out()).contains("no body", "payloadRetention");
+  }
+
+  @Test
   void anInvalidSelectionChangesNothing() {
     assertThat(rejects("drop").err()).contains("give IDs");
     assertThat(rejects("drop 1/0 1/9").err()).contains("no reject 1/9");

@@ -50,6 +50,8 @@ public final class EventRows {
           Column.of("person_id", "String"),
           Column.of("person_login", "String"),
           Column.of("contributions", "Map(LowCardinality(String), Int64)"),
+          Column.of("hourly_off", "UInt8"),
+          Column.of("import_keys", "Array(Int64)"),
           Column.of("payload", "Nullable(String)"),
           Column.of("payload_size", "UInt64"),
           Column.of("version", "UInt64"));
@@ -58,15 +60,21 @@ public final class EventRows {
 
   /** Writes the row of an event, in the order of {@link #SCHEMA}. */
   public static void write(NormalizedEvent event, RowWriter row) {
-    write(event, payload(event), row);
+    write(event, payload(event), /* hourlyOff= */ false, row);
+  }
+
+  /** Like {@link #write}, for an event that counts for nobody's hourly activity. */
+  public static void writeWithoutPerson(NormalizedEvent event, RowWriter row) {
+    write(event, payload(event), /* hourlyOff= */ true, row);
   }
 
   /** Writes the row with NULL as its payload. Any payload fits, and cleaning it takes time. */
   static void writeWithoutPayload(NormalizedEvent event, RowWriter row) {
-    write(event, null, row);
+    write(event, null, /* hourlyOff= */ false, row);
   }
 
-  private static void write(NormalizedEvent event, byte[] payload, RowWriter row) {
+  private static void write(
+      NormalizedEvent event, byte[] payload, boolean hourlyOff, RowWriter row) {
     NormalizedEvent.Receipt receipt = event.receipt();
     NormalizedEvent.Subject subject = event.subject();
     NormalizedEvent.EventTime time = event.time();
@@ -92,9 +100,11 @@ public final class EventRows {
         .string("topic_id", receipt.topicId())
         .integer("kafka_partition", receipt.kafkaPartition())
         .integer("kafka_offset", receipt.kafkaOffset())
-        .string("person_id", event.credit().personId())
-        .string("person_login", event.credit().personLogin())
+        .string("person_id", hourlyOff ? "" : event.credit().personId())
+        .string("person_login", hourlyOff ? "" : event.credit().personLogin())
         .map("contributions", contributions(event))
+        .integer("hourly_off", hourlyOff ? 1 : 0)
+        .array("import_keys", event.importKeys())
         .value("payload", payload)
         .integer("payload_size", event.payload().size())
         .integer("version", version(receipt.receivedAt()));

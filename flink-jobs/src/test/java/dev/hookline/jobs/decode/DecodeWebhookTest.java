@@ -203,6 +203,7 @@ class DecodeWebhookTest {
             valid.time(),
             valid.credit(),
             valid.payload(),
+            valid.importKeys(),
             List.of(objects));
     harness.close();
     startWith((record, partition, offset) -> new NormalizeResult.Normalized(event));

@@ -39,6 +39,8 @@ class RowsTest {
         .containsEntry("late", 0L)
         .containsEntry("kafka_offset", 7L)
         .containsEntry("contributions", Map.of("pr_merged", 1L))
+        .containsEntry("hourly_off", 0L)
+        .containsEntry("import_keys", List.of(11L))
         .containsEntry("payload", "{}")
         .containsEntry("payload_size", 2L);
   }
@@ -139,6 +141,7 @@ class RowsTest {
             event.time(),
             event.credit(),
             Payload.of(body, ContentType.JSON),
+            List.of(),
             List.of());
     Map<String, Object> row = written(EventRows.SCHEMA, out -> EventRows.write(with, out));
     assertThat(row).containsEntry("payload_size", (long) body.length);

@@ -74,6 +74,17 @@ class AuditIT extends AuditedLog {
   }
 
   @Test
+  void aMissingPayloadPassesOnlyIfTheRetentionDeletedIt() throws Exception {
+    run(
+        "ALTER TABLE normalized_events UPDATE payload = NULL WHERE true SETTINGS mutations_sync = 2");
+    assertThat(audit(TIMEOUT).failedFields()).containsExactly("payload_mismatch");
+
+    run(
+        "ALTER TABLE normalized_events UPDATE payload_expired = 1 WHERE true SETTINGS mutations_sync = 2");
+    assertThat(audit(TIMEOUT).failedFields()).isEmpty();
+  }
+
+  @Test
   void replayedRowsArePhysicalDuplicatesAndInflateTheView() throws Exception {
     writeAgain("'b', 'c'", "toUUID('" + OTHER_BLOCK + "') AS ingest_block");
     AuditReport report = audit(Duration.ofSeconds(60));

@@ -1,24 +1,32 @@
 package dev.hookline.importer;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.hookline.contract.ContentType;
+import dev.hookline.contract.MalformedBodyException;
+import dev.hookline.provider.EventKey;
+import dev.hookline.provider.Provider;
+import dev.hookline.provider.Providers;
+import dev.hookline.provider.json.FieldReader;
 import java.util.List;
-import java.util.Set;
 
-/** Computes the keys of one provider's events. */
-public interface EventKeys {
-  /** The provider's name. */
-  String source();
+/**
+ * Computes the keys of one provider's events, as the job does for the column {@code import_keys}.
+ *
+ * @param source the provider's name
+ */
+public record EventKeys(String source) {
 
-  /** The event types that have keys. */
-  Set<String> eventTypes();
-
-  /** The fields of a payload that {@link #of} reads, as a ClickHouse type. */
-  String fields();
-
-  /**
-   * Returns the event's key, then the keys of the other events that it covers.
-   *
-   * @throws dev.hookline.importer.api.ApiException if the payload lacks a part of the key
-   */
-  List<EventKey> of(String eventType, JsonNode payload);
+  /** Returns {@link Provider#importKeys} of a payload; empty if it is not a JSON object. */
+  public List<EventKey> of(String eventType, String json) {
+    Provider provider = Providers.find(source).orElseThrow();
+    try {
+      return provider.importKeys(
+          eventType,
+          FieldReader.read(
+              ContentType.JSON, json.getBytes(UTF_8), provider.requiredFields(eventType)));
+    } catch (MalformedBodyException e) {
+      return List.of();
+    }
+  }
 }

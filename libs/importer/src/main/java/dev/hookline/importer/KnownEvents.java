@@ -1,8 +1,7 @@
 package dev.hookline.importer;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.importer.api.ApiException;
+import dev.hookline.provider.EventKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -12,16 +11,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** The keys of the events that an organisation has from one provider. */
+/** The keys of the events that an organisation has from one provider, as numbers. */
 public final class KnownEvents {
   /** A webhook is dated by the last change of its object, which may be a little later. */
   private static final int TOLERANCE_SECONDS = 5;
 
   /** How many stored events have a key and were not matched yet. */
-  private final Map<EventKey, Integer> unmatched = new HashMap<>();
+  private final Map<Long, Integer> unmatched = new HashMap<>();
 
-  private final Set<EventKey> matched = new HashSet<>();
-  private final Set<EventKey> imported = new HashSet<>();
+  private final Set<Long> matched = new HashSet<>();
+  private final Set<Long> imported = new HashSet<>();
   private Instant firstWebhook = Instant.MAX;
 
   private KnownEvents() {}
@@ -29,16 +28,18 @@ public final class KnownEvents {
   /** Reads the keys of all events. */
   public static KnownEvents all(ClickHouseClient clickHouse, String org, EventKeys keys) {
     KnownEvents known = read(clickHouse, org, keys, "true");
-    // Any reject can still be replayed, even a dropped one. Rejects with the two excluded reasons
-    // already have a row.
+    // A reject can be replayed until its payload expires, even a dropped one. Rejects with the two
+    // excluded reasons already have a row.
     clickHouse.rows(
         """
-        SELECT event_type, JSONExtract(ifNull(payload, ''), '%s'), false FROM v_rejected_events
-        WHERE org = '%s' AND source = '%s' AND event_type IN ('%s')
+        SELECT event_type, payload FROM v_rejected_events
+        WHERE org = '%s' AND source = '%s' AND payload IS NOT NULL
             AND state <> 'replayed' AND reason NOT IN ('identity_conflict', 'window_expired')
         """
-            .formatted(keys.fields(), org, keys.source(), String.join("', '", keys.eventTypes())),
-        row -> known.addStored(keys, row));
+            .formatted(org, keys.source()),
+        row ->
+            keys.of(row.get(0).asText(), row.get(1).asText())
+                .forEach(key -> known.addStored(key.number(), false)));
     clickHouse.rows(
         """
         SELECT toUnixTimestamp(min(received_at)) FROM v_events
@@ -63,56 +64,40 @@ public final class KnownEvents {
   private static KnownEvents read(
       ClickHouseClient clickHouse, String org, EventKeys keys, String condition) {
     KnownEvents known = new KnownEvents();
-    String events =
-        "v_events WHERE org = '%s' AND source = '%s' AND event_type IN ('%s') AND %s"
-            .formatted(org, keys.source(), String.join("', '", keys.eventTypes()), condition);
-    // Month by month, so that no query is long.
-    for (String month :
-        clickHouse
-            .text("SELECT DISTINCT toYYYYMM(payload_time) FROM " + events, "TSV")
-            .lines()
-            .toList()) {
-      clickHouse.rows(
-          """
-          SELECT event_type, JSONExtract(ifNull(payload, ''), '%s'), startsWith(event_id, '%s')
-          FROM %s AND toYYYYMM(payload_time) = %s
-          """
-              .formatted(keys.fields(), EventKey.PREFIX, events, month),
-          row -> known.addStored(keys, row));
-    }
+    clickHouse.rows(
+        """
+        SELECT arrayJoin(import_keys), startsWith(event_id, '%s') FROM normalized_events FINAL
+        WHERE org = '%s' AND source = '%s' AND %s
+        """
+            .formatted(EventKey.PREFIX, org, keys.source(), condition),
+        row -> known.addStored(row.get(0).asLong(), row.get(1).asBoolean()));
     return known;
   }
 
-  private void addStored(EventKeys keys, JsonNode row) {
-    try {
-      for (EventKey key : keys.of(row.get(0).asText(), row.get(1))) {
-        unmatched.merge(key, 1, Integer::sum);
-        if (row.get(2).asBoolean()) {
-          imported.add(key);
-        }
-      }
-    } catch (ApiException e) {
-      // A stored payload without its ids matches no object.
+  private void addStored(long key, boolean wasImported) {
+    unmatched.merge(key, 1, Integer::sum);
+    if (wasImported) {
+      imported.add(key);
     }
   }
 
   /** Adds a key, and returns whether its event is missing. A stored event matches one key only. */
   public boolean add(EventKey key) {
-    if (!matched.add(key)) {
+    long number = key.number();
+    if (!matched.add(number)) {
       return false;
     }
     for (int apart = 0; apart <= (key.second() == 0 ? 0 : TOLERANCE_SECONDS); apart++) {
-      if (match(key, apart) || match(key, -apart)) {
+      if (match(number + apart) || match(number - apart)) {
         return false;
       }
     }
     return true;
   }
 
-  private boolean match(EventKey key, int seconds) {
-    EventKey near = new EventKey(key.name(), key.second() + seconds);
-    boolean found = unmatched.containsKey(near);
-    unmatched.computeIfPresent(near, (same, count) -> count == 1 ? null : count - 1);
+  private boolean match(long key) {
+    boolean found = unmatched.containsKey(key);
+    unmatched.computeIfPresent(key, (same, count) -> count == 1 ? null : count - 1);
     return found;
   }
 
@@ -127,7 +112,7 @@ public final class KnownEvents {
   }
 
   boolean wasImported(EventKey key) {
-    return imported.contains(key);
+    return imported.contains(key.number());
   }
 
   /**

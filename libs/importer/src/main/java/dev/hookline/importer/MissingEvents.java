@@ -4,7 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.gateway.OutgoingDelivery;
+import dev.hookline.importer.api.ApiException;
+import dev.hookline.provider.EventKey;
 import java.time.Instant;
+import java.util.List;
 import java.util.function.Consumer;
 
 /** Filters the events read from an API, and sends those that are not stored yet. */
@@ -40,7 +43,8 @@ public final class MissingEvents {
     if (!at.isBefore(until)) {
       return;
     }
-    EventKey key = keys.of(eventType, payload).get(0);
+    String json = payload.toString();
+    EventKey key = keyOf(eventType, json);
     if (known.add(key)) {
       gateway.accept(
           new OutgoingDelivery(
@@ -50,14 +54,23 @@ public final class MissingEvents {
               key.eventId(),
               "import",
               "application/json",
-              payload.toString().getBytes(UTF_8)));
+              json.getBytes(UTF_8)));
       sent++;
     }
   }
 
   /** Whether an earlier import sent this event, and so everything that it offered before. */
   public boolean wasImported(String eventType, JsonNode payload) {
-    return known.wasImported(keys.of(eventType, payload).get(0));
+    return known.wasImported(keyOf(eventType, payload.toString()));
+  }
+
+  private EventKey keyOf(String eventType, String json) {
+    List<EventKey> found = keys.of(eventType, json);
+    if (found.isEmpty()) {
+      throw ApiException.retryable(
+          "a response lacks the id or the time of a " + eventType + " event");
+    }
+    return found.get(0);
   }
 
   /** The time from which events are left out. */

@@ -164,6 +164,21 @@ class ImporterIT extends SmallOrganisation {
   }
 
   @Test
+  void eventsWhosePayloadsAreGoneAreNotSentAgain() throws IOException {
+    pullRequest(9).close(ada, daysAgo(8));
+    webhooks.forEach(webhook -> receive(webhook, daysAgo(8)));
+    shop.issue(ada, daysAgo(7), "Bug").label(ada, daysAgo(6), "ask-ada");
+    Importer.Result first = run(plan());
+    assertThat(kinds()).containsExactly("issues:opened", "issues:labeled");
+
+    tables.lines(
+        "ALTER TABLE normalized_events UPDATE payload = NULL WHERE org = '%s' SETTINGS mutations_sync = 2"
+            .formatted(org));
+
+    assertThat(run(plan())).extracting("sent", "present").containsExactly(0L, first.present() + 2);
+  }
+
+  @Test
   void aRejectThatCanStillBeReplayedIsNotImported() throws IOException {
     shop.issue(ada, daysAgo(9), "Bug");
     tables.lines(

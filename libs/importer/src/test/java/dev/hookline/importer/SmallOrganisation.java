@@ -2,6 +2,7 @@ package dev.hookline.importer;
 
 import dev.hookline.importer.github.GitHubImport;
 import dev.hookline.importer.standin.ApiStandIn;
+import dev.hookline.provider.EventKey;
 import dev.hookline.simulator.organisation.Organisation;
 import dev.hookline.simulator.organisation.Repository;
 import dev.hookline.simulator.organisation.User;

@@ -16,6 +16,7 @@ import java.util.Objects;
  * by field. It must not be modified, because it is passed on without copying.
  *
  * @param identity columns org, source and event_id
+ * @param importKeys column import_keys: each {@link EventKey#number}
  * @param objects the rows of the object tables
  */
 public record NormalizedEvent(
@@ -25,6 +26,7 @@ public record NormalizedEvent(
     EventTime time,
     Credit credit,
     Payload payload,
+    List<Long> importKeys,
     List<ModelObject> objects) {
 
   /**
@@ -147,6 +149,7 @@ public record NormalizedEvent(
     Objects.requireNonNull(time, "time");
     Objects.requireNonNull(credit, "credit");
     Objects.requireNonNull(payload, "payload");
+    importKeys = List.copyOf(importKeys);
     objects = List.copyOf(objects);
   }
 
@@ -162,6 +165,7 @@ public record NormalizedEvent(
             topicId,
             receipt.kafkaPartition(),
             receipt.kafkaOffset());
-    return new NormalizedEvent(identity, placed, subject, time, credit, payload, objects);
+    return new NormalizedEvent(
+        identity, placed, subject, time, credit, payload, importKeys, objects);
   }
 }

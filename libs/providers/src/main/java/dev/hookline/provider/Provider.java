@@ -121,6 +121,16 @@ public interface Provider {
   }
 
   /**
+   * Returns the keys by which an import recognises an event: its own, then those of the other
+   * events that it covers.
+   *
+   * @return empty if the type is not imported, or the payload lacks a part of the key
+   */
+  default List<EventKey> importKeys(String eventType, Fields fields) {
+    return List.of();
+  }
+
+  /**
    * Returns the default branch of the event's repository; empty if the payload does not name it.
    */
   default String defaultBranch(Fields fields) {

@@ -66,6 +66,7 @@ public final class WebhookNormalizer implements Normalizer {
             time,
             time.source() == EventTimeSource.PAYLOAD ? extracted.credit() : Credit.NOTHING,
             Payload.of(record.body(), record.contentType()),
+            provider.importKeys(eventType, fields).stream().map(EventKey::number).toList(),
             EventObjects.of(provider, parsed, extracted.credit())));
   }
 

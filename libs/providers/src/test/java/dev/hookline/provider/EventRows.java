@@ -133,6 +133,7 @@ public final class EventRows {
     row.put("person_id", event.credit().personId());
     row.put("person_login", event.credit().personLogin());
     row.put("contributions", contributions);
+    row.put("import_keys", event.importKeys());
     row.put("payload", body == null ? null : payload(event.payload()));
     row.put("payload_size", event.payload().size());
     row.put("version", Long.MAX_VALUE - receipt.receivedAt().toEpochMilli() + 1);

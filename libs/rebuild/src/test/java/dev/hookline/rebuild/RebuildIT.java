@@ -106,6 +106,20 @@ class RebuildIT {
   }
 
   @Test
+  void keepsTheObjectsWhosePayloadsHaveExpired() throws Exception {
+    Rebuild.run(writer, JobBarrier.IDLE, step -> {});
+    run(
+        "ALTER TABLE normalized_events UPDATE payload = NULL, payload_expired = 1"
+            + " WHERE event_id <> 'former-winner' SETTINGS mutations_sync = 2");
+
+    RebuildResult result = Rebuild.run(writer, JobBarrier.IDLE, step -> {});
+
+    merge();
+    assertThat(pullRequests()).isEqualTo(CORRECT);
+    assertThat(result.withoutPayload()).isEqualTo(7);
+  }
+
+  @Test
   void restoresLiveObjectsThatAMergeDroppedForAnOutdatedRow() throws Exception {
     NormalizedEvent inFlight = event("in-flight", 2, 10);
     Runnable traffic =

@@ -82,6 +82,7 @@ public final class PartialJobs {
             receipt.receivedAt(), receipt.receivedAt(), EventTimeSource.PAYLOAD, false),
         NormalizedEvent.Credit.NOTHING,
         NormalizedEvent.Payload.of(record.wire().value(), ContentType.JSON),
+        List.of(),
         List.of());
   }
 }

@@ -86,6 +86,7 @@ public final class ExampleRows {
             false),
         example.credit(),
         example.payload(),
+        example.importKeys(),
         List.of());
   }
 }

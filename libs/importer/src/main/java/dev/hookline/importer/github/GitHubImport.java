@@ -7,9 +7,11 @@ import static dev.hookline.importer.api.ApiFields.text;
 import static dev.hookline.importer.api.ApiFields.time;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.importer.EventKeys;
 import dev.hookline.importer.ImportPlan;
 import dev.hookline.importer.MissingEvents;
 import dev.hookline.importer.api.GitHubApi;
+import dev.hookline.provider.github.GitHubProvider;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -52,7 +54,8 @@ public final class GitHubImport {
                 }));
       }
     }
-    return new ImportPlan(new GitHubKeys(), api.now(), api.deliveryRetention(), steps);
+    return new ImportPlan(
+        new EventKeys(GitHubProvider.NAME), api.now(), api.deliveryRetention(), steps);
   }
 
   private static void teams(GitHubApi api, MissingEvents events) {

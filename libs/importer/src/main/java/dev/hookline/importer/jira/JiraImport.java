@@ -8,9 +8,12 @@ import static dev.hookline.importer.api.ApiFields.time;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.importer.EventKeys;
 import dev.hookline.importer.ImportPlan;
 import dev.hookline.importer.MissingEvents;
 import dev.hookline.importer.api.JiraApi;
+import dev.hookline.provider.jira.JiraKeys;
+import dev.hookline.provider.jira.JiraProvider;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -62,7 +65,7 @@ public final class JiraImport {
               events ->
                   api.search(jql, FIELDS).forEach(new JiraImport(api, statuses, events)::issue)));
     }
-    return new ImportPlan(new JiraKeys(), api.now(), REDELIVERY_WINDOW, steps);
+    return new ImportPlan(new EventKeys(JiraProvider.NAME), api.now(), REDELIVERY_WINDOW, steps);
   }
 
   private void issue(JsonNode found) {

@@ -3,11 +3,14 @@ package dev.hookline.importer.reconcile;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.importer.EventKeys;
 import dev.hookline.importer.KnownEvents;
 import dev.hookline.importer.api.ApiException;
 import dev.hookline.importer.api.ApiFields;
 import dev.hookline.importer.api.GitHubApi;
-import dev.hookline.importer.github.GitHubKeys;
+import dev.hookline.provider.EventKey;
+import dev.hookline.provider.github.GitHubKeys;
+import dev.hookline.provider.github.GitHubProvider;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,7 +34,7 @@ public final class Reconciler {
   /** GitHub recommends this delay between two POSTs. */
   private static final Duration REDELIVERY_DELAY = Duration.ofSeconds(1);
 
-  private static final GitHubKeys KEYS = new GitHubKeys();
+  private static final EventKeys KEYS = new EventKeys(GitHubProvider.NAME);
 
   private final GitHubApi api;
   private final String org;
@@ -156,14 +159,11 @@ public final class Reconciler {
 
   /** An imported event has another id, so the webhook would count a second time. */
   private boolean wasImported(String path, String eventType, KnownEvents imported) {
-    if (!imported.hasImported() || !KEYS.eventTypes().contains(eventType)) {
+    if (!imported.hasImported() || !GitHubKeys.covers(eventType)) {
       return false;
     }
     JsonNode payload = api.get(path).at("/request/payload");
-    try {
-      return !imported.add(KEYS.of(eventType, payload).get(0));
-    } catch (ApiException e) {
-      return false; // it has no key
-    }
+    List<EventKey> keys = KEYS.of(eventType, payload.toString());
+    return !keys.isEmpty() && !imported.add(keys.get(0));
   }
 }

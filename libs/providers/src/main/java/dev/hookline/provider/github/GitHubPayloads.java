@@ -78,6 +78,7 @@ final class GitHubPayloads {
     paths.add(GitHubEntities.RUN_ATTEMPT);
     paths.addAll(GitHubCredits.paths(eventType));
     paths.addAll(GitHubObjects.paths(eventType));
+    paths.addAll(GitHubKeys.paths(eventType));
     PathTree tree = PathTree.of(paths);
     return switch (eventType) {
       case "push" -> GitHubPushes.withCommits(tree);

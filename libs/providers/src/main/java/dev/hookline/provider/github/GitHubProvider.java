@@ -4,6 +4,7 @@ import dev.hookline.config.Secret;
 import dev.hookline.contract.ContentType;
 import dev.hookline.model.ModelObject;
 import dev.hookline.provider.Delivery;
+import dev.hookline.provider.EventKey;
 import dev.hookline.provider.ExtractedEvent;
 import dev.hookline.provider.HubSignature;
 import dev.hookline.provider.Identification;
@@ -88,6 +89,11 @@ public final class GitHubProvider implements Provider {
   @Override
   public ExtractedEvent extract(String eventType, Fields fields) {
     return payloads.extract(eventType, fields);
+  }
+
+  @Override
+  public List<EventKey> importKeys(String eventType, Fields fields) {
+    return GitHubKeys.read(eventType, fields);
   }
 
   @Override

@@ -105,6 +105,7 @@ final class JiraPayloads {
     Optional.ofNullable(MAIN_OBJECTS.get(eventType)).ifPresent(paths::add);
     paths.addAll(JiraEventTimes.TABLE.paths(eventType));
     paths.addAll(JiraEntities.TABLE.paths(eventType));
+    paths.addAll(JiraKeys.paths(eventType));
     if (JiraIssues.hasIssue(eventType)) {
       paths.addAll(JiraIssues.PATHS);
     }

@@ -5,6 +5,7 @@ import dev.hookline.contract.ContentType;
 import dev.hookline.contract.MalformedBodyException;
 import dev.hookline.model.ModelObject;
 import dev.hookline.provider.Delivery;
+import dev.hookline.provider.EventKey;
 import dev.hookline.provider.ExtractedEvent;
 import dev.hookline.provider.HubSignature;
 import dev.hookline.provider.Identification;
@@ -100,6 +101,11 @@ public final class JiraProvider implements Provider {
   @Override
   public ExtractedEvent extract(String eventType, Fields fields) {
     return payloads.extract(eventType, fields);
+  }
+
+  @Override
+  public List<EventKey> importKeys(String eventType, Fields fields) {
+    return JiraKeys.read(eventType, fields);
   }
 
   @Override

@@ -1,16 +1,17 @@
-package dev.hookline.importer;
+package dev.hookline.provider;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hookline.contract.ContentHash;
-import dev.hookline.provider.Identification;
+import java.util.HexFormat;
 import java.util.regex.Pattern;
 
 /**
  * Identifies an event by its content. A webhook and its imported duplicate have equal keys but
  * different ids.
  *
- * @param name event type, action and object, such as {@code pull_request:closed:1234}
+ * @param name event type, action and object, such as {@code pull_request:closed:1234}. It becomes
+ *     an event id, which nothing erases. So text that people choose must pass {@link #digest}
  * @param second epoch second, for an action that can repeat on one object; otherwise 0
  */
 public record EventKey(String name, long second) {
@@ -19,10 +20,23 @@ public record EventKey(String name, long second) {
 
   private static final Pattern VALID_IN_ID = Pattern.compile("[!-~]{1,200}");
 
+  /** Returns the first 16 hex digits of a text's SHA-256. */
+  public static String digest(String text) {
+    return ContentHash.of(text.getBytes(UTF_8)).substring(0, 16);
+  }
+
   /** The id of the imported event. */
   public String eventId() {
     return PREFIX
         + (VALID_IN_ID.matcher(name).matches() ? name : ContentHash.of(name.getBytes(UTF_8)))
         + (second == 0 ? "" : ":" + second);
+  }
+
+  /**
+   * The value in the column {@code import_keys}: a hash of the name, plus the second. So the same
+   * action one second later has the next number.
+   */
+  public long number() {
+    return HexFormat.fromHexDigitsToLong(digest(name)) + second;
   }
 }

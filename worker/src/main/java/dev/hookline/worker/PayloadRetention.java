@@ -1,0 +1,76 @@
+package dev.hookline.worker;
+
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Deletes the payloads that were received before the retention. The same mutation sets {@code
+ * payload_expired}, by which the audit tells such a row from a damaged one. A column TTL could not
+ * set that mark, and would need a migration for each change of the setting.
+ */
+final class PayloadRetention implements Task {
+
+  /** Short, because a restore or a replay writes old payloads again. */
+  static final Duration INTERVAL = Duration.ofMinutes(10);
+
+  /** A damaged record has no time of receipt. The id of its block tells when it was stored. */
+  private static final String REJECT_TIME =
+      "if(toUnixTimestamp64Milli(received_at) = 0, UUIDv7ToDateTime(ingest_block, 'UTC'), received_at)";
+
+  private final ClickHouseClient writer;
+  private final Duration retention;
+  private final Clock clock;
+
+  PayloadRetention(ClickHouseClient writer, Duration retention, Clock clock) {
+    this.writer = writer;
+    this.retention = retention;
+    this.clock = clock;
+  }
+
+  /** Starts the deletions. ClickHouse finishes them in the background, also after a restart. */
+  @Override
+  public void runOnce() {
+    // Whole days, because a mutation rewrites all payloads of each part that it changes.
+    long cutoff = clock.instant().minus(retention).truncatedTo(ChronoUnit.DAYS).getEpochSecond();
+    expire("normalized_events", "received_at", cutoff);
+    expire("rejected_events", REJECT_TIME, cutoff);
+  }
+
+  private void expire(String table, String time, long cutoff) {
+    String isDue =
+        "payload_expired = 0 AND %s < toDateTime64(%s, 3, 'UTC')".formatted(time, cutoff);
+    if (!isRunning(table)
+        && !writer
+            .text("SELECT 1 FROM %s WHERE %s LIMIT 1".formatted(table, isDue), "TSV")
+            .isEmpty()) {
+      writer.text(
+          "ALTER TABLE %s UPDATE payload = NULL, payload_expired = 1 WHERE %s"
+              .formatted(table, isDue),
+          "TSV");
+    }
+  }
+
+  /** Returns whether an earlier deletion, of any worker, is unfinished. */
+  private boolean isRunning(String table) {
+    List<String> failures = new ArrayList<>();
+    writer.rows(
+        """
+        SELECT latest_fail_reason FROM system.mutations
+        WHERE database = currentDatabase() AND table = '%s' AND NOT is_done
+            AND position(command, 'payload_expired = 1') > 0
+        ORDER BY latest_fail_reason DESC"""
+            .formatted(table),
+        row -> failures.add(row.get(0).asText()));
+    if (!failures.isEmpty() && !failures.get(0).isEmpty()) {
+      throw HooklineException.error(
+          "ClickHouse cannot delete the old payloads of %s, and keeps trying: %s"
+              .formatted(table, failures.get(0).lines().findFirst().orElse("")));
+    }
+    return !failures.isEmpty();
+  }
+}

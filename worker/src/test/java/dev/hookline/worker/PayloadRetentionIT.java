@@ -1,0 +1,105 @@
+package dev.hookline.worker;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.schema.MigrationSettings;
+import dev.hookline.schema.Migrator;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import dev.hookline.testsupport.junit.ServersExtension;
+import java.net.URI;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+class PayloadRetentionIT {
+
+  @RegisterExtension
+  static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
+
+  private static final String DATABASE = "retained";
+  private static final Clock CLOCK =
+      Clock.fixed(Instant.parse("2024-05-31T12:00:00Z"), ZoneOffset.UTC);
+  private static final String EVENTS =
+      """
+      INSERT INTO normalized_events (event_id, received_at, payload_time, payload, payload_size, ingest_block)
+      VALUES ('old', '2024-04-30 23:59:59.999', '2024-04-01 00:00:00', '{}', 2, generateUUIDv7()),
+             ('imported', '2024-05-01 00:00:00', '2024-04-01 00:00:00', '{}', 2, generateUUIDv7())""";
+
+  private static ClickHouseClient writer;
+
+  @BeforeAll
+  static void create() {
+    EmbeddedClickHouse server = STACK.clickHouse();
+    URI url = URI.create(server.httpUrl());
+    new Migrator(
+            MigrationSettings.of(url, server.user(), server.password(), server.analystPassword())
+                .withDatabase(DATABASE))
+        .migrate();
+    writer =
+        new ClickHouseClient(url, EmbeddedClickHouse.WRITER, server.writerPassword(), DATABASE);
+  }
+
+  @AfterAll
+  static void drop() {
+    run("DROP DATABASE " + DATABASE);
+  }
+
+  @Test
+  void deletesOnlyPayloadsOfWholeDaysBeforeTheRetentionAlsoAfterAReplay() {
+    run(EVENTS);
+    run(
+        """
+        INSERT INTO rejected_events (kafka_offset, event_id, received_at, payload, ingest_block)
+        VALUES (1, 'old', '2024-04-30 12:00:00', 'x', generateUUIDv7()),
+               (2, 'new', '2024-05-30 12:00:00', 'x', generateUUIDv7()),
+               (3, 'undated-new', '1970-01-01 00:00:00', 'x', generateUUIDv7()),
+               (4, 'undated-old', '1970-01-01 00:00:00', 'x', '01800000-0000-7000-8000-000000000001')""");
+    List<String> counted = run("SELECT * FROM v_events_by_hour");
+
+    expire();
+
+    assertThat(payloads("normalized_events")).containsExactly("imported,{},0", "old,none,1");
+    assertThat(payloads("rejected_events"))
+        .containsExactly("new,x,0", "old,none,1", "undated-new,x,0", "undated-old,none,1");
+    assertThat(run("SELECT * FROM v_events_by_hour")).isNotEmpty().isEqualTo(counted);
+    expire();
+    assertThat(mutations("true")).as("one for each table, none without work").isEqualTo(2);
+
+    run(EVENTS);
+    expire();
+    assertThat(run("SELECT count(payload) FROM normalized_events WHERE event_id = 'old'"))
+        .containsExactly("0");
+  }
+
+  /** Runs two rounds in a row, as two workers would. */
+  private static void expire() {
+    PayloadRetention task = new PayloadRetention(writer, Duration.ofDays(30), CLOCK);
+    task.runOnce();
+    task.runOnce();
+    await().atMost(Duration.ofMinutes(2)).until(() -> mutations("NOT is_done") == 0);
+  }
+
+  private static int mutations(String condition) {
+    return run("SELECT 1 FROM system.mutations WHERE database = currentDatabase() AND " + condition)
+        .size();
+  }
+
+  private static List<String> payloads(String table) {
+    return run(
+        "SELECT concat(event_id, ',', ifNull(payload, 'none'), ',', payload_expired) FROM %s ORDER BY 1"
+            .formatted(table));
+  }
+
+  private static List<String> run(String sql) {
+    return writer.text(sql, "TSV").lines().toList();
+  }
+}
