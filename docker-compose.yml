@@ -1,10 +1,11 @@
 # Hookline on one machine that has only Docker:
 #
+#   deploy/docker/make-passwords
 #   docker compose up -d
 #   docker compose run --rm hookline status
 #
 # The web page is at http://127.0.0.1:8083.
-# It listens on loopback, with passwords and secrets that are public. Copy .env.example to .env for your own.
+# It listens on loopback. The webhook secrets are public: .env.example shows how to set your own in .env.
 # docs/guides/containers.md describes the rest.
 
 x-logging: &logging
@@ -26,7 +27,7 @@ x-job: &job
     HOOKLINE_KAFKA: "${HOOKLINE_KAFKA:-kafka:9092}"
     HOOKLINE_KAFKA_PROPERTIES: /etc/hookline/kafka.properties
     HOOKLINE_CLICKHOUSE: "${HOOKLINE_CLICKHOUSE:-http://clickhouse:8123}"
-    HOOKLINE_WRITER_PASSWORD: "${HOOKLINE_WRITER_PASSWORD:-demo-writer-password}"
+    HOOKLINE_JOB_PASSWORD: "${HOOKLINE_JOB_PASSWORD:-}"
     HOOKLINE_HOURLY_ACTIVITY: "${HOOKLINE_HOURLY_ACTIVITY:-}"
     HOOKLINE_REJECTED_BLOCKS_DIR: /var/lib/hookline/flink/rejected-blocks
     HOOKLINE_RESTORE_FROM: "${HOOKLINE_RESTORE_FROM:-}"
@@ -49,8 +50,10 @@ x-command: &command
     HOOKLINE_KAFKA: "${HOOKLINE_KAFKA:-kafka:9092}"
     HOOKLINE_KAFKA_PROPERTIES: /etc/hookline/kafka.properties
     HOOKLINE_CLICKHOUSE: "${HOOKLINE_CLICKHOUSE:-http://clickhouse:8123}"
-    HOOKLINE_ANALYST_PASSWORD: "${HOOKLINE_ANALYST_PASSWORD:-}"
-    HOOKLINE_WRITER_PASSWORD: "${HOOKLINE_WRITER_PASSWORD:-}"
+    HOOKLINE_ANALYST_PASSWORD: "${HOOKLINE_ANALYST_PASSWORD:?run deploy/docker/make-passwords}"
+    HOOKLINE_AUDITOR_PASSWORD: "${HOOKLINE_AUDITOR_PASSWORD:?run deploy/docker/make-passwords}"
+    HOOKLINE_WRITER_PASSWORD: "${HOOKLINE_WRITER_PASSWORD:?run deploy/docker/make-passwords}"
+    HOOKLINE_JOB_PASSWORD: "${HOOKLINE_JOB_PASSWORD:?run deploy/docker/make-passwords}"
     HOOKLINE_MIGRATION_USER: "${HOOKLINE_MIGRATION_USER:-}"
     HOOKLINE_MIGRATION_PASSWORD: "${HOOKLINE_MIGRATION_PASSWORD:-}"
     HOOKLINE_OUTBOX: "${HOOKLINE_OUTBOX:-}"
@@ -115,6 +118,7 @@ services:
       HOOKLINE_FLINK: http://jobmanager:8081
       HOOKLINE_CLICKHOUSE: "${HOOKLINE_CLICKHOUSE:-http://clickhouse:8123}"
       HOOKLINE_ANALYST_PASSWORD: "${HOOKLINE_ANALYST_PASSWORD:-}"
+      HOOKLINE_AUDITOR_PASSWORD: "${HOOKLINE_AUDITOR_PASSWORD:-}"
     volumes:
       - ./conf/console.yaml:/etc/hookline/console.yaml:ro
     ports:
@@ -176,6 +180,7 @@ services:
       HOOKLINE_FLINK: http://jobmanager:8081
       HOOKLINE_CLICKHOUSE: "${HOOKLINE_CLICKHOUSE:-http://clickhouse:8123}"
       HOOKLINE_ANALYST_PASSWORD: "${HOOKLINE_ANALYST_PASSWORD:-}"
+      HOOKLINE_AUDITOR_PASSWORD: "${HOOKLINE_AUDITOR_PASSWORD:-}"
       HOOKLINE_WRITER_PASSWORD: "${HOOKLINE_WRITER_PASSWORD:-}"
       HOOKLINE_ORG: "${HOOKLINE_ORG:-}"
       HOOKLINE_GITHUB_URL: "${HOOKLINE_GITHUB_URL:-}"
@@ -202,7 +207,7 @@ services:
     logging: *logging
     environment:
       POSTGRES_USER: hookline
-      POSTGRES_PASSWORD: "${HOOKLINE_OUTBOX_PASSWORD:-demo-outbox-password}"
+      POSTGRES_PASSWORD: "${HOOKLINE_OUTBOX_PASSWORD:?run deploy/docker/make-passwords}"
     volumes:
       - postgres-data:/var/lib/postgresql/data
     ports:
@@ -245,8 +250,9 @@ services:
 
   # In memory only: what is lost with it is saved work. When full it refuses claims instead of forgetting some.
   redis:
-    image: redis:7.2.5
-    command: redis-server --save "" --maxmemory 128mb --maxmemory-policy noeviction
+    image: redis:8.2.2
+    command: [redis-server, --save, "", --maxmemory, 128mb, --maxmemory-policy, noeviction,
+              --requirepass, "${HOOKLINE_REDIS_PASSWORD:?run deploy/docker/make-passwords}"]
     restart: unless-stopped
     logging: *logging
 
@@ -257,9 +263,9 @@ services:
     logging: *logging
     environment:
       TZ: UTC
-      # runs the migrations, which create the writer and the analyst
-      CLICKHOUSE_USER: "${HOOKLINE_MIGRATION_USER:-hookline_admin}"
-      CLICKHOUSE_PASSWORD: "${HOOKLINE_MIGRATION_PASSWORD:-demo-admin-password}"
+      # runs the migrations, which create the other users
+      CLICKHOUSE_USER: "${HOOKLINE_MIGRATION_USER:-hookline_migration}"
+      CLICKHOUSE_PASSWORD: "${HOOKLINE_MIGRATION_PASSWORD:?run deploy/docker/make-passwords}"
       CLICKHOUSE_DEFAULT_ACCESS_MANAGEMENT: "1"
     volumes:
       - clickhouse-data:/var/lib/clickhouse

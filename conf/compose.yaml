@@ -9,15 +9,18 @@ kafka:
 flink: "${HOOKLINE_FLINK:-http://127.0.0.1:8082}"
 clickhouse:
   url: "${HOOKLINE_CLICKHOUSE:-http://127.0.0.1:8123}"
-  analystPassword: "${HOOKLINE_ANALYST_PASSWORD:-demo-analyst-password}"
+  analystPassword: "${HOOKLINE_ANALYST_PASSWORD}"
+  auditorPassword: "${HOOKLINE_AUDITOR_PASSWORD:-}"
   # for `migrate` and `rebuild`, and for `audit` to keep its result
-  writerPassword: "${HOOKLINE_WRITER_PASSWORD:-demo-writer-password}"
-  migrationUser: "${HOOKLINE_MIGRATION_USER:-hookline_admin}"
-  migrationPassword: "${HOOKLINE_MIGRATION_PASSWORD:-demo-admin-password}"
+  writerPassword: "${HOOKLINE_WRITER_PASSWORD:-}"
+  # only for `migrate` and `recover`, which create the users
+  jobPassword: "${HOOKLINE_JOB_PASSWORD:-}"
+  migrationUser: "${HOOKLINE_MIGRATION_USER:-}"
+  migrationPassword: "${HOOKLINE_MIGRATION_PASSWORD:-}"
 # with the profile outbox: postgresql://127.0.0.1:5432/hookline
 outbox:
   url: "${HOOKLINE_OUTBOX:-}"
-  password: "${HOOKLINE_OUTBOX_PASSWORD:-demo-outbox-password}"
+  password: "${HOOKLINE_OUTBOX_PASSWORD:-}"
 worker: "${HOOKLINE_WORKER:-http://127.0.0.1:8084}"
 console: "http://127.0.0.1:${HOOKLINE_CONSOLE_PORT:-8083}"
 # has the secrets that sign what `send` and `demo` send

@@ -12,7 +12,8 @@ password: "${HOOKLINE_CONSOLE_PASSWORD:-}"
 people: "${HOOKLINE_PEOPLE:-hidden}"
 clickhouse:
   url: "${HOOKLINE_CLICKHOUSE:-http://127.0.0.1:8123}"
-  analystPassword: "${HOOKLINE_ANALYST_PASSWORD:-demo-analyst-password}"
+  analystPassword: "${HOOKLINE_ANALYST_PASSWORD}"
+  auditorPassword: "${HOOKLINE_AUDITOR_PASSWORD:-}"
 # where the page Pipeline gets its figures
 admin: "${HOOKLINE_ADMIN:-http://127.0.0.1:8081}"
 flink: "${HOOKLINE_FLINK:-http://127.0.0.1:8082}"

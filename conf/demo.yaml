@@ -10,7 +10,7 @@ kafka:
 durability: "${HOOKLINE_DURABILITY:-kafka}"
 outbox:
   url: "${HOOKLINE_OUTBOX:-}"
-  password: "${HOOKLINE_OUTBOX_PASSWORD:-demo-outbox-password}"
+  password: "${HOOKLINE_OUTBOX_PASSWORD:-}"
 # Without this section, claims (idempotency keys) are kept in memory, and only one gateway may run.
 redis:
   url: "${HOOKLINE_REDIS:-redis://127.0.0.1:6379}"

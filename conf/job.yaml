@@ -5,7 +5,7 @@ kafka:
   clientProperties: "${HOOKLINE_KAFKA_PROPERTIES:-}"
 clickhouse:
   url: "${HOOKLINE_CLICKHOUSE:-http://127.0.0.1:8123}"
-  password: "${HOOKLINE_WRITER_PASSWORD:-demo-writer-password}"
+  password: "${HOOKLINE_JOB_PASSWORD:-}"
   # directory for blocks whose data ClickHouse rejects
   rejectedBlocksDirectory: "${HOOKLINE_REJECTED_BLOCKS_DIR:-}"
 windows:

@@ -5,14 +5,15 @@
 listen: "${HOOKLINE_WORKER_HOST:-127.0.0.1}:${HOOKLINE_WORKER_PORT:-8084}"
 outbox:
   url: "${HOOKLINE_OUTBOX:-}"
-  password: "${HOOKLINE_OUTBOX_PASSWORD:-demo-outbox-password}"
+  password: "${HOOKLINE_OUTBOX_PASSWORD:-}"
 kafka:
   bootstrapServers: "${HOOKLINE_KAFKA:-127.0.0.1:9092}"
   clientProperties: "${HOOKLINE_KAFKA_PROPERTIES:-}"
 clickhouse:
   url: "${HOOKLINE_CLICKHOUSE:-http://127.0.0.1:8123}"
-  analystPassword: "${HOOKLINE_ANALYST_PASSWORD:-demo-analyst-password}"
-  writerPassword: "${HOOKLINE_WRITER_PASSWORD:-demo-writer-password}"
+  analystPassword: "${HOOKLINE_ANALYST_PASSWORD}"
+  auditorPassword: "${HOOKLINE_AUDITOR_PASSWORD:-}"
+  writerPassword: "${HOOKLINE_WRITER_PASSWORD:-}"
 flink: "${HOOKLINE_FLINK:-http://127.0.0.1:8082}"
 # Deletes payloads after this time, such as 90d. Empty keeps them (docs/guides/personal-data.md).
 payloadRetention: "${HOOKLINE_PAYLOAD_RETENTION:-}"

@@ -18,6 +18,8 @@ spec:
               valueFrom: {secretKeyRef: {name: hookline, key: console-password}}
             - name: HOOKLINE_ANALYST_PASSWORD
               valueFrom: {secretKeyRef: {name: hookline, key: analyst-password}}
+            - name: HOOKLINE_AUDITOR_PASSWORD
+              valueFrom: {secretKeyRef: {name: hookline, key: auditor-password}}
           ports: [{name: web, containerPort: 8083}]
           # /readyz needs no password and checks no other server.
           startupProbe: {httpGet: {path: /readyz, port: web}, periodSeconds: 2, failureThreshold: 60}

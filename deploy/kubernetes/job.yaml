@@ -62,8 +62,8 @@ spec:
         - name: flink-main-container
           envFrom: [{configMapRef: {name: hookline-addresses}}]
           env:
-            - name: HOOKLINE_WRITER_PASSWORD
-              valueFrom: {secretKeyRef: {name: hookline, key: writer-password}}
+            - name: HOOKLINE_JOB_PASSWORD
+              valueFrom: {secretKeyRef: {name: hookline, key: job-password}}
           # The root is writable: Flink's scripts write logs and link plugins below /opt/flink.
           securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
           volumeMounts:
@@ -98,6 +98,10 @@ spec:
                 valueFrom: {secretKeyRef: {name: hookline, key: writer-password}}
               - name: HOOKLINE_ANALYST_PASSWORD
                 valueFrom: {secretKeyRef: {name: hookline, key: analyst-password}}
+              - name: HOOKLINE_AUDITOR_PASSWORD
+                valueFrom: {secretKeyRef: {name: hookline, key: auditor-password}}
+              - name: HOOKLINE_JOB_PASSWORD
+                valueFrom: {secretKeyRef: {name: hookline, key: job-password}}
             resources: {requests: {cpu: 500m, memory: 512Mi}, limits: {memory: 512Mi}}
             securityContext: {readOnlyRootFilesystem: true, allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
             volumeMounts: [{name: settings, mountPath: /etc/hookline}, {name: tmp, mountPath: /tmp}]

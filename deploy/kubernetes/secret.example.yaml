@@ -7,10 +7,12 @@ stringData:
   jira-secret: ""
   # at least 16 characters
   console-password: ""
-  # an existing user of ClickHouse, who creates the tables, the writer and the analyst
+  # an existing user of ClickHouse, who creates the tables and the four users below
   migration-user: ""
   migration-password: ""
+  job-password: ""
   writer-password: ""
+  auditor-password: ""
   analyst-password: ""
   # The rest may stay as it is if Redis and Kafka have no authentication.
   redis-user: ""

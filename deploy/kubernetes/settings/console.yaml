@@ -8,3 +8,4 @@ worker: http://hookline-worker:8084
 clickhouse:
   url: "${HOOKLINE_CLICKHOUSE}"
   analystPassword: "${HOOKLINE_ANALYST_PASSWORD}"
+  auditorPassword: "${HOOKLINE_AUDITOR_PASSWORD}"

@@ -8,6 +8,8 @@ flink: http://hookline-job-rest:8081
 clickhouse:
   url: "${HOOKLINE_CLICKHOUSE}"
   analystPassword: "${HOOKLINE_ANALYST_PASSWORD}"
+  auditorPassword: "${HOOKLINE_AUDITOR_PASSWORD}"
   writerPassword: "${HOOKLINE_WRITER_PASSWORD}"
+  jobPassword: "${HOOKLINE_JOB_PASSWORD}"
   migrationUser: "${HOOKLINE_MIGRATION_USER}"
   migrationPassword: "${HOOKLINE_MIGRATION_PASSWORD}"

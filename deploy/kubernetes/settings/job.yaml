@@ -3,5 +3,5 @@ kafka:
   clientProperties: kafka.properties
 clickhouse:
   url: "${HOOKLINE_CLICKHOUSE}"
-  password: "${HOOKLINE_WRITER_PASSWORD}"
+  password: "${HOOKLINE_JOB_PASSWORD}"
   rejectedBlocksDirectory: /var/lib/hookline/flink/rejected-blocks

@@ -5,4 +5,5 @@ flink: http://hookline-job-rest:8081
 clickhouse:
   url: "${HOOKLINE_CLICKHOUSE}"
   analystPassword: "${HOOKLINE_ANALYST_PASSWORD}"
+  auditorPassword: "${HOOKLINE_AUDITOR_PASSWORD}"
   writerPassword: "${HOOKLINE_WRITER_PASSWORD}"

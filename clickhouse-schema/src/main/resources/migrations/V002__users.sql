@@ -4,6 +4,28 @@
 -- Passwords are sent as hashes, so no error message or server log can contain one.
 
 -- The CONST settings name a file or a URL that a format would open.
+
+-- The job only inserts and reads.
+CREATE USER IF NOT EXISTS hookline_job
+    IDENTIFIED WITH sha256_hash BY ${job_password_sha256}
+    SETTINGS
+        format_schema CONST,
+        output_format_schema CONST,
+        format_template_row CONST,
+        format_template_resultset CONST,
+        format_avro_schema_registry_url CONST,
+        input_format_record_errors_file_path CONST;
+
+GRANT SELECT, INSERT ON ${database}.* TO hookline_job;
+
+-- The sink checks its target tables and its own settings before it writes.
+GRANT SELECT ON system.tables TO hookline_job;
+GRANT SELECT ON system.columns TO hookline_job;
+GRANT SELECT ON system.settings TO hookline_job;
+GRANT SELECT ON system.merge_tree_settings TO hookline_job;
+GRANT SELECT ON system.replicated_merge_tree_settings TO hookline_job;
+
+-- The worker and the commands that write. Rebuild creates and drops staging tables, and so does RESTORE.
 CREATE USER IF NOT EXISTS hookline_writer
     IDENTIFIED WITH sha256_hash BY ${writer_password_sha256}
     SETTINGS
@@ -14,16 +36,16 @@ CREATE USER IF NOT EXISTS hookline_writer
         format_avro_schema_registry_url CONST,
         input_format_record_errors_file_path CONST;
 
-GRANT SELECT, INSERT, ALTER, CREATE, DROP, TRUNCATE, OPTIMIZE, SHOW
+GRANT SELECT, INSERT, ALTER, CREATE, DROP, TRUNCATE, OPTIMIZE, SHOW, BACKUP
     ON ${database}.* TO hookline_writer;
 
--- The sink checks its target tables, their parts and its own settings before it writes. The worker finds new inserts.
+-- The worker finds new inserts, and waits for mutations and backups.
 GRANT SELECT ON system.* TO hookline_writer;
 
--- Analysts only read. With readonly = 2 a client such as the console or Grafana can lower the limits.
+-- The auditor only reads, payloads included. With readonly = 2 a client such as the console can lower the limits.
 -- A limit of 0 means "unlimited", hence MIN 1.
-CREATE USER IF NOT EXISTS hookline_analyst
-    IDENTIFIED WITH sha256_hash BY ${analyst_password_sha256}
+CREATE USER IF NOT EXISTS hookline_auditor
+    IDENTIFIED WITH sha256_hash BY ${auditor_password_sha256}
     SETTINGS
         readonly = 2,
         max_execution_time = 600 MIN 1 MAX 600,
@@ -37,8 +59,36 @@ CREATE USER IF NOT EXISTS hookline_analyst
         format_avro_schema_registry_url CONST,
         input_format_record_errors_file_path CONST;
 
-GRANT SELECT, SHOW ON ${database}.* TO hookline_analyst;
+GRANT SELECT, SHOW ON ${database}.* TO hookline_auditor;
 
 -- The audit finds the scopes of the facts by them. They show only tables that the user may see.
-GRANT SELECT ON system.parts TO hookline_analyst;
-GRANT SELECT ON system.mutations TO hookline_analyst;
+GRANT SELECT ON system.parts TO hookline_auditor;
+GRANT SELECT ON system.mutations TO hookline_auditor;
+
+-- The analyst only reads, with the same limits, and sees no payloads.
+-- additional_table_filters and parallel_replicas_custom_key hold expressions, whose columns ClickHouse does not check.
+CREATE USER IF NOT EXISTS hookline_analyst
+    IDENTIFIED WITH sha256_hash BY ${analyst_password_sha256}
+    SETTINGS
+        readonly = 2,
+        max_execution_time = 600 MIN 1 MAX 600,
+        max_memory_usage = 4000000000 MIN 1 MAX 4000000000,
+        max_bytes_before_external_group_by = 700000000,
+        max_untracked_memory CONST,
+        additional_table_filters CONST,
+        parallel_replicas_custom_key CONST,
+        format_schema CONST,
+        output_format_schema CONST,
+        format_template_row CONST,
+        format_template_resultset CONST,
+        format_avro_schema_registry_url CONST,
+        input_format_record_errors_file_path CONST;
+
+GRANT SELECT, SHOW ON ${database}.* TO hookline_analyst;
+
+-- A view runs with the rights of its reader, so these also close every view that reads a payload.
+REVOKE SELECT(payload) ON ${database}.normalized_events FROM hookline_analyst;
+REVOKE SELECT(payload) ON ${database}.rejected_events FROM hookline_analyst;
+
+-- The staging tables of a restore have payloads. Those of a rebuild have none.
+REVOKE SELECT ON ${database}.restore_* FROM hookline_analyst;

@@ -1,7 +1,7 @@
--- The rejected events, each with its state: open, replayed or dropped.
+-- The rejected events without their payloads, each with its state: open, replayed or dropped.
 CREATE VIEW ${database}.v_rejected_events AS
 SELECT
-    *,
+    * EXCEPT (payload),
     multiIf(
         (topic, topic_id, kafka_partition, kafka_offset, reason, event_id) IN (
             SELECT topic, topic_id, kafka_partition, kafka_offset, reason, event_id

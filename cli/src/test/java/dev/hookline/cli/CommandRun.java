@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -31,7 +32,9 @@ public record CommandRun(int exitCode, String out, String err) {
   }
 
   public static CommandRun of(Path home, Map<String, String> environment, String... arguments) {
-    return run(home, home.resolve("no-distribution"), environment, arguments);
+    Map<String, String> variables = new HashMap<>(environment);
+    variables.putIfAbsent("HOOKLINE_ANALYST_PASSWORD", "unused"); // conf/compose.yaml requires it
+    return run(home, home.resolve("no-distribution"), variables, arguments);
   }
 
   public static CommandRun run(

@@ -13,7 +13,9 @@ import java.util.Objects;
  * @param user needs grants to create databases, tables and, where supported, users
  * @param password the user's password
  * @param database the database to create: letters, digits and underscores
+ * @param jobPassword for {@link #JOB}, if the server supports CREATE USER
  * @param writerPassword for {@link #WRITER}, if the server supports CREATE USER
+ * @param auditorPassword for the auditor, if the server supports CREATE USER
  * @param analystPassword for {@link #ANALYST}, if the server supports CREATE USER
  * @param statementTimeout max time of one statement, at least 1 ms
  */
@@ -22,13 +24,21 @@ public record MigrationSettings(
     String user,
     String password,
     String database,
+    String jobPassword,
     String writerPassword,
+    String auditorPassword,
     String analystPassword,
     Duration statementTimeout) {
 
   public static final String DEFAULT_DATABASE = ClickHouseConfig.DEFAULT_DATABASE;
 
-  /** The ClickHouse user that writes. */
+  /** The ClickHouse user that runs the migrations, unless another is named. */
+  public static final String MIGRATION = "hookline_migration";
+
+  /** The ClickHouse user of the job. */
+  public static final String JOB = "hookline_job";
+
+  /** The ClickHouse user of the worker and of the commands that write. */
   public static final String WRITER = ClickHouseConfig.WRITER;
 
   /** The read-only ClickHouse user. */
@@ -46,7 +56,9 @@ public record MigrationSettings(
     Objects.requireNonNull(endpoint, "endpoint");
     Objects.requireNonNull(user, "user");
     Objects.requireNonNull(password, "password");
+    Objects.requireNonNull(jobPassword, "jobPassword");
     Objects.requireNonNull(writerPassword, "writerPassword");
+    Objects.requireNonNull(auditorPassword, "auditorPassword");
     Objects.requireNonNull(analystPassword, "analystPassword");
     SqlTemplate.validateIdentifier("database", database);
     if (statementTimeout.toMillis() < 1) {
@@ -56,7 +68,8 @@ public record MigrationSettings(
   }
 
   /**
-   * Creates settings for the default database. The writer gets the same password as {@code user}.
+   * Creates settings for the default database. All users but the analyst get the password of {@code
+   * user}, so it is for tests.
    */
   public static MigrationSettings of(
       URI endpoint, String user, String password, String analystPassword) {
@@ -66,6 +79,8 @@ public record MigrationSettings(
         password,
         DEFAULT_DATABASE,
         password,
+        password,
+        password,
         analystPassword,
         DEFAULT_STATEMENT_TIMEOUT);
   }
@@ -73,7 +88,15 @@ public record MigrationSettings(
   /** Returns a copy for another database. */
   public MigrationSettings withDatabase(String name) {
     return new MigrationSettings(
-        endpoint, user, password, name, writerPassword, analystPassword, statementTimeout);
+        endpoint,
+        user,
+        password,
+        name,
+        jobPassword,
+        writerPassword,
+        auditorPassword,
+        analystPassword,
+        statementTimeout);
   }
 
   /** Omits the passwords. */

@@ -80,6 +80,8 @@ public final class Migrator {
     SqlTemplate template =
         new SqlTemplate()
             .identifier("database", settings.database())
+            .text("job_password_sha256", Sha256.hex(settings.jobPassword()))
+            .text("auditor_password_sha256", Sha256.hex(settings.auditorPassword()))
             .text("writer_password_sha256", Sha256.hex(settings.writerPassword()))
             .text("analyst_password_sha256", Sha256.hex(settings.analystPassword()));
     MigrationClient client = new MigrationClient(settings);

@@ -57,6 +57,7 @@ class MigratorContainerIT extends MigratorContract {
     new Migrator(database().settings()).migrate();
     assertThat(asAnalyst("SELECT count() FROM DB.v_events")).isEqualTo("0\n");
     assertThat(asAnalyst("SELECT count() FROM DB.v_events_by_hour")).isEqualTo("0\n");
+    assertThat(asAnalyst("SELECT * FROM DB.v_events")).isEmpty();
     assertThat(asAnalyst("SELECT 1 SETTINGS max_result_rows = 7")).isEqualTo("1\n");
     assertThat(asAnalyst("SHOW TABLES FROM " + database().settings().database()))
         .contains("v_events\n");
@@ -65,6 +66,8 @@ class MigratorContainerIT extends MigratorContract {
         List.of(
             "INSERT INTO DB.schema_migrations VALUES (99, 'x', 'x', now64(3))",
             "DROP TABLE DB.normalized_events",
+            "SELECT payload FROM DB.normalized_events",
+            "SELECT payload FROM DB.v_rejected_events_with_payloads",
             "SELECT 1 SETTINGS readonly = 0",
             "CREATE TABLE default.a (x Int8) ENGINE = Memory",
             "SELECT * FROM system.users")) {
@@ -83,6 +86,8 @@ class MigratorContainerIT extends MigratorContract {
               all.user(),
               all.password(),
               next.settings().database(),
+              "another",
+              "another",
               "another",
               "another",
               all.statementTimeout());

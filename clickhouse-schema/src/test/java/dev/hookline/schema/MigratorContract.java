@@ -181,7 +181,9 @@ abstract class MigratorContract {
             all.user(),
             all.password(),
             all.database(),
+            all.jobPassword(),
             all.writerPassword(),
+            all.auditorPassword(),
             all.analystPassword(),
             Duration.ofMillis(700));
     Migration slow = Migration.of("V002__slow.sql", "SELECT sleepEachRow(1) FROM numbers(3);");

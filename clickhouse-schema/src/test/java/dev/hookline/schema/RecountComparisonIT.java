@@ -29,7 +29,7 @@ class RecountComparisonIT extends RecountedTables {
     insertConsistentHours();
     database.run(
         "INSERT INTO DB.normalized_events SELECT * REPLACE ('2024-05-01 10:20:00.001' AS"
-            + " payload_time, 'another' AS content_hash) FROM DB.v_events WHERE kafka_offset = 0");
+            + " payload_time, 'another' AS content_hash) FROM DB.v_events_with_payloads WHERE kafka_offset = 0");
     assertThat(summary()).startsWith("4 0 1 ['2024-05-01T10:00Z acme github 7 pr_opened: ");
   }
 
@@ -59,7 +59,7 @@ class RecountComparisonIT extends RecountedTables {
     insertConsistentHours();
     database.run(
         "INSERT INTO DB.normalized_events SELECT * REPLACE (NULL AS payload, version + 1 AS"
-            + " version) FROM DB.v_events WHERE kafka_offset = 0");
+            + " version) FROM DB.v_events_with_payloads WHERE kafka_offset = 0");
     assertThat(summary()).isEqualTo("4 1 0 []");
   }
 
@@ -78,7 +78,7 @@ class RecountComparisonIT extends RecountedTables {
     insertConsistentHours();
     database.run(
         "INSERT INTO DB.normalized_events SELECT * REPLACE ('{\"n\": 1e999}' AS payload, version +"
-            + " 1 AS version) FROM DB.v_events WHERE kafka_offset = 0");
+            + " 1 AS version) FROM DB.v_events_with_payloads WHERE kafka_offset = 0");
     assertThat(summary()).isEqualTo("4 1 0 []");
   }
 
@@ -94,7 +94,7 @@ class RecountComparisonIT extends RecountedTables {
   void aProviderWithoutARecountIsUnverifiedAndNotCompared() {
     insertConsistentHours();
     database.run(
-        "INSERT INTO DB.normalized_events SELECT * REPLACE ('new' AS source) FROM DB.v_events WHERE"
+        "INSERT INTO DB.normalized_events SELECT * REPLACE ('new' AS source) FROM DB.v_events_with_payloads WHERE"
             + " kafka_offset = 2");
     assertThat(summary()).isEqualTo("5 1 0 []");
   }

@@ -4,7 +4,6 @@ import com.clickhouse.client.api.Client;
 import com.clickhouse.client.api.query.GenericRecord;
 import dev.hookline.schema.internal.View;
 import dev.hookline.standalone.servers.clickhouse.ClickHouseServer;
-import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import java.net.URI;
 import java.time.Clock;
 import java.util.List;
@@ -26,8 +25,10 @@ final class TestDatabase implements AutoCloseable {
             server.user(),
             server.password(),
             "t" + ProcessHandle.current().pid() + "_" + NUMBER.incrementAndGet(),
-            EmbeddedClickHouse.DEMO_WRITER_PASSWORD,
-            EmbeddedClickHouse.DEMO_ANALYST_PASSWORD,
+            "job-password",
+            "writer-password",
+            "auditor-password",
+            "analyst-password",
             MigrationSettings.DEFAULT_STATEMENT_TIMEOUT);
     this.client =
         new Client.Builder()

@@ -44,7 +44,7 @@ public final class ConsoleServer implements AutoCloseable {
 
   /** Creates a server that does not listen yet. */
   public ConsoleServer(ConsoleConfig config) {
-    clickhouse = config.clickhouse().analyst();
+    clickhouse = config.clickhouse().auditor();
 
     server =
         Javalin.create(

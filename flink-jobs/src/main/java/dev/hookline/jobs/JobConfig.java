@@ -111,7 +111,7 @@ public record JobConfig(Kafka kafka, ClickHouse clickhouse, Dedup dedup, Windows
   public record ClickHouse(
       URI url,
       @Setting("hookline") String database,
-      @Setting("hookline_writer") String user,
+      @Setting("hookline_job") String user,
       Optional<Secret> password,
       @Setting(value = "1s", min = "10ms", max = "1min") Duration flushInterval,
       @Setting(value = "75s", min = "1s") Duration retryBudget,

@@ -34,7 +34,7 @@ class JobConfigTest {
         Settings.load(
             Path.of(System.getProperty("hookline.root"), "conf", "job.yaml"),
             JobConfig.class,
-            Map.of("HOOKLINE_WRITER_PASSWORD", "sesame"));
+            Map.of("HOOKLINE_JOB_PASSWORD", "sesame"));
     assertThat(shipped).isEqualTo(config("dedup", Map.of()));
     assertThat(shipped)
         .isEqualTo(
@@ -48,7 +48,7 @@ class JobConfigTest {
                 new JobConfig.ClickHouse(
                     URI.create("http://127.0.0.1:8123"),
                     "hookline",
-                    "hookline_writer",
+                    "hookline_job",
                     Optional.of(new Secret("sesame")),
                     Duration.ofSeconds(1),
                     Duration.ofSeconds(75),
@@ -57,7 +57,7 @@ class JobConfigTest {
                 new JobConfig.Dedup(Duration.ofDays(7)),
                 new JobConfig.Windows(
                     Duration.ofDays(4), Duration.ofSeconds(5), JobConfig.HourlyActivity.ON)));
-    assertThat(shipped.toString()).contains("hookline_writer").doesNotContain("sesame");
+    assertThat(shipped.toString()).contains("hookline_job").doesNotContain("sesame");
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.hookline.config.Settings;
 import dev.hookline.contract.Topics;
+import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.nio.file.Path;
@@ -69,7 +70,7 @@ abstract class PipelineFixture {
                 "clickhouse",
                 Map.of(
                     "url", STACK.clickHouse().httpUrl(),
-                    "password", STACK.clickHouse().writerPassword(),
+                    "password", STACK.clickHouse().passwordOf(Password.JOB),
                     "flushInterval", "200ms"),
                 "windows",
                 Map.of("fireInterval", "300ms")));

@@ -47,7 +47,7 @@ class WebhookPipelineIT extends PipelineFixture {
                     + now.toEpochMilli()
                     + "), version = 9223372036854775808 - "
                     + now.toEpochMilli()
-                    + ", payload LIKE '{%}' FROM v_events ORDER BY event_id"))
+                    + ", payload LIKE '{%}' FROM v_events_with_payloads ORDER BY event_id"))
         .containsExactly(
             "a\t0\t9\t1\t1\t1\t1",
             "b\t0\t9\t1\t1\t1\t1",
@@ -76,7 +76,7 @@ class WebhookPipelineIT extends PipelineFixture {
             () ->
                 assertThat(
                         tables.lines(
-                            "SELECT reason, event_id, payload, payload_size FROM v_rejected_events"
+                            "SELECT reason, event_id, payload, payload_size FROM v_rejected_events_with_payloads"
                                 + " ORDER BY reason"))
                     .containsExactly(
                         "identity_conflict\ta\t{\"other\":1}\t11",

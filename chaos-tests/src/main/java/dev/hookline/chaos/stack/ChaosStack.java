@@ -13,6 +13,7 @@ import dev.hookline.standalone.flink.FlinkJob;
 import dev.hookline.standalone.servers.CloseInReverse;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.LoopbackPort;
+import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.Service;
 import dev.hookline.standalone.servers.StandaloneException;
@@ -56,7 +57,7 @@ public final class ChaosStack implements AutoCloseable {
       """
       listen: 127.0.0.1:%d
       kafka: {bootstrapServers: "%s"}
-      clickhouse: {url: "%s", analystPassword: "%s", writerPassword: "%s"}
+      clickhouse: {url: "%s", analystPassword: "%s", auditorPassword: "${file:passwords/auditor}", writerPassword: "%s"}
       flink: http://127.0.0.1:1
       """;
 
@@ -159,8 +160,8 @@ public final class ChaosStack implements AutoCloseable {
     new Migrator(
             MigrationSettings.of(
                 URI.create(servers.clickHouse().httpUrl()),
-                MigrationSettings.WRITER,
-                servers.clickHouse().writerPassword(),
+                MigrationSettings.MIGRATION,
+                servers.password(Password.MIGRATION),
                 servers.clickHouse().analystPassword()))
         .migrate();
     TopicSetup.apply(kafka().endpoint());
@@ -172,7 +173,7 @@ public final class ChaosStack implements AutoCloseable {
         Map.of(
             "HOOKLINE_KAFKA", kafkaForClients(),
             "HOOKLINE_CLICKHOUSE", proxy("clickhouse").httpUrl(),
-            "HOOKLINE_WRITER_PASSWORD", servers.clickHouse().writerPassword(),
+            "HOOKLINE_JOB_PASSWORD", servers.password(Password.JOB),
             "HOOKLINE_REJECTED_BLOCKS_DIR", plan.directory().resolve("rejected-blocks").toString());
     job =
         opened(
@@ -308,6 +309,7 @@ public final class ChaosStack implements AutoCloseable {
   /** Runs a query on a new connection to Redis. */
   public <T> T queryRedis(Function<Jedis, T> query) {
     try (Jedis client = new Jedis(URI.create(redis().endpoint()), REDIS_TIMEOUT_MILLIS)) {
+      client.auth(servers.password(Password.REDIS));
       return query.apply(client);
     }
   }

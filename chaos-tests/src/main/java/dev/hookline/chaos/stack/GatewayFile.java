@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Writes the configuration file of a gateway. */
+/** Writes the configuration file of a gateway. It must be in the stack's directory. */
 final class GatewayFile {
 
   private GatewayFile() {}
@@ -19,7 +19,7 @@ final class GatewayFile {
             listen: 127.0.0.1:%d
             admin: 127.0.0.1:%d
             kafka: {bootstrapServers: "%s"}
-            redis: {url: "redis://127.0.0.1:%d"}
+            redis: {url: "redis://127.0.0.1:%d", password: "${file:passwords/redis}"}
             organisations:
             """
                 .formatted(port, adminPort, kafka, redisPort));

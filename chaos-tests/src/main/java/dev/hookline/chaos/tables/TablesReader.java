@@ -61,7 +61,7 @@ public final class TablesReader {
   public Tables read() {
     return new Tables(
         events("normalized_events"),
-        events("v_events"),
+        events("v_events_with_payloads"),
         ledger(),
         hours("v_employee_metrics_hourly"),
         hours("v_employee_windows"),

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Terminal;
+import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.outbox.Message;
@@ -66,14 +67,20 @@ public final class AlertsCommand {
       throws IOException, InterruptedException {
     Instant now = Instant.now();
     Instant from = AuditCommand.parseSince(since, now);
+    Installation installation = installationOption.load(context);
+    // The worker's file requires this password, though the rule runs with the installation's.
+    CliContext withPassword =
+        context
+            .with("HOOKLINE_ANALYST_PASSWORD", installation.clickhouse().analystPassword().reveal())
+            .with("HOOKLINE_ANALYST_PASSWORD_FILE", "");
     WorkerConfig config =
         WorkerConfig.load(
             settings == null ? context.root().resolve("conf/worker.yaml") : settings,
-            context.environment());
+            withPassword.environment());
     Rule rule = Rule.read(find(name, Path.of(config.rules())));
     Terminal terminal = context.terminal(false);
     Set<UUID> ids = new HashSet<>();
-    ClickHouseClient clickhouse = installationOption.load(context).analyst();
+    ClickHouseClient clickhouse = installation.auditor();
     List<String> orgs =
         rule.org().map(List::of).orElseGet(() -> RuleRunner.organisations(clickhouse));
     RuleQuery query = new RuleQuery(rule, config, clickhouse);

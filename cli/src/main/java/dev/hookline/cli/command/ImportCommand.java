@@ -104,7 +104,7 @@ public final class ImportCommand implements Callable<Integer> {
     try (Progress progress = terminal.progress("import")) {
       result =
           new Importer(
-                  org, installation.analyst(), gateway, journal, terminal::log, progress::setStep)
+                  org, installation.auditor(), gateway, journal, terminal::log, progress::setStep)
               .run(plan);
     }
     terminal.print(

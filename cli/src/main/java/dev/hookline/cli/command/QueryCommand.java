@@ -19,7 +19,8 @@ import picocli.CommandLine.Parameters;
 /** {@code hookline query}. */
 @Command(
     name = "query",
-    description = "Run one statement in ClickHouse as the analyst, who can only read.",
+    description =
+        "Run one statement in ClickHouse as the analyst, who can only read and sees no payloads.",
     footer = {"", "Read the views, whose names begin with v_: hookline query 'SHOW TABLES'."},
     mixinStandardHelpOptions = true)
 public final class QueryCommand implements Callable<Integer> {
@@ -42,6 +43,11 @@ public final class QueryCommand implements Callable<Integer> {
       description = "Do not escape control characters. For files, and formats such as Parquet.")
   private boolean raw;
 
+  @Option(
+      names = "--payloads",
+      description = "Run it as the auditor, who also reads v_events_with_payloads.")
+  private boolean withPayloads;
+
   QueryCommand(CliContext context) {
     this.context = context;
   }
@@ -63,7 +69,7 @@ public final class QueryCommand implements Callable<Integer> {
   private InputStream run(Terminal terminal, Installation installation) {
     try (Progress progress = terminal.progress("querying")) {
       progress.setStep("ClickHouse");
-      return installation.analyst().run(sql, format);
+      return (withPayloads ? installation.auditor() : installation.analyst()).run(sql, format);
     } catch (ClickHouseException e) {
       throw e.isRejected() ? HooklineException.checkFailed(e.getMessage()) : e;
     }

@@ -5,6 +5,7 @@ import dev.hookline.backup.Backups;
 import dev.hookline.clients.Connections;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.ClickHouseConfig;
 import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.clients.kafka.KafkaConfig;
 import dev.hookline.clients.status.Component;
@@ -59,16 +60,21 @@ public record Installation(
    * @param url the URL of the HTTP interface
    * @param database the database with Hookline's tables
    * @param analystPassword the password of {@code hookline_analyst}, used for queries
+   * @param auditorPassword the password of {@code hookline_auditor}, for the commands that read
+   *     payloads
+   * @param jobPassword the password of {@code hookline_job}, whom the migrations create
    * @param writerPassword the password of {@code hookline_writer}, for the commands that write
    * @param migrationUser the user that runs the migrations and may create users
-   * @param migrationPassword that user's password; defaults to the writer's
+   * @param migrationPassword that user's password
    */
   public record ClickHouse(
       @Setting(example = "http://127.0.0.1:8123") URI url,
       @Setting(MigrationSettings.DEFAULT_DATABASE) String database,
       Secret analystPassword,
+      Optional<Secret> auditorPassword,
+      Optional<Secret> jobPassword,
       Optional<Secret> writerPassword,
-      @Setting(MigrationSettings.WRITER) String migrationUser,
+      @Setting(MigrationSettings.MIGRATION) String migrationUser,
       Optional<Secret> migrationPassword) {}
 
   /**
@@ -98,13 +104,29 @@ public record Installation(
     }
   }
 
-  /** Returns a read-only client. */
+  /** Returns a read-only client that sees no payloads. */
   public ClickHouseClient analyst() {
     return new ClickHouseClient(
         clickhouse.url,
         MigrationSettings.ANALYST,
         clickhouse.analystPassword.reveal(),
         clickhouse.database);
+  }
+
+  /**
+   * Returns a client that also reads payloads. Without the auditor's password it is the analyst's.
+   */
+  public ClickHouseClient auditor() {
+    return clickhouse
+        .auditorPassword
+        .map(
+            password ->
+                new ClickHouseClient(
+                    clickhouse.url,
+                    ClickHouseConfig.AUDITOR,
+                    password.reveal(),
+                    clickhouse.database))
+        .orElseGet(this::analyst);
   }
 
   /** Returns the address of each component that has one. */
@@ -134,7 +156,7 @@ public record Installation(
 
   /** Returns the clients with which the audit reads. */
   public Connections connections() {
-    return new Connections(kafka, new FlinkClient(flink), analyst());
+    return new Connections(kafka, new FlinkClient(flink), auditor());
   }
 
   /** Returns the writer's client, if its password is set. */
@@ -168,18 +190,31 @@ public record Installation(
   /**
    * Returns the settings for the migrations.
    *
-   * @throws HooklineException when the file has no password for the writer
+   * @throws HooklineException when the file lacks the password of one of the users
    */
   public MigrationSettings migration() {
-    Secret writer = requireWriterPassword();
+    String writer = forMigration("writerPassword", clickhouse.writerPassword);
     return new MigrationSettings(
         clickhouse.url,
         clickhouse.migrationUser,
-        clickhouse.migrationPassword.orElse(writer).reveal(),
+        forMigration("migrationPassword", clickhouse.migrationPassword),
         clickhouse.database,
-        writer.reveal(),
+        forMigration("jobPassword", clickhouse.jobPassword),
+        writer,
+        forMigration("auditorPassword", clickhouse.auditorPassword),
         clickhouse.analystPassword.reveal(),
         MigrationSettings.DEFAULT_STATEMENT_TIMEOUT);
+  }
+
+  private static String forMigration(String setting, Optional<Secret> password) {
+    return password
+        .orElseThrow(
+            () ->
+                HooklineException.error(
+                    "the installation file has no clickhouse."
+                        + setting
+                        + ", which the migrations need: add it"))
+        .reveal();
   }
 
   /**

@@ -60,9 +60,18 @@ public record RejectFilter(
 
   /** The FROM and WHERE of a query, without the limit. */
   String sql() {
+    return from("v_rejected_events");
+  }
+
+  /** Like {@link #sql}, with the column {@code payload}. */
+  String sqlWithPayloads() {
+    return from("v_rejected_events_with_payloads");
+  }
+
+  private String from(String view) {
     String positions =
         ids.stream().map(id -> "(" + id.replace('/', ',') + ")").collect(Collectors.joining(","));
-    return " FROM v_rejected_events WHERE topic = '%s' AND ".formatted(Topics.WEBHOOK_EVENTS)
+    return " FROM %s WHERE topic = '%s' AND ".formatted(view, Topics.WEBHOOK_EVENTS)
         + (ids.isEmpty()
             ? "state = 'open'"
             : "(kafka_partition, kafka_offset) IN (" + positions + ")")

@@ -36,9 +36,9 @@ public final class RejectTable {
     this.clickHouse = clickHouse;
   }
 
-  /** Opens it as the analyst. */
+  /** Opens it as the auditor. */
   public static RejectTable forReading(Installation installation) {
-    return new RejectTable(installation.analyst());
+    return new RejectTable(installation.auditor());
   }
 
   /** Opens it as the writer, who can also {@link #mark}. */
@@ -85,7 +85,7 @@ public final class RejectTable {
     List<String> found = new ArrayList<>();
     clickHouse.forEachRow(
         "SELECT payload"
-            + RejectFilter.of(reject.id()).sql()
+            + RejectFilter.of(reject.id()).sqlWithPayloads()
             + " AND topic_id = {topic:String} AND payload IS NOT NULL LIMIT 1",
         Map.of("topic", reject.topicId()),
         row -> found.add(row.path("payload").asText()));

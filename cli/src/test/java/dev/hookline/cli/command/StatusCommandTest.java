@@ -20,6 +20,7 @@ import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -93,6 +94,9 @@ class StatusCommandTest {
             "Not An Org",
             "HOOKLINE_GITHUB_TOKEN",
             "token");
+    environment = new HashMap<>(environment);
+    environment.put("HOOKLINE_ANALYST_PASSWORD", "unused");
+    environment.put("HOOKLINE_WRITER_PASSWORD", "unused");
     WorkerConfig config =
         WorkerConfig.load(Installations.FILE.resolveSibling("worker.yaml"), environment);
     worker = new Worker(config, config.loadApis(environment));

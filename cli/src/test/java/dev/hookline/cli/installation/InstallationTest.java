@@ -35,12 +35,14 @@ class InstallationTest {
 
   @Test
   void theShippedFileIsDockerComposeOnThisMachine() {
-    Installation installation = Installation.load(Installations.FILE, Map.of());
+    assertThatThrownBy(() -> Installation.load(Installations.FILE, Map.of()))
+        .hasMessageContaining("HOOKLINE_ANALYST_PASSWORD is not set");
+    Installation installation =
+        Installation.load(Installations.FILE, Map.of("HOOKLINE_ANALYST_PASSWORD", "a"));
     assertThat(installation.gateway()).isEqualTo(URI.create("http://127.0.0.1:8080"));
     assertThat(installation.kafka().clientSettings())
         .containsEntry("bootstrap.servers", "127.0.0.1:9092")
         .doesNotContainKey("security.protocol");
-    assertThat(installation.migration().user()).isEqualTo("hookline_admin");
     assertThat(installation.webhookSecret("acme", "jira", Map.of())).isEqualTo("demo-jira-secret");
     assertThat(installation.webhookSecret("other", "jira", Map.of())).isEqualTo("unconfigured");
   }
@@ -78,13 +80,19 @@ class InstallationTest {
   }
 
   @Test
-  void theWriterMigratesUnlessAnotherUserIsNamed() throws Exception {
-    assertThat(load(", writerPassword: w", "").migration())
-        .extracting("user", "password")
-        .containsExactly("hookline_writer", "w");
-    assertThat(load(", writerPassword: w, migrationUser: m, migrationPassword: p", "").migration())
-        .extracting("user", "password")
-        .containsExactly("m", "p");
+  void theMigrationsRunAsTheirOwnUserAndNeedEveryPassword() throws Exception {
+    String others = ", writerPassword: w, jobPassword: j, auditorPassword: u";
+    assertThatThrownBy(load(others, "")::migration)
+        .hasMessageContaining("no clickhouse.migrationPassword");
+    assertThat(load(others + ", migrationPassword: m", "").migration())
+        .extracting(
+            "user",
+            "password",
+            "jobPassword",
+            "writerPassword",
+            "auditorPassword",
+            "analystPassword")
+        .containsExactly("hookline_migration", "m", "j", "w", "u", "a");
   }
 
   @Test

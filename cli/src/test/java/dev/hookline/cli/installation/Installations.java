@@ -21,6 +21,7 @@ public final class Installations {
                 "HOOKLINE_ADMIN", "http://127.0.0.1:1",
                 "HOOKLINE_KAFKA", "127.0.0.1:1",
                 "HOOKLINE_FLINK", "http://127.0.0.1:1",
+                "HOOKLINE_ANALYST_PASSWORD", "unused",
                 "HOOKLINE_CLICKHOUSE", "http://127.0.0.1:1"));
     nowhere.putAll(environment);
     return Installation.load(FILE, nowhere);

@@ -110,7 +110,7 @@ class AuditIT extends AuditedLog {
   @Test
   void aBlockInsertedTwiceDuplicatesRowsButNotTheView() throws Exception {
     run(
-        "INSERT INTO normalized_events SELECT * FROM v_events WHERE ingest_block = '%s' SETTINGS insert_deduplicate = 0"
+        "INSERT INTO normalized_events SELECT * FROM v_events_with_payloads WHERE ingest_block = '%s' SETTINGS insert_deduplicate = 0"
             .formatted(FIRST_BLOCK));
     AuditReport report = audit(Duration.ofSeconds(60));
     assertThat(report.failedFields()).containsExactly("physical_duplicates");
@@ -152,7 +152,7 @@ class AuditIT extends AuditedLog {
   void rowsOfEventsThatNobodySentAreInvented() throws Exception {
     String copy =
         "INSERT INTO normalized_events SELECT * REPLACE (%s, generateUUIDv7() AS ingest_block,"
-            + " mapFilter((k, v) -> 0, contributions) AS contributions, '' AS payload) FROM (SELECT * FROM v_events WHERE event_id = 'b')";
+            + " mapFilter((k, v) -> 0, contributions) AS contributions, '' AS payload) FROM (SELECT * FROM v_events_with_payloads WHERE event_id = 'b')";
     run(copy.formatted("'x' AS event_id"));
     run(copy.formatted("'y' AS event_id, 4711 AS kafka_offset"));
     AuditReport report = audit(Duration.ofSeconds(60));

@@ -206,7 +206,7 @@ public abstract class AuditedLog {
   /** Adds a duplicate of each of these events' rows, changed as {@code replaced} says. */
   static void writeAgain(String ids, String replaced) {
     run(
-        "INSERT INTO normalized_events SELECT * REPLACE (%s) FROM v_events WHERE event_id IN (%s)"
+        "INSERT INTO normalized_events SELECT * REPLACE (%s) FROM v_events_with_payloads WHERE event_id IN (%s)"
             .formatted(replaced, ids));
   }
 

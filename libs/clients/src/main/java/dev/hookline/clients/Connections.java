@@ -7,6 +7,6 @@ import dev.hookline.clients.kafka.KafkaConfig;
 /**
  * The clients of the three systems that an event passes through.
  *
- * @param clickHouse connects as the analyst
+ * @param clickHouse connects as the auditor
  */
 public record Connections(KafkaConfig kafka, FlinkClient flink, ClickHouseClient clickHouse) {}

@@ -32,7 +32,7 @@ public final class KnownEvents {
     // excluded reasons already have a row.
     clickHouse.rows(
         """
-        SELECT event_type, payload FROM v_rejected_events
+        SELECT event_type, payload FROM v_rejected_events_with_payloads
         WHERE org = '%s' AND source = '%s' AND payload IS NOT NULL
             AND state <> 'replayed' AND reason NOT IN ('identity_conflict', 'window_expired')
         """

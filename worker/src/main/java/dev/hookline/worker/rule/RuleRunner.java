@@ -71,7 +71,7 @@ public final class RuleRunner implements Task {
   public RuleRunner(WorkerConfig config, Outbox outbox) {
     this.config = config;
     this.outbox = outbox;
-    clickhouse = config.clickhouse().analyst();
+    clickhouse = config.clickhouse().auditor();
     completeness = new CompleteUntil(config, outbox, clickhouse);
   }
 

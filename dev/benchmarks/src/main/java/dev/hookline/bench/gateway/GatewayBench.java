@@ -10,6 +10,7 @@ import dev.hookline.clients.kafka.TopicSetup;
 import dev.hookline.config.Secret;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.LoopbackPort;
+import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.Service;
 import dev.hookline.standalone.servers.process.ChildProcess;
@@ -135,7 +136,8 @@ public final class GatewayBench extends Benchmark {
     while (end - System.nanoTime() > 0) {
       double maxRate = OpenLoop.run(endpoint, UNLIMITED, BURST).perSecond();
       OpenLoop.run(endpoint, maxRate / 4, BURST.multipliedBy(2));
-      try (RedisClient redis = RedisClient.create(stack.redis().url())) {
+      String login = "//:" + stack.password(Password.REDIS) + "@";
+      try (RedisClient redis = RedisClient.create(stack.redis().url().replace("//", login))) {
         redis.flushAll(); // a full Redis rejects claims
       }
     }
@@ -185,6 +187,8 @@ public final class GatewayBench extends Benchmark {
             stack.kafka().bootstrapServers(),
             "HOOKLINE_REDIS",
             stack.redis().url(),
+            "HOOKLINE_REDIS_PASSWORD",
+            stack.password(Password.REDIS),
             "HOOKLINE_GITHUB_SECRET",
             SECRET.reveal());
     return ServerProcess.start(

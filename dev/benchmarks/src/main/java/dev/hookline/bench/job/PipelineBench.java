@@ -21,6 +21,7 @@ import dev.hookline.standalone.flink.FlinkCluster;
 import dev.hookline.standalone.flink.FlinkJob;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.FileTree;
+import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.Service;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
@@ -176,7 +177,9 @@ public final class PipelineBench extends Benchmark {
             "HOOKLINE_KAFKA",
             stack.kafka().bootstrapServers(),
             "HOOKLINE_CLICKHOUSE",
-            stack.clickHouse().httpUrl());
+            stack.clickHouse().httpUrl(),
+            "HOOKLINE_JOB_PASSWORD",
+            stack.password(Password.JOB));
     return FlinkCluster.builder(
             DIST.resolve("lib/flink"),
             stack.directory(),
@@ -219,6 +222,12 @@ public final class PipelineBench extends Benchmark {
                 server.httpUrl(),
                 "analystPassword",
                 server.analystPassword(),
+                "auditorPassword",
+                stack.password(Password.AUDITOR),
+                "jobPassword",
+                stack.password(Password.JOB),
+                "migrationPassword",
+                stack.password(Password.MIGRATION),
                 "writerPassword",
                 server.writerPassword())),
         Settings.of(BackupConfig.class, Map.of()),

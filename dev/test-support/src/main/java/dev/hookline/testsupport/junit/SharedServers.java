@@ -50,7 +50,7 @@ final class SharedServers {
     return switch (type) {
       case KAFKA -> KafkaBroker.builder(dist().resolve("lib").resolve("kafka"), directory).start();
       case REDIS -> RedisServer.start(directory);
-      case POSTGRES -> PostgresServer.start(directory, 0, System.err::println);
+      case POSTGRES -> PostgresServer.start(directory, 0, "", System.err::println);
       case CLICKHOUSE ->
           EmbeddedClickHouse.startForTests(
               directory.data(type.label()), directory.log(type.label()));

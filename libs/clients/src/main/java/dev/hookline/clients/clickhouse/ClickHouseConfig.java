@@ -11,28 +11,44 @@ import java.util.Optional;
  *
  * @param url the URL of the HTTP interface
  * @param database the database with Hookline's tables
+ * @param auditorPassword only for a process that reads payloads
  * @param writerPassword only for a process that writes
- * @param queryTimeout how long one query of the analyst user may take
+ * @param queryTimeout how long one query of the analyst or the auditor may take
  */
 public record ClickHouseConfig(
     @Setting(example = "http://127.0.0.1:8123") URI url,
     @Setting(DEFAULT_DATABASE) String database,
     Secret analystPassword,
+    Optional<Secret> auditorPassword,
     Optional<Secret> writerPassword,
     @Setting(value = "10s", min = "1s", max = "1min") Duration queryTimeout) {
 
   /** The default database. */
   public static final String DEFAULT_DATABASE = "hookline";
 
-  /** The user that writes. */
+  /** The user of the worker and of the commands that write. */
   public static final String WRITER = "hookline_writer";
 
-  /** The read-only user. */
+  /** The read-only user who sees payloads. */
+  public static final String AUDITOR = "hookline_auditor";
+
+  /** The read-only user who sees no payloads. */
   public static final String ANALYST = "hookline_analyst";
 
-  /** Creates a read-only client. */
+  /** Creates a read-only client that sees no payloads. */
   public ClickHouseClient analyst() {
     return new ClickHouseClient(url, ANALYST, analystPassword.reveal(), database, queryTimeout);
+  }
+
+  /**
+   * Creates a client that also reads payloads. Without the auditor's password it is the analyst's.
+   */
+  public ClickHouseClient auditor() {
+    return auditorPassword
+        .map(
+            password ->
+                new ClickHouseClient(url, AUDITOR, password.reveal(), database, queryTimeout))
+        .orElseGet(this::analyst);
   }
 
   /** Creates a client that may write, if its password is set. */

@@ -13,7 +13,7 @@ record ClickHouseProbe(ClickHouseClient clickHouse) {
   private static final String STORED =
       """
       SELECT count() AS rows, greatest(0, dateDiff('second', max(received_at), now64(3))) AS age,
-        sum(payload.null) AS too_large,
+        countIf(payload_size > 1024 * 1024) AS too_large,
         (SELECT count() FROM v_rejected_events WHERE state = 'open') AS rejected,
         (SELECT sum(missing) FROM v_completeness) AS missing
       FROM normalized_events

@@ -6,19 +6,39 @@ import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Properties;
 
 /**
  * The directory of a stack: {@code logs/<component>.log}, {@code pids/<component>.pid}, {@code
- * ports.properties} and a directory for the data of each component.
+ * ports.properties}, {@code passwords/} and a directory for the data of each component.
  *
  * @param root absolute; created with the first file
  */
 public record DataDirectory(Path root) {
   private static final Object PORTS_FILE = new Object();
+  private static final int STICKY_BIT = 1 << 9;
 
   public DataDirectory {
     root = root.toAbsolutePath().normalize();
+  }
+
+  /**
+   * Creates the directory, and closes it to other users of the machine.
+   *
+   * @throws StandaloneException if it is a shared directory such as {@code /tmp}, or not ours
+   */
+  public void makePrivate() {
+    try {
+      Files.createDirectories(root);
+      if (((int) Files.getAttribute(root, "unix:mode") & STICKY_BIT) != 0) {
+        throw new StandaloneException(
+            root + " is shared with other users: set HOOKLINE_HOME to a directory of its own");
+      }
+      Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwx------"));
+    } catch (IOException e) {
+      throw new StandaloneException("cannot make " + root + " private: " + e, e);
+    }
   }
 
   /** The directory for a component's data and configuration. */

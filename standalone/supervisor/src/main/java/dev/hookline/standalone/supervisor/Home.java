@@ -12,8 +12,8 @@ import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 
 /**
- * The directory of a local stack: the data of each component, {@code logs/}, {@code state.json} and
- * {@code installation.yaml}.
+ * The directory of a local stack: the data of each component, {@code logs/}, {@code passwords/},
+ * {@code state.json} and {@code installation.yaml}.
  *
  * @param directory absolute
  */

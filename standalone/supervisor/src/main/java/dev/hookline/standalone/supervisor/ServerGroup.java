@@ -5,6 +5,7 @@ import dev.hookline.standalone.flink.FlinkJob;
 import dev.hookline.standalone.servers.CloseInReverse;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.DirectoryLock;
+import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.Service;
 import dev.hookline.standalone.servers.StandaloneException;
@@ -32,7 +33,7 @@ import java.util.function.UnaryOperator;
 /**
  * Runs Kafka, Redis, PostgreSQL, ClickHouse and Flink as processes on loopback, with data, logs and
  * pid files in one locked directory. Call {@link #startFlink(FlinkJob)} once topics and tables
- * exist. A restart on the same directory keeps data and ports.
+ * exist. A restart on the same directory keeps data, ports and passwords.
  */
 public final class ServerGroup implements AutoCloseable {
   /** Starting is CPU-bound: on two cores a third parallel start gains nothing. */
@@ -60,6 +61,11 @@ public final class ServerGroup implements AutoCloseable {
 
   public DataDirectory directory() {
     return options.directory;
+  }
+
+  /** Returns one of the passwords that the servers were started with. */
+  public String password(Password password) {
+    return password.read(options.directory);
   }
 
   public KafkaBroker kafka() {
@@ -152,6 +158,7 @@ public final class ServerGroup implements AutoCloseable {
   }
 
   private void startInfrastructure() {
+    Password.prepareAll(options.directory, Map.of());
     ExecutorService starters = Executors.newFixedThreadPool(MAX_PARALLEL_STARTS);
     try {
       Map<ServerType, Future<Service>> starting = new EnumMap<>(ServerType.class);
@@ -182,9 +189,14 @@ public final class ServerGroup implements AutoCloseable {
               .start();
       case REDIS ->
           RedisServer.start(
-              options.directory, options.port(type), type.portSetting(), options.progress);
+              options.directory,
+              options.port(type),
+              type.portSetting(),
+              password(Password.REDIS),
+              options.progress);
       case POSTGRES ->
-          PostgresServer.start(options.directory, options.port(type), options.progress);
+          PostgresServer.start(
+              options.directory, options.port(type), password(Password.OUTBOX), options.progress);
       case CLICKHOUSE ->
           EmbeddedClickHouse.start(options.directory, options.port(type), type.portSetting());
       case FLINK -> throw new IllegalArgumentException(type.label() + " is not started here");

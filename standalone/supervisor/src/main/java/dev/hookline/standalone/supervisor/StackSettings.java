@@ -7,6 +7,7 @@ import dev.hookline.config.Settings;
 import dev.hookline.console.ConsoleConfig;
 import dev.hookline.gateway.GatewayConfig;
 import dev.hookline.standalone.servers.DataDirectory;
+import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.postgres.PostgresServer;
 import dev.hookline.worker.WorkerConfig;
 import java.net.InetSocketAddress;
@@ -125,14 +126,15 @@ public final class StackSettings {
   }
 
   /**
-   * Chooses the ports, and checks the settings of gateway and console with them. Needs the home's
-   * lock.
+   * Chooses the passwords and ports, and checks the settings of gateway and console with them.
+   * Needs the home's lock.
    *
    * @throws HooklineException naming the variable or the setting that cannot be used
    * @throws dev.hookline.standalone.servers.StandaloneException when a fixed port is in use
    */
-  void choosePorts() {
+  void prepare() {
     DataDirectory directory = new DataDirectory(context.home());
+    Password.prepareAll(directory, context.environment());
     for (String component : PORTS) {
       String variable = portVariable(component);
       ports.put(component, directory.choosePort(component, fixedPort(variable), variable));
@@ -235,6 +237,12 @@ public final class StackSettings {
 
   /** The variables that conf/demo.yaml and conf/job.yaml refer to. */
   Map<String, String> environment() {
+    Map<String, String> variables = new HashMap<>(addresses());
+    variables.putAll(Password.variables(new DataDirectory(context.home())));
+    return variables;
+  }
+
+  private Map<String, String> addresses() {
     return Map.of(
         portVariable("gateway"),
         Integer.toString(port("gateway")),
@@ -264,9 +272,12 @@ public final class StackSettings {
         flink: "http://%s"
         clickhouse:
           url: "http://%s"
-          analystPassword: "${HOOKLINE_ANALYST_PASSWORD:-demo-analyst-password}"
-          writerPassword: "${HOOKLINE_WRITER_PASSWORD:-demo-writer-password}"
-        outbox: {url: "%s"}
+          analystPassword: "${file:passwords/analyst}"
+          auditorPassword: "${file:passwords/auditor}"
+          writerPassword: "${file:passwords/writer}"
+          jobPassword: "${file:passwords/job}"
+          migrationPassword: "${file:passwords/migration}"
+        outbox: {url: "%s", password: "${file:passwords/outbox}"}
         worker: "%s"
         console: "%s"
         gatewayConfig: "%s"

@@ -96,7 +96,7 @@ public final class Supervisor implements AutoCloseable {
     DirectoryLock lock = lock(home);
     Supervisor supervisor;
     try {
-      settings.choosePorts();
+      settings.prepare();
       Files.writeString(home.installationFile(), settings.installationFile());
       supervisor = new Supervisor(context, settings, lock, step);
     } catch (IOException e) {

@@ -7,6 +7,7 @@ import dev.hookline.standalone.servers.npm.NpmPackage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
@@ -38,11 +40,25 @@ class ComposeFileTest {
 
   /** The program is fetched where it is missing; on Debian 12 that must work. */
   @Test
-  void dockerComposeAcceptsTheFile() throws Exception {
-    Optional<DockerCompose> compose = DockerCompose.findOrFetch(Map.of());
+  void dockerComposeAcceptsTheFile(@TempDir Path temp) throws Exception {
+    Optional<DockerCompose> compose =
+        DockerCompose.findOrFetch(DockerCompose.makePasswords(temp.resolve("env")));
     boolean debian = Files.readString(Path.of("/etc/os-release")).contains("=bookworm\n");
     assumeTrue(compose.isPresent() || debian, "docker-compose is not here and cannot be fetched");
     compose.orElseThrow().run(Duration.ofMinutes(2), "config", "--quiet");
+  }
+
+  @Test
+  void everyRequiredPasswordIsGeneratedOnceAndNoneHasADefault(@TempDir Path temp) throws Exception {
+    Path file = Files.writeString(temp.resolve("env"), "HOOKLINE_ANALYST_PASSWORD=mine");
+    Map<String, String> first = DockerCompose.makePasswords(file);
+    assertThat(first).containsEntry("HOOKLINE_ANALYST_PASSWORD", "mine");
+    assertThat(first.values()).doesNotHaveDuplicates();
+    assertThat(first.keySet()).isEqualTo(names("\\$\\{(HOOKLINE_\\w+):\\?", COMPOSE));
+    assertThat(DockerCompose.makePasswords(file)).isEqualTo(first);
+    assertThat(Files.getPosixFilePermissions(file))
+        .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+    assertThat(COMPOSE).doesNotContainPattern("PASSWORD:-[^}]");
   }
 
   /** Docker builds them side by side, and the second one to finish would fail. */

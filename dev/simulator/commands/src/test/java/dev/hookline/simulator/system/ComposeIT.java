@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.standalone.servers.LoopbackPort;
+import dev.hookline.standalone.servers.Password;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,6 +38,9 @@ class ComposeIT {
     for (String port :
         List.of("GATEWAY", "ADMIN", "CONSOLE", "WORKER", "FLINK", "KAFKA", "CLICKHOUSE")) {
       environment.put("HOOKLINE_" + port + "_PORT", Integer.toString(LoopbackPort.free()));
+    }
+    for (Password password : Password.values()) {
+      environment.put("HOOKLINE_" + password + "_PASSWORD", password.label() + "-of-the-test");
     }
     environment.put("COMPOSE_PROJECT_NAME", "hookline-test");
     environment.put("COMPOSE_HTTP_TIMEOUT", "300");

@@ -105,6 +105,16 @@ final class DockerCompose {
         .orElseThrow(() -> new AssertionError("neither docker-compose nor docker compose"));
   }
 
+  /** Generates passwords into a file, as a user does, and returns its variables. */
+  static Map<String, String> makePasswords(Path file) throws IOException {
+    succeed(List.of("deploy/docker/make-passwords", file.toString()), Map.of(), ASK_LIMIT);
+    Map<String, String> variables = new HashMap<>();
+    for (String line : Files.readAllLines(file)) {
+      variables.put(line.substring(0, line.indexOf('=')), line.substring(line.indexOf('=') + 1));
+    }
+    return variables;
+  }
+
   /** What a program printed, on both streams, and its exit code. */
   record Run(int exitCode, String output) {}
 

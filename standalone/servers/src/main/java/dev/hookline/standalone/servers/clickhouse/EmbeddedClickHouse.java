@@ -2,6 +2,7 @@ package dev.hookline.standalone.servers.clickhouse;
 
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.LoopbackPort;
+import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.launch.Template;
 import dev.hookline.standalone.servers.process.ChildProcess;
 import dev.hookline.standalone.servers.process.Jvm;
@@ -16,25 +17,21 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
- * Runs ClickHouse's engine in a child process, on this JVM's class path. It has the writer and the
- * analyst of the users' migration, and no database: the migrations create it.
+ * Runs ClickHouse's engine in a child process, on this JVM's class path. It has the users of the
+ * users' migration, a user for the migrations, and no database: the migrations create it.
  */
 public final class EmbeddedClickHouse extends ProcessService implements ClickHouseServer {
-  /** The user of the job and of the migrations. */
+  /** The user of the worker and of the commands that write. */
   public static final String WRITER = "hookline_writer";
 
-  /** The user who only reads. */
+  /** The user who only reads, and sees no payloads. */
   public static final String ANALYST = "hookline_analyst";
-
-  /** The writer's password unless {@code HOOKLINE_WRITER_PASSWORD} is set. Not a secret. */
-  public static final String DEMO_WRITER_PASSWORD = "demo-writer-password";
-
-  /** The analyst's password unless {@code HOOKLINE_ANALYST_PASSWORD} is set. Not a secret. */
-  public static final String DEMO_ANALYST_PASSWORD = "demo-analyst-password";
 
   private static final String NAME = "clickhouse";
   private static final String DATABASE = "hookline";
@@ -48,9 +45,13 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
   private final Path log;
   private final Path pidFile;
   private final boolean forTests;
+  private final Map<Password, String> passwords = new EnumMap<>(Password.class);
 
-  private EmbeddedClickHouse(Path directory, int port, Path log, Path pidFile, boolean forTests) {
+  private EmbeddedClickHouse(
+      DataDirectory stack, Path directory, int port, Path log, Path pidFile, boolean forTests) {
     super(NAME);
+    Password.prepareAll(stack, Map.of());
+    UsersXml.USERS.forEach(user -> passwords.put(user, user.read(stack)));
     this.directory = directory.toAbsolutePath();
     this.port = port;
     this.library = ChdbLibrary.fetch();
@@ -73,6 +74,7 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
   public static EmbeddedClickHouse start(DataDirectory stack, int port, String portSetting) {
     return started(
         new EmbeddedClickHouse(
+            stack,
             stack.data(NAME),
             stack.choosePort(NAME, port, portSetting),
             stack.log(NAME),
@@ -82,7 +84,8 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
 
   /**
    * Starts ClickHouse on a free port for tests and benchmarks, which create databases of their own.
-   * The writer has all privileges, and the analyst reads every database.
+   * The writer has all privileges, and the others have theirs on every database. So the analyst
+   * reads payloads.
    *
    * @param directory holds the data and the log; created if missing
    */
@@ -93,7 +96,9 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
   /** Like {@link #startForTests(Path)}, with the log in another place. */
   public static EmbeddedClickHouse startForTests(Path directory, Path log) {
     Path pidFile = directory.resolve("clickhouse.pid");
-    return started(new EmbeddedClickHouse(directory, LoopbackPort.free(), log, pidFile, true));
+    return started(
+        new EmbeddedClickHouse(
+            new DataDirectory(directory), directory, LoopbackPort.free(), log, pidFile, true));
   }
 
   private static EmbeddedClickHouse started(EmbeddedClickHouse clickHouse) {
@@ -128,12 +133,17 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
 
   /** The writer's password. */
   public String writerPassword() {
-    return fromEnvironment("HOOKLINE_WRITER_PASSWORD", DEMO_WRITER_PASSWORD);
+    return passwordOf(Password.WRITER);
   }
 
   /** The analyst's password. */
   public String analystPassword() {
-    return fromEnvironment("HOOKLINE_ANALYST_PASSWORD", DEMO_ANALYST_PASSWORD);
+    return passwordOf(Password.ANALYST);
+  }
+
+  /** The password of one of ClickHouse's users. */
+  public String passwordOf(Password user) {
+    return Objects.requireNonNull(passwords.get(user), user + " is no user of ClickHouse");
   }
 
   @Override
@@ -153,10 +163,10 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
   }
 
   private void writeConfiguration() {
-    String users =
-        UsersXml.migration(forTests ? "*" : DATABASE, writerPassword(), analystPassword());
+    String users = UsersXml.statements(forTests ? "*" : DATABASE, this::passwordOf);
     if (forTests) {
-      users += "GRANT ALL ON *.* TO " + WRITER;
+      // A REVOKE needs the name of a database.
+      users = users.replaceAll("(?m)^REVOKE [^;]+;", "") + "GRANT ALL ON *.* TO " + WRITER;
     }
     Path conf = directory.resolve("conf");
     try {
@@ -199,10 +209,5 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
     } catch (IOException e) {
       return false;
     }
-  }
-
-  private static String fromEnvironment(String variable, String fallback) {
-    String value = System.getenv(variable);
-    return value == null || value.isEmpty() ? fallback : value;
   }
 }

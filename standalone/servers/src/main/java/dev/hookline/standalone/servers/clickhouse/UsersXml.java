@@ -1,14 +1,12 @@
 package dev.hookline.standalone.servers.clickhouse;
 
+import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.launch.Template;
-import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -17,10 +15,15 @@ import java.util.regex.Pattern;
  * cannot run CREATE USER. SQL that it cannot convert is an error, so no restriction gets lost.
  */
 final class UsersXml {
+  static final List<Password> USERS =
+      List.of(
+          Password.MIGRATION, Password.JOB, Password.WRITER, Password.AUDITOR, Password.ANALYST);
+
   private static final Pattern CREATE_USER =
       Pattern.compile(
           "CREATE USER IF NOT EXISTS (\\w+) IDENTIFIED WITH sha256_hash BY (\\w+) SETTINGS (.+)");
-  private static final Pattern GRANT = Pattern.compile("(GRANT [\\w ,.*]+) TO (\\w+)");
+  private static final Pattern GRANT =
+      Pattern.compile("((?:GRANT|REVOKE) [\\w ,.*()]+) (?:TO|FROM) (\\w+)");
   private static final Pattern SETTING =
       Pattern.compile("(\\w+) (?:CONST|= (\\d+)(?: MIN (\\d+) MAX (\\d+))?)");
 
@@ -28,16 +31,24 @@ final class UsersXml {
 
   private UsersXml() {}
 
-  /** Returns the migration's statements with their placeholders filled. */
-  static String migration(String database, String writerPassword, String analystPassword) {
-    return Template.read("clickhouse/V002__users.sql")
-        .replace("${database}", database)
-        .replace("${writer_password_sha256}", sha256(writerPassword))
-        .replace("${analyst_password_sha256}", sha256(analystPassword));
+  /**
+   * Returns the statements for all users, with their placeholders filled. The user who migrates
+   * comes first: on a server, its administrator creates that one.
+   */
+  static String statements(String database, Function<Password, String> passwords) {
+    String sql =
+        Template.read("clickhouse/migration-user.sql")
+            + Template.read("clickhouse/V002__users.sql");
+    for (Password user : USERS) {
+      sql =
+          sql.replace(
+              "${" + user.label() + "_password_sha256}", Password.sha256(passwords.apply(user)));
+    }
+    return sql.replace("${database}", database);
   }
 
   /**
-   * Converts CREATE USER and GRANT statements. Each user gets a profile of the same name.
+   * Converts CREATE USER, GRANT and REVOKE statements. Each user gets a profile of the same name.
    *
    * @throws IllegalArgumentException for any other statement or clause
    */
@@ -103,14 +114,5 @@ final class UsersXml {
 
   private static IllegalArgumentException unsupported(String sql) {
     return new IllegalArgumentException("cannot convert to users.xml: " + sql);
-  }
-
-  private static String sha256(String password) {
-    try {
-      MessageDigest digest = MessageDigest.getInstance("SHA-256");
-      return HexFormat.of().formatHex(digest.digest(password.getBytes(StandardCharsets.UTF_8)));
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException(e);
-    }
   }
 }

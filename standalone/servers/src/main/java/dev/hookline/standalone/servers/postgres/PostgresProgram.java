@@ -59,10 +59,10 @@ record PostgresProgram(Path root, Path bin) {
     return new UnixSystem().getUid() == 0;
   }
 
-  /** Gives a directory to the user who runs the programs. */
-  static void own(Path directory) throws IOException {
+  /** Gives a file or directory to the user who runs the programs. */
+  static void own(Path path) throws IOException {
     if (isRoot()) {
-      Files.setAttribute(directory, "unix:uid", USER);
+      Files.setAttribute(path, "unix:uid", USER);
     }
   }
 

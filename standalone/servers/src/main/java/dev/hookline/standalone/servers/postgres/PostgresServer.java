@@ -22,8 +22,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * A PostgreSQL server on loopback. Only the user {@code hookline} can connect: without a password,
- * and as no superuser.
+ * A PostgreSQL server on loopback. Only the user {@code hookline} can connect, and is no superuser.
  */
 public final class PostgresServer extends ProcessService {
   private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
@@ -34,7 +33,15 @@ public final class PostgresServer extends ProcessService {
       rm -rf new && "$0/initdb" -D new -U postgres -A reject -E UTF8 --locale=C --no-sync &&
       printf 'CREATE ROLE hookline LOGIN\\nCREATE DATABASE hookline OWNER hookline\\n' |
           "$0/postgres" --single -D new -c exit_on_error=on postgres &&
-      echo 'host hookline hookline 127.0.0.1/32 trust' >new/pg_hba.conf && mv new data
+      mv new data
+      """;
+
+  /** The password is read from a file, because other users can see a command line. */
+  private static final String SET_PASSWORD =
+      """
+      "$0/postgres" --single -D data -c exit_on_error=on -c password_encryption=scram-sha-256 \\
+          -c log_min_error_statement=panic postgres <password.sql &&
+      echo "host hookline hookline 127.0.0.1/32 $1" >data/pg_hba.conf
       """;
 
   private final DataDirectory directory;
@@ -55,8 +62,10 @@ public final class PostgresServer extends ProcessService {
    * Starts a server and waits until it accepts connections.
    *
    * @param port 0 for a free one, the same at every start
+   * @param password replaces that of the last start; empty for none
    */
-  public static PostgresServer start(DataDirectory directory, int port, Consumer<String> progress) {
+  public static PostgresServer start(
+      DataDirectory directory, int port, String password, Consumer<String> progress) {
     int chosen =
         directory.choosePort(ServerType.POSTGRES.label(), port, ServerType.POSTGRES.portSetting());
     try {
@@ -64,6 +73,7 @@ public final class PostgresServer extends ProcessService {
           new PostgresServer(
               directory, chosen, PostgresProgram.find(CacheDirectory.path(), progress));
       server.createDatabase();
+      server.setPassword(password);
       server.begin();
       return server;
     } catch (IOException e) {
@@ -81,6 +91,25 @@ public final class PostgresServer extends ProcessService {
         throw new StandaloneException(
             "cannot create the database in " + home + ": " + output.text());
       }
+    }
+  }
+
+  private void setPassword(String password) throws IOException {
+    cleanUpAfterLastServer();
+    Path home = directory.data(name());
+    Path sql = home.resolve("password.sql");
+    Files.writeString(sql, "ALTER ROLE hookline PASSWORD '" + password.replace("'", "''") + "'\n");
+    try {
+      PostgresProgram.own(sql);
+      String method = password.isEmpty() ? "trust" : "scram-sha-256";
+      CommandOutput output =
+          CommandOutput.of(
+              home, START_TIMEOUT, command("sh", "-c", SET_PASSWORD, bin.toString(), method));
+      if (output.exitCode() != 0) {
+        throw new StandaloneException("cannot set the password in " + home + ": " + output.text());
+      }
+    } finally {
+      Files.delete(sql);
     }
   }
 
@@ -103,30 +132,41 @@ public final class PostgresServer extends ProcessService {
     return directory.log(name());
   }
 
-  @Override
-  protected ChildProcess launch() {
+  private Path data() {
+    return directory.data(name()).resolve("data");
+  }
+
+  private String cluster() {
+    return UUID.nameUUIDFromBytes(data().toString().getBytes(UTF_8)).toString();
+  }
+
+  private void cleanUpAfterLastServer() {
     // The children of a killed server end by themselves. Until then a new server refuses to start.
-    Path data = directory.data(name()).resolve("data");
-    String cluster = UUID.nameUUIDFromBytes(data.toString().getBytes(UTF_8)).toString();
+    String cluster = cluster();
     BoundedWait.until(
         "the processes of the last PostgreSQL to end",
         START_TIMEOUT,
         () -> ProcessHandle.allProcesses().noneMatch(process -> belongsTo(process, cluster)));
     try {
       // Its process id may be that of a zombie, or of another program by now.
-      Files.deleteIfExists(data.resolve("postmaster.pid"));
+      Files.deleteIfExists(data().resolve("postmaster.pid"));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  @Override
+  protected ChildProcess launch() {
+    cleanUpAfterLastServer();
     return ChildProcess.builder(
             name(),
             command(
                 bin.resolve("postgres").toString(),
                 "-D",
-                data.toString(),
+                data().toString(),
                 "-p",
                 Integer.toString(port),
-                "--cluster_name=" + cluster,
+                "--cluster_name=" + cluster(),
                 "--listen_addresses=127.0.0.1",
                 "--unix_socket_directories=",
                 "--dynamic_shared_memory_type=mmap"))

@@ -2,6 +2,7 @@ package dev.hookline.standalone.servers.redis;
 
 import dev.hookline.standalone.servers.CacheDirectory;
 import dev.hookline.standalone.servers.DataDirectory;
+import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.launch.LineProbe;
 import dev.hookline.standalone.servers.launch.Template;
 import dev.hookline.standalone.servers.process.ChildProcess;
@@ -23,22 +24,25 @@ public final class RedisServer extends ProcessService {
   private final RedisProgram program;
   private final int port;
   private final Path config;
+  private final boolean hasPassword;
 
-  private RedisServer(DataDirectory directory, int port, RedisProgram program) {
+  private RedisServer(DataDirectory directory, int port, RedisProgram program, String password) {
     super("redis");
     this.directory = directory;
     this.port = port;
     this.program = program;
+    this.hasPassword = !password.isEmpty();
+    String credentials = hasPassword ? "#" + Password.sha256(password) : "nopass";
     this.config =
         Template.write(
             "redis/redis.conf",
-            Map.of("port", port, "dataDir", directory.data(name())),
+            Map.of("port", port, "dataDir", directory.data(name()), "credentials", credentials),
             directory.data(name()).resolve("redis.conf"));
   }
 
-  /** Starts a server on a free port. */
+  /** Starts a server for tests: on a free port, and without a password. */
   public static RedisServer start(DataDirectory directory) {
-    return start(directory, 0, "the port of Redis", System.err::println);
+    return start(directory, 0, "the port of Redis", "", System.err::println);
   }
 
   /**
@@ -46,15 +50,20 @@ public final class RedisServer extends ProcessService {
    *
    * @param port the port on 127.0.0.1; 0 for a free one, the same at every start
    * @param portSetting the setting that chose the port, for the error if it is in use
+   * @param password empty for none
    * @throws dev.hookline.standalone.servers.MissingPrerequisiteException if there is no
    *     redis-server and it cannot be downloaded
    * @throws dev.hookline.standalone.servers.StandaloneException if it does not respond
    */
   public static RedisServer start(
-      DataDirectory directory, int port, String portSetting, Consumer<String> progress) {
+      DataDirectory directory,
+      int port,
+      String portSetting,
+      String password,
+      Consumer<String> progress) {
     int chosen = directory.choosePort("redis", port, portSetting);
     RedisProgram program = RedisProgram.find(CacheDirectory.path(), progress);
-    RedisServer server = new RedisServer(directory, chosen, program);
+    RedisServer server = new RedisServer(directory, chosen, program, password);
     server.begin();
     return server;
   }
@@ -88,7 +97,7 @@ public final class RedisServer extends ProcessService {
   protected void awaitReady(ChildProcess started) {
     started.awaitReady(
         "response to PING on port " + port,
-        () -> LineProbe.respondsWith(port, "PING\r\n", "+PONG"),
+        () -> LineProbe.respondsWith(port, "PING\r\n", hasPassword ? "-NOAUTH" : "+PONG"),
         START_TIMEOUT);
   }
 }

@@ -13,7 +13,7 @@
     <table_engines_require_grant>false</table_engines_require_grant>
   </access_control_improvements>
 
-  <!-- The default passwords are public, so no web page may reach the server through a browser.
+  <!-- No web page may reach the server through a browser.
        The first matching rule applies. The Host rule prevents DNS rebinding. -->
   <http_handlers>
     <rule>

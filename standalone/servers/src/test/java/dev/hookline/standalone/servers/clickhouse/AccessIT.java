@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.hookline.standalone.servers.DataDirectory;
+import dev.hookline.standalone.servers.Password;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -31,15 +32,26 @@ class AccessIT {
   private static EmbeddedClickHouse server;
   private static RawHttp writer;
   private static RawHttp analyst;
+  private static RawHttp auditor;
+  private static RawHttp job;
+  private static List<RawHttp> everybody;
 
   @BeforeAll
   static void start() {
     server = EmbeddedClickHouse.start(new DataDirectory(home), 0, "");
     writer = RawHttp.writer(server);
-    analyst = new RawHttp(server.port(), EmbeddedClickHouse.ANALYST, server.analystPassword());
-    writer.ok("CREATE DATABASE hookline");
-    writer.ok("CREATE TABLE hookline.notes (id UInt32) ENGINE = MergeTree ORDER BY id");
+    analyst = as(Password.ANALYST);
+    auditor = as(Password.AUDITOR);
+    job = as(Password.JOB);
+    everybody = UsersXml.USERS.stream().map(AccessIT::as).toList();
+    RawHttp migration = as(Password.MIGRATION);
+    migration.ok("CREATE DATABASE hookline");
+    migration.ok("CREATE TABLE hookline.notes (id UInt32) ENGINE = MergeTree ORDER BY id");
     writer.ok("INSERT INTO hookline.notes VALUES (1)");
+  }
+
+  private static RawHttp as(Password user) {
+    return new RawHttp(server.port(), "hookline_" + user.label(), server.passwordOf(user));
   }
 
   @AfterAll
@@ -50,8 +62,47 @@ class AccessIT {
   @Test
   void analystReadsItsDatabase() {
     assertThat(analyst.ok("SELECT id FROM hookline.notes")).isEqualTo("1");
-    assertThat(analyst.ok("SELECT count() FROM system.mutations")).isEqualTo("0");
+    // The command of an erasure's mutation may quote a payload.
+    assertThat(analyst.error("SELECT command FROM system.mutations")).contains(ACCESS_DENIED);
     assertThat(analyst.error("SELECT * FROM system.users")).contains(ACCESS_DENIED);
+  }
+
+  @Test
+  void jobInsertsAndReads() {
+    writer.ok("CREATE TABLE hookline.rows (id UInt32) ENGINE = MergeTree ORDER BY id");
+    job.ok("INSERT INTO hookline.rows VALUES (7)");
+    assertThat(job.ok("SELECT id FROM hookline.rows")).isEqualTo("7");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "CREATE TABLE hookline.more (id UInt32) ENGINE = Memory",
+        "DROP TABLE hookline.notes",
+        "TRUNCATE TABLE hookline.notes",
+        "ALTER TABLE hookline.notes DELETE WHERE 1",
+        "ALTER TABLE hookline.notes ADD COLUMN more UInt8",
+        "DELETE FROM hookline.notes WHERE 1",
+        "OPTIMIZE TABLE hookline.notes",
+        "SELECT * FROM system.users",
+        "SELECT * FROM system.processes"
+      })
+  void jobDoesNothingElse(String statement) {
+    assertThat(job.error(statement)).contains(ACCESS_DENIED);
+  }
+
+  @Test
+  void writerStagesAndRewritesRows() {
+    List.of(
+            "CREATE TABLE hookline.staged ENGINE = MergeTree ORDER BY id AS SELECT id, 'a' AS text FROM hookline.notes",
+            "ALTER TABLE hookline.staged UPDATE text = 'b' WHERE 1 SETTINGS mutations_sync = 2",
+            "ALTER TABLE hookline.staged DELETE WHERE 1 SETTINGS mutations_sync = 2",
+            "KILL MUTATION WHERE database = 'hookline'",
+            "OPTIMIZE TABLE hookline.staged FINAL")
+        .forEach(writer::ok);
+    assertThat(auditor.ok("SELECT count() FROM system.mutations WHERE table = 'staged'"))
+        .isEqualTo("2");
+    writer.ok("DROP TABLE hookline.staged SYNC");
   }
 
   @ParameterizedTest
@@ -68,8 +119,10 @@ class AccessIT {
         "SYSTEM STOP LISTEN HTTP",
         "DROP FUNCTION formatRow"
       })
-  void analystChangesNothing(String statement) {
-    assertThat(analyst.error(statement)).containsAnyOf(ACCESS_DENIED, "(READONLY)");
+  void readersChangeNothing(String statement) {
+    for (RawHttp reader : List.of(analyst, auditor)) {
+      assertThat(reader.error(statement)).containsAnyOf(ACCESS_DENIED, "(READONLY)");
+    }
     assertThat(writer.ok("SELECT count() FROM hookline.notes")).isEqualTo("1");
   }
 
@@ -93,7 +146,7 @@ class AccessIT {
           """)
   void nobodyReadsFiles(String query, String error) throws IOException {
     Path file = Files.writeString(home.resolve("clickhouse/data/private.csv"), "top-secret");
-    for (RawHttp user : List.of(analyst, writer)) {
+    for (RawHttp user : everybody) {
       assertThat(user.error(query.formatted(file))).contains(error).doesNotContain("top-secret");
     }
   }
@@ -101,7 +154,7 @@ class AccessIT {
   @Test
   void nobodyWritesFiles() {
     Path file = home.resolve("clickhouse/data/written");
-    for (RawHttp user : List.of(analyst, writer)) {
+    for (RawHttp user : everybody) {
       assertThat(user.error("SELECT 1 INTO OUTFILE '" + file + "'")).contains("NOT_ALLOWED");
       assertThat(user.error("INSERT INTO FUNCTION file('" + file + "', CSV) SELECT 1"))
           .contains(ACCESS_DENIED);
@@ -135,7 +188,7 @@ class AccessIT {
       })
   void nobodySendsRequests(String function) {
     String table = function.formatted("127.0.0.1:" + server.port());
-    for (RawHttp user : List.of(analyst, writer)) {
+    for (RawHttp user : everybody) {
       assertThat(user.error("SELECT * FROM " + table)).contains(ACCESS_DENIED);
       assertThat(user.error("DESCRIBE " + table)).contains(ACCESS_DENIED);
     }
@@ -151,9 +204,10 @@ class AccessIT {
         "max_memory_usage=4000000001",
         "max_untracked_memory=4000000001"
       })
-  void analystCannotRaiseLimits(String setting) {
+  void readersCannotRaiseLimits(String setting) {
     assertThat(
             List.of(
+                auditor.error("SELECT 1", setting),
                 analyst.error("SELECT 1", setting),
                 analyst.error("SELECT 1 SETTINGS " + setting),
                 analyst.error("SET " + setting, "session_id=" + setting.hashCode())))
@@ -227,11 +281,12 @@ class AccessIT {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "REVOKE SELECT ON d.t FROM hookline_analyst",
+        "CREATE ROW POLICY p ON d.t USING 0 TO hookline_analyst",
         "CREATE USER IF NOT EXISTS u IDENTIFIED WITH sha256_hash BY 00 SETTINGS max_threads MAX 2"
       })
   void failsOnARestrictionThatItCannotConvert(String statement) {
-    assertThatThrownBy(() -> UsersXml.convert(UsersXml.migration("d", "w", "a") + statement))
+    assertThatThrownBy(
+            () -> UsersXml.convert(UsersXml.statements("d", Password::label) + statement))
         .hasMessageStartingWith("cannot convert to users.xml");
   }
 }

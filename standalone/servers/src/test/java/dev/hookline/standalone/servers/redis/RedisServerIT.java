@@ -20,6 +20,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.Jedis;
 import redis.clients.jedis.RedisClient;
 
 class RedisServerIT {
@@ -53,12 +54,26 @@ class RedisServerIT {
   }
 
   @Test
+  void withAPasswordItServesOnlyThoseWhoGiveIt() {
+    String password = "a \"quoted\" password";
+    DataDirectory directory = new DataDirectory(temp);
+    try (RedisServer redis = RedisServer.start(directory, 0, "", password, line -> {});
+        Jedis client = new Jedis(URI.create(redis.url()), 120_000)) {
+      assertThatThrownBy(() -> client.get("claim")).hasMessageContaining("NOAUTH");
+      assertThatThrownBy(() -> client.auth("wrong")).hasMessageContaining("WRONGPASS");
+      client.auth(password);
+      assertThat(client.set("claim", "pending")).isEqualTo("OK");
+    }
+    assertThat(directory.data("redis").resolve("redis.conf")).content().doesNotContain("quoted");
+  }
+
+  @Test
   void aPortInUseIsNamedTogetherWithItsSetting() throws IOException {
     try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       int port = taken.getLocalPort();
       DataDirectory directory = new DataDirectory(temp);
       assertThatThrownBy(
-              () -> RedisServer.start(directory, port, "HOOKLINE_REDIS_PORT", line -> {}))
+              () -> RedisServer.start(directory, port, "HOOKLINE_REDIS_PORT", "", line -> {}))
           .isInstanceOf(StandaloneException.class)
           .hasMessageContaining("127.0.0.1:" + port)
           .hasMessageContaining("HOOKLINE_REDIS_PORT")

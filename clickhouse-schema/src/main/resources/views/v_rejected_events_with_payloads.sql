@@ -1,0 +1,13 @@
+-- The same as v_rejected_events, with the payloads. The analyst cannot read them.
+CREATE VIEW ${database}.v_rejected_events_with_payloads AS
+SELECT
+    *,
+    multiIf(
+        (topic, topic_id, kafka_partition, kafka_offset, reason, event_id) IN (
+            SELECT topic, topic_id, kafka_partition, kafka_offset, reason, event_id
+            FROM ${database}.reject_decisions WHERE decision = 'replayed'), 'replayed',
+        (topic, topic_id, kafka_partition, kafka_offset, reason, event_id) IN (
+            SELECT topic, topic_id, kafka_partition, kafka_offset, reason, event_id
+            FROM ${database}.reject_decisions WHERE decision = 'dropped'), 'dropped',
+        'open') AS state
+FROM ${database}.rejected_events FINAL;

@@ -1,0 +1,134 @@
+package dev.hookline.schema;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.standalone.servers.DataDirectory;
+import dev.hookline.standalone.servers.Password;
+import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Who reads payloads: the whole schema, with the grants of {@code hookline up}. */
+class PayloadAccessIT {
+  private static final String PAYLOAD = "top-secret";
+  private static final List<String> TABLES = List.of("normalized_events", "rejected_events");
+
+  @TempDir static Path home;
+  private static EmbeddedClickHouse server;
+
+  @BeforeAll
+  static void start() {
+    server = EmbeddedClickHouse.start(new DataDirectory(home), 0, "");
+    new Migrator(
+            MigrationSettings.of(
+                URI.create(server.httpUrl()),
+                MigrationSettings.MIGRATION,
+                server.passwordOf(Password.MIGRATION),
+                server.analystPassword()))
+        .migrate();
+    for (String table : TABLES) {
+      run(
+          Password.JOB,
+          "INSERT INTO %s (org, payload) SELECT 'acme', '%s'".formatted(table, PAYLOAD));
+    }
+  }
+
+  @AfterAll
+  static void stop() {
+    server.close();
+  }
+
+  private static String run(Password user, String sql) {
+    return new ClickHouseClient(
+            URI.create(server.httpUrl()),
+            "hookline_" + user.label(),
+            server.passwordOf(user),
+            MigrationSettings.DEFAULT_DATABASE)
+        .text(sql, "TSV")
+        .strip();
+  }
+
+  private static void assertDenied(String sql) {
+    assertThatThrownBy(() -> run(Password.ANALYST, sql), "%s", sql)
+        .hasMessageContaining("Not enough privileges")
+        .hasMessageNotContaining(PAYLOAD);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"v_events, normalized_events", "v_rejected_events, rejected_events"})
+  void theAnalystReadsAllThatTheAuditorReadsButThePayload(String view, String table) {
+    String withPayloads = view + "_with_payloads";
+    assertThat(run(Password.AUDITOR, "SELECT payload FROM " + withPayloads)).isEqualTo(PAYLOAD);
+    assertThat(run(Password.ANALYST, "SELECT * FROM " + view))
+        .contains("acme")
+        .isEqualTo(run(Password.AUDITOR, "SELECT * EXCEPT (payload) FROM " + withPayloads));
+    assertThat(run(Password.ANALYST, "SELECT org FROM " + table + " FINAL")).isEqualTo("acme");
+    assertDenied("SELECT payload FROM " + withPayloads);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "SELECT * FROM TABLE",
+        "SELECT payload FROM TABLE FINAL",
+        "SELECT payload FROM TABLE SETTINGS enable_analyzer = 0",
+        "SELECT COLUMNS('^payload$') FROM TABLE",
+        "SELECT count() FROM TABLE PREWHERE payload LIKE 'top%'",
+        "SELECT org FROM TABLE ORDER BY payload",
+        "SELECT payload FROM merge('hookline', '^TABLE$')",
+        "SELECT payload FROM loop(hookline.TABLE) LIMIT 1",
+        "SELECT * FROM view(SELECT payload FROM TABLE)"
+      })
+  void theAnalystReadsNoPayloadFromATable(String sql) {
+    TABLES.forEach(table -> assertDenied(sql.replace("TABLE", table)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "additional_table_filters = {'normalized_events': 'notEmpty(payload)'}",
+        "parallel_replicas_custom_key = 'length(payload)'"
+      })
+  void theAnalystCannotSetAFilterThatSkipsTheGrants(String setting) {
+    assertThatThrownBy(() -> run(Password.ANALYST, "SELECT org FROM v_events SETTINGS " + setting))
+        .hasMessageContaining("should not be changed");
+  }
+
+  @Test
+  void aLaterViewDoesNotOpenThePayloads() {
+    run(
+        Password.MIGRATION,
+        "CREATE VIEW later AS SELECT upper(payload) AS text FROM normalized_events");
+    assertDenied("SELECT text FROM later");
+  }
+
+  @Test
+  void theStagingTablesOfARestoreAreClosed() {
+    String table = "restore_0123456789ab_staged";
+    run(Password.WRITER, "CREATE TABLE " + table + " AS normalized_events");
+    try {
+      assertDenied("SELECT payload FROM " + table);
+    } finally {
+      run(Password.WRITER, "DROP TABLE " + table + " SYNC");
+    }
+  }
+
+  @Test
+  void everyTableWithAPayloadIsCovered() {
+    String sql =
+        """
+        SELECT table FROM system.columns WHERE database = 'hookline' AND name = 'payload'
+            AND table IN (SELECT name FROM system.tables WHERE engine <> 'View')""";
+    assertThat(run(Password.WRITER, sql).lines()).containsExactlyInAnyOrderElementsOf(TABLES);
+  }
+}
