@@ -16,6 +16,15 @@ tests:
       - {series: hookline_pipeline_lag_records, values: 0x15 20000x25}
       - {series: 'hookline_pipeline_facts_age_seconds{instance="b"}', values: 30x15 60+60x25}
       - {series: hookline_pipeline_audit_ok, values: 1x20 0x20}
+      - {series: 'hookline_pipeline_audit_ok{instance="restored"}', values: 1x20 0x20}
+      - {series: 'hookline_pipeline_audit_lost{instance="restored"}', values: 0x20 37x20}
+      - {series: 'hookline_pipeline_up{component="clickhouse",instance="audited"}', values: 1x40}
+      - {series: 'hookline_pipeline_complete_age_seconds{instance="audited"}', values: 300x40}
+      - {series: 'hookline_pipeline_up{component="clickhouse",instance="stale"}', values: 1x40}
+      - {series: 'hookline_pipeline_complete_age_seconds{instance="stale"}', values: 120+60x40}
+      - {series: 'hookline_pipeline_up{component="clickhouse",instance="never"}', values: _x20 1x20}
+      - {series: hookline_pipeline_complete_age_seconds, values: 60x40}
+      - {series: 'hookline_pipeline_audit_gap{instance="gap"}', values: 0x20 1x20}
       - {series: 'hookline_outbox_failed{destination="team"}', values: 0x20 1x20}
       - {series: 'hookline_outbox_oldest_pending_seconds{destination="webhook-events"}', values: 0+40x40}
       - {series: 'hookline_outbox_rule{rule="mine",state="waiting"}', values: _x25 1x15}
@@ -32,5 +41,7 @@ tests:
           - {labels: '{alertname="HooklineBlockRejected"}', value: 1}
           - {labels: '{alertname="HooklineBlocksSkipped"}', value: 1}
           - {labels: '{alertname="HooklineDataBehind"}', value: 2}
+          - {labels: '{alertname="HooklineEventsMissing"}', value: 1}
+          - {labels: '{alertname="HooklineDataUnaudited"}', value: 3}
           - {labels: '{alertname="HooklineAuditFailed"}', value: 1}
           - {labels: '{alertname="HooklineMessagesStuck"}', value: 3}

@@ -53,12 +53,30 @@ groups:
           summary: The job lags, or the worker does not update the facts.
           runbook: The page Pipeline says which. Check the worker's task facts and the load of ClickHouse, then the job's parallelism.
 
+      - alert: HooklineEventsMissing
+        expr: hookline_pipeline_audit_lost > 0
+        labels: {severity: critical}
+        annotations:
+          summary: ClickHouse is behind what the job has committed, as after a restore from an older copy.
+          runbook: Run 'hookline recover' while Kafka still has the events.
+
+      - alert: HooklineDataUnaudited
+        # The age is missing until the first audit has passed.
+        expr: |
+          hookline_pipeline_up{component="clickhouse"} == 1 unless ignoring (component) hookline_pipeline_complete_age_seconds <= 1200
+          or hookline_pipeline_audit_gap == 1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: No audit shows that the data is complete.
+          runbook: Run 'hookline status', check the worker's task audit, and follow docs/guides/continuous-audit.md.
+
       - alert: HooklineAuditFailed
-        expr: hookline_pipeline_audit_ok == 0
+        expr: hookline_pipeline_audit_ok == 0 unless hookline_pipeline_audit_lost > 0
         labels: {severity: critical}
         annotations:
           summary: The last audit found differences between Kafka and ClickHouse.
-          runbook: Run 'hookline audit' and follow "The audit is red" in docs/guides/operations.md.
+          runbook: Run 'hookline audit' and follow "The audit fails" in docs/guides/operations.md.
 
       - alert: HooklineMessagesStuck
         expr: hookline_outbox_failed > 0 or hookline_outbox_oldest_pending_seconds > 900 or hookline_outbox_rule{state=~"broken|waiting"}

@@ -31,7 +31,7 @@ FROM
         ('review_latency_count', review_latency_count),
         ('issues_created', issues_created),
         ('issues_resolved', issues_resolved)] AS cell
-    WHERE ${hour_is_compared}
+    WHERE ${near_hour} AND ${hour_is_compared}
 
     UNION ALL
 

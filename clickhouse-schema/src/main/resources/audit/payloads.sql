@@ -9,6 +9,6 @@ FROM
         -- and no metric depends on a label, so it can be replaced.
         if(isValidJSON(json), json, replaceRegexpAll(json, '\\\\u[dD][89a-fA-F][0-9a-fA-F]{2}', '\\\\ufffd')) AS body
     FROM ${database}.normalized_events FINAL
-    PREWHERE ${recounted_events} -- with WHERE, FINAL would read the payloads of all other events too
+    PREWHERE ${near_event_time} AND (${recounted_events}) -- with WHERE, FINAL would read the payloads of all other events too
 )
 WHERE hourly_off = 0

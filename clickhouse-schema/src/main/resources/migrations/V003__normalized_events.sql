@@ -37,6 +37,10 @@ CREATE TABLE IF NOT EXISTS ${database}.normalized_events
     payload_size      UInt64 COMMENT 'size of the request body in bytes',
     ingest_block      UUID COMMENT 'insert block that wrote the row',
     version           UInt64 COMMENT '2^63 - received_at in ms: of several copies the one received first wins',
+    -- The worker's audit finds new rows, their hours, and the row of a redelivery.
+    INDEX by_offset kafka_offset TYPE minmax GRANULARITY 1,
+    INDEX by_hour toDateTime64(toStartOfHour(event_time, 'UTC'), 3, 'UTC') TYPE minmax GRANULARITY 1,
+    INDEX by_event_id event_id TYPE bloom_filter(0.001) GRANULARITY 1,
     INDEX by_ingest_block ingest_block TYPE bloom_filter GRANULARITY 1 -- the sink searches for blocks it has sent
 )
 ENGINE = ReplacingMergeTree(version)

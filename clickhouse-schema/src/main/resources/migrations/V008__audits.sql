@@ -1,10 +1,10 @@
--- The results of `hookline audit`, one row each. docs/reference/audit.md defines the numbers.
+-- The results of `hookline audit` and of the worker's audits, one row each. docs/reference/audit.md defines the numbers.
 -- Read it through v_audits.
 CREATE TABLE IF NOT EXISTS ${database}.audits
 (
     audited_at           DateTime64(3, 'UTC') COMMENT 'when the audit ended',
     since                Nullable(DateTime64(3, 'UTC')) COMMENT 'the time from which records were compared; NULL for all',
-    ok                   Bool COMMENT 'whether it was settled, compared something, and found nothing wrong',
+    ok                   Bool COMMENT 'whether it was settled, and found nothing wrong; a manual one must also have compared something',
     settled              Bool COMMENT 'whether the job had processed everything; if not, the numbers are preliminary',
     accepted             UInt64 COMMENT 'different identities in Kafka',
     rejected             UInt64 COMMENT 'records in rejected_events',
@@ -27,7 +27,12 @@ CREATE TABLE IF NOT EXISTS ${database}.audits
     fact_difference      UInt64 COMMENT 'facts that are wrong, missing or surplus',
     unverified_scopes    UInt64 COMMENT 'scopes of facts that kept changing during the comparison',
     after_replay         Bool COMMENT 'whether copies that a replay leaves were permitted',
-    report               String COMMENT 'the whole report as JSON, with the offsets and examples' CODEC(ZSTD(3))
+    report               String COMMENT 'the whole report as JSON, with the offsets and examples' CODEC(ZSTD(3)),
+    started_at           DateTime64(3, 'UTC') COMMENT 'when the audit took its offsets',
+    topic_id             LowCardinality(String) COMMENT 'Kafka''s id of the topic that the offsets belong to',
+    continuous           Bool COMMENT 'whether the worker ran it, on the records after the last passed audit',
+    after_gap            Bool COMMENT 'whether Kafka had lost records that no audit had compared',
+    complete_until       Nullable(DateTime64(3, 'UTC')) COMMENT 'all earlier records are audited; NULL if it failed or left some out'
 )
 ENGINE = ReplacingMergeTree
 ORDER BY audited_at

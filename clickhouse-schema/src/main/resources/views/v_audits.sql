@@ -1,3 +1,3 @@
--- The results of `hookline audit`.
+-- The results of `hookline audit` and of the worker's audits.
 CREATE VIEW ${database}.v_audits AS
 SELECT * FROM ${database}.audits FINAL;

@@ -49,8 +49,9 @@ function showState(target, level, text) {
 
 function show({ completeness, components = {}, problems: outages = [], texts = {} }) {
   const badge = document.getElementById("completeness");
-  showState(badge, completeness.level, completeness.title);
-  showState(verdict, completeness.level, completeness.title);
+  const title = completeness.until ? `${completeness.title}, until ${completeness.until.slice(11, 16)} UTC` : completeness.title;
+  showState(badge, completeness.level, title);
+  showState(verdict, completeness.level, title);
   badge.title = completeness.reason;
   setText(reason, completeness.reason);
   for (const state of pipelineCard.querySelectorAll("[data-component]")) {

@@ -1,11 +1,11 @@
 -- title: Audits
 -- order: 650
 -- chart: table
--- about: Whether the tables have each accepted event of all organisations once: the results of hookline audit, the newest first.
+-- about: Whether the tables have each accepted event of all organisations once: the results of the worker's audits and of hookline audit, the newest first.
 SELECT
     audited_at,
     multiIf(NOT settled, 'not settled', ok, 'good', accepted + rows + invented = 0, 'nothing to compare', 'wrong') AS result,
-    ifNull(formatDateTime(since, 'since %F %R UTC'), 'all') AS records,
+    multiIf(after_gap, 'new, after a gap', continuous, 'new', ifNull(formatDateTime(since, 'since %F %R UTC'), 'all')) AS records,
     accepted,
     rows,
     lost,
@@ -13,5 +13,6 @@ SELECT
     invented + payload_mismatch + aggregate_difference + view_difference + object_difference + fact_difference AS differences
 FROM v_audits
 WHERE audited_at >= {from:DateTime64(3, 'UTC')} AND audited_at < {to:DateTime64(3, 'UTC')}
+    AND (accepted > 0 OR after_gap OR NOT continuous)
 ORDER BY audited_at DESC
 LIMIT 20

@@ -3,8 +3,11 @@ package dev.hookline.schema;
 import dev.hookline.clients.kafka.OffsetRanges;
 import dev.hookline.schema.internal.SqlFiles;
 import dev.hookline.schema.internal.SqlTemplate;
+import dev.hookline.schema.objects.Literals;
+import dev.hookline.schema.objects.StoredEvents;
 import java.util.Collection;
 import java.util.List;
+import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -20,6 +23,14 @@ public final class AuditQueries {
 
   /** Max number of event identities that {@link #rowsOf} takes. */
   public static final int MAX_IDENTITIES = 1_000;
+
+  /** Max number of ids that {@link #rowsWithIds} takes. They must fit into a query of 256 KiB. */
+  public static final int MAX_EVENT_IDS = 400;
+
+  private static final int MAX_TIME_RANGES = 32;
+
+  /** The expression of the skip index by_hour, and of v_employee_late_hours. */
+  private static final String EVENT_HOUR = "toDateTime64(toStartOfHour(event_time, 'UTC'), 3, 'UTC')";
 
   /** Providers whose metrics can be recounted, each by a file in {@code /audit/recount}. */
   private static final List<String> RECOUNTED =
@@ -57,6 +68,8 @@ public final class AuditQueries {
             .identifier("database", database)
             .text("topic", topic)
             .sql("in_topic", audited.isTopicSql())
+            .sql("near_event_time", "true")
+            .sql("near_hour", "true")
             .sql("in_range", inRange)
             .sql("beyond_range", audited.beyondSql())
             .sql("recounted_sources", quoted(RECOUNTED));
@@ -71,6 +84,71 @@ public final class AuditQueries {
         base.sql(
             "hour_is_compared",
             partial ? "(org, source, person_id, toDateTime(hour)) IN " + changed : "true");
+  }
+
+  private AuditQueries(AuditQueries queries, SqlTemplate template) {
+    this.inRange = queries.inRange;
+    this.recountedEvents = queries.recountedEvents;
+    this.template = template;
+  }
+
+  /** Selects the hours of the audited events, in epoch seconds, in ascending order. */
+  public String eventHours() {
+    return fill("event_hours");
+  }
+
+  /**
+   * Returns queries whose recounts give the same results, but let the indexes skip other hours.
+   * Only for a partial audit.
+   *
+   * @param hours the result of {@link #eventHours}
+   */
+  public AuditQueries near(List<Long> hours) {
+    return new AuditQueries(
+        this,
+        template
+            .sql("near_event_time", timeRanges(EVENT_HOUR, hours))
+            .sql("near_hour", timeRanges("hour", hours)));
+  }
+
+  /** Many hours share a range, which keeps the query short. */
+  private static String timeRanges(String column, List<Long> hours) {
+    StringJoiner ranges = new StringJoiner(" OR ", "(", ")").setEmptyValue("false");
+    int step = hours.size() / MAX_TIME_RANGES + 1;
+    for (int first = 0; first < hours.size(); first += step) {
+      long last = hours.get(Math.min(hours.size(), first + step) - 1);
+      ranges.add(
+          "(%1$s >= toDateTime64(%2$s, 3, 'UTC') AND %1$s < toDateTime64(%3$s, 3, 'UTC'))"
+              .formatted(column, hours.get(first), last + 3_600));
+    }
+    return ranges.toString();
+  }
+
+  /** Selects kafka_partition and kafka_offset of the rows and rejects within the audited offsets. */
+  public String storedOffsets() {
+    return fill("stored_offsets");
+  }
+
+  /**
+   * Like {@link #physicalDuplicatesOutsideRange}, by the primary index. It finds only duplicates
+   * with the same event type and payload time.
+   */
+  public String copiesOutsideRange() {
+    return eventRows(
+            "NOT %1$s AND (%2$s) IN (SELECT %2$s FROM ${database}.normalized_events WHERE %1$s)"
+                .formatted(inRange, StoredEvents.KEY))
+        .replace(".v_events", ".normalized_events");
+  }
+
+  /**
+   * Selects the events of any organisation with these ids, at any offset, by a skip index.
+   *
+   * @param eventIds 1 to {@link #MAX_EVENT_IDS}
+   */
+  public String rowsWithIds(List<String> eventIds) {
+    return template
+        .sql("condition", "event_id IN " + Literals.of(eventIds))
+        .fill(SqlFiles.read("audit/event_rows.sql"));
   }
 
   /**

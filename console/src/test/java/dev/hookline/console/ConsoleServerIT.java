@@ -188,7 +188,7 @@ class ConsoleServerIT {
     assertThat(metricsAfterAudit("30, NULL, true")).contains("audit_ok 1");
     assertThat(metricsAfterAudit("40, 20, false")).contains("audit_ok 0");
     assertThat(metricsAfterAudit("50, 21, true")).contains("audit_ok 0");
-    assertThat(metricsAfterAudit("60, 20, true")).contains("audit_ok 1", "audit_span_seconds 40");
+    assertThat(metricsAfterAudit("60, 20, true")).contains("audit_ok 1");
   }
 
   private String metricsAfterAudit(String values) throws IOException {

@@ -113,7 +113,7 @@ public record JobConfig(Kafka kafka, ClickHouse clickhouse, Dedup dedup, Windows
       @Setting("hookline") String database,
       @Setting("hookline_job") String user,
       Optional<Secret> password,
-      @Setting(value = "1s", min = "10ms", max = "1min") Duration flushInterval,
+      @Setting(value = "1s", min = "10ms", max = "1s") Duration flushInterval,
       @Setting(value = "75s", min = "1s") Duration retryBudget,
       @Setting(value = "16MiB", min = "8MiB") Size maxUncommitted,
       Optional<String> rejectedBlocksDirectory) {
@@ -145,12 +145,13 @@ public record JobConfig(Kafka kafka, ClickHouse clickhouse, Dedup dedup, Windows
    *
    * @param lateness how long after its end an hourly window accepts events, measured by {@code
    *     received_at}
-   * @param fireInterval how often changed hourly windows are written
+   * @param fireInterval how often changed hourly windows are written; the audit waits for the
+   *     maximum
    * @param hourlyActivity whether events count for a person's hour
    */
   public record Windows(
       @Setting(value = "4d", min = "1min") Duration lateness,
-      @Setting(value = "5s", min = "100ms", max = "1h") Duration fireInterval,
+      @Setting(value = "5s", min = "100ms", max = "5s") Duration fireInterval,
       @Setting("on") HourlyActivity hourlyActivity) {}
 
   /** Whether the job records hourly activity per person. Its state fits both values. */

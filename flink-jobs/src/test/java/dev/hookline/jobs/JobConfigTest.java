@@ -70,6 +70,13 @@ class JobConfigTest {
   }
 
   @Test
+  void rejectsAFireIntervalThatTheAuditDoesNotWaitFor() {
+    assertThatThrownBy(() -> config("windows", Map.of("fireInterval", "6s")))
+        .isInstanceOf(SettingException.class)
+        .hasMessageContainingAll("windows.fireInterval", "5s");
+  }
+
+  @Test
   void stateTtlCoversHorizonRetentionAndSegment() {
     assertThat(config("dedup", Map.of("horizon", "8d")).dedupHorizon().stateTtl())
         .as("horizon + retention + segment")

@@ -26,6 +26,7 @@ import java.util.stream.Stream;
  *
  * <ul>
  *   <li>{@code facts} and {@code large-facts} keep the facts current ({@link FactStore}).
+ *   <li>{@code audit} compares new records with their rows ({@link AuditTask}).
  *   <li>{@code rules} turns query results into messages in the outbox ({@link RuleRunner}).
  *   <li>{@code send-<destination>} sends them ({@link MessageSender}). One of these destinations is
  *       Kafka, for events that the gateway accepted during an outage.
@@ -62,6 +63,7 @@ public final class Worker implements AutoCloseable {
     if (facts.isPresent()) {
       start("facts", () -> facts.get()::update, FACTS_INTERVAL);
       start("large-facts", () -> facts.get()::updateLarge, FACTS_INTERVAL);
+      start("audit", () -> new AuditTask(config, facts.get()), AuditTask.POLL_INTERVAL);
     } else {
       off.add(new TaskStatus("facts", TaskStatus.OFF, "clickhouse.writerPassword is not set"));
     }

@@ -44,6 +44,7 @@ public record WorkerConfig(
     @Setting(value = "5s", min = "100ms", max = "30s") Duration interval,
     @Setting(min = "1d", max = "3650d") Optional<Duration> payloadRetention,
     @Setting(max = "100") Map<String, DestinationConfig> destinations,
+    Audit audit,
     Reconcile reconcile) {
 
   /** Validates the destinations' names and topics. */
@@ -65,6 +66,13 @@ public record WorkerConfig(
           }
         });
   }
+
+  /**
+   * The task that audits new records.
+   *
+   * @param interval between two audits; missing rows start one earlier
+   */
+  public record Audit(@Setting(value = "5min", min = "10s", max = "10min") Duration interval) {}
 
   /**
    * The task that finds missed deliveries.
@@ -115,6 +123,7 @@ public record WorkerConfig(
             read.interval,
             read.payloadRetention,
             read.destinations,
+            read.audit,
             new Reconcile(
                 file.toAbsolutePath().resolveSibling(read.reconcile.apis).toString(),
                 read.reconcile.interval,

@@ -103,7 +103,8 @@ public record StatusReport(
             ? "last checkpoint " + status.text("checkpoint_age_seconds") + " ago"
             : "no checkpoint known";
     List<String> lines = new ArrayList<>();
-    lines.add("data        " + Completeness.of(status).title());
+    Completeness data = Completeness.of(status);
+    lines.add("data        " + data.title() + (data.until() == null ? "" : ", until " + data.until()));
     lines.add("job         " + String.join(", ", status.jobState(), lag, checkpoint));
     status.facts().ifPresent(facts -> lines.add("facts       " + factsLine(facts)));
     Map<String, List<String>> tasksByState = new TreeMap<>();

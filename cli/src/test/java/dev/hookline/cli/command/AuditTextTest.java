@@ -63,6 +63,7 @@ class AuditTextTest {
         true,
         Optional.empty(),
         new OffsetRanges(Map.of(0, new OffsetRanges.Range(0, 9))),
+        AuditReport.Coverage.NONE,
         new Findings(9, 0, 0, 9 - lost, lost, 0, 0, 0, duplicates, 0),
         new AuditReport.Aggregates(8, 0, 0),
         views,

@@ -43,8 +43,8 @@ public final class Audit {
   /** How many missing rows are searched outside the offset ranges. The rest count as lost. */
   private static final int MAX_SEARCHED_IDENTITIES = 100_000;
 
-  /** The sum of windows.fireInterval (5 s) and clickhouse.flushInterval (1 s). */
-  private static final Duration FIRING_AND_FLUSH = Duration.ofSeconds(6);
+  /** The sum of the job's maximum windows.fireInterval (5 s) and clickhouse.flushInterval (1 s). */
+  static final Duration FIRING_AND_FLUSH = Duration.ofSeconds(6);
 
   /** The first step after the wait for the job. */
   public static final String RECOUNTING = "recounting the aggregates";
@@ -113,11 +113,12 @@ public final class Audit {
   }
 
   private AuditReport run(WebhookLog log) throws InterruptedException {
+    Instant startedAt = Instant.now();
     OffsetRanges offsets = since.map(log::since).orElseGet(log::now);
     // A thread reads the topic. Meanwhile the job settles and ClickHouse recounts.
     ExecutorService reader = Executors.newSingleThreadExecutor();
     try {
-      return run(log, offsets, reader.submit(() -> read(offsets)));
+      return run(log, offsets, startedAt, reader.submit(() -> read(offsets)));
     } catch (ExecutionException e) {
       throw e.getCause() instanceof HooklineException known
           ? known
@@ -140,7 +141,7 @@ public final class Audit {
     return comparison;
   }
 
-  private AuditReport run(WebhookLog log, OffsetRanges offsets, Future<AuditComparison> records)
+  private AuditReport run(WebhookLog log, OffsetRanges offsets, Instant startedAt, Future<AuditComparison> records)
       throws InterruptedException, ExecutionException {
     AuditQueries queries =
         new AuditQueries(clickHouse.database(), Topics.WEBHOOK_EVENTS, offsets, since.isPresent());
@@ -157,8 +158,9 @@ public final class Audit {
     Recounts recounts =
         new Recounts(clickHouse, () -> hasGrown(log, offsets), FIRING_AND_FLUSH, progress);
     progress.accept(RECOUNTING);
-    Recounts.Hours hours = recounts.hours(queries.aggregateSummary());
-    Recounts.View view = recounts.view(queries.viewSummary());
+    AuditQueries hourly = since.isPresent() ? nearChangedHours(clickHouse, queries) : queries;
+    Recounts.Hours hours = recounts.hours(hourly.aggregateSummary());
+    Recounts.View view = recounts.view(hourly.viewSummary());
     List<ObjectFindings> objects;
     Optional<String> unsettled = settled ? Optional.empty() : Optional.of(settling.reason());
     try (ObjectComparison compared =
@@ -190,21 +192,32 @@ public final class Audit {
     }
     examples.addAll(comparison.examples());
     examples.addAll(physicalDuplicates);
-    examples.addAll(cells("aggregate_difference", hours.differing()));
-    examples.addAll(cells("view_difference", view.differing()));
-    examples.addAll(examples(objects));
-    facts.examples().forEach(one -> examples.add(new AuditReport.Example("fact_difference", one)));
+    examples.addAll(Examples.of(hours, view, objects, facts));
     return new AuditReport(
         unsettled.isEmpty(),
         since,
         offsets,
+        coverage(startedAt, offsets),
         findings,
-        new AuditReport.Aggregates(hours.cells(), hours.unverified(), hours.differing().count()),
-        new AuditReport.Views(view.cells(), view.differing().count(), view.fewer().count()),
+        hours.summary(),
+        view.summary(),
         AuditReport.Objects.of(objects),
         facts.facts(),
         afterReplay,
         examples);
+  }
+
+  /** With --since, older records must be covered by earlier audits. */
+  private AuditReport.Coverage coverage(Instant startedAt, OffsetRanges offsets) {
+    boolean all = since.isEmpty() || AuditPosition.read(clickHouse).isContinuedBy(offsets);
+    return new AuditReport.Coverage(
+        startedAt, all ? Optional.of(startedAt) : Optional.empty(), false, false);
+  }
+
+  static AuditQueries nearChangedHours(ClickHouseClient clickHouse, AuditQueries queries) {
+    List<Long> hours = new ArrayList<>();
+    clickHouse.rows(queries.eventHours(), row -> hours.add(row.get(0).asLong()));
+    return queries.near(hours);
   }
 
   private AuditReport.Example nothingCompared() {
@@ -213,36 +226,24 @@ public final class Audit {
         "accepted", "the log holds no record" + range + ": nothing was compared");
   }
 
-  private static List<AuditReport.Example> examples(List<ObjectFindings> tables) {
-    return tables.stream()
-        .filter(table -> table.differing() > 0)
-        .map(
-            table ->
-                "differences in %s: %d (run 'hookline rebuild'), such as: %s"
-                    .formatted(table.table(), table.differing(), table.differences().get(0)))
-        .map(text -> new AuditReport.Example("object_difference", text))
-        .toList();
-  }
-
-  private static List<AuditReport.Example> cells(String field, Recounts.Cells cells) {
-    return cells.texts().stream()
-        .limit(AuditComparison.EXAMPLES_PER_FIELD)
-        .map(cell -> new AuditReport.Example(field, cell))
-        .toList();
-  }
-
-  private static void addRecord(ConsumerRecord<byte[], byte[]> record, AuditComparison into) {
+  static DecodeResult decode(ConsumerRecord<byte[], byte[]> record) {
     Map<String, byte[]> headers = new LinkedHashMap<>();
     record.headers().forEach(header -> headers.put(header.key(), header.value()));
-    DecodeResult result = RecordCodec.decode(new WireRecord(record.key(), headers, record.value()));
+    return RecordCodec.decode(new WireRecord(record.key(), headers, record.value()));
+  }
+
+  static DecodeResult addRecord(ConsumerRecord<byte[], byte[]> record, AuditComparison into) {
+    DecodeResult result = decode(record);
     if (result instanceof DecodeResult.Decoded decoded) {
       into.record(record.partition(), record.offset(), decoded.record());
     } else {
       into.undecodableRecord(record.partition(), record.offset());
     }
+    return result;
   }
 
-  private void compare(WebhookLog log, AuditQueries queries, AuditComparison comparison) {
+  /** Adds the rejects and rows within the offsets. */
+  static void addRows(ClickHouseClient clickHouse, AuditQueries queries, AuditComparison comparison) {
     clickHouse.rows(
         queries.rejectedRows(),
         row ->
@@ -253,6 +254,10 @@ public final class Audit {
                 row.get(5).asText()));
     clickHouse.rows(queries.eventRows(), row -> comparison.row(eventRow(row)));
     clickHouse.rows(queries.physicalRows(), row -> comparison.physicalRow(eventRow(row)));
+  }
+
+  private void compare(WebhookLog log, AuditQueries queries, AuditComparison comparison) {
+    addRows(clickHouse, queries, comparison);
     clickHouse.rows(
         queries.duplicatesOutsideRange(), row -> comparison.rowElsewhere(eventRow(row)));
     if (since.isPresent()) {
@@ -295,7 +300,7 @@ public final class Audit {
     return log.ranges().get(row.partition()).to();
   }
 
-  private static EventRow eventRow(JsonNode row) {
+  static EventRow eventRow(JsonNode row) {
     return new EventRow(
         row.get(0).asText(),
         row.get(1).asText(),
@@ -329,7 +334,7 @@ public final class Audit {
     return examples;
   }
 
-  private static boolean hasGrown(WebhookLog log, OffsetRanges offsets) {
+  static boolean hasGrown(WebhookLog log, OffsetRanges offsets) {
     OffsetRanges now = log.now();
     return offsets.ranges().entrySet().stream()
         .anyMatch(range -> now.ranges().get(range.getKey()).to() > range.getValue().to());

@@ -29,9 +29,17 @@ public final class AuditLog {
     ObjectNode row = report.toJson();
     String json = row.toString();
     row.remove(NOT_COLUMNS);
-    row.put("audited_at", Instant.now().truncatedTo(ChronoUnit.MILLIS).toString());
+    row.put("audited_at", text(Instant.now()));
     row.put("ok", report.passed());
     row.put("report", json);
+    AuditReport.Coverage coverage = report.coverage();
+    row.put("started_at", text(coverage.startedAt()));
+    row.put("topic_id", report.offsets().topicId());
+    row.put("continuous", coverage.continuous());
+    row.put("after_gap", coverage.afterGap());
+    if (report.passed()) {
+      coverage.completeUntil().ifPresent(time -> row.put("complete_until", text(time)));
+    }
     try {
       writer
           .get()
@@ -44,6 +52,10 @@ public final class AuditLog {
     } catch (HooklineException e) {
       return Optional.of(notStored(e.getMessage().lines().findFirst().orElse("no reason given")));
     }
+  }
+
+  private static String text(Instant time) {
+    return time.truncatedTo(ChronoUnit.MILLIS).toString();
   }
 
   private static String notStored(String reason) {

@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param settled whether the job and the worker had finished processing the offset ranges
  * @param since the time from which records were compared; empty for all
  * @param offsets the offsets that were compared
+ * @param coverage what the audit adds to the earlier ones
  * @param findings from the comparison, identity by identity
  * @param aggregates from the recount of the hourly activity per person
  * @param views from the recount of what a materialized view counts while rows are inserted
@@ -26,6 +27,7 @@ public record AuditReport(
     boolean settled,
     Optional<Instant> since,
     OffsetRanges offsets,
+    Coverage coverage,
     AuditComparison.Findings findings,
     Aggregates aggregates,
     Views views,
@@ -33,6 +35,21 @@ public record AuditReport(
     Facts facts,
     boolean afterReplay,
     List<Example> examples) {
+
+  /**
+   * What an audit adds to the earlier ones.
+   *
+   * @param startedAt when it took its offsets
+   * @param completeUntil if it passes, all earlier records are audited; empty if it leaves some out
+   * @param continuous whether the worker ran it
+   * @param afterGap whether Kafka had lost records that no audit had compared
+   */
+  public record Coverage(
+      Instant startedAt, Optional<Instant> completeUntil, boolean continuous, boolean afterGap) {
+
+    /** Adds nothing. */
+    public static final Coverage NONE = new Coverage(Instant.EPOCH, Optional.empty(), false, false);
+  }
 
   /**
    * The recount of the aggregates.
@@ -90,6 +107,22 @@ public record AuditReport(
     examples = List.copyOf(examples);
   }
 
+  /** Returns the report of an audit without a record. */
+  static AuditReport empty(OffsetRanges offsets, Coverage coverage) {
+    return new AuditReport(
+        true,
+        Optional.empty(),
+        offsets,
+        coverage,
+        new AuditComparison(offsets).findings(),
+        new Aggregates(0, 0, 0),
+        new Views(0, 0, 0),
+        new Objects(0, 0, 0),
+        new Facts(0, 0),
+        false,
+        List.of());
+  }
+
   /** The result of the audit. */
   public enum Verdict {
     /** The job settled, and nothing differs. */
@@ -105,7 +138,8 @@ public record AuditReport(
     if (!settled || !failedFields().isEmpty()) {
       return Verdict.FAILED;
     }
-    return findings.accepted() == 0 ? Verdict.NOTHING_COMPARED : Verdict.PASSED;
+    // For the worker, no new record is a result: the earlier audits still cover everything.
+    return findings.accepted() == 0 && !coverage.continuous() ? Verdict.NOTHING_COMPARED : Verdict.PASSED;
   }
 
   /** Returns true if the job settled, something was compared, and nothing differs. */

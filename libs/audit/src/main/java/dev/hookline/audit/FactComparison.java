@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -42,12 +43,20 @@ final class FactComparison {
   }
 
   private final ClickHouseClient clickHouse;
+  private final Supplier<List<Mismatch>> differences;
   private final FactProgress progress;
   private final Duration timeout;
   private final Sleeper sleeper;
 
   FactComparison(ClickHouseClient clickHouse, Duration timeout, Sleeper sleeper) {
+    this(clickHouse, () -> FactStore.differences(clickHouse), timeout, sleeper);
+  }
+
+  /** Compares the scopes that {@code differences} computes. */
+  FactComparison(
+      ClickHouseClient clickHouse, Supplier<List<Mismatch>> differences, Duration timeout, Sleeper sleeper) {
     this.clickHouse = clickHouse;
+    this.differences = differences;
     this.progress = new FactProgress(clickHouse);
     this.timeout = timeout;
     this.sleeper = sleeper;
@@ -70,7 +79,7 @@ final class FactComparison {
       Set<Scope> suspects = scopes(mismatches);
       Map<Scope, String> before = versions();
       try {
-        mismatches = new ArrayList<>(FactStore.differences(clickHouse));
+        mismatches = new ArrayList<>(differences.get());
       } catch (ClickHouseException e) {
         throw e;
       } catch (HooklineException e) {

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +53,16 @@ public final class ObjectComparison implements AutoCloseable {
   }
 
   /**
+   * Looks up the objects of the events within the offsets, and scans no table. Each must be stored,
+   * in its version or a newer one. The content of the rows is not compared.
+   */
+  static List<ObjectFindings> byKeys(ClickHouseClient clickHouse, OffsetRanges offsets) {
+    try (var comparison = new ObjectComparison(clickHouse, Optional.of(offsets), true, step -> {})) {
+      return comparison.compare(page -> offsets.containsSql());
+    }
+  }
+
+  /**
    * Prepares a comparison.
    *
    * @param offsets the objects of events after these need not be stored yet
@@ -78,7 +89,11 @@ public final class ObjectComparison implements AutoCloseable {
   }
 
   List<ObjectFindings> compare() {
-    new StoredEvents(clickHouse).read(this::isAudited, this::add);
+    return compare(this::isAudited);
+  }
+
+  private List<ObjectFindings> compare(UnaryOperator<String> filter) {
+    new StoredEvents(clickHouse).read(filter, this::add);
     progress.accept("comparing objects");
     byObject.fold(ObjectRows::new, ObjectRows::add, this::judge);
     compared.values().forEach(Compared::lookUp);

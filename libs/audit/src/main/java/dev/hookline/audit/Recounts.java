@@ -96,7 +96,11 @@ final class Recounts {
    * @param unverified those of them that could not be recounted
    * @param differing those that differ
    */
-  record Hours(long cells, long unverified, Cells differing) {}
+  record Hours(long cells, long unverified, Cells differing) {
+    AuditReport.Aggregates summary() {
+      return new AuditReport.Aggregates(cells, unverified, differing.count);
+    }
+  }
 
   /**
    * The view.
@@ -105,7 +109,11 @@ final class Recounts {
    * @param differing those that differ
    * @param fewer those of them whose view has fewer events
    */
-  record View(long cells, Cells differing, Cells fewer) {}
+  record View(long cells, Cells differing, Cells fewer) {
+    AuditReport.Views summary() {
+      return new AuditReport.Views(cells, differing.count, fewer.count);
+    }
+  }
 
   /**
    * Some cells.

@@ -212,6 +212,7 @@ class AuditIT extends AuditedLog {
             true,
             Optional.empty(),
             new OffsetRanges(Map.of(0, new OffsetRanges.Range(0, 9))),
+            AuditReport.Coverage.NONE,
             new AuditComparison.Findings(9, 0, 0, 8, 1, 0, 0, 0, 0, 0),
             new AuditReport.Aggregates(1, 2, 0),
             new AuditReport.Views(3, 0, 0),
@@ -244,7 +245,7 @@ class AuditIT extends AuditedLog {
                     "SELECT now() - audited_at < 60, * EXCEPT audited_at FROM v_audits",
                     "JSONCompactEachRow"))
         .isEqualTo(
-            "[1, null, false, true, 9, 0, 0, 8, 1, 0, 0, 0, 0, 0, 1, 2, 0, 3, 0, 4, 0, 5, 0, 0, false, \"%s\"]\n"
+            "[1, null, false, true, 9, 0, 0, 8, 1, 0, 0, 0, 0, 0, 1, 2, 0, 3, 0, 4, 0, 5, 0, 0, false, \"%s\", \"1970-01-01 00:00:00.000\", \"\", false, false, null]\n"
                 .formatted(report.toJson().toString().replace("\"", "\\\"")));
   }
 

@@ -144,6 +144,7 @@ class AuditReportTest {
         settled,
         Optional.empty(),
         new OffsetRanges(Map.of(1, new OffsetRanges.Range(0, 0), 0, new OffsetRanges.Range(1, 9))),
+        AuditReport.Coverage.NONE,
         findings,
         new AuditReport.Aggregates(8, 0, differing),
         views,

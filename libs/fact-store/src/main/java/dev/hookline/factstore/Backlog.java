@@ -114,6 +114,13 @@ final class Backlog {
         .orElseThrow();
   }
 
+  synchronized List<Scope> small() {
+    return sizes.keySet().stream()
+        .filter(scope -> !isLarge(scope))
+        .sorted(Comparator.comparing(Scope::org).thenComparing(Scope::name))
+        .toList();
+  }
+
   private boolean isLarge(Scope scope) {
     return sizes.get(scope) > MAX_BATCH_OBJECTS;
   }

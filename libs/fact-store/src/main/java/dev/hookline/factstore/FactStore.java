@@ -99,6 +99,24 @@ public final class FactStore {
   }
 
   /**
+   * Computes some scopes again, one at a time, and compares them with the tables. Writes nothing.
+   * Any thread may call it.
+   *
+   * @param scopes some of {@link #smallScopes}
+   */
+  public List<Mismatch> differences(List<Scope> scopes) {
+    return scopes.stream()
+        .flatMap(scope -> compute(List.of(scope)).differences().stream())
+        .map(one -> new Mismatch(one.scope(), one.table().name(), one.size()))
+        .toList();
+  }
+
+  /** Returns the scopes of at most 100,000 objects that {@link #update} has seen, sorted. */
+  public List<Scope> smallScopes() {
+    return backlog.small();
+  }
+
+  /**
    * Looks for changes, updates the small scopes, and publishes the progress. Scopes with new
    * objects go first. It looks for more of them after each batch of the others.
    */

@@ -54,6 +54,7 @@ public final class ClickHouseClient {
   private final String password;
   private final String database;
   private final Duration timeout;
+  private final Map<String, String> commonSettings;
   private final Semaphore querySlots = new Semaphore(MAX_CONCURRENT_QUERIES, true);
 
   /** Creates a client with a timeout of 5 minutes. */
@@ -69,6 +70,12 @@ public final class ClickHouseClient {
    */
   public ClickHouseClient(
       URI url, String user, String password, String database, Duration timeout) {
+    this(url, user, password, database, timeout, Map.of());
+  }
+
+  private ClickHouseClient(
+      URI url, String user, String password, String database, Duration timeout, Map<String, String> commonSettings) {
+    this.commonSettings = commonSettings;
     this.url = url;
     this.user = user;
     this.password = password;
@@ -78,7 +85,12 @@ public final class ClickHouseClient {
 
   /** Returns a client of the same user with another timeout for one statement. */
   public ClickHouseClient withTimeout(Duration timeout) {
-    return new ClickHouseClient(url, user, password, database, timeout);
+    return new ClickHouseClient(url, user, password, database, timeout, commonSettings);
+  }
+
+  /** Returns a client of the same user that sends these query settings with every statement. */
+  public ClickHouseClient withSettings(Map<String, String> settings) {
+    return new ClickHouseClient(url, user, password, database, timeout, Map.copyOf(settings));
   }
 
   /** Returns the address of the server. */
@@ -203,7 +215,8 @@ public final class ClickHouseClient {
     // With wait_end_of_query a failure has an error status, instead of a truncated 200.
     StringBuilder uri =
         new StringBuilder(url + "/?wait_end_of_query=1&http_write_exception_in_output_format=0");
-    Map<String, String> arguments = new TreeMap<>(settings);
+    Map<String, String> arguments = new TreeMap<>(commonSettings);
+    arguments.putAll(settings);
     // Otherwise an abandoned query of the analyst would go on filling temporary files.
     arguments.put("cancel_http_readonly_queries_on_client_close", "1");
     arguments.put("database", database);

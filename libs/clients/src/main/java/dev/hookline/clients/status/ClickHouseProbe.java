@@ -19,28 +19,10 @@ record ClickHouseProbe(ClickHouseClient clickHouse) {
       FROM normalized_events
       """;
 
-  /**
-   * An audit that did not settle, or had nothing to compare, is inconclusive. A failed audit counts
-   * until a passed one has covered its records.
-   */
-  private static final String AUDIT =
-      """
-      WITH
-          (SELECT groupArray((audited_at, ifNull(since, toDateTime64(0, 3, 'UTC')))) FROM v_audits WHERE ok) AS good,
-          ifNull(since, toDateTime64(0, 3, 'UTC')) AS start
-      SELECT ok, accepted, dateDiff('second', since, audited_at) AS span,
-          greatest(0, dateDiff('second', audited_at, now64(3))) AS age
-      FROM (
-          (SELECT * FROM v_audits WHERE ok ORDER BY audited_at DESC LIMIT 1)
-          UNION ALL
-          (SELECT * FROM v_audits WHERE NOT ok AND settled AND accepted + rows + invented > 0 ORDER BY audited_at DESC LIMIT 100))
-      WHERE NOT arrayExists(later -> later.1 > audited_at AND later.2 <= start, good)
-      ORDER BY ok, audited_at DESC LIMIT 1
-      """;
-
   void readInto(Status status) {
     try {
       readFigures(status.figures());
+      new AuditProbe(clickHouse).readInto(status);
       readFacts(status);
       status.components().put(Component.CLICKHOUSE, Health.UP);
     } catch (ClickHouseException e) {
@@ -71,14 +53,6 @@ record ClickHouseProbe(ClickHouseClient clickHouse) {
     figures.put("too_large", stored.path("too_large").asDouble());
     if (stored.path("rows").asLong() > 0) {
       figures.put("newest_event_age_seconds", stored.path("age").asDouble());
-    }
-    for (JsonNode audit : clickHouse.query(AUDIT, Map.of()).path("data")) {
-      if (audit.hasNonNull("span")) {
-        figures.put("audit_span_seconds", audit.path("span").asDouble());
-      }
-      figures.put("audit_ok", audit.path("ok").asDouble());
-      figures.put("audit_accepted", audit.path("accepted").asDouble());
-      figures.put("audit_age_seconds", audit.path("age").asDouble());
     }
   }
 }

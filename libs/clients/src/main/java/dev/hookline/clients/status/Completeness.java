@@ -10,7 +10,9 @@ import static dev.hookline.clients.status.Component.WORKER;
 
 import dev.hookline.clients.Numbers;
 import dev.hookline.clients.progress.FactProgress;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Whether the metrics include every accepted event.
@@ -18,14 +20,17 @@ import java.util.Optional;
  * @param level {@code good}, {@code warning} or {@code bad}
  * @param title a few words
  * @param reason sentences, with what to do
+ * @param until if the level is good, the time until which the audits have shown it, in ISO 8601
  */
-public record Completeness(String level, String title, String reason) {
+public record Completeness(String level, String title, String reason, @Nullable String until) {
 
   /** Checkpoints are a second apart, and rows are written when one completes. */
   private static final double MAX_CHECKPOINT_AGE_SECONDS = 60;
 
   private static final double STARTUP_SECONDS = 30;
-  private static final double MAX_AUDIT_AGE_SECONDS = 2 * 86_400;
+
+  /** Twice the maximum of the worker's audit.interval. */
+  private static final double MAX_COMPLETE_AGE_SECONDS = 1_200;
 
   /** An idle worker reports every 10 s. A very large repository may take it minutes. */
   private static final double MAX_FACTS_AGE_SECONDS = 180;
@@ -35,6 +40,10 @@ public record Completeness(String level, String title, String reason) {
 
   /** The job reads this many in about a second. */
   private static final double MAX_LAG_RECORDS = 1_000;
+
+  private Completeness(String level, String title, String reason) {
+    this(level, title, reason, null);
+  }
 
   /** Says "complete" only if an audit has shown it, and the pipeline is working now. */
   public static Completeness of(Status status) {
@@ -53,6 +62,9 @@ public record Completeness(String level, String title, String reason) {
     if (count(status, "skipped_blocks") > 0) {
       return new Completeness(
           "bad", "Rows are missing", skippedBlocks((long) count(status, "skipped_blocks")));
+    }
+    if (count(status, "audit_lost") > 0) {
+      return new Completeness("bad", "Events are missing", lostEvents(status));
     }
     if (status.figures().getOrDefault("audit_ok", 1.0) == 0) {
       return new Completeness(
@@ -76,6 +88,12 @@ public record Completeness(String level, String title, String reason) {
     return whyBehind(status)
         .map(reason -> new Completeness("warning", "Data is behind", reason))
         .orElseGet(() -> byAudit(status));
+  }
+
+  static String lostEvents(Status status) {
+    return "ClickHouse is behind what the job has committed: the audit misses "
+        + status.text("audit_lost")
+        + " events. Was it restored from an older copy? Run 'hookline recover' while Kafka has them.";
   }
 
   static String skippedBlocks(long count) {
@@ -129,27 +147,33 @@ public record Completeness(String level, String title, String reason) {
   }
 
   private static Completeness byAudit(Status status) {
-    if (age(status, "audit_age_seconds") > MAX_AUDIT_AGE_SECONDS) {
+    if (age(status, "complete_age_seconds") > MAX_COMPLETE_AGE_SECONDS) {
       return new Completeness(
           "warning",
           "No recent audit",
-          "The job is up to date. Run 'hookline audit' to check that no event is missing.");
+          "The job is up to date, but the newest events are not audited."
+              + " Check the worker's task 'audit' with 'hookline status', or run 'hookline audit'.");
+    }
+    if (count(status, "audit_gap") > 0) {
+      return new Completeness(
+          "warning",
+          "Some events were never audited",
+          "Kafka lost records before an audit had compared them; v_audits says when, by after_gap."
+              + " If ClickHouse or Kafka was restored or replaced, run 'hookline recover'."
+              + " Otherwise run 'hookline audit', which accepts the gap if it passes.");
     }
     double unreadable = count(status, "rejected");
+    String until = status.completeUntil.truncatedTo(ChronoUnit.SECONDS).toString();
     String reason =
-        "The audit %s ago found none of %s accepted events lost or counted twice, and the job is up to date."
-            .formatted(status.text("audit_age_seconds"), status.text("audit_accepted"));
-    if (status.figures().containsKey("audit_span_seconds")) {
-      reason +=
-          " It covered only the events of the " + status.text("audit_span_seconds") + " before it.";
-    }
-    reason += status.facts().map(facts -> " " + facts.describe()).orElse("");
+        "The audits found no event lost or counted twice until %s, and the job is up to date.%s"
+            .formatted(until, status.facts().map(facts -> " " + facts.describe()).orElse(""));
     return unreadable == 0
-        ? new Completeness("good", "Data is complete", reason)
+        ? new Completeness("good", "Data is complete", reason, until)
         : new Completeness(
             "good",
             "Complete, " + Numbers.count(unreadable) + " unreadable",
-            reason + " Rejected events are missing in the metrics.");
+            reason + " Rejected events are missing in the metrics.",
+            until);
   }
 
   private static double count(Status status, String figure) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.hookline.clients.Numbers;
 import dev.hookline.clients.progress.FactProgress;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -20,6 +21,7 @@ public final class Status {
   private final Map<String, Double> figures = new TreeMap<>();
   final List<String> warnings = new ArrayList<>();
   FactProgress.@Nullable Reading facts;
+  Instant completeUntil = Instant.EPOCH;
   String jobState = "unknown";
   JsonNode gatewaySettings = MissingNode.getInstance();
   JsonNode workerTasks = MissingNode.getInstance();

@@ -27,8 +27,8 @@ class CompletenessTest {
                 5.0,
                 "audit_ok",
                 1.0,
-                "audit_accepted",
-                2000.0,
+                "complete_age_seconds",
+                100.0,
                 "audit_age_seconds",
                 90.0,
                 "checkpoint_age_seconds",
@@ -62,8 +62,10 @@ class CompletenessTest {
     "audit_ok, 0, Audit failed",
     "job_blocked, 1, The job is blocked",
     "skipped_blocks, 1, Rows are missing",
-    "audit_age_seconds, , No recent audit",
-    "audit_age_seconds, 200000, No recent audit",
+    "audit_lost, 37, Events are missing",
+    "audit_gap, 1, Some events were never audited",
+    "complete_age_seconds, , No recent audit",
+    "complete_age_seconds, 1201, No recent audit",
     "facts_age_seconds, 180, Data is complete",
     "facts_age_seconds, 181, Data is behind",
     "facts_age_seconds, , Data is behind",
@@ -81,6 +83,16 @@ class CompletenessTest {
     status.figures().compute(figure, (name, old) -> value);
 
     assertThat(Completeness.of(status).title()).isEqualTo(title);
+  }
+
+  @Test
+  void completeDataSaysUntilWhen() {
+    status.completeUntil = Instant.parse("2026-03-02T14:00:00.123Z");
+    assertThat(Completeness.of(status).until()).isEqualTo("2026-03-02T14:00:00Z");
+
+    status.figures().put("audit_lost", 37.0);
+    assertThat(Completeness.of(status).until()).isNull();
+    assertThat(Completeness.of(status).reason()).contains("37 events", "'hookline recover'");
   }
 
   @Test

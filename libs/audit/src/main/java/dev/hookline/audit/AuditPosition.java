@@ -1,0 +1,80 @@
+package dev.hookline.audit;
+
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.kafka.OffsetRanges;
+import dev.hookline.clients.kafka.OffsetRanges.Range;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Where the passed audits end. It is read from the table {@code audits} each time, so a restored
+ * copy of ClickHouse also restores the position that fits its rows.
+ *
+ * @param topicId empty if no audit has passed
+ * @param ends by partition, the offset after the last audited record
+ * @param completeUntil every earlier record is audited; the epoch if no audit has passed
+ */
+record AuditPosition(String topicId, Map<Integer, Long> ends, Instant completeUntil) {
+
+  private static final String NEWEST =
+      """
+      SELECT topic_id, toUnixTimestamp64Milli(complete_until),
+          JSONExtractKeysAndValues(report, 'to_offsets', 'Int64')
+      FROM audits WHERE audited_at = (
+          SELECT argMax(audited_at, (complete_until, started_at))
+          FROM audits WHERE complete_until IS NOT NULL) AND complete_until IS NOT NULL""";
+
+  static AuditPosition read(ClickHouseClient clickHouse) {
+    List<AuditPosition> found = new ArrayList<>();
+    clickHouse.rows(
+        NEWEST,
+        row -> {
+          Map<Integer, Long> ends = new HashMap<>();
+          row.get(2).forEach(end -> ends.put(end.get(0).asInt(), end.get(1).asLong()));
+          Instant until = Instant.ofEpochMilli(row.get(1).asLong());
+          found.add(new AuditPosition(row.get(0).asText(), ends, until));
+        });
+    return found.isEmpty() ? new AuditPosition("", Map.of(), Instant.EPOCH) : found.get(0);
+  }
+
+  /**
+   * Returns the offsets to audit next.
+   *
+   * @param log all that Kafka has
+   * @param committed the job's offsets; later records are left out
+   * @param maxRecords shared equally by the partitions
+   */
+  OffsetRanges next(OffsetRanges log, Map<Integer, Long> committed, int maxRecords) {
+    long share = Math.max(1, maxRecords / log.ranges().size());
+    Map<Integer, Range> ranges = new TreeMap<>(log.ranges());
+    ranges.replaceAll(
+        (partition, all) -> {
+          long from = Math.max(all.from(), end(log, partition));
+          long to = Math.min(Math.min(all.to(), from + share), committed.getOrDefault(partition, 0L));
+          return new Range(from, Math.max(from, to));
+        });
+    return new OffsetRanges(log.topicId(), ranges);
+  }
+
+  /** Returns whether an audit of these offsets leaves no record out, also none that is gone. */
+  boolean isContinuedBy(OffsetRanges offsets) {
+    return (topicId.isEmpty() || isIn(offsets))
+        && offsets.ranges().entrySet().stream()
+            .allMatch(range -> range.getValue().from() <= end(offsets, range.getKey()));
+  }
+
+  private long end(OffsetRanges log, int partition) {
+    return isIn(log) ? ends.getOrDefault(partition, 0L) : 0;
+  }
+
+  /** False if the topic was created again, or truncated. */
+  private boolean isIn(OffsetRanges log) {
+    return topicId.equals(log.topicId())
+        && log.ranges().entrySet().stream()
+            .allMatch(range -> ends.getOrDefault(range.getKey(), 0L) <= range.getValue().to());
+  }
+}

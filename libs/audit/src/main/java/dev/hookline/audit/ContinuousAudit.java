@@ -1,0 +1,160 @@
+package dev.hookline.audit;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.clients.Connections;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.Sleeper;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.kafka.OffsetRanges;
+import dev.hookline.clients.kafka.OffsetRanges.Range;
+import dev.hookline.clients.kafka.WebhookLog;
+import dev.hookline.factstore.FactStore;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Audits the records that the job has committed since the last passed audit, and stores the result.
+ * Call {@link #poll} every few seconds. It audits once in each interval, and at once if rows are
+ * missing.
+ *
+ * <p>The table {@code audits} has all that must survive a restart. Two instances may audit the same
+ * records, which is harmless. Not thread-safe.
+ */
+public final class ContinuousAudit implements AutoCloseable {
+
+  /** The maximum number of records of one audit. They take about 30 MB. */
+  private static final int MAX_RECORDS = 100_000;
+
+  private static final String HISTORY =
+      """
+      SELECT toUnixTimestamp64Milli(max(audited_at)) AS last,
+          maxIf(started_at, NOT ok) > maxIf(started_at, ok) AS failed,
+          countIf(ok AND accepted > 0) AS passed
+      FROM audits WHERE continuous OR complete_until IS NOT NULL""";
+
+  private final Connections connections;
+  private final FactStore facts;
+  private final Duration interval;
+  private final int maxRecords;
+  private final Sleeper sleeper;
+  private final WebhookLog log;
+  private final MissingRows missingRows;
+
+  /** The job has had the time between two polls to insert the rows up to these offsets. */
+  private Map<Integer, Long> committedBefore = Map.of();
+
+  private boolean hasBacklog;
+  private boolean differedBefore;
+
+  /**
+   * Opens a Kafka consumer.
+   *
+   * @param connections with the writer's ClickHouse client
+   * @param facts the store that the worker keeps updating
+   * @param interval from the end of one audit to the next
+   */
+  public ContinuousAudit(Connections connections, FactStore facts, Duration interval) {
+    this(connections, facts, interval, MAX_RECORDS, Sleeper.SYSTEM);
+  }
+
+  ContinuousAudit(
+      Connections connections,
+      FactStore facts,
+      Duration interval,
+      int maxRecords,
+      Sleeper sleeper) {
+    this.connections =
+        new Connections(
+            connections.kafka(),
+            connections.flink(),
+            connections.clickHouse().withSettings(IncrementalAudit.SETTINGS));
+    this.facts = facts;
+    this.interval = interval;
+    this.maxRecords = maxRecords;
+    this.sleeper = sleeper;
+    this.missingRows = new MissingRows(this.connections.clickHouse());
+    this.log = new WebhookLog(connections.kafka());
+  }
+
+  /**
+   * Audits, if it is time or if rows are missing.
+   *
+   * @return the result, if one was stored
+   * @throws HooklineException if a server does not respond, or the job does not settle
+   */
+  public Optional<AuditReport> poll() throws InterruptedException {
+    ClickHouseClient clickHouse = connections.clickHouse();
+    Instant startedAt = Instant.now();
+    Map<Integer, Long> committed = log.committed();
+    OffsetRanges all = log.now();
+    AuditPosition position = AuditPosition.read(clickHouse);
+    JsonNode history = clickHouse.query(HISTORY, Map.of()).at("/data/0");
+    OffsetRanges inserted = position.next(all, committedBefore, maxRecords);
+    committedBefore = committed;
+    Instant last = Instant.ofEpochMilli(history.path("last").asLong());
+    // A failure that is on record needs no haste.
+    boolean due =
+        !startedAt.isBefore(last.plus(interval))
+            || (history.path("failed").asInt() == 0
+                && (hasBacklog || differedBefore || missingRows.anyIn(log, inserted)));
+    if (!due) {
+      return Optional.empty();
+    }
+    OffsetRanges offsets = position.next(all, committed, maxRecords);
+    Instant until = firstUnaudited(offsets, all, startedAt);
+    AuditReport.Coverage coverage =
+        new AuditReport.Coverage(
+            startedAt,
+            Optional.of(Collections.max(List.of(until, position.completeUntil()))),
+            true,
+            !position.isContinuedBy(offsets));
+    AuditReport report =
+        new IncrementalAudit(connections, facts, sleeper)
+            .run(log, offsets, coverage, history.path("passed").asLong());
+    hasBacklog = offsets.size() < position.next(all, committed, Integer.MAX_VALUE).size();
+    return store(report);
+  }
+
+  /**
+   * A restart of the job, a rebuild or an erasure can make numbers differ for a moment. So a
+   * failure is stored when it repeats. Lost events are never momentary.
+   */
+  private Optional<AuditReport> store(AuditReport report) {
+    if (!report.passed() && report.findings().lost() == 0 && !differedBefore) {
+      differedBefore = true;
+      return Optional.empty();
+    }
+    Optional<String> error = AuditLog.add(Optional.of(connections.clickHouse()), report);
+    if (error.isPresent()) {
+      throw HooklineException.error(error.get());
+    }
+    differedBefore = false;
+    return Optional.of(report);
+  }
+
+  /** Returns the time of the oldest record after the offsets, or {@code now} if there is none. */
+  private Instant firstUnaudited(OffsetRanges offsets, OffsetRanges all, Instant now) {
+    Map<Integer, Range> firsts = new TreeMap<>(offsets.ranges());
+    firsts.entrySet().removeIf(range -> !all.contains(range.getKey(), range.getValue().to()));
+    firsts.replaceAll((partition, range) -> new Range(range.to(), range.to() + 1));
+    List<Instant> times = new ArrayList<>(List.of(now));
+    if (!firsts.isEmpty()) {
+      log.read(
+          new OffsetRanges(firsts),
+          record -> times.add(Instant.ofEpochMilli(record.timestamp())),
+          read -> {});
+    }
+    return Collections.min(times);
+  }
+
+  @Override
+  public void close() {
+    log.close();
+  }
+}

@@ -1,0 +1,171 @@
+package dev.hookline.audit;
+
+import dev.hookline.clients.Connections;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.Sleeper;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.kafka.OffsetRanges;
+import dev.hookline.clients.kafka.WebhookLog;
+import dev.hookline.clients.progress.JobProgress;
+import dev.hookline.contract.DecodeResult;
+import dev.hookline.contract.Topics;
+import dev.hookline.factstore.FactStore;
+import dev.hookline.factstore.Scope;
+import dev.hookline.schema.AuditQueries;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * One audit of {@link ContinuousAudit}. Unlike {@link Audit}, it scans no table: it finds rows by
+ * skip indexes and by keys. So its cost follows the new records, and not the history.
+ */
+final class IncrementalAudit {
+
+  /**
+   * In exact mode FINAL also reads every range that overlaps a selected one, and a small new part
+   * overlaps its whole month. Hidden duplicates are looked up by key instead.
+   */
+  static final Map<String, String> SETTINGS =
+      Map.of(
+          "use_skip_indexes_if_final", "1",
+          "use_skip_indexes_if_final_exact_mode", "0",
+          "max_threads", "2");
+
+  private static final int MAX_SCOPES = 5;
+  private static final Duration JOB_TIMEOUT = Duration.ofSeconds(45);
+
+  /** Short, because after a restore the facts are behind, and lost events must be reported. */
+  private static final Duration FACTS_TIMEOUT = Duration.ofSeconds(10);
+
+  private final Connections connections;
+  private final ClickHouseClient clickHouse;
+  private final FactStore store;
+  private final Sleeper sleeper;
+
+  /** The ClickHouse client must have {@link #SETTINGS}. */
+  IncrementalAudit(Connections connections, FactStore store, Sleeper sleeper) {
+    this.connections = connections;
+    this.clickHouse = connections.clickHouse();
+    this.store = store;
+    this.sleeper = sleeper;
+  }
+
+  /**
+   * Audits offsets that the job has committed. Without a record it queries nothing.
+   *
+   * @param turn selects the scopes whose facts are compared; the next number selects the next ones
+   * @throws HooklineException if the job does not settle
+   */
+  AuditReport run(WebhookLog log, OffsetRanges offsets, AuditReport.Coverage coverage, long turn)
+      throws InterruptedException {
+    if (offsets.size() == 0) {
+      return AuditReport.empty(offsets, coverage);
+    }
+    FactComparison.Result facts = settleAndCompareFacts(log, offsets, turn);
+    AuditQueries queries =
+        Audit.nearChangedHours(
+            clickHouse,
+            new AuditQueries(clickHouse.database(), Topics.WEBHOOK_EVENTS, offsets, true));
+    // If a later record exists, its hour may be ahead of its row.
+    Recounts recounts =
+        new Recounts(
+            clickHouse, () -> Audit.hasGrown(log, offsets), Audit.FIRING_AND_FLUSH, step -> {});
+    Recounts.Hours hours = recounts.hours(queries.aggregateSummary());
+    Recounts.View view = recounts.view(queries.viewSummary());
+    List<ObjectFindings> objects = ObjectComparison.byKeys(clickHouse, offsets);
+    // Last, so that a restore cannot hide between the comparison and its stored result.
+    AuditComparison comparison = compareRows(log, queries, offsets);
+    AuditComparison.Findings findings = comparison.findings();
+
+    List<AuditReport.Example> examples = new ArrayList<>(comparison.examples());
+    examples.addAll(Examples.of(hours, view, objects, facts));
+    return new AuditReport(
+        true,
+        Optional.empty(),
+        offsets,
+        coverage,
+        findings,
+        hours.summary(),
+        view.summary(),
+        AuditReport.Objects.of(objects),
+        facts.facts(),
+        false,
+        examples);
+  }
+
+  private FactComparison.Result settleAndCompareFacts(
+      WebhookLog log, OffsetRanges offsets, long turn) throws InterruptedException {
+    // Fails at once if there is no job to wait for.
+    if (connections.flink().checkpoints().value().isEmpty()) {
+      throw HooklineException.error("Flink does not report the job's checkpoints");
+    }
+    List<Scope> scopes = scopes(turn);
+    FactComparison comparison =
+        new FactComparison(clickHouse, () -> store.differences(scopes), FACTS_TIMEOUT, sleeper);
+    Instant before = comparison.now();
+    Settling settling =
+        new Settling(
+            JobProgress.of(log, connections.flink()),
+            () -> "",
+            sleeper,
+            Audit.FIRING_AND_FLUSH,
+            step -> {});
+    if (!settling.await(offsets, JOB_TIMEOUT)) {
+      throw HooklineException.error(settling.reason());
+    }
+    FactComparison.Result result = scopes.isEmpty() ? FactComparison.Result.NONE : comparison.run(before);
+    // Facts that are behind are no finding: the status shows their age.
+    return result.unsettled().isEmpty()
+        ? result
+        : new FactComparison.Result(new AuditReport.Facts(0, scopes.size()), List.of(), Optional.empty());
+  }
+
+  private List<Scope> scopes(long turn) {
+    List<Scope> all = new ArrayList<>(store.smallScopes());
+    if (all.size() <= MAX_SCOPES) {
+      return all;
+    }
+    Collections.rotate(all, -Math.floorMod(turn * MAX_SCOPES, all.size()));
+    return all.subList(0, MAX_SCOPES);
+  }
+
+  private AuditComparison compareRows(WebhookLog log, AuditQueries queries, OffsetRanges offsets) {
+    AuditComparison comparison = new AuditComparison(offsets);
+    Map<String, String> eventIds = new HashMap<>();
+    log.read(
+        offsets,
+        record -> {
+          if (Audit.addRecord(record, comparison) instanceof DecodeResult.Decoded decoded) {
+            var identity = decoded.record().identity();
+            eventIds.put(IdentityHash.of(identity.toString()).hex(), identity.eventId());
+          }
+        },
+        read -> {});
+    Audit.addRows(clickHouse, queries, comparison);
+    clickHouse.rows(
+        queries.copiesOutsideRange(), row -> comparison.physicalRowElsewhere(Audit.eventRow(row)));
+    // The row of a redelivery may be older than the offsets.
+    List<String> missing =
+        comparison.missing(Integer.MAX_VALUE).stream()
+            .map(hash -> Objects.requireNonNull(eventIds.get(hash)))
+            .toList();
+    for (int from = 0; from < missing.size(); from += AuditQueries.MAX_EVENT_IDS) {
+      List<EventRow> found = new ArrayList<>();
+      int to = Math.min(missing.size(), from + AuditQueries.MAX_EVENT_IDS);
+      clickHouse.rows(
+          queries.rowsWithIds(missing.subList(from, to)), row -> found.add(Audit.eventRow(row)));
+      if (found.isEmpty()) {
+        break; // These are lost. Searching for the others would only delay the report.
+      }
+      found.forEach(comparison::rowElsewhere);
+    }
+    return comparison;
+  }
+}

@@ -1,0 +1,103 @@
+package dev.hookline.audit;
+
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.kafka.OffsetRanges;
+import dev.hookline.clients.kafka.OffsetRanges.Range;
+import dev.hookline.clients.kafka.WebhookLog;
+import dev.hookline.contract.DecodeResult;
+import dev.hookline.contract.EventIdentity;
+import dev.hookline.contract.Topics;
+import dev.hookline.schema.AuditQueries;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Looks for records that have no row, wherever they are in the offsets. It is cheap enough for
+ * every few seconds: it reads no payload from ClickHouse, and reads Kafka only at offsets without a
+ * row. Its answer is a suspicion, because the job may be about to insert the row. Not thread-safe.
+ */
+final class MissingRows {
+
+  private record Offset(int partition, long offset) {}
+
+  private final ClickHouseClient clickHouse;
+
+  /** Offsets of duplicates, which the job drops. A subset of the offsets last given. */
+  private final Set<Offset> duplicates = new HashSet<>();
+
+  MissingRows(ClickHouseClient clickHouse) {
+    this.clickHouse = clickHouse;
+  }
+
+  /** Returns whether a record has no row, is not rejected, and is no duplicate of a stored event. */
+  boolean anyIn(WebhookLog log, OffsetRanges offsets) {
+    duplicates.removeIf(known -> !offsets.contains(known.partition, known.offset));
+    if (offsets.size() == 0) {
+      return false;
+    }
+    AuditQueries queries = new AuditQueries(clickHouse.database(), Topics.WEBHOOK_EVENTS, offsets);
+    Set<Offset> absent = withoutRow(queries, offsets);
+    if (absent.isEmpty()) {
+      return false;
+    }
+    List<EventIdentity> identities = new ArrayList<>();
+    log.read(
+        around(absent),
+        record -> {
+          if (absent.contains(new Offset(record.partition(), record.offset()))
+              && Audit.decode(record) instanceof DecodeResult.Decoded decoded) {
+            identities.add(decoded.record().identity());
+          }
+        },
+        read -> {});
+    if (identities.size() < absent.size()) {
+      return true;
+    }
+    Set<String> missing = new HashSet<>();
+    identities.forEach(identity -> missing.add(identity.toString()));
+    clickHouse.rows(
+        queries.rowsWithIds(identities.stream().map(EventIdentity::eventId).toList()),
+        row -> missing.remove(Audit.eventRow(row).identity()));
+    if (missing.isEmpty()) {
+      duplicates.addAll(absent);
+    }
+    return !missing.isEmpty();
+  }
+
+  /** Returns as many as one query can look up. A later call gets the next ones. */
+  private Set<Offset> withoutRow(AuditQueries queries, OffsetRanges offsets) {
+    Set<Offset> explained = new HashSet<>(duplicates);
+    clickHouse.rows(
+        queries.storedOffsets(),
+        row -> explained.add(new Offset(row.get(0).asInt(), row.get(1).asLong())));
+    Set<Offset> absent = new HashSet<>();
+    offsets
+        .ranges()
+        .forEach(
+            (partition, range) -> {
+              for (long at = range.from();
+                  at < range.to() && absent.size() < AuditQueries.MAX_EVENT_IDS;
+                  at++) {
+                if (!explained.contains(new Offset(partition, at))) {
+                  absent.add(new Offset(partition, at));
+                }
+              }
+            });
+    return absent;
+  }
+
+  private static OffsetRanges around(Set<Offset> offsets) {
+    Map<Integer, Range> ranges = new HashMap<>();
+    for (Offset one : offsets) {
+      ranges.merge(
+          one.partition,
+          new Range(one.offset, one.offset + 1),
+          (a, b) -> new Range(Math.min(a.from(), b.from()), Math.max(a.to(), b.to())));
+    }
+    return new OffsetRanges(ranges);
+  }
+}

@@ -1,0 +1,184 @@
+package dev.hookline.audit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hookline.clients.Connections;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.kafka.OffsetRanges.Range;
+import dev.hookline.clients.status.Completeness;
+import dev.hookline.clients.status.Status;
+import dev.hookline.clients.status.StatusReader;
+import dev.hookline.factstore.FactStore;
+import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class ContinuousAuditIT extends AuditedLog {
+
+  /** {@code -Daudit.events=1000000} measures at 1 and 10 million. */
+  private static final long SMALL_HISTORY = Long.getLong("audit.events", 50_000);
+
+  private static final Duration NEVER_DUE = Duration.ofDays(1);
+
+  private final FactStore facts = new FactStore(writer());
+
+  @Test
+  void eachAuditStartsWhereTheLastEndedWhicheverWorkerRanIt() throws Exception {
+    List<AuditReport> reports = new ArrayList<>();
+    for (int restarts = 0; restarts < 4; restarts++) {
+      try (ContinuousAudit audit = open(writer(), Duration.ZERO, 2 * 2)) {
+        reports.add(audit.poll().orElseThrow());
+      }
+    }
+
+    assertThat(reports).allMatch(report -> report.passed() && !report.coverage().afterGap());
+    assertThat(reports)
+        .extracting(report -> report.offsets().ranges().get(0))
+        .containsExactly(new Range(0, 2), new Range(2, 4), new Range(4, 5), new Range(5, 5));
+    AuditReport.Coverage bounded = reports.get(0).coverage();
+    assertThat(bounded.completeUntil().orElseThrow()).isBetween(afterB, bounded.startedAt().minusMillis(1));
+    AuditReport.Coverage idle = reports.get(3).coverage();
+    assertThat(idle.completeUntil()).contains(idle.startedAt());
+    assertThat(status().figures()).containsEntry("audit_ok", 1.0).containsKey("complete_age_seconds");
+  }
+
+  @Test
+  void aHoleAfterTheGoodAuditOfARestoredCopyIsFoundBeforeTheNextAuditIsDue() throws Exception {
+    commit(1, 0);
+    try (ContinuousAudit audit = open(writer(), NEVER_DUE, 100)) {
+      assertThat(audit.poll().orElseThrow().passed()).isTrue();
+      commit(5, 2);
+      assertThat(audit.poll()).isEmpty();
+      assertThat(audit.poll()).as("duplicates and rejects are no missing rows").isEmpty();
+
+      run("DELETE FROM normalized_events WHERE event_id = 'b'");
+      assertThat(audit.poll().orElseThrow().findings().lost()).isOne();
+      assertThat(audit.poll()).as("a failure is not repeated at once").isEmpty();
+    }
+    assertThat(Completeness.of(status()).title()).isEqualTo("Events are missing");
+    assertThat(status().problems()).anyMatch(problem -> problem.contains("'hookline recover'"));
+
+    String audits = writer().text("SELECT * FROM audits", "JSONEachRow");
+    writeCorrectRows();
+    writer().text("INSERT INTO audits FORMAT JSONEachRow\n" + audits, "TSV");
+    assertThat(status().figures()).containsEntry("audit_ok", 0.0);
+    AuditLog.add(Optional.of(writer()), audit(TIMEOUT));
+    assertThat(status().figures()).containsEntry("audit_ok", 1.0).containsEntry("audit_lost", 0.0);
+    assertThat(AuditPosition.read(writer()).ends()).containsEntry(0, 5L);
+  }
+
+  @Test
+  void otherDifferencesAreStoredWhenTheyRepeatAndKeepThePosition() throws Exception {
+    facts.update();
+    run("INSERT INTO fact_teams (org, scope, row_id, version) VALUES ('acme', 'teams', 1, 1)");
+    run("DELETE FROM accounts WHERE true");
+    run("INSERT INTO employee_metrics_hourly SELECT * REPLACE (9 AS pr_opened, 9 AS version) FROM v_employee_windows");
+    writeAgain("'b'", "-5 AS kafka_offset, 0 AS version, generateUUIDv7() AS ingest_block");
+
+    try (ContinuousAudit audit = open(writer(), NEVER_DUE, 100)) {
+      assertThat(audit.poll()).isEmpty();
+      assertThat(audit.poll().orElseThrow().failedFields())
+          .containsExactly(
+              "physical_duplicates",
+              "aggregate_difference",
+              "view_difference",
+              "object_difference",
+              "fact_difference");
+    }
+    assertThat(AuditPosition.read(writer()).ends()).isEmpty();
+    assertThat(Completeness.of(status()).title()).isEqualTo("Audit failed");
+  }
+
+  @Test
+  void aGapIsShownUntilAFullAuditHasPassed() throws Exception {
+    run(
+        "INSERT INTO audits (audited_at, ok, continuous, topic_id, complete_until, report)"
+            + " VALUES ('2024-05-01', true, true, 'replaced', '2024-05-01', '{\"to_offsets\": {\"0\": 3}}')");
+    try (ContinuousAudit audit = open(writer(), NEVER_DUE, 100)) {
+      assertThat(audit.poll().orElseThrow().offsets().size()).isEqualTo(7);
+    }
+    assertThat(status().figures()).containsEntry("audit_gap", 1.0);
+
+    AuditLog.add(Optional.of(writer()), audit(TIMEOUT));
+    assertThat(status().figures()).containsEntry("audit_gap", 0.0);
+  }
+
+  @Test
+  void onlyAManualAuditThatLeavesNothingOutMovesThePosition() throws Exception {
+    assertThat(audit(Optional.of(afterB), TIMEOUT, false).coverage().completeUntil()).isEmpty();
+    assertThat(audit(Optional.of(Instant.EPOCH), TIMEOUT, false).coverage().completeUntil()).isPresent();
+  }
+
+  @Test
+  void tenTimesTheHistoryAtMostDoublesTheRowsRead() throws Exception {
+    addHistory(0, SMALL_HISTORY);
+    long small = rowsRead();
+    addHistory(SMALL_HISTORY, 9 * SMALL_HISTORY);
+    long large = rowsRead();
+
+    System.out.printf("rows read: %d at %d events, %d at ten times as many%n", small, SMALL_HISTORY, large);
+    assertThat(small).isPositive();
+    assertThat(large).isLessThanOrEqualTo(2 * small);
+  }
+
+  /**
+   * Adds earlier records, with negative offsets, to the same month, person and event type. One in
+   * 20 has no time in its payload. The new rows are merged into them, which is the worst case.
+   */
+  private static void addHistory(long first, long count) {
+    String numbers =
+        """
+        (SELECT number, toDateTime64('2024-05-31 00:00:00', 3, 'UTC') - 2 * number AS at
+         FROM numbers(%d, %d) WHERE toStartOfHour(at) <> '2024-05-01 10:00:00')"""
+            .formatted(first, count);
+    for (String insert :
+        List.of(
+            """
+            normalized_events (org, source, event_type, event_id, payload_time, event_time, late,
+                kafka_partition, kafka_offset, person_id, contributions, payload)
+            SELECT 'acme', 'github', ['pull_request', 'push', 'issues'][number % 3 + 1],
+                hex(cityHash64(number)), if(number % 20 = 0, toDateTime64(0, 3, 'UTC'), at),
+                if(number % 20 = 0, at - INTERVAL 30 DAY, at), number % 7 = 0,
+                number % 2, -1 - intDiv(number, 2), toString(number % 100), map('pr_opened', 1), '{}'""",
+            "employee_metrics_hourly (org, source, person_id, hour, pr_opened)"
+                + " SELECT DISTINCT 'acme', 'github', toString(number % 100), toStartOfHour(at), 1",
+            "accounts (org, source, account_id) SELECT 'acme', 'github', toString(number + 100)")) {
+      writer().text("INSERT INTO " + insert + " FROM " + numbers, "TSV");
+    }
+    for (String table : List.of("normalized_events", "employee_metrics_hourly", "accounts")) {
+      writer().text("OPTIMIZE TABLE " + table + " FINAL", "TSV");
+    }
+  }
+
+  private long rowsRead() throws Exception {
+    run("TRUNCATE TABLE audits");
+    EmbeddedClickHouse server = STACK.clickHouse();
+    try (RowCountingProxy proxy = new RowCountingProxy(server.httpUrl())) {
+      ClickHouseClient counted =
+          new ClickHouseClient(proxy.address(), EmbeddedClickHouse.WRITER, server.writerPassword(), DATABASE);
+      try (ContinuousAudit audit = open(counted, NEVER_DUE, 100)) {
+        AuditReport report = audit.poll().orElseThrow();
+        assertThat(report.passed()).isTrue();
+        assertThat(report.aggregates().cells()).isOne();
+      }
+      return proxy.rowsRead();
+    }
+  }
+
+  private ContinuousAudit open(ClickHouseClient client, Duration interval, int maxRecords) {
+    Connections others = connections(STACK.clickHouse().httpUrl());
+    Connections connections = new Connections(others.kafka(), others.flink(), client);
+    return new ContinuousAudit(connections, facts, interval, maxRecords, new FakeSleeper());
+  }
+
+  private static Status status() {
+    URI down = URI.create("http://127.0.0.1:1");
+    ClickHouseClient reader = connections(STACK.clickHouse().httpUrl()).clickHouse();
+    return new StatusReader(Optional.empty(), down, Optional.empty(), down, reader, Optional.empty()).read();
+  }
+}

@@ -1,0 +1,77 @@
+package dev.hookline.worker;
+
+import dev.hookline.audit.AuditReport;
+import dev.hookline.audit.ContinuousAudit;
+import dev.hookline.clients.Connections;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.flink.FlinkClient;
+import dev.hookline.factstore.FactStore;
+import java.time.Duration;
+import org.apache.kafka.common.KafkaException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the {@link ContinuousAudit}. An outage of Kafka, the job or ClickHouse does not fail the
+ * task, because the status reports that already. It becomes a warning if it lasts.
+ */
+final class AuditTask implements Task {
+
+  /** Between two looks for missing rows. */
+  static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
+
+  private static final Logger LOG = LoggerFactory.getLogger(AuditTask.class);
+  private static final Duration MAX_SILENT_OUTAGE = Duration.ofMinutes(5);
+
+  private final WorkerConfig config;
+  private final FactStore facts;
+  private @Nullable ContinuousAudit audit;
+  private long lastSuccessNanos = System.nanoTime();
+  private String error = "";
+
+  AuditTask(WorkerConfig config, FactStore facts) {
+    this.config = config;
+    this.facts = facts;
+  }
+
+  @Override
+  public void runOnce() throws InterruptedException {
+    try {
+      audit = audit == null ? open() : audit;
+      audit.poll().filter(report -> !report.passed()).ifPresent(AuditTask::logFailure);
+      lastSuccessNanos = System.nanoTime();
+      error = "";
+    } catch (HooklineException | KafkaException e) {
+      if (error.isEmpty()) {
+        LOG.info("cannot audit now: {}", e.getMessage());
+      }
+      error = "cannot audit: " + e.getMessage();
+    }
+  }
+
+  private ContinuousAudit open() {
+    Connections connections =
+        new Connections(
+            config.kafka(),
+            new FlinkClient(config.flink()),
+            config.clickhouse().writer().orElseThrow());
+    return new ContinuousAudit(connections, facts, config.audit().interval());
+  }
+
+  private static void logFailure(AuditReport report) {
+    LOG.error("audit failed: {}", report.toJson());
+  }
+
+  @Override
+  public String warning() {
+    return System.nanoTime() - lastSuccessNanos > MAX_SILENT_OUTAGE.toNanos() ? error : "";
+  }
+
+  @Override
+  public void close() {
+    if (audit != null) {
+      audit.close();
+    }
+  }
+}
