@@ -1,5 +1,5 @@
 # The worker's settings (docs/guides/worker.md).
-# It keeps the facts current, which needs the writer's password.
+# It keeps the facts current and audits new events, which needs the writer's password.
 # With an outbox it runs the rules in rules/ and sends their messages.
 # With a token in apis.yaml it requests missed deliveries from GitHub.
 listen: "${HOOKLINE_WORKER_HOST:-127.0.0.1}:${HOOKLINE_WORKER_PORT:-8084}"

@@ -30,7 +30,8 @@ public final class AuditQueries {
   private static final int MAX_TIME_RANGES = 32;
 
   /** The expression of the skip index by_hour, and of v_employee_late_hours. */
-  private static final String EVENT_HOUR = "toDateTime64(toStartOfHour(event_time, 'UTC'), 3, 'UTC')";
+  private static final String EVENT_HOUR =
+      "toDateTime64(toStartOfHour(event_time, 'UTC'), 3, 'UTC')";
 
   /** Providers whose metrics can be recounted, each by a file in {@code /audit/recount}. */
   private static final List<String> RECOUNTED =
@@ -124,7 +125,9 @@ public final class AuditQueries {
     return ranges.toString();
   }
 
-  /** Selects kafka_partition and kafka_offset of the rows and rejects within the audited offsets. */
+  /**
+   * Selects kafka_partition and kafka_offset of the rows and rejects within the audited offsets.
+   */
   public String storedOffsets() {
     return fill("stored_offsets");
   }

@@ -104,7 +104,8 @@ public record StatusReport(
             : "no checkpoint known";
     List<String> lines = new ArrayList<>();
     Completeness data = Completeness.of(status);
-    lines.add("data        " + data.title() + (data.until() == null ? "" : ", until " + data.until()));
+    lines.add(
+        "data        " + data.title() + (data.until() == null ? "" : ", until " + data.until()));
     lines.add("job         " + String.join(", ", status.jobState(), lag, checkpoint));
     status.facts().ifPresent(facts -> lines.add("facts       " + factsLine(facts)));
     Map<String, List<String>> tasksByState = new TreeMap<>();

@@ -141,7 +141,8 @@ public final class Audit {
     return comparison;
   }
 
-  private AuditReport run(WebhookLog log, OffsetRanges offsets, Instant startedAt, Future<AuditComparison> records)
+  private AuditReport run(
+      WebhookLog log, OffsetRanges offsets, Instant startedAt, Future<AuditComparison> records)
       throws InterruptedException, ExecutionException {
     AuditQueries queries =
         new AuditQueries(clickHouse.database(), Topics.WEBHOOK_EVENTS, offsets, since.isPresent());
@@ -243,7 +244,8 @@ public final class Audit {
   }
 
   /** Adds the rejects and rows within the offsets. */
-  static void addRows(ClickHouseClient clickHouse, AuditQueries queries, AuditComparison comparison) {
+  static void addRows(
+      ClickHouseClient clickHouse, AuditQueries queries, AuditComparison comparison) {
     clickHouse.rows(
         queries.rejectedRows(),
         row ->

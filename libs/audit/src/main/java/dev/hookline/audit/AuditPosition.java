@@ -54,7 +54,8 @@ record AuditPosition(String topicId, Map<Integer, Long> ends, Instant completeUn
     ranges.replaceAll(
         (partition, all) -> {
           long from = Math.max(all.from(), end(log, partition));
-          long to = Math.min(Math.min(all.to(), from + share), committed.getOrDefault(partition, 0L));
+          long to =
+              Math.min(Math.min(all.to(), from + share), committed.getOrDefault(partition, 0L));
           return new Range(from, Math.max(from, to));
         });
     return new OffsetRanges(log.topicId(), ranges);

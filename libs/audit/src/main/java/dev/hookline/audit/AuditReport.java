@@ -139,7 +139,9 @@ public record AuditReport(
       return Verdict.FAILED;
     }
     // For the worker, no new record is a result: the earlier audits still cover everything.
-    return findings.accepted() == 0 && !coverage.continuous() ? Verdict.NOTHING_COMPARED : Verdict.PASSED;
+    return findings.accepted() == 0 && !coverage.continuous()
+        ? Verdict.NOTHING_COMPARED
+        : Verdict.PASSED;
   }
 
   /** Returns true if the job settled, something was compared, and nothing differs. */

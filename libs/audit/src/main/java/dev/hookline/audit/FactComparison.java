@@ -54,7 +54,10 @@ final class FactComparison {
 
   /** Compares the scopes that {@code differences} computes. */
   FactComparison(
-      ClickHouseClient clickHouse, Supplier<List<Mismatch>> differences, Duration timeout, Sleeper sleeper) {
+      ClickHouseClient clickHouse,
+      Supplier<List<Mismatch>> differences,
+      Duration timeout,
+      Sleeper sleeper) {
     this.clickHouse = clickHouse;
     this.differences = differences;
     this.progress = new FactProgress(clickHouse);

@@ -120,11 +120,13 @@ final class IncrementalAudit {
     if (!settling.await(offsets, JOB_TIMEOUT)) {
       throw HooklineException.error(settling.reason());
     }
-    FactComparison.Result result = scopes.isEmpty() ? FactComparison.Result.NONE : comparison.run(before);
+    FactComparison.Result result =
+        scopes.isEmpty() ? FactComparison.Result.NONE : comparison.run(before);
     // Facts that are behind are no finding: the status shows their age.
     return result.unsettled().isEmpty()
         ? result
-        : new FactComparison.Result(new AuditReport.Facts(0, scopes.size()), List.of(), Optional.empty());
+        : new FactComparison.Result(
+            new AuditReport.Facts(0, scopes.size()), List.of(), Optional.empty());
   }
 
   private List<Scope> scopes(long turn) {

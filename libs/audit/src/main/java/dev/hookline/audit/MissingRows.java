@@ -33,7 +33,9 @@ final class MissingRows {
     this.clickHouse = clickHouse;
   }
 
-  /** Returns whether a record has no row, is not rejected, and is no duplicate of a stored event. */
+  /**
+   * Returns whether a record has no row, is not rejected, and is no duplicate of a stored event.
+   */
   boolean anyIn(WebhookLog log, OffsetRanges offsets) {
     duplicates.removeIf(known -> !offsets.contains(known.partition, known.offset));
     if (offsets.size() == 0) {

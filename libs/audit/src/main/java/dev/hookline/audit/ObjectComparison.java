@@ -57,7 +57,8 @@ public final class ObjectComparison implements AutoCloseable {
    * in its version or a newer one. The content of the rows is not compared.
    */
   static List<ObjectFindings> byKeys(ClickHouseClient clickHouse, OffsetRanges offsets) {
-    try (var comparison = new ObjectComparison(clickHouse, Optional.of(offsets), true, step -> {})) {
+    try (var comparison =
+        new ObjectComparison(clickHouse, Optional.of(offsets), true, step -> {})) {
       return comparison.compare(page -> offsets.containsSql());
     }
   }

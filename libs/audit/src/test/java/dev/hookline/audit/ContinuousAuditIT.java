@@ -41,10 +41,13 @@ class ContinuousAuditIT extends AuditedLog {
         .extracting(report -> report.offsets().ranges().get(0))
         .containsExactly(new Range(0, 2), new Range(2, 4), new Range(4, 5), new Range(5, 5));
     AuditReport.Coverage bounded = reports.get(0).coverage();
-    assertThat(bounded.completeUntil().orElseThrow()).isBetween(afterB, bounded.startedAt().minusMillis(1));
+    assertThat(bounded.completeUntil().orElseThrow())
+        .isBetween(afterB, bounded.startedAt().minusMillis(1));
     AuditReport.Coverage idle = reports.get(3).coverage();
     assertThat(idle.completeUntil()).contains(idle.startedAt());
-    assertThat(status().figures()).containsEntry("audit_ok", 1.0).containsKey("complete_age_seconds");
+    assertThat(status().figures())
+        .containsEntry("audit_ok", 1.0)
+        .containsKey("complete_age_seconds");
   }
 
   @Test
@@ -77,7 +80,8 @@ class ContinuousAuditIT extends AuditedLog {
     facts.update();
     run("INSERT INTO fact_teams (org, scope, row_id, version) VALUES ('acme', 'teams', 1, 1)");
     run("DELETE FROM accounts WHERE true");
-    run("INSERT INTO employee_metrics_hourly SELECT * REPLACE (9 AS pr_opened, 9 AS version) FROM v_employee_windows");
+    run(
+        "INSERT INTO employee_metrics_hourly SELECT * REPLACE (9 AS pr_opened, 9 AS version) FROM v_employee_windows");
     writeAgain("'b'", "-5 AS kafka_offset, 0 AS version, generateUUIDv7() AS ingest_block");
 
     try (ContinuousAudit audit = open(writer(), NEVER_DUE, 100)) {
@@ -111,7 +115,8 @@ class ContinuousAuditIT extends AuditedLog {
   @Test
   void onlyAManualAuditThatLeavesNothingOutMovesThePosition() throws Exception {
     assertThat(audit(Optional.of(afterB), TIMEOUT, false).coverage().completeUntil()).isEmpty();
-    assertThat(audit(Optional.of(Instant.EPOCH), TIMEOUT, false).coverage().completeUntil()).isPresent();
+    assertThat(audit(Optional.of(Instant.EPOCH), TIMEOUT, false).coverage().completeUntil())
+        .isPresent();
   }
 
   @Test
@@ -121,7 +126,8 @@ class ContinuousAuditIT extends AuditedLog {
     addHistory(SMALL_HISTORY, 9 * SMALL_HISTORY);
     long large = rowsRead();
 
-    System.out.printf("rows read: %d at %d events, %d at ten times as many%n", small, SMALL_HISTORY, large);
+    System.out.printf(
+        "rows read: %d at %d events, %d at ten times as many%n", small, SMALL_HISTORY, large);
     assertThat(small).isPositive();
     assertThat(large).isLessThanOrEqualTo(2 * small);
   }
@@ -160,7 +166,8 @@ class ContinuousAuditIT extends AuditedLog {
     EmbeddedClickHouse server = STACK.clickHouse();
     try (RowCountingProxy proxy = new RowCountingProxy(server.httpUrl())) {
       ClickHouseClient counted =
-          new ClickHouseClient(proxy.address(), EmbeddedClickHouse.WRITER, server.writerPassword(), DATABASE);
+          new ClickHouseClient(
+              proxy.address(), EmbeddedClickHouse.WRITER, server.writerPassword(), DATABASE);
       try (ContinuousAudit audit = open(counted, NEVER_DUE, 100)) {
         AuditReport report = audit.poll().orElseThrow();
         assertThat(report.passed()).isTrue();
@@ -179,6 +186,8 @@ class ContinuousAuditIT extends AuditedLog {
   private static Status status() {
     URI down = URI.create("http://127.0.0.1:1");
     ClickHouseClient reader = connections(STACK.clickHouse().httpUrl()).clickHouse();
-    return new StatusReader(Optional.empty(), down, Optional.empty(), down, reader, Optional.empty()).read();
+    return new StatusReader(
+            Optional.empty(), down, Optional.empty(), down, reader, Optional.empty())
+        .read();
   }
 }

@@ -31,7 +31,8 @@ final class RowCountingProxy implements AutoCloseable {
       HttpRequest request =
           HttpRequest.newBuilder(URI.create(clickHouse + exchange.getRequestURI()))
               .header("Authorization", exchange.getRequestHeaders().getFirst("Authorization"))
-              .POST(HttpRequest.BodyPublishers.ofByteArray(exchange.getRequestBody().readAllBytes()))
+              .POST(
+                  HttpRequest.BodyPublishers.ofByteArray(exchange.getRequestBody().readAllBytes()))
               .build();
       var response = client.send(request, HttpResponse.BodyHandlers.ofByteArray());
       String summary = response.headers().firstValue("X-ClickHouse-Summary").orElse("{}");

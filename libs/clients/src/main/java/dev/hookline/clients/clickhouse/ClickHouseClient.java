@@ -74,7 +74,12 @@ public final class ClickHouseClient {
   }
 
   private ClickHouseClient(
-      URI url, String user, String password, String database, Duration timeout, Map<String, String> commonSettings) {
+      URI url,
+      String user,
+      String password,
+      String database,
+      Duration timeout,
+      Map<String, String> commonSettings) {
     this.commonSettings = commonSettings;
     this.url = url;
     this.user = user;

@@ -9,9 +9,9 @@ import java.util.Map;
 record AuditProbe(ClickHouseClient clickHouse) {
 
   /**
-   * An audit that did not settle, or had nothing to compare, is inconclusive. A failure counts until
-   * a passed audit has covered its records. The worker's audits cover only the worker's failures,
-   * which they retry. A gap counts until a full audit has passed.
+   * An audit that did not settle, or had nothing to compare, is inconclusive. A failure counts
+   * until a passed audit has covered its records. The worker's audits cover only the worker's
+   * failures, which they retry. A gap counts until a full audit has passed.
    */
   private static final String AUDITS =
       """
