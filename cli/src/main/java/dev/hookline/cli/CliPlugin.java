@@ -1,5 +1,6 @@
 package dev.hookline.cli;
 
+import dev.hookline.recovery.JobControl;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
@@ -15,6 +16,11 @@ public interface CliPlugin {
 
   /** Returns the installation that this plugin runs on this machine, if it is up. */
   default Optional<LocalInstallation> localInstallation(CliContext context) {
+    return Optional.empty();
+  }
+
+  /** Returns the control of the job of {@link #localInstallation}. */
+  default Optional<JobControl> localJob(CliContext context) {
     return Optional.empty();
   }
 

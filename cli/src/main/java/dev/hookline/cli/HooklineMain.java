@@ -12,6 +12,7 @@ import dev.hookline.cli.command.PanelCommand;
 import dev.hookline.cli.command.QueryCommand;
 import dev.hookline.cli.command.RebuildCommand;
 import dev.hookline.cli.command.ReconcileCommand;
+import dev.hookline.cli.command.RecoverCommand;
 import dev.hookline.cli.command.RejectsCommand;
 import dev.hookline.cli.command.ReportCommand;
 import dev.hookline.cli.command.StatusCommand;
@@ -52,6 +53,7 @@ import picocli.CommandLine.ScopeType;
       QueryCommand.class,
       AuditCommand.class,
       RebuildCommand.class,
+      RecoverCommand.class,
       RejectsCommand.class,
       AlertsCommand.class,
       OutboxCommand.class,

@@ -16,7 +16,7 @@ public record LocalInstallation(Path file, String phase, List<LocalProcess> proc
    * One of its processes.
    *
    * @param name such as {@code kafka} or {@code flink-tm-1}
-   * @param state {@code up} or {@code restarting}
+   * @param state {@code up}, {@code restarting}, or {@code stopped} for a recovery
    */
   public record LocalProcess(String name, String state, long pid) {}
 

@@ -2,6 +2,7 @@ package dev.hookline.jobs;
 
 import dev.hookline.config.SettingException;
 import dev.hookline.config.Settings;
+import dev.hookline.jobs.bootstrap.ClickHouseState;
 import dev.hookline.jobs.source.WebhookSource;
 import dev.hookline.provider.WebhookNormalizer;
 import java.nio.file.Path;
@@ -78,6 +79,7 @@ public final class WebhookAnalyticsMain {
         WebhookSource.of(config.kafka()),
         WebhookSource.inspector(config.kafka()),
         new WebhookNormalizer(config.lateness()),
+        new ClickHouseState(config),
         WebhookSinks.of(config));
   }
 

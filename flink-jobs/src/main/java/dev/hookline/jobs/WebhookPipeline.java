@@ -1,6 +1,8 @@
 package dev.hookline.jobs;
 
 import dev.hookline.contract.Topics;
+import dev.hookline.jobs.bootstrap.BootstrapOperator;
+import dev.hookline.jobs.bootstrap.StoredState;
 import dev.hookline.jobs.decode.DecodeWebhook;
 import dev.hookline.jobs.dedup.DropDuplicates;
 import dev.hookline.jobs.metrics.Contribution;
@@ -59,6 +61,7 @@ public final class WebhookPipeline {
    * Adds the job to an environment, which the caller executes.
    *
    * @param topic reads the topic's metadata, which {@link TopicGuard} compares with its state
+   * @param stored the state of a job that starts without a checkpoint
    */
   public static void define(
       StreamExecutionEnvironment env,
@@ -66,6 +69,7 @@ public final class WebhookPipeline {
       Source<KafkaRecord, ?, ?> source,
       TopicInspector.Factory topic,
       Normalizer normalizer,
+      StoredState stored,
       WebhookSinks sinks) {
     Duration maxRecordAge = config.kafka().maxRecordAge();
     TypeInformation<NormalizedEvent> eventType = ObjectTypeInfo.event();
@@ -86,8 +90,10 @@ public final class WebhookPipeline {
     SingleOutputStreamOperator<NormalizedEvent> events =
         decoded
             .keyBy(event -> event.identity().toString(), Types.STRING)
-            .process(new DropDuplicates(config.dedupHorizon(), REJECTS))
-            .returns(eventType)
+            .transform(
+                OperatorIds.DEDUP,
+                eventType,
+                new BootstrapOperator<>(new DropDuplicates(config.dedupHorizon(), REJECTS), stored))
             .uid(OperatorIds.DEDUP)
             .name(OperatorIds.DEDUP);
     events.sinkTo(sinks.events()).uid(OperatorIds.EVENTS_SINK).name(OperatorIds.EVENTS_SINK);
@@ -105,12 +111,13 @@ public final class WebhookPipeline {
             .uid(OperatorIds.CONTRIBUTIONS)
             .name(OperatorIds.CONTRIBUTIONS)
             .keyBy(HourlyMetrics::key, Types.TUPLE(Types.STRING, Types.STRING, Types.STRING))
-            .process(
-                new HourlyMetrics(
+            .transform(
+                OperatorIds.HOURLY_METRICS,
+                TypeInformation.of(PersonHour.class),
+                new BootstrapOperator<>(new HourlyMetrics(
                     config.windows().lateness().plus(maxRecordAge),
                     config.windows().fireInterval(),
-                    REJECTS))
-            .returns(PersonHour.class)
+                    REJECTS), stored))
             .uid(OperatorIds.HOURLY_METRICS)
             .name(OperatorIds.HOURLY_METRICS);
     hours.sinkTo(sinks.hours()).uid(OperatorIds.HOURS_SINK).name(OperatorIds.HOURS_SINK);

@@ -1,5 +1,6 @@
 package dev.hookline.jobs;
 
+import dev.hookline.jobs.bootstrap.ClickHouseState;
 import dev.hookline.jobs.source.WebhookSource;
 import dev.hookline.provider.WebhookNormalizer;
 import java.nio.file.Path;
@@ -73,6 +74,7 @@ final class RunningJob {
         WebhookSource.of(config.kafka()),
         WebhookSource.inspector(config.kafka()),
         new WebhookNormalizer(config.lateness()),
+        new ClickHouseState(config),
         WebhookSinks.of(config));
     JobClient client = env.executeAsync(WebhookAnalyticsMain.JOB_NAME);
     return new RunningJob(cluster, client, directory.resolve("savepoints"));

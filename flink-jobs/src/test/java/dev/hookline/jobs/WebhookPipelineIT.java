@@ -174,6 +174,27 @@ class WebhookPipelineIT extends PipelineFixture {
     job.cancel();
     startFrom(null); // without state, reads the new topic from the beginning
     awaitEvents(2);
+    assertThat(tables.value("SELECT uniqExactIf(topic_id, topic_id <> '') FROM v_events"))
+        .isEqualTo("2");
+  }
+
+  @Test
+  void aStartWithoutStateContinuesFromTheStoredEventsThatKafkaHasLost() throws Exception {
+    append(merged("a", threeHoursAgo), merged("b", threeHoursAgo), merged("c", threeHoursAgo));
+    awaitEvents(3);
+    job.stop();
+    topic.recreate(3);
+    append(merged("a", threeHoursAgo), merged("b", threeHoursAgo), merged("d", threeHoursAgo));
+    append(merged("c", threeHoursAgo).body("{\"other\":1}"));
+    startFrom(null);
+    awaitEvents(4);
+    awaitWindowed(4);
+    job.stop();
+    assertThat(tables.lines("SELECT events, pr_merged FROM v_employee_windows"))
+        .containsExactly("4\t4");
+    assertThat(tables.value("SELECT sum(events) FROM v_events_by_hour")).isEqualTo("4");
+    assertThat(tables.lines("SELECT event_id, reason FROM v_rejected_events"))
+        .containsExactly("c\tidentity_conflict");
   }
 
   @Test

@@ -1,9 +1,12 @@
 package dev.hookline.jobs.dedup;
 
+import dev.hookline.jobs.bootstrap.Bootstrappable;
+import dev.hookline.jobs.bootstrap.StoredState;
 import dev.hookline.jobs.reject.Reject;
 import dev.hookline.provider.NormalizedEvent;
 import java.time.Instant;
 import java.util.HexFormat;
+import java.util.function.Predicate;
 import org.apache.flink.api.common.functions.OpenContext;
 import org.apache.flink.api.common.state.StateTtlConfig;
 import org.apache.flink.api.common.state.StateTtlConfig.StateVisibility;
@@ -12,6 +15,7 @@ import org.apache.flink.api.common.state.ValueState;
 import org.apache.flink.api.common.state.ValueStateDescriptor;
 import org.apache.flink.api.common.typeinfo.TypeInformation;
 import org.apache.flink.metrics.Counter;
+import org.apache.flink.streaming.api.TimerService;
 import org.apache.flink.streaming.api.functions.KeyedProcessFunction;
 import org.apache.flink.util.Collector;
 import org.apache.flink.util.OutputTag;
@@ -34,7 +38,8 @@ import org.apache.flink.util.OutputTag;
  * repeats an event forever cannot keep its state alive. Expired state is never returned.
  */
 public final class DropDuplicates
-    extends KeyedProcessFunction<String, NormalizedEvent, NormalizedEvent> {
+    extends KeyedProcessFunction<String, NormalizedEvent, NormalizedEvent>
+    implements Bootstrappable<String> {
   private static final long serialVersionUID = 1L;
 
   /** Metric: dropped duplicates. */
@@ -78,6 +83,17 @@ public final class DropDuplicates
     first = getRuntimeContext().getState(descriptor);
     droppedTotal = getRuntimeContext().getMetricGroup().counter(DROPPED_COUNTER);
     conflictTotal = getRuntimeContext().getMetricGroup().counter(CONFLICT_COUNTER);
+  }
+
+  @Override
+  public void bootstrap(StoredState stored, Predicate<String> selectKey, TimerService timers)
+      throws Exception {
+    stored.identities(
+        (identity, delivery) -> {
+          if (selectKey.test(identity)) {
+            first.update(delivery);
+          }
+        });
   }
 
   @Override

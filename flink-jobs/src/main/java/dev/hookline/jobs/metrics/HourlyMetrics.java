@@ -2,12 +2,15 @@ package dev.hookline.jobs.metrics;
 
 import dev.hookline.contract.RejectReason;
 import dev.hookline.contract.Topics;
+import dev.hookline.jobs.bootstrap.Bootstrappable;
+import dev.hookline.jobs.bootstrap.StoredState;
 import dev.hookline.jobs.reject.Reject;
 import dev.hookline.provider.Lateness;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.apache.flink.api.common.functions.OpenContext;
 import org.apache.flink.api.common.state.MapState;
 import org.apache.flink.api.common.state.MapStateDescriptor;
@@ -18,6 +21,7 @@ import org.apache.flink.api.common.typeinfo.Types;
 import org.apache.flink.api.java.tuple.Tuple3;
 import org.apache.flink.metrics.Counter;
 import org.apache.flink.streaming.api.TimeDomain;
+import org.apache.flink.streaming.api.TimerService;
 import org.apache.flink.streaming.api.functions.KeyedProcessFunction;
 import org.apache.flink.util.Collector;
 import org.apache.flink.util.OutputTag;
@@ -36,7 +40,8 @@ import org.apache.flink.util.OutputTag;
  * last removed hour is kept in state, because a restart loses the watermark.
  */
 public final class HourlyMetrics
-    extends KeyedProcessFunction<Tuple3<String, String, String>, Contribution, PersonHour> {
+    extends KeyedProcessFunction<Tuple3<String, String, String>, Contribution, PersonHour>
+    implements Bootstrappable<Tuple3<String, String, String>> {
   private static final long serialVersionUID = 1L;
 
   /** Metric: contributions that arrived after their hour's state was removed. */
@@ -84,6 +89,20 @@ public final class HourlyMetrics
     expiredTotal = getRuntimeContext().getMetricGroup().counter(EXPIRED_COUNTER);
   }
 
+  /** Each hour is emitted again, because the last job may have ended before its last change. */
+  @Override
+  public void bootstrap(
+      StoredState stored, Predicate<Tuple3<String, String, String>> selectKey, TimerService timers)
+      throws Exception {
+    stored.hours(
+        row -> {
+          if (selectKey.test(Tuple3.of(row.org(), row.source(), row.personId()))) {
+            timers.registerEventTimeTimer(Lateness.endOf(row.hour()) + retentionMillis);
+            update(row.hour(), row.totals(), timers);
+          }
+        });
+  }
+
   @Override
   public void processElement(Contribution contribution, Context context, Collector<PersonHour> out)
       throws Exception {
@@ -99,13 +118,15 @@ public final class HourlyMetrics
       totals = HourTotals.NONE;
       context.timerService().registerEventTimeTimer(Lateness.endOf(hour) + retentionMillis);
     }
-    hours.put(hour, totals.plus(contribution.amounts()));
+    update(hour, totals.plus(contribution.amounts()), context.timerService());
+  }
+
+  private void update(long hour, HourTotals totals, TimerService timers) throws Exception {
+    hours.put(hour, totals);
     if (!changed.contains(hour)) {
       changed.put(hour, true);
-      long now = context.timerService().currentProcessingTime();
-      context
-          .timerService()
-          .registerProcessingTimeTimer((now / fireIntervalMillis + 1) * fireIntervalMillis);
+      long now = timers.currentProcessingTime();
+      timers.registerProcessingTimeTimer((now / fireIntervalMillis + 1) * fireIntervalMillis);
     }
   }
 

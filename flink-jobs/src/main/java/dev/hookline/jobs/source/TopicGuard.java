@@ -173,8 +173,7 @@ public final class TopicGuard extends AbstractStreamOperator<KafkaRecord>
               + topicId
               + ", the broker has id "
               + live
-              + ". The job has stopped reading. Start without state to read the new topic from its"
-              + " beginning");
+              + ". The job has stopped reading. Run 'hookline recover' to read the new topic");
     }
   }
 
@@ -199,8 +198,8 @@ public final class TopicGuard extends AbstractStreamOperator<KafkaRecord>
               + range.beginning()
               + ": "
               + (range.beginning() - next)
-              + " records were deleted unread. The job has stopped reading. Start without state"
-              + " to read the remaining records");
+              + " records were deleted unread. The job has stopped reading. Run 'hookline"
+              + " recover' to read the remaining records");
     }
     if (next > range.end()) {
       throw new TopicValidationException(
@@ -210,8 +209,8 @@ public final class TopicGuard extends AbstractStreamOperator<KafkaRecord>
               + next
               + ", but the log ends at "
               + range.end()
-              + ": records that the job has read were lost. The job has stopped reading. Start"
-              + " without state to read the remaining records");
+              + ": records that the job has read were lost. The job has stopped reading. Delete the"
+              + " topic, because its offsets would be used twice, and run 'hookline recover'");
     }
   }
 

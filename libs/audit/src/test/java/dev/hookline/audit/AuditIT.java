@@ -19,6 +19,19 @@ import org.junit.jupiter.api.Test;
 class AuditIT extends AuditedLog {
 
   @Test
+  void rowsOfAnEarlierTopicAreNotInventedAndAccountForTheirRedeliveries() throws Exception {
+    run(
+        "INSERT INTO normalized_events (org, source, event_id, topic_id, kafka_offset, ingest_block)"
+            + " SELECT 'acme', 'github', toString(number), 'earlier', number, generateUUIDv7()"
+            + " FROM numbers(7)");
+    writeAgain("'b'", "'earlier' AS topic_id, 2 AS version, 2 AS kafka_offset");
+    run("OPTIMIZE TABLE normalized_events FINAL");
+    AuditComparison.Findings findings = audit(TIMEOUT).findings();
+    assertThat(List.of(findings.lost(), findings.invented(), findings.payloadMismatch()))
+        .containsOnly(0L);
+  }
+
+  @Test
   void correctRowsPass() throws Exception {
     AuditReport report = audit(Duration.ofSeconds(60));
     assertThat(report.examples()).isEmpty();

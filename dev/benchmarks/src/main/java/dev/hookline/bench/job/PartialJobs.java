@@ -10,6 +10,7 @@ import dev.hookline.jobs.JobConfig;
 import dev.hookline.jobs.WebhookAnalyticsMain;
 import dev.hookline.jobs.WebhookPipeline;
 import dev.hookline.jobs.WebhookSinks;
+import dev.hookline.jobs.bootstrap.StoredState;
 import dev.hookline.jobs.objects.ObjectTypeInfo;
 import dev.hookline.jobs.source.KafkaRecord;
 import dev.hookline.jobs.source.WebhookSource;
@@ -52,6 +53,7 @@ public final class PartialJobs {
               WebhookSource.of(config.kafka()),
               WebhookSource.inspector(config.kafka()),
               new WebhookNormalizer(config.lateness()),
+        StoredState.EMPTY,
               new WebhookSinks(
                   new DiscardingSink<>(),
                   new DiscardingSink<>(),

@@ -3,7 +3,9 @@ package dev.hookline.standalone.command;
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.CliPlugin;
 import dev.hookline.cli.LocalInstallation;
+import dev.hookline.recovery.JobControl;
 import dev.hookline.standalone.supervisor.Home;
+import dev.hookline.standalone.supervisor.LocalJob;
 import dev.hookline.standalone.supervisor.StackState;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +18,11 @@ public final class StandalonePlugin implements CliPlugin {
   @Override
   public List<Class<?>> commands() {
     return List.of(UpCommand.class, DownCommand.class, LogsCommand.class);
+  }
+
+  @Override
+  public Optional<JobControl> localJob(CliContext context) {
+    return Optional.of(new LocalJob(new Home(context.home())));
   }
 
   @Override

@@ -38,6 +38,7 @@ final class LocalStack implements AutoCloseable {
   // Another thread may call close() during start().
   private final Map<Program, ServerProcess> programs = new ConcurrentSkipListMap<>();
   private volatile @Nullable ServerGroup servers;
+  private boolean createdDatabase;
 
   LocalStack(CliContext context, StackSettings settings, Consumer<String> progress) {
     this.context = context;
@@ -73,7 +74,12 @@ final class LocalStack implements AutoCloseable {
 
   private void migrate(Installation installation) {
     progress.accept("Migrating ...");
-    Migrations.apply(installation);
+    createdDatabase = Migrations.apply(installation).stream().anyMatch(l -> l.contains("V001_"));
+  }
+
+  /** Whether {@link #start} found ClickHouse without Hookline's tables. */
+  boolean createdDatabase() {
+    return createdDatabase;
   }
 
   private void startFlinkWithJob() {

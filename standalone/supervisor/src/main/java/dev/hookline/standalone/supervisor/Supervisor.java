@@ -141,19 +141,46 @@ public final class Supervisor implements AutoCloseable {
 
   private void run() {
     Runtime.getRuntime().addShutdownHook(exitHook);
+    LocalJob localJob = new LocalJob(home);
+    boolean interrupted = localJob.release();
+    boolean hadState = localJob.hasState();
     stack.start(installation);
     synchronized (this) {
       if (closing.get()) {
         throw HooklineException.error("stopped while starting");
       }
-      watchdog = new Watchdog(stack.processes(), this::processesChanged);
+      watchdog = new Watchdog(stack.processes(), localJob::holds, this::processesChanged);
     }
     processesChanged();
-    step("Waiting for the job ...");
-    FlinkResult<FlinkClient.Job> job = FlinkResult.await(JOB_TIMEOUT, flinkRest::runningJob);
-    jobFailure = job.value().isPresent() ? Optional.empty() : Optional.of(job.reason());
-    String message = jobFailure.map(text -> "the job does not run: " + text).orElse("");
+    jobFailure = FlinkResult.await(JOB_TIMEOUT, this::pollJob).value().orElseGet(this::whyNoJob);
+    String message =
+        jobFailure
+            .map(text -> "the job does not run: " + text)
+            .orElse(advice(hadState && stack.createdDatabase(), interrupted));
     update(now -> now.with(Phase.READY, message));
+  }
+
+  /** Has a value once the job runs, or fails in a way that no restart ends. */
+  private FlinkResult<Optional<String>> pollJob() {
+    Optional<String> reason = whyNoJob();
+    if (reason.isEmpty() || reason.get().contains("'hookline recover'")) {
+      return FlinkResult.of(reason);
+    }
+    step("Waiting for the job: " + reason.get());
+    return FlinkResult.none(reason.get());
+  }
+
+  private Optional<String> whyNoJob() {
+    FlinkResult<FlinkClient.Job> job = flinkRest.runningJob();
+    return job.value().isPresent() ? Optional.empty() : Optional.of(job.reason());
+  }
+
+  private static String advice(boolean databaseLost, boolean recoveryInterrupted) {
+    if (databaseLost) {
+      return "ClickHouse was empty, but the job has run before: earlier events are missing. Run"
+          + " './hookline recover --backup latest', or without --backup if there is none";
+    }
+    return recoveryInterrupted ? "a recovery was interrupted: run './hookline recover' again" : "";
   }
 
   /** The stack as the commands see it. */
@@ -267,11 +294,16 @@ public final class Supervisor implements AutoCloseable {
                         service ->
                             new LocalProcess(
                                 service.name(),
-                                service.isAlive() && !watchdog.isRestarting(service.name())
-                                    ? "up"
-                                    : "restarting",
+                                stateOf(service),
                                 service.pid()))
                     .toList()));
+  }
+
+  private String stateOf(Service service) {
+    if (watchdog.isStopped(service.name())) {
+      return LocalJob.STOPPED;
+    }
+    return service.isAlive() && !watchdog.isRestarting(service.name()) ? "up" : "restarting";
   }
 
   private synchronized void update(UnaryOperator<StackState> change) {

@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,12 +27,20 @@ final class Watchdog implements AutoCloseable {
   private static final long INTERRUPT_TIMEOUT_SECONDS = 30;
 
   private final Set<String> restarting = ConcurrentHashMap.newKeySet();
+  private final Set<String> stopped = ConcurrentHashMap.newKeySet();
+  private final Predicate<String> held;
   private final Runnable changed;
   private final ScheduledExecutorService threads;
   private volatile boolean stopping;
 
-  /** Starts to watch. Calls {@code changed} when a process dies or is up again. */
-  Watchdog(List<Service> services, Runnable changed) {
+  /**
+   * Starts to watch.
+   *
+   * @param held whether the process of a name must be killed, and stay stopped for now
+   * @param changed called when a process dies, is stopped, or is up again
+   */
+  Watchdog(List<Service> services, Predicate<String> held, Runnable changed) {
+    this.held = held;
     this.changed = changed;
     this.threads =
         Executors.newScheduledThreadPool(
@@ -52,6 +61,11 @@ final class Watchdog implements AutoCloseable {
   /** True from the death of a process until it is ready again. */
   boolean isRestarting(String name) {
     return restarting.contains(name);
+  }
+
+  /** True while a held process does not run. */
+  boolean isStopped(String name) {
+    return stopped.contains(name);
   }
 
   /** Stops watching. A restart in progress is abandoned. */
@@ -85,10 +99,17 @@ final class Watchdog implements AutoCloseable {
 
     /** Never throws: an exception would end the periodic check. */
     void check() {
+      if (!stopping && held.test(service.name())) {
+        hold();
+        return;
+      }
       if (stopping || service.isAlive()) {
         return;
       }
-      if (restarting.add(service.name())) {
+      if (stopped.remove(service.name())) {
+        restarting.add(service.name());
+        changed.run();
+      } else if (restarting.add(service.name())) {
         LOG.warn("{} died; restarting it", service.name());
         changed.run();
       }
@@ -111,6 +132,20 @@ final class Watchdog implements AutoCloseable {
               backoff.toSeconds(),
               e.getMessage());
         }
+      }
+    }
+
+    private void hold() {
+      try {
+        if (service.isAlive()) {
+          service.kill();
+        }
+        if (stopped.add(service.name())) {
+          LOG.warn("{} is stopped for 'hookline recover'", service.name());
+          changed.run();
+        }
+      } catch (RuntimeException e) {
+        LOG.warn("{} did not stop: {}", service.name(), e.getMessage());
       }
     }
 

@@ -8,6 +8,8 @@ import dev.hookline.standalone.servers.StandaloneException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -79,11 +81,29 @@ class WatchdogTest {
   }
 
   @Test
+  void aHeldProcessIsKilledAndStartsOnlyAfterItsRelease() {
+    FakeService job = new FakeService("job", 0);
+    FakeService other = new FakeService("other", 0);
+    Set<String> held = ConcurrentHashMap.newKeySet();
+    try (Watchdog watch = new Watchdog(List.of(job, other), held::contains, () -> {})) {
+      held.add("job");
+      await().atMost(TIMEOUT).until(() -> watch.isStopped("job"));
+      assertThat(other.isAlive()).isTrue();
+      other.kill();
+      await().atMost(TIMEOUT).until(other::isAlive);
+      assertThat(job.isAlive()).isFalse();
+      held.clear();
+      await().atMost(TIMEOUT).until(job::isAlive);
+      assertThat(watch.isStopped("job")).isFalse();
+    }
+  }
+
+  @Test
   void aProcessThatDiedIsRestartedAndOthersAreLeftAlone() {
     FakeService one = new FakeService("one", 0);
     FakeService two = new FakeService("two", 0);
     AtomicInteger changes = new AtomicInteger();
-    try (Watchdog watch = new Watchdog(List.of(one, two), changes::incrementAndGet)) {
+    try (Watchdog watch = new Watchdog(List.of(one, two), name -> false, changes::incrementAndGet)) {
       one.kill();
       await("one to be alive again").atMost(TIMEOUT).until(one::isAlive);
       await("both changes to be told").atMost(TIMEOUT).until(() -> changes.get() == 2);
@@ -95,7 +115,7 @@ class WatchdogTest {
   @Test
   void aStartThatFailsIsRetriedAfterABackoffAndShownAsRestarting() {
     FakeService service = new FakeService("one", Integer.MAX_VALUE);
-    try (Watchdog watch = new Watchdog(List.of(service), () -> {})) {
+    try (Watchdog watch = new Watchdog(List.of(service), name -> false, () -> {})) {
       service.kill();
       await("the death to be shown")
           .atMost(TIMEOUT)
@@ -111,7 +131,7 @@ class WatchdogTest {
   @Test
   void nothingIsRestartedOnceTheWatchdogIsClosed() {
     FakeService service = new FakeService("one", 0);
-    Watchdog watch = new Watchdog(List.of(service), () -> {});
+    Watchdog watch = new Watchdog(List.of(service), name -> false, () -> {});
     watch.close();
     service.kill();
     await()

@@ -1,0 +1,76 @@
+package dev.hookline.cli.command;
+
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.Sleeper;
+import dev.hookline.clients.flink.FlinkClient;
+import dev.hookline.recovery.JobControl;
+import java.time.Duration;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/**
+ * Asks the operator to stop and start the job, and waits until Flink shows it.
+ *
+ * @param timeout how long each of the two steps may take
+ * @param print receives the instructions
+ */
+record ManualJobControl(
+    FlinkClient flink, Duration timeout, Sleeper sleeper, Consumer<String> print)
+    implements JobControl {
+
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+
+  /** Flink's default heartbeat timeout is 50 s. Until then a TaskManager may still insert. */
+  private static final Duration STOPPED_FOR = Duration.ofMinutes(1);
+
+  private static final Set<String> ENDED = Set.of("FINISHED", "CANCELED", "FAILED");
+
+  @Override
+  public void stop() throws InterruptedException {
+    print.accept(
+        "Stop the job now, and keep it stopped. docs/guides/recover.md has the commands for Docker"
+            + " and Kubernetes. This command continues a minute later.");
+    long[] lastSeen = {sleeper.nanoTime()};
+    await(
+        "stopped",
+        timeout.plus(STOPPED_FOR),
+        () -> {
+          if (isActive()) {
+            lastSeen[0] = sleeper.nanoTime();
+          }
+          return sleeper.nanoTime() - lastSeen[0] >= STOPPED_FOR.toNanos();
+        });
+  }
+
+  @Override
+  public void startWithoutState() throws InterruptedException {
+    print.accept("Remove the job's checkpoints now, and start it without state.");
+    await(
+        "started",
+        timeout,
+        () -> isActive() && (flink.latestCheckpoint().value().isPresent() || hasRestored()));
+    if (hasRestored()) {
+      throw HooklineException.error(
+          "the job has restored a checkpoint, so it may skip missing events. Run 'hookline recover'"
+              + " again, and remove the checkpoints before the start");
+    }
+  }
+
+  private boolean isActive() {
+    return flink.job().value().filter(job -> !ENDED.contains(job.state())).isPresent();
+  }
+
+  private boolean hasRestored() {
+    return flink.restoredFrom().value().isPresent();
+  }
+
+  private void await(String state, Duration limit, BooleanSupplier condition)
+      throws InterruptedException {
+    if (!sleeper.pollUntil(sleeper.nanoTime() + limit.toNanos(), POLL_INTERVAL, condition)) {
+      throw HooklineException.error(
+          "the job was not %s within %d s; run 'hookline recover' again"
+              .formatted(state, limit.toSeconds()));
+    }
+  }
+}

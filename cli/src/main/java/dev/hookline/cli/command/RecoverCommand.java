@@ -1,0 +1,185 @@
+package dev.hookline.cli.command;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.audit.AuditReport;
+import dev.hookline.backup.Backup;
+import dev.hookline.backup.RestoreResult;
+import dev.hookline.cli.CliContext;
+import dev.hookline.cli.CliPlugin;
+import dev.hookline.cli.LocalInstallation;
+import dev.hookline.cli.Progress;
+import dev.hookline.cli.Terminal;
+import dev.hookline.cli.installation.Installation;
+import dev.hookline.cli.installation.Migrations;
+import dev.hookline.clients.ExitCode;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.Sleeper;
+import dev.hookline.clients.flink.FlinkClient;
+import dev.hookline.recovery.JobControl;
+import dev.hookline.recovery.MissingSpan;
+import dev.hookline.recovery.Recovery;
+import dev.hookline.recovery.RecoveryResult;
+import java.io.Console;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code hookline recover}. */
+@Command(
+    name = "recover",
+    description = "Make all views exact again after ClickHouse, Kafka or the job's state was lost.",
+    footer = {
+      "",
+      "It removes no event, and deliveries may continue. If it is interrupted, run it again.",
+      "Exit code 0: recovered; 1: the audit at the end failed; 2: incomplete."
+    },
+    mixinStandardHelpOptions = true)
+public final class RecoverCommand implements Callable<Integer> {
+
+  private final CliContext context;
+
+  @Mixin private InstallationOption installationOption;
+
+  @Option(
+      names = "--backup",
+      paramLabel = "NAME",
+      description = "First restore this backup, or 'latest'. See 'hookline backup list'.")
+  private @Nullable String backupName;
+
+  @Option(names = "--yes", description = "Do not ask. Only a terminal is asked.")
+  private boolean yes;
+
+  @Option(
+      names = "--wait",
+      paramLabel = "SECONDS",
+      description =
+          "How long the job may take to stop, to start, and to read Kafka. Default: ${DEFAULT-VALUE}.")
+  private long wait = 3600;
+
+  @Option(
+      names = "--json",
+      description =
+          "Print one JSON object: backup, removed_duplicates, missing_from, missing_until, audit{}.")
+  private boolean json;
+
+  RecoverCommand(CliContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() throws InterruptedException {
+    if (wait < 1) {
+      throw HooklineException.error("--wait must be 1 or more; got " + wait);
+    }
+    Terminal terminal = context.terminal(json);
+    Installation installation = installationOption.load(context);
+    Migrations.apply(installation).forEach(terminal::log);
+    Optional<Backup> backup =
+        Optional.ofNullable(backupName).map(name -> installation.backups().find(name));
+    confirm(terminal, backup);
+    RecoveryResult result;
+    try (Progress progress = terminal.progress("recover")) {
+      Runnable restore =
+          () ->
+              backup
+                  .map(one -> installation.backups().restore(one, progress::setStep))
+                  .ifPresent(restored -> report(terminal, restored));
+      result =
+          new Recovery(
+                  installation.connections(),
+                  installation.requireWriter(),
+                  jobControl(installation, terminal),
+                  Duration.ofSeconds(wait),
+                  progress::setStep)
+              .run(restore);
+    } catch (HooklineException e) {
+      throw HooklineException.error(
+          "the recovery is incomplete, and the job may be stopped; run it again: " + e.getMessage(),
+          e);
+    }
+    report(terminal, backup, result);
+    // A new topic has no record to compare.
+    return result.audit().verdict() == AuditReport.Verdict.FAILED
+        ? ExitCode.CHECK_FAILED
+        : ExitCode.OK;
+  }
+
+  private void confirm(Terminal terminal, Optional<Backup> backup) {
+    terminal.print(
+        "This stops the job, "
+            + backup.map(one -> "restores the backup " + one.name() + ", ").orElse("")
+            + "discards the job's state, and reads Kafka again. Numbers are incomplete meanwhile.");
+    Console console = System.console();
+    if (!yes && console != null && !"y".equalsIgnoreCase(console.readLine("Continue? [y/N] "))) {
+      throw HooklineException.error("cancelled");
+    }
+  }
+
+  private JobControl jobControl(Installation installation, Terminal terminal) {
+    boolean isLocal =
+        LocalInstallation.find(context)
+            .map(local -> Installation.load(local.file(), context.environment()).flink())
+            .filter(installation.flink()::equals)
+            .isPresent();
+    return CliPlugin.all().stream()
+        .filter(plugin -> isLocal)
+        .flatMap(plugin -> plugin.localJob(context).stream())
+        .findFirst()
+        .orElseGet(
+            () ->
+                new ManualJobControl(
+                    new FlinkClient(installation.flink()),
+                    Duration.ofSeconds(wait),
+                    Sleeper.SYSTEM,
+                    terminal::print));
+  }
+
+  private static void report(Terminal terminal, RestoreResult restored) {
+    terminal.print("restored " + restored.addedRows() + " rows from " + restored.backup().name());
+    restored
+        .skippedTables()
+        .forEach(table -> terminal.print(table + " is not restored, because it has rows"));
+  }
+
+  private static void report(Terminal terminal, Optional<Backup> backup, RecoveryResult result) {
+    AuditText.of(result.audit()).forEach(terminal::print);
+    terminal.print(
+        "recomputed from %d events; removed %d duplicate rows"
+            .formatted(
+                result.rebuild().events()
+                    + result.rebuild().withoutPayload()
+                    + result.rebuild().unreadable(),
+                result.removedDuplicates()));
+    terminal.print(
+        result
+            .missing()
+            .map(RecoverCommand::describe)
+            .orElse("No span is missing: Kafka continues where the stored events end."));
+    terminal.print(
+        "Kafka cannot bring back changes of the catalog, decisions about rejects, or the results of"
+            + " reconcile and audits. If ClickHouse lost data, repeat those since "
+            + backup.map(one -> one.time().toString()).orElse("the time of its copy")
+            + ".");
+    ObjectNode object = JsonNodeFactory.instance.objectNode();
+    object.put("backup", backup.map(Backup::name).orElse(null));
+    object.put("removed_duplicates", result.removedDuplicates());
+    object.put("missing_from", result.missing().map(span -> span.from().toString()).orElse(null));
+    object.put("missing_until", result.missing().map(span -> span.until().toString()).orElse(null));
+    object.set("audit", result.audit().toJson());
+    terminal.result(object);
+  }
+
+  private static String describe(MissingSpan span) {
+    return span.from().equals(Instant.EPOCH)
+        ? "Events received before %s may be missing. Restore them with --backup, or run 'hookline import'."
+            .formatted(span.until())
+        : "Events received from %s until %s may be missing. Have them redelivered, or run 'hookline import'."
+            .formatted(span.from(), span.until());
+  }
+}

@@ -1,0 +1,81 @@
+package dev.hookline.cli.command;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpServer;
+import dev.hookline.clients.Sleeper;
+import dev.hookline.clients.flink.FlinkClient;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class ManualJobControlTest {
+
+  private final List<String> printed = new ArrayList<>();
+  private volatile String state = "RUNNING";
+  private volatile String latest = "{}";
+  private long nanos;
+  private HttpServer flink;
+  private ManualJobControl job;
+
+  @BeforeEach
+  void start() throws IOException {
+    flink = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    flink.createContext(
+        "/",
+        exchange -> {
+          String json = "{'jobs': [{'jid': '1', 'state': '%s'}], 'latest': %s}";
+          exchange.sendResponseHeaders(200, 0);
+          exchange
+              .getResponseBody()
+              .write(json.formatted(state, latest).replace('\'', '"').getBytes(UTF_8));
+          exchange.close();
+        });
+    flink.start();
+    Sleeper skipping =
+        new Sleeper() {
+          @Override
+          public long nanoTime() {
+            return nanos;
+          }
+
+          @Override
+          public void sleep(Duration duration) {
+            nanos += Duration.ofSeconds(30).toNanos();
+          }
+        };
+    URI url = URI.create("http://127.0.0.1:" + flink.getAddress().getPort());
+    job = new ManualJobControl(new FlinkClient(url), Duration.ofMinutes(1), skipping, printed::add);
+  }
+
+  @AfterEach
+  void stop() {
+    flink.stop(0);
+  }
+
+  @Test
+  void printsTheStepAndWaitsUntilTheJobHasStopped() throws InterruptedException {
+    assertThatThrownBy(job::stop).hasMessageContaining("the job was not stopped within 120 s");
+    assertThat(printed).singleElement().asString().startsWith("Stop the job now");
+    state = "CANCELED";
+    job.stop();
+  }
+
+  @Test
+  void acceptsOnlyAJobThatHasRestoredNothing() throws InterruptedException {
+    assertThatThrownBy(job::startWithoutState).hasMessageContaining("not started within 60 s");
+    latest = "{'restored': {'external_path': 'file:/chk-1'}}";
+    assertThatThrownBy(job::startWithoutState).hasMessageContaining("has restored a checkpoint");
+    latest = "{'completed': {'id': 1}}";
+    job.startWithoutState();
+  }
+}

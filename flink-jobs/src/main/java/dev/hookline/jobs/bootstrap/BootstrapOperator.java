@@ -1,0 +1,62 @@
+package dev.hookline.jobs.bootstrap;
+
+import org.apache.flink.api.common.TaskInfo;
+import org.apache.flink.runtime.state.KeyGroupRangeAssignment;
+import org.apache.flink.runtime.state.StateInitializationContext;
+import org.apache.flink.runtime.state.VoidNamespaceSerializer;
+import org.apache.flink.streaming.api.SimpleTimerService;
+import org.apache.flink.streaming.api.functions.KeyedProcessFunction;
+import org.apache.flink.streaming.api.operators.KeyedProcessOperator;
+
+/**
+ * Runs a keyed function, and fills its state first unless a checkpoint was restored.
+ *
+ * <p>All subtasks read the same events, because the job inserts none before its first checkpoint.
+ * That checkpoint starts only when every subtask has filled its state.
+ */
+public final class BootstrapOperator<
+        K, I, O, F extends KeyedProcessFunction<K, I, O> & Bootstrappable<K>>
+    extends KeyedProcessOperator<K, I, O> {
+  private static final long serialVersionUID = 1L;
+
+  /** The name under which the superclass keeps the function's timers. */
+  private static final String TIMERS = "user-timers";
+
+  private final F function;
+  private final StoredState stored;
+  private transient boolean restored;
+
+  /** Creates the operator. */
+  public BootstrapOperator(F function, StoredState stored) {
+    super(function);
+    this.function = function;
+    this.stored = stored;
+  }
+
+  @Override
+  public void initializeState(StateInitializationContext context) throws Exception {
+    super.initializeState(context);
+    restored = context.isRestored();
+  }
+
+  @Override
+  public void open() throws Exception {
+    super.open();
+    if (!restored) {
+      var timers = getInternalTimerService(TIMERS, VoidNamespaceSerializer.INSTANCE, this);
+      function.bootstrap(stored, this::selectKey, new SimpleTimerService(timers));
+    }
+  }
+
+  private boolean selectKey(K key) {
+    TaskInfo task = getRuntimeContext().getTaskInfo();
+    int owner =
+        KeyGroupRangeAssignment.assignKeyToParallelOperator(
+            key, task.getMaxNumberOfParallelSubtasks(), task.getNumberOfParallelSubtasks());
+    if (owner != task.getIndexOfThisSubtask()) {
+      return false;
+    }
+    setCurrentKey(key);
+    return true;
+  }
+}

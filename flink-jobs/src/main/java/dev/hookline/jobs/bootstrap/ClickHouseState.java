@@ -1,0 +1,118 @@
+package dev.hookline.jobs.bootstrap;
+
+import com.clickhouse.client.api.Client;
+import com.clickhouse.client.api.query.GenericRecord;
+import com.clickhouse.client.api.query.QuerySettings;
+import com.clickhouse.client.api.query.Records;
+import dev.hookline.config.Secret;
+import dev.hookline.jobs.JobConfig;
+import dev.hookline.jobs.dedup.FirstDelivery;
+import dev.hookline.jobs.metrics.HourTotals;
+import dev.hookline.jobs.metrics.PersonHour;
+import dev.hookline.provider.Metric;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.apache.flink.util.function.BiConsumerWithException;
+import org.apache.flink.util.function.ThrowingConsumer;
+
+/** Reads the job's state from {@code normalized_events}. A failed query fails the task. */
+public final class ClickHouseState implements StoredState {
+  private static final long serialVersionUID = 1L;
+
+  private static final Duration QUERY_TIMEOUT = Duration.ofMinutes(30);
+
+  private static final String IDENTITIES =
+      """
+      SELECT concat(org, ':', source, ':', event_id) AS identity,
+          toUnixTimestamp64Milli(received_at) AS received_ms,
+          reinterpretAsInt64(reverse(unhex(substring(content_hash, 1, 16)))) AS hash_prefix, hook_id
+      FROM normalized_events FINAL
+      WHERE received_at >= now64(3) - INTERVAL %d SECOND""";
+
+  private static final String HOURS =
+      """
+      SELECT org, source, person_id, intDiv(toUnixTimestamp64Milli(event_time), 3600000) * 3600000 AS hour_ms,
+          toInt64(count()) AS events, %s
+      FROM normalized_events FINAL
+      WHERE late = 0 AND person_id <> '' AND length(contributions) > 0
+          AND hour_ms >= toUnixTimestamp64Milli(now64(3)) - %d
+      GROUP BY org, source, person_id, hour_ms""";
+
+  private final String url;
+  private final String user;
+  private final String password;
+  private final String database;
+  private final String identities;
+  private final String hours;
+
+  /** Creates a reader, without a request. */
+  public ClickHouseState(JobConfig config) {
+    JobConfig.ClickHouse server = config.clickhouse();
+    this.url = server.url().toString();
+    this.user = server.user();
+    this.password = server.password().map(Secret::reveal).orElse("");
+    this.database = server.database();
+    Duration stateTtl = config.dedupHorizon().stateTtl();
+    this.identities = IDENTITIES.formatted(stateTtl.toSeconds());
+    String sums =
+        Arrays.stream(Metric.values())
+            .map(metric -> "sum(contributions['%1$s']) AS %1$s".formatted(metric.column()))
+            .collect(Collectors.joining(", "));
+    this.hours = HOURS.formatted(sums, stateTtl.plus(config.windows().lateness()).toMillis());
+  }
+
+  @Override
+  public void identities(BiConsumerWithException<String, FirstDelivery, Exception> each) throws Exception {
+    read(
+        identities,
+        row ->
+            each.accept(
+                row.getString("identity"),
+                new FirstDelivery(
+                    row.getLong("received_ms"),
+                    row.getLong("hash_prefix"),
+                    row.getString("hook_id"))));
+  }
+
+  @Override
+  public void hours(ThrowingConsumer<PersonHour, Exception> each) throws Exception {
+    read(hours, row -> each.accept(hour(row)));
+  }
+
+  private static PersonHour hour(GenericRecord row) {
+    Map<Metric, Long> sums = new EnumMap<>(Metric.class);
+    for (Metric metric : Metric.values()) {
+      sums.put(metric, row.getLong(metric.column()));
+    }
+    return new PersonHour(
+        row.getString("org"),
+        row.getString("source"),
+        row.getString("person_id"),
+        row.getLong("hour_ms"),
+        new HourTotals(row.getLong("events"), sums));
+  }
+
+  private void read(String sql, ThrowingConsumer<GenericRecord, Exception> each) throws Exception {
+    // With wait_end_of_query a failure has an error status, instead of a truncated result.
+    QuerySettings settings = new QuerySettings().serverSetting("wait_end_of_query", "1");
+    try (Client client =
+            new Client.Builder()
+                .addEndpoint(url)
+                .setUsername(user)
+                .setPassword(password)
+                .setDefaultDatabase(database)
+                .setConnectTimeout(JobConfig.ClickHouse.REQUEST_TIMEOUT.toMillis())
+                .setSocketTimeout(QUERY_TIMEOUT.toMillis())
+                .build();
+        Records rows =
+            client.queryRecords(sql, settings).get(QUERY_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+      for (GenericRecord row : rows) {
+        each.accept(row);
+      }
+    }
+  }
+}

@@ -1,0 +1,96 @@
+package dev.hookline.standalone.supervisor;
+
+import dev.hookline.cli.LocalInstallation.LocalProcess;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.Sleeper;
+import dev.hookline.recovery.JobControl;
+import dev.hookline.standalone.servers.FileTree;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * Stops and starts the job of the local stack from another process. While the file {@code
+ * job-stopped} exists in the home, the supervisor keeps Flink's processes stopped.
+ */
+public record LocalJob(Home home) implements JobControl {
+
+  /** The state of a process that the supervisor keeps stopped. */
+  static final String STOPPED = "stopped";
+
+  /** The supervisor first finishes a restart that is in progress. */
+  private static final Duration STOP_TIMEOUT = Duration.ofMinutes(5);
+
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
+
+  @Override
+  public void stop() throws InterruptedException {
+    try {
+      Files.writeString(marker(), "'hookline recover' has stopped the job\n");
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot write " + marker(), e);
+    }
+    long deadline = Sleeper.SYSTEM.nanoTime() + STOP_TIMEOUT.toNanos();
+    if (!Sleeper.SYSTEM.pollUntil(deadline, POLL_INTERVAL, this::hasStopped)) {
+      throw HooklineException.error(
+          "the supervisor has not stopped the job within %d s: see %s"
+              .formatted(STOP_TIMEOUT.toSeconds(), home.supervisorLog()));
+    }
+  }
+
+  @Override
+  public void startWithoutState() {
+    // A rename is atomic. Half of the checkpoints would keep the JobManager from starting.
+    Path discarded = checkpoints().resolveSibling("discarded");
+    try {
+      FileTree.delete(discarded);
+      if (hasState()) {
+        Files.move(checkpoints(), discarded);
+      }
+      FileTree.delete(discarded);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot remove " + checkpoints(), e);
+    }
+    release();
+  }
+
+  /** Whether a job was ever started here, and its state was not removed. */
+  boolean hasState() {
+    return Files.exists(checkpoints());
+  }
+
+  /** Whether the supervisor must keep the process of this name stopped. */
+  boolean holds(String process) {
+    return isFlink(process) && Files.exists(marker());
+  }
+
+  /** Lets the supervisor start the job, and returns whether a recovery had stopped it. */
+  boolean release() {
+    try {
+      return Files.deleteIfExists(marker());
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot remove " + marker(), e);
+    }
+  }
+
+  private boolean hasStopped() {
+    List<LocalProcess> processes = home.state().map(StackState::processes).orElse(List.of());
+    return !processes.isEmpty()
+        && processes.stream().allMatch(one -> !isFlink(one.name()) || one.state().equals(STOPPED));
+  }
+
+  private static boolean isFlink(String process) {
+    return process.startsWith("flink-");
+  }
+
+  private Path marker() {
+    return home.directory().resolve("job-stopped");
+  }
+
+  private Path checkpoints() {
+    return home.directory().resolve("flink/state/checkpoints");
+  }
+}
