@@ -120,10 +120,17 @@ public record StatusReport(
       lines.add(
           "tasks       "
               + tasksByState.entrySet().stream()
-                  .map(tasks -> tasks.getKey() + ": " + String.join(", ", tasks.getValue()))
+                  .map(tasks -> tasksText(tasks.getKey(), tasks.getValue()))
                   .collect(Collectors.joining("; ")));
     }
     return lines;
+  }
+
+  /** The names of all running tasks would not fit into the line. */
+  private static String tasksText(String state, List<String> names) {
+    return state.equals("running")
+        ? names.size() + " running"
+        : state + ": " + String.join(", ", names);
   }
 
   private String factsLine(FactProgress.Reading facts) {
