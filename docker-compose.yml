@@ -67,6 +67,9 @@ x-command: &command
     HOOKLINE_JIRA_URL: "${HOOKLINE_JIRA_URL:-}"
     HOOKLINE_JIRA_USER: "${HOOKLINE_JIRA_USER:-}"
     HOOKLINE_JIRA_TOKEN: "${HOOKLINE_JIRA_TOKEN:-}"
+    HOOKLINE_BACKUP_TO: "${HOOKLINE_BACKUP_TO:-/var/lib/clickhouse/user_files/backups}"
+    HOOKLINE_BACKUP_ACCESS_KEY_ID: "${HOOKLINE_BACKUP_ACCESS_KEY_ID:-}"
+    HOOKLINE_BACKUP_SECRET_ACCESS_KEY: "${HOOKLINE_BACKUP_SECRET_ACCESS_KEY:-}"
     HOOKLINE_GATEWAY_CONFIG: /etc/hookline/gateway.yaml
     HOOKLINE_GITHUB_SECRET: "${HOOKLINE_GITHUB_SECRET:-}"
     HOOKLINE_JIRA_SECRET: "${HOOKLINE_JIRA_SECRET:-}"
@@ -188,6 +191,10 @@ services:
       HOOKLINE_GITHUB_TOKEN: "${HOOKLINE_GITHUB_TOKEN:-}"
       HOOKLINE_GITHUB_APP_ID: "${HOOKLINE_GITHUB_APP_ID:-}"
       HOOKLINE_GITHUB_APP_KEY: "${HOOKLINE_GITHUB_APP_KEY:-}"
+      HOOKLINE_BACKUP_TO: "${HOOKLINE_BACKUP_TO:-/var/lib/clickhouse/user_files/backups}"
+      HOOKLINE_BACKUP_ACCESS_KEY_ID: "${HOOKLINE_BACKUP_ACCESS_KEY_ID:-}"
+      HOOKLINE_BACKUP_SECRET_ACCESS_KEY: "${HOOKLINE_BACKUP_SECRET_ACCESS_KEY:-}"
+      HOOKLINE_BACKUP_INTERVAL: "${HOOKLINE_BACKUP_INTERVAL:-}"
       HOOKLINE_ALERT_URL: "${HOOKLINE_ALERT_URL:-}"
       HOOKLINE_ALERT_SECRET: "${HOOKLINE_ALERT_SECRET:-}"
       HOOKLINE_ALERT_NETWORK: "${HOOKLINE_ALERT_NETWORK:-}"
@@ -269,11 +276,14 @@ services:
       CLICKHOUSE_DEFAULT_ACCESS_MANAGEMENT: "1"
     volumes:
       - clickhouse-data:/var/lib/clickhouse
+      - clickhouse-backups:/var/lib/clickhouse/user_files
+      - ./deploy/docker/clickhouse-backups.xml:/etc/clickhouse-server/config.d/backups.xml:ro
     ports:
       - "127.0.0.1:${HOOKLINE_CLICKHOUSE_PORT:-8123}:8123"
 
 volumes:
   kafka-data:
   clickhouse-data:
+  clickhouse-backups:
   postgres-data:
   flink-state:

@@ -21,6 +21,11 @@ clickhouse:
 outbox:
   url: "${HOOKLINE_OUTBOX:-}"
   password: "${HOOKLINE_OUTBOX_PASSWORD:-}"
+backup:
+  # a folder of ClickHouse's container, or an S3 URL
+  to: "${HOOKLINE_BACKUP_TO:-/var/lib/clickhouse/user_files/backups}"
+  accessKeyId: "${HOOKLINE_BACKUP_ACCESS_KEY_ID:-}"
+  secretAccessKey: "${HOOKLINE_BACKUP_SECRET_ACCESS_KEY:-}"
 worker: "${HOOKLINE_WORKER:-http://127.0.0.1:8084}"
 console: "http://127.0.0.1:${HOOKLINE_CONSOLE_PORT:-8083}"
 # has the secrets that sign what `send` and `demo` send

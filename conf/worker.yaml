@@ -17,6 +17,12 @@ clickhouse:
 flink: "${HOOKLINE_FLINK:-http://127.0.0.1:8082}"
 # Deletes payloads after this time, such as 90d. Empty keeps them (docs/guides/personal-data.md).
 payloadRetention: "${HOOKLINE_PAYLOAD_RETENTION:-}"
+backup:
+  to: "${HOOKLINE_BACKUP_TO:-}"
+  accessKeyId: "${HOOKLINE_BACKUP_ACCESS_KEY_ID:-}"
+  secretAccessKey: "${HOOKLINE_BACKUP_SECRET_ACCESS_KEY:-}"
+  # such as 1d; without it the worker makes no backups
+  interval: "${HOOKLINE_BACKUP_INTERVAL:-}"
 destinations:
   # The shipped rules send here. Without a URL they are off.
   team:

@@ -25,6 +25,11 @@ tests:
       - {series: 'hookline_pipeline_up{component="clickhouse",instance="never"}', values: _x20 1x20}
       - {series: hookline_pipeline_complete_age_seconds, values: 60x40}
       - {series: 'hookline_pipeline_audit_gap{instance="gap"}', values: 0x20 1x20}
+      - {series: 'hookline_worker_backup_interval_seconds{instance="old"}', values: 600x40}
+      - {series: 'hookline_worker_backup_age_seconds{instance="old"}', values: 0+60x40}
+      - {series: 'hookline_worker_backup_interval_seconds{instance="none"}', values: _x10 600x30}
+      - {series: 'hookline_worker_backup_interval_seconds{instance="recent"}', values: 600x40}
+      - {series: 'hookline_worker_backup_age_seconds{instance="recent"}', values: 700x40}
       - {series: 'hookline_outbox_failed{destination="team"}', values: 0x20 1x20}
       - {series: 'hookline_outbox_oldest_pending_seconds{destination="webhook-events"}', values: 0+40x40}
       - {series: 'hookline_outbox_rule{rule="mine",state="waiting"}', values: _x25 1x15}
@@ -44,4 +49,5 @@ tests:
           - {labels: '{alertname="HooklineEventsMissing"}', value: 1}
           - {labels: '{alertname="HooklineDataUnaudited"}', value: 3}
           - {labels: '{alertname="HooklineAuditFailed"}', value: 1}
+          - {labels: '{alertname="HooklineBackupOld"}', value: 2}
           - {labels: '{alertname="HooklineMessagesStuck"}', value: 3}

@@ -78,6 +78,14 @@ groups:
           summary: The last audit found differences between Kafka and ClickHouse.
           runbook: Run 'hookline audit' and follow "The audit fails" in docs/guides/operations.md.
 
+      - alert: HooklineBackupOld
+        expr: hookline_worker_backup_interval_seconds unless hookline_worker_backup_age_seconds <= 2 * hookline_worker_backup_interval_seconds
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: The newest backup is older than two intervals, or there is none.
+          runbook: Run 'hookline backup', which shows the error. See docs/guides/backup.md.
+
       - alert: HooklineMessagesStuck
         expr: hookline_outbox_failed > 0 or hookline_outbox_oldest_pending_seconds > 900 or hookline_outbox_rule{state=~"broken|waiting"}
         for: 10m

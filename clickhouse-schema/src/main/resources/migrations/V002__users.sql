@@ -42,6 +42,10 @@ GRANT SELECT, INSERT, ALTER, CREATE, DROP, TRUNCATE, OPTIMIZE, SHOW, BACKUP
 -- The worker finds new inserts, and waits for mutations and backups.
 GRANT SELECT ON system.* TO hookline_writer;
 
+-- Backups are listed with the table functions file() and s3(). A server confines file() to its user_files_path.
+GRANT FILE, S3 ON *.* TO hookline_writer;
+GRANT CREATE TEMPORARY TABLE ON *.* TO hookline_writer;
+
 -- The auditor only reads, payloads included. With readonly = 2 a client such as the console can lower the limits.
 -- A limit of 0 means "unlimited", hence MIN 1.
 CREATE USER IF NOT EXISTS hookline_auditor

@@ -2,6 +2,7 @@ package dev.hookline.cli;
 
 import dev.hookline.cli.command.AlertsCommand;
 import dev.hookline.cli.command.AuditCommand;
+import dev.hookline.cli.command.BackupCommand;
 import dev.hookline.cli.command.CatalogCommand;
 import dev.hookline.cli.command.CommandFactory;
 import dev.hookline.cli.command.ExplainCommand;
@@ -52,6 +53,7 @@ import picocli.CommandLine.ScopeType;
       CatalogCommand.class,
       QueryCommand.class,
       AuditCommand.class,
+      BackupCommand.class,
       RebuildCommand.class,
       RecoverCommand.class,
       RejectsCommand.class,

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
  * configured. The worker itself keeps no state.
  *
  * <ul>
+ *   <li>{@code backup} backs up ClickHouse ({@link BackupTask}).
  *   <li>{@code facts} and {@code large-facts} keep the facts current ({@link FactStore}).
  *   <li>{@code audit} compares new records with their rows ({@link AuditTask}).
  *   <li>{@code rules} turns query results into messages in the outbox ({@link RuleRunner}).
@@ -56,10 +57,16 @@ public final class Worker implements AutoCloseable {
             outbox ->
                 new OutboxReport(new OutboxAdmin(outbox), config.activeDestinations().keySet()));
     Optional<FactStore> facts = config.clickhouse().writer().map(FactStore::new);
+    Optional<BackupTask> backup = BackupTask.of(config);
     // First, so that no task is running if the port is taken.
     server =
         new WorkerServer(
-            config.listen(), new HostCheck(config.allowedHosts()), this::tasks, facts, report);
+            config.listen(),
+            new HostCheck(config.allowedHosts()),
+            this::tasks,
+            facts,
+            report,
+            backup);
     if (facts.isPresent()) {
       start("facts", () -> facts.get()::update, FACTS_INTERVAL);
       start("large-facts", () -> facts.get()::updateLarge, FACTS_INTERVAL);
@@ -73,6 +80,7 @@ public final class Worker implements AutoCloseable {
     } else {
       off.add(new TaskStatus("rules", TaskStatus.OFF, "outbox.url is not set"));
     }
+    backup.ifPresent(task -> start("backup", () -> task, task.pollInterval()));
     ReconcileTask.whyOff(apis)
         .ifPresentOrElse(
             reason -> off.add(new TaskStatus("reconcile", TaskStatus.OFF, reason)),

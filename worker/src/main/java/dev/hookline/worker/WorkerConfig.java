@@ -1,5 +1,6 @@
 package dev.hookline.worker;
 
+import dev.hookline.backup.BackupConfig;
 import dev.hookline.clients.clickhouse.ClickHouseConfig;
 import dev.hookline.clients.kafka.KafkaConfig;
 import dev.hookline.config.HostCheck;
@@ -39,6 +40,7 @@ public record WorkerConfig(
     OutboxConfig outbox,
     KafkaConfig kafka,
     ClickHouseConfig clickhouse,
+    BackupConfig backup,
     @Setting(example = "http://127.0.0.1:8082") URI flink,
     @Setting("rules") String rules,
     @Setting(value = "5s", min = "100ms", max = "30s") Duration interval,
@@ -47,9 +49,13 @@ public record WorkerConfig(
     Audit audit,
     Reconcile reconcile) {
 
-  /** Validates the destinations' names and topics. */
+  /** Validates the destinations' names and topics, and that backups can be made. */
   public WorkerConfig {
     HostCheck.validate(allowedHosts);
+    if (backup.interval().isPresent() && clickhouse.writerPassword().isEmpty()) {
+      throw new SettingException(
+          "clickhouse.writerPassword", "is required if backup.interval is set");
+    }
     destinations.forEach(
         (name, destination) -> {
           if (!name.matches("[a-z0-9-]{1,64}") || name.equals(Message.EVENTS)) {
@@ -118,6 +124,7 @@ public record WorkerConfig(
             read.outbox,
             read.kafka,
             read.clickhouse,
+            read.backup,
             read.flink,
             file.toAbsolutePath().resolveSibling(read.rules).toString(),
             read.interval,

@@ -24,6 +24,7 @@ final class WorkerServer implements AutoCloseable {
   private final Supplier<List<TaskStatus>> tasks;
   private final Optional<FactStore> facts;
   private final Optional<OutboxReport> outbox;
+  private final Optional<BackupTask> backup;
   private final Javalin server;
 
   WorkerServer(
@@ -31,10 +32,12 @@ final class WorkerServer implements AutoCloseable {
       HostCheck hosts,
       Supplier<List<TaskStatus>> tasks,
       Optional<FactStore> facts,
-      Optional<OutboxReport> outbox) {
+      Optional<OutboxReport> outbox,
+      Optional<BackupTask> backup) {
     this.facts = facts;
     this.tasks = tasks;
     this.outbox = outbox;
+    this.backup = backup;
     server =
         Javalin.create(
                 javalin -> {
@@ -95,7 +98,11 @@ final class WorkerServer implements AutoCloseable {
             .orElse("");
     request
         .contentType("text/plain; version=0.0.4")
-        .result(states + failed + outbox.map(OutboxReport::scrape).orElse(""));
+        .result(
+            states
+                + failed
+                + backup.map(BackupTask::metrics).orElse("")
+                + outbox.map(OutboxReport::scrape).orElse(""));
   }
 
   @Override

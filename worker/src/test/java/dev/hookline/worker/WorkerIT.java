@@ -65,6 +65,13 @@ class WorkerIT {
             .until(() -> tables.lines("SELECT title FROM v_issues"), List.of("new")::equals);
         assertThat(Http.get(address.resolve("/metrics"), TIMEOUT).body())
             .contains("hookline_worker_failed_scopes 0");
+        await()
+            .atMost(TIMEOUT)
+            .until(
+                () ->
+                    Http.get(address.resolve("/metrics"), TIMEOUT)
+                        .body()
+                        .contains("hookline_worker_backup_age_seconds "));
       }
     }
   }
@@ -103,12 +110,15 @@ class WorkerIT {
             flink: http://127.0.0.1:1
             clickhouse: {url: "%s", database: reconciled, analystPassword: "%s", writerPassword: "%s"}
             reconcile: {interval: 10s}
+            backup: {to: "%s/%s", interval: 1min}
             """
                 .formatted(
                     address.getAuthority(),
                     clickHouse.httpUrl(),
                     clickHouse.analystPassword(),
-                    clickHouse.writerPassword()));
+                    clickHouse.writerPassword(),
+                    clickHouse.backupLocation(),
+                    directory.getFileName()));
     WorkerConfig config = WorkerConfig.load(file, Map.of());
     return new Worker(config, config.loadApis(Map.of()));
   }

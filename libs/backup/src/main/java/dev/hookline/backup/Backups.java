@@ -24,6 +24,9 @@ public final class Backups {
   /** Stands for the name of the newest backup. */
   public static final String LATEST = "latest";
 
+  /** The table with the names of the backups whose rows the database has. */
+  static final String STARTED = "started_backups";
+
   private static final Pattern MARKER =
       Pattern.compile("/(%1$s)/(%1$s)/\\.(backup|lock)$".formatted(Backup.NAME_PATTERN));
 
@@ -71,9 +74,16 @@ public final class Backups {
         .toList();
   }
 
+  /** Returns the newest complete backup. */
+  public Optional<Backup> latest() {
+    return list().stream().reduce((older, newer) -> newer);
+  }
+
   /** Returns the backup of this name, or the newest for {@link #LATEST}. Fails if there is none. */
   public Backup find(String name) {
-    return newest(list().stream().filter(b -> name.equals(LATEST) || name.equals(b.name())).toList())
+    return list().stream()
+        .filter(backup -> name.equals(LATEST) || name.equals(backup.name()))
+        .reduce((older, newer) -> newer)
         .orElseThrow(
             () ->
                 HooklineException.error(
@@ -84,29 +94,33 @@ public final class Backups {
   /**
    * Backs up all tables, while inserts go on. Fails if another backup is running.
    *
-   * @param full whether to make a full backup, even if the newest one is recent enough as a base
+   * @param full whether to make a full backup in any case. Otherwise it fails if the database lacks
+   *     the newest backup, because the new one would hide it.
    */
   public Backup create(boolean full) {
-    if (isRunning()) {
-      throw HooklineException.error("another backup is running; try again when it has finished");
-    }
-    return create(full ? Optional.empty() : newest(list()));
+    String id =
+        nextId()
+            .orElseThrow(
+                () -> HooklineException.error("another backup is running; try again later"));
+    return create(id, full ? Optional.empty() : latest());
   }
 
   /** Makes a backup, unless one is running or the newest is younger than the interval. */
   public Optional<Backup> createIfDue(Duration interval) {
     // In this order: a backup that finishes between the two requests is in the list.
-    if (isRunning()) {
+    Optional<String> id = nextId();
+    if (id.isEmpty()) {
       return Optional.empty();
     }
-    Optional<Backup> newest = newest(list());
+    Optional<Backup> newest = latest();
     if (newest.isPresent() && now().isBefore(newest.get().time().plus(interval))) {
       return Optional.empty();
     }
-    return Optional.of(create(newest));
+    return Optional.of(create(id.get(), newest));
   }
 
-  private Backup create(Optional<Backup> newest) {
+  private Backup create(String id, Optional<Backup> newest) {
+    newest.ifPresent(this::requireInDatabase);
     String tables =
         Table.all(writer).keySet().stream()
             .filter(name -> !name.matches(STAGING))
@@ -125,8 +139,20 @@ public final class Backups {
                 .filter(base -> now.isBefore(base.time().plus(fullInterval)))
                 .map(Backup::name)
                 .orElse(name));
-    location.copy("BACKUP %s TO %s, id = '%s'".formatted(tables, location.clause(backup), id()));
+    location.read(
+        "INSERT INTO %s SETTINGS async_insert = 0 VALUES ('%s')".formatted(STARTED, name));
+    location.copy("BACKUP %s TO %s, id = '%s'".formatted(tables, location.clause(backup), id));
     return backup;
+  }
+
+  private void requireInDatabase(Backup newest) {
+    if (location
+        .read("SELECT 1 FROM %s WHERE name = '%s'".formatted(STARTED, newest.name()))
+        .isEmpty()) {
+      throw HooklineException.error(
+          "the database lacks the newest backup, %s: restore it with 'hookline recover --backup latest', or go on without it with 'hookline backup --full'"
+              .formatted(newest.name()));
+    }
   }
 
   /**
@@ -142,22 +168,22 @@ public final class Backups {
     return new Restore(writer, location, backup).run(progress);
   }
 
-  /** ClickHouse rejects a backup while another one of the same id is running. */
-  private String id() {
-    return "hookline-" + writer.database();
-  }
-
-  private boolean isRunning() {
-    String sql = "SELECT 1 FROM system.backups WHERE id = '%s' AND status = 'CREATING_BACKUP'";
-    return !location.read(sql.formatted(id())).isEmpty();
+  /**
+   * Returns the id of the next backup, or empty while one is running. ClickHouse accepts an id only
+   * once. So if another process starts a backup after this call, ours is rejected.
+   */
+  private Optional<String> nextId() {
+    String prefix = "hookline-" + writer.database() + "-";
+    String sql =
+        """
+        SELECT max(toUInt64OrZero(substring(id, %d))) + 1 FROM system.backups
+        WHERE startsWith(id, '%s') HAVING countIf(status = 'CREATING_BACKUP') = 0"""
+            .formatted(prefix.length() + 1, prefix);
+    return location.read(sql).stream().findFirst().map(number -> prefix + number);
   }
 
   private Instant now() {
     return Instant.ofEpochMilli(
         Long.parseLong(location.read("SELECT toUnixTimestamp64Milli(now64(3))").get(0)));
-  }
-
-  private static Optional<Backup> newest(List<Backup> backups) {
-    return backups.stream().max(Comparator.comparing(Backup::name));
   }
 }

@@ -24,6 +24,9 @@ final class Restore {
   private static final String MIGRATIONS = "schema_migrations";
   private static final String ANY_PREFIX = "restore_[0-9a-f]{12}_";
 
+  /** By default a server refuses to drop over 50 GB. */
+  private static final String ANY_SIZE = "SETTINGS max_table_size_to_drop = 0";
+
   /** Small blocks bound the memory, because a row may have a payload of 1 MiB. */
   private static final String INSERT_SETTINGS =
       "SETTINGS max_threads = 1, max_block_size = 1024, min_insert_block_size_bytes = 67108864,"
@@ -80,13 +83,14 @@ final class Restore {
 
   private record Source(String database, String table) {}
 
-  /** Reads the tables' names from the backup's index. The log of migrations comes first. */
+  /** Reads the tables from the backup's index. The last one marks the restore as complete. */
   private List<Source> sources() {
     String sql =
         """
         SELECT arrayJoin(extractAll(raw_blob, '<name>metadata/([^/<]+/[^/<]+)[.]sql</name>')) AS path
-        FROM %s ORDER BY NOT endsWith(path, '/%s'), path"""
-            .formatted(location.files(backup.path() + "/.backup", "RawBLOB"), MIGRATIONS);
+        FROM %s ORDER BY NOT endsWith(path, '/%s'), endsWith(path, '/%s'), path"""
+            .formatted(
+                location.files(backup.path() + "/.backup", "RawBLOB"), MIGRATIONS, Backups.STARTED);
     List<Source> sources =
         location.read(sql).stream()
             .map(path -> path.split("/", 2))
@@ -141,7 +145,7 @@ final class Restore {
       execute("INSERT INTO %s (%s) %s %s".formatted(missing, columns, rows, INSERT_SETTINGS));
       added += count(missing);
       publish(target);
-      execute("TRUNCATE TABLE " + missing);
+      execute("TRUNCATE TABLE " + missing + " " + ANY_SIZE);
     }
     return added;
   }
@@ -172,7 +176,7 @@ final class Restore {
     execute(
             "SELECT name FROM system.tables WHERE database = currentDatabase() AND match(name, '^%s')"
                 .formatted(pattern))
-        .forEach(name -> execute("DROP TABLE IF EXISTS " + name + " SYNC"));
+        .forEach(name -> execute("DROP TABLE IF EXISTS " + name + " SYNC " + ANY_SIZE));
   }
 
   private List<String> execute(String sql) {

@@ -32,7 +32,13 @@ public final class ConfigurationPage {
    */
   public static void assertDocuments(String heading, Class<? extends Record> type)
       throws IOException {
-    Path page = Path.of(System.getProperty("hookline.root"), "docs/reference/configuration.md");
+    assertDocuments("docs/reference/configuration.md", heading, type);
+  }
+
+  /** Like {@link #assertDocuments(String, Class)}, for another page of the repository. */
+  public static void assertDocuments(String file, String heading, Class<? extends Record> type)
+      throws IOException {
+    Path page = Path.of(System.getProperty("hookline.root"), file);
     String text = Files.readString(page);
     int start = text.indexOf("\n## " + heading + "\n");
     assertThat(start).as("section %s in %s", heading, page).isNotNegative();
@@ -44,6 +50,8 @@ public final class ConfigurationPage {
     }
     List<String> settings = new ArrayList<>();
     add(settings, "", type);
+    // A row such as `backup.*` stands for a section that another page lists.
+    settings.removeIf(setting -> section.contains("| `" + setting.split("\\.", 2)[0] + ".*` |"));
     assertThat(documented).isEqualTo(settings);
   }
 

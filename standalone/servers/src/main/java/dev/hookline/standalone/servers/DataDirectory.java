@@ -46,6 +46,11 @@ public record DataDirectory(Path root) {
     return root.resolve(component);
   }
 
+  /** The default folder for backups. It is outside ClickHouse's directory, to survive its loss. */
+  public Path backups() {
+    return root.resolve("backups");
+  }
+
   public Path log(String component) {
     return root.resolve("logs").resolve(component + ".log");
   }

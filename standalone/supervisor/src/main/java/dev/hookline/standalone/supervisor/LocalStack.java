@@ -69,7 +69,7 @@ final class LocalStack implements AutoCloseable {
     for (ServerType type : ServerType.values()) {
       builder.port(type, settings.port(type.label()));
     }
-    servers = builder.start();
+    servers = builder.backups(settings.backups()).start();
   }
 
   private void migrate(Installation installation) {

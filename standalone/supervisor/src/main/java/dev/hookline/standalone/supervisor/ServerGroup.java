@@ -198,7 +198,8 @@ public final class ServerGroup implements AutoCloseable {
           PostgresServer.start(
               options.directory, options.port(type), password(Password.OUTBOX), options.progress);
       case CLICKHOUSE ->
-          EmbeddedClickHouse.start(options.directory, options.port(type), type.portSetting());
+          EmbeddedClickHouse.start(
+              options.directory, options.port(type), type.portSetting(), options.backups);
       case FLINK -> throw new IllegalArgumentException(type.label() + " is not started here");
     };
   }
@@ -222,6 +223,7 @@ public final class ServerGroup implements AutoCloseable {
   public static final class Builder {
     private final DataDirectory directory;
     private final Path dist;
+    private String backups;
     private final Map<ServerType, Integer> ports = new EnumMap<>(ServerType.class);
     private Set<ServerType> servers =
         EnumSet.complementOf(EnumSet.of(ServerType.POSTGRES, ServerType.FLINK));
@@ -231,6 +233,7 @@ public final class ServerGroup implements AutoCloseable {
     private Builder(Path data, Path dist) {
       this.directory = new DataDirectory(data);
       this.dist = Objects.requireNonNull(dist, "dist").toAbsolutePath();
+      this.backups = directory.backups().toString();
     }
 
     /** The components to start, Flink excepted. */
@@ -246,6 +249,12 @@ public final class ServerGroup implements AutoCloseable {
     /** The port of a component (for Flink: of its REST interface); 0 means any free one. */
     public Builder port(ServerType type, int port) {
       ports.put(type, port);
+      return this;
+    }
+
+    /** The absolute folder or the S3 URL where ClickHouse may keep backups. */
+    public Builder backups(String location) {
+      this.backups = location;
       return this;
     }
 

@@ -45,6 +45,7 @@ public final class StackSettings {
   public static final String OUTBOX = "outbox";
 
   private static final List<String> OPTIONAL_COMPONENTS = List.of(OUTBOX);
+  private static final String BACKUP_TO = "HOOKLINE_BACKUP_TO";
   private static final int MAX_PORT = 65_535;
 
   private final CliContext context;
@@ -119,6 +120,12 @@ public final class StackSettings {
 
   String worker() {
     return "http://" + address("worker");
+  }
+
+  /** The folder or S3 URL for backups. */
+  String backups() {
+    String chosen = context.environment().getOrDefault(BACKUP_TO, "").strip();
+    return chosen.isEmpty() ? new DataDirectory(context.home()).backups().toString() : chosen;
   }
 
   private String outbox() {
@@ -215,6 +222,7 @@ public final class StackSettings {
     variables.put(portVariable("worker"), Integer.toString(port("worker")));
     variables.put("HOOKLINE_WORKER", worker());
     variables.put("HOOKLINE_ADMIN", admin);
+    variables.put(BACKUP_TO, backups());
     variables.put("HOOKLINE_FLINK", "http://" + address("flink"));
     return variables;
   }
@@ -278,6 +286,10 @@ public final class StackSettings {
           jobPassword: "${file:passwords/job}"
           migrationPassword: "${file:passwords/migration}"
         outbox: {url: "%s", password: "${file:passwords/outbox}"}
+        backup:
+          to: "%s"
+          accessKeyId: "${HOOKLINE_BACKUP_ACCESS_KEY_ID:-}"
+          secretAccessKey: "${HOOKLINE_BACKUP_SECRET_ACCESS_KEY:-}"
         worker: "%s"
         console: "%s"
         gatewayConfig: "%s"
@@ -289,6 +301,7 @@ public final class StackSettings {
             address("flink"),
             address("clickhouse"),
             outbox(),
+            backups(),
             worker(),
             console,
             gatewayConfig);

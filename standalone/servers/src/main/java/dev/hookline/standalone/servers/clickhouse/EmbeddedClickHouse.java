@@ -42,18 +42,26 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
   private final Path directory;
   private final int port;
   private final Path library;
+  private final BackupAccess backups;
   private final Path log;
   private final Path pidFile;
   private final boolean forTests;
   private final Map<Password, String> passwords = new EnumMap<>(Password.class);
 
   private EmbeddedClickHouse(
-      DataDirectory stack, Path directory, int port, Path log, Path pidFile, boolean forTests) {
+      DataDirectory stack,
+      Path directory,
+      int port,
+      Path log,
+      Path pidFile,
+      String backups,
+      boolean forTests) {
     super(NAME);
     Password.prepareAll(stack, Map.of());
     UsersXml.USERS.forEach(user -> passwords.put(user, user.read(stack)));
     this.directory = directory.toAbsolutePath();
     this.port = port;
+    this.backups = new BackupAccess(backups);
     this.library = ChdbLibrary.fetch();
     this.log = log.toAbsolutePath();
     this.pidFile = pidFile.toAbsolutePath();
@@ -72,6 +80,16 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
    *     linux-x64, or if npm is needed and missing
    */
   public static EmbeddedClickHouse start(DataDirectory stack, int port, String portSetting) {
+    return start(stack, port, portSetting, stack.backups().toString());
+  }
+
+  /**
+   * Like {@link #start(DataDirectory, int, String)}, with another place for backups.
+   *
+   * @param backups an absolute folder, or an http(s) URL of S3
+   */
+  public static EmbeddedClickHouse start(
+      DataDirectory stack, int port, String portSetting, String backups) {
     return started(
         new EmbeddedClickHouse(
             stack,
@@ -79,6 +97,7 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
             stack.choosePort(NAME, port, portSetting),
             stack.log(NAME),
             stack.pidFile(NAME),
+            backups,
             false));
   }
 
@@ -96,9 +115,16 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
   /** Like {@link #startForTests(Path)}, with the log in another place. */
   public static EmbeddedClickHouse startForTests(Path directory, Path log) {
     Path pidFile = directory.resolve("clickhouse.pid");
+    String backups = new DataDirectory(directory).backups().toString();
     return started(
         new EmbeddedClickHouse(
-            new DataDirectory(directory), directory, LoopbackPort.free(), log, pidFile, true));
+            new DataDirectory(directory),
+            directory,
+            LoopbackPort.free(),
+            log,
+            pidFile,
+            backups,
+            true));
   }
 
   private static EmbeddedClickHouse started(EmbeddedClickHouse clickHouse) {
@@ -114,6 +140,11 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
   @Override
   public String endpoint() {
     return httpUrl();
+  }
+
+  /** The only folder or S3 URL where it can keep backups. */
+  public String backupLocation() {
+    return backups.location();
   }
 
   /** The port of the HTTP interface. */
@@ -172,11 +203,14 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
     try {
       Files.createDirectories(conf);
       Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
-      Files.writeString(conf.resolve("users.xml"), UsersXml.convert(users));
+      Files.writeString(conf.resolve("users.xml"), UsersXml.convert(backups.narrow(users)));
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write ClickHouse's configuration to " + conf, e);
     }
-    Template.write("clickhouse/config.xml", Map.of("port", port), conf.resolve("config.xml"));
+    Template.write(
+        "clickhouse/config.xml",
+        Map.of("port", port, "backups", backups.xml()),
+        conf.resolve("config.xml"));
   }
 
   private List<String> command() {
@@ -194,7 +228,8 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
         System.getProperty("java.class.path"),
         EmbeddedClickHouseMain.class.getName(),
         library.toString(),
-        directory.toString());
+        directory.toString(),
+        backups.location());
     return command;
   }
 

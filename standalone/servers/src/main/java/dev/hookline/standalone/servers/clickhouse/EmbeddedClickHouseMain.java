@@ -5,13 +5,15 @@ import com.sun.jna.Pointer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * Runs {@code libchdb.so} as a server. The arguments are the library and a directory that contains
- * {@code conf/config.xml}.
+ * Runs {@code libchdb.so} as a server. The arguments are the library, a directory that contains
+ * {@code conf/config.xml}, and optionally the folder or S3 URL for backups.
  *
  * <p>The library runs query files like {@code clickhouse local}, and shuts down after the last. The
  * first file starts the HTTP listener. The second is a pipe, which stays open until SIGTERM.
@@ -59,9 +61,8 @@ public final class EmbeddedClickHouseMain {
     NativeLibrary chdb = NativeLibrary.getInstance(arguments[0]);
     // The engine's signal handlers would replace the JVM's.
     chdb.getFunction("chdb_set_signal_handlers_enabled").invokeVoid(new Object[] {0});
-    List<Path> readable =
-        Stream.concat(Stream.of(conf), SYSTEM_PATHS.stream().map(Path::of)).toList();
-    if (!Landlock.restrict(data, readable)) {
+    BackupAccess backups = new BackupAccess(arguments.length > 2 ? arguments[2] : data.toString());
+    if (!enterSandbox(conf, data, backups)) {
       System.err.println("This kernel has no Landlock: ClickHouse runs without a sandbox.");
     }
     Pointer result =
@@ -72,6 +73,23 @@ public final class EmbeddedClickHouseMain {
       System.err.println(error);
     }
     Runtime.getRuntime().halt(stopping ? 0 : 1);
+  }
+
+  private static boolean enterSandbox(Path conf, Path data, BackupAccess backups)
+      throws IOException {
+    List<Path> writable = new ArrayList<>(List.of(data));
+    if (backups.folder().isPresent()) {
+      writable.add(
+          Files.createDirectories(
+              backups.folder().get(),
+              PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"))));
+    }
+    List<Path> readable =
+        Stream.of(List.of(conf.toString()), SYSTEM_PATHS, backups.readablePaths())
+            .flatMap(List::stream)
+            .map(Path::of)
+            .toList();
+    return Landlock.restrict(writable, readable, backups.port());
   }
 
   /** A user-defined function that is loaded from disk hides the built-in one of the same name. */

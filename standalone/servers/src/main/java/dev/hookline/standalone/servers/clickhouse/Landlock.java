@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.OptionalInt;
 
 /** Linux's sandbox for unprivileged processes, on x64. The constants are from linux/landlock.h. */
 final class Landlock {
@@ -18,6 +19,7 @@ final class Landlock {
   private static final long RESTRICT_SELF = 446;
   private static final long QUERY_VERSION = 1;
   private static final long RULE_PATH_BENEATH = 1;
+  private static final long RULE_NET_PORT = 2;
   private static final long READ_FILE = 1 << 2;
   private static final long READ_DIRECTORY = 1 << 3;
   private static final long ALL_FILE_ACCESS = (1 << 14) - 1;
@@ -35,19 +37,31 @@ final class Landlock {
 
   /**
    * Restricts the calling thread, and the threads that it starts, to the given paths. Also forbids
-   * outgoing TCP connections if the kernel can.
+   * outgoing TCP connections if the kernel can, except to the given port.
    *
    * @param readable files and directories; missing ones are ignored
    * @return false if the kernel does not support it
    */
-  static boolean restrict(Path writable, List<Path> readable) throws IOException {
+  static boolean restrict(List<Path> writable, List<Path> readable, OptionalInt port)
+      throws IOException {
     long version = SYSCALL.invokeLong(new Object[] {CREATE_RULESET, null, 0L, QUERY_VERSION});
     if (version < MIN_VERSION) {
       return false;
     }
     long[] denied = {ALL_FILE_ACCESS, version < MIN_VERSION_FOR_TCP ? 0 : CONNECT_TCP};
     long ruleset = call("syscall", CREATE_RULESET, denied, 2L * Long.BYTES, 0L);
-    allow(ruleset, writable, ALL_FILE_ACCESS);
+    if (port.isPresent() && version >= MIN_VERSION_FOR_TCP) {
+      call(
+          "syscall",
+          ADD_RULE,
+          ruleset,
+          RULE_NET_PORT,
+          new long[] {CONNECT_TCP, port.getAsInt()},
+          0L);
+    }
+    for (Path path : writable) {
+      allow(ruleset, path, ALL_FILE_ACCESS);
+    }
     for (Path path : readable) {
       if (Files.exists(path)) {
         allow(ruleset, path, Files.isDirectory(path) ? READ_FILE | READ_DIRECTORY : READ_FILE);

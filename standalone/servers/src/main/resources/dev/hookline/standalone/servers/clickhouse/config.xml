@@ -3,6 +3,7 @@
   <listen_host>127.0.0.1</listen_host>
   <http_port>{{port}}</http_port>
   <users_config>users.xml</users_config>
+  <backups>{{backups}}</backups>
   <!-- With its default of two threads, the library logs warnings all the time. -->
   <background_schedule_pool_size>16</background_schedule_pool_size>
   <background_streaming_schedule_pool_size>16</background_streaming_schedule_pool_size>

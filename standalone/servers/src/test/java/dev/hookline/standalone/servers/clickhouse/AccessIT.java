@@ -144,11 +144,24 @@ class AccessIT {
           SELECT 1 FORMAT Protobuf SETTINGS format_schema = '%s:A'           | CONSTRAINT_VIOLATION
           SELECT (SELECT formatRow('Template', 1) SETTINGS format_template_row = '%s') | Lambda
           """)
-  void nobodyReadsFiles(String query, String error) throws IOException {
+  void readingFilesIsRejected(String query, String error) throws IOException {
     Path file = Files.writeString(home.resolve("clickhouse/data/private.csv"), "top-secret");
-    for (RawHttp user : everybody) {
-      assertThat(user.error(query.formatted(file))).contains(error).doesNotContain("top-secret");
+    for (Password name : UsersXml.USERS) {
+      // The writer has the grant, to list the backups.
+      if (name != Password.WRITER || !error.equals("ACCESS_DENIED")) {
+        assertThat(as(name).error(query.formatted(file)))
+            .contains(error)
+            .doesNotContain("top-secret");
+      }
     }
+  }
+
+  @Test
+  void writerReadsNoFileOutsideTheSandbox() throws IOException {
+    assumeFalse(Files.readString(server.log()).contains("no Landlock"));
+    Path file = Files.writeString(home.resolve("outside.txt"), "top-secret");
+    assertThat(writer.error("SELECT * FROM file('" + file + "', LineAsString)"))
+        .contains("Permission denied");
   }
 
   @Test

@@ -1,0 +1,98 @@
+package dev.hookline.cli.command;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.backup.Backup;
+import dev.hookline.backup.Backups;
+import dev.hookline.cli.CliContext;
+import dev.hookline.cli.Progress;
+import dev.hookline.cli.Terminal;
+import dev.hookline.clients.HooklineException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code hookline backup}. */
+@Command(
+    name = "backup",
+    description = "Back up ClickHouse to a folder or to S3, or list the backups.",
+    footer = {
+      "",
+      "Events may arrive meanwhile. The setting backup.to (HOOKLINE_BACKUP_TO) names the place.",
+      "'hookline recover --backup latest' restores the newest backup."
+    },
+    mixinStandardHelpOptions = true)
+public final class BackupCommand implements Runnable {
+
+  private final CliContext context;
+
+  @Mixin private InstallationOption installationOption;
+
+  @Parameters(arity = "0..1", paramLabel = "list", description = "Only list the complete backups.")
+  private @Nullable String action;
+
+  @Option(names = "--full", description = "Make a full backup, even if a recent one exists.")
+  private boolean full;
+
+  @Option(names = "--json", description = "Print one JSON object.")
+  private boolean json;
+
+  BackupCommand(CliContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public void run() {
+    if (action != null && !action.equals("list")) {
+      throw HooklineException.error("backup takes 'list' or nothing; got '" + action + "'");
+    }
+    Terminal terminal = context.terminal(json);
+    Backups backups = installationOption.load(context).backups();
+    if (action == null) {
+      create(backups, terminal);
+    } else {
+      list(backups, terminal);
+    }
+  }
+
+  private void create(Backups backups, Terminal terminal) {
+    Backup backup;
+    try (Progress progress = terminal.progress("backup")) {
+      progress.setStep("writing to " + backups.location());
+      backup = backups.create(full);
+    }
+    terminal.print(
+        "created the backup %s (%s) in %s"
+            .formatted(backup.name(), kind(backup), backups.location()));
+    terminal.result(toJson(backup).put("location", backups.location()));
+  }
+
+  private static void list(Backups backups, Terminal terminal) {
+    List<Backup> all = backups.list();
+    terminal.print((all.isEmpty() ? "no backups in " : "backups in ") + backups.location());
+    ObjectNode result = JsonNodeFactory.instance.objectNode().put("location", backups.location());
+    ArrayNode array = result.putArray("backups");
+    for (Backup backup : all) {
+      terminal.print(backup.name() + "  " + kind(backup));
+      array.add(toJson(backup));
+    }
+    terminal.result(result);
+  }
+
+  private static String kind(Backup backup) {
+    return backup.isFull() ? "full" : "incremental, needs " + backup.base();
+  }
+
+  private static ObjectNode toJson(Backup backup) {
+    return JsonNodeFactory.instance
+        .objectNode()
+        .put("name", backup.name())
+        .put("time", backup.time().toString())
+        .put("full", backup.isFull())
+        .put("base", backup.base());
+  }
+}

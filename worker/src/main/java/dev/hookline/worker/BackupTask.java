@@ -1,0 +1,69 @@
+package dev.hookline.worker;
+
+import dev.hookline.backup.Backup;
+import dev.hookline.backup.Backups;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Does what {@code hookline backup} does, whenever the newest backup is older than the interval. It
+ * keeps no schedule of its own, so a restart or a second worker neither skips nor repeats a backup.
+ */
+final class BackupTask implements Task {
+
+  private static final Logger LOG = LoggerFactory.getLogger(BackupTask.class);
+  private static final Duration MAX_POLL_INTERVAL = Duration.ofMinutes(5);
+
+  private final Backups backups;
+  private final Duration interval;
+  private volatile Optional<Instant> newest = Optional.empty();
+
+  private BackupTask(Backups backups, Duration interval) {
+    this.backups = backups;
+    this.interval = interval;
+  }
+
+  /** Returns the task, if the interval is set. {@link WorkerConfig} then has the password. */
+  static Optional<BackupTask> of(WorkerConfig config) {
+    return config
+        .backup()
+        .interval()
+        .map(
+            interval ->
+                new BackupTask(
+                    new Backups(config.clickhouse().writer().orElseThrow(), config.backup()),
+                    interval));
+  }
+
+  Duration pollInterval() {
+    return Collections.min(List.of(interval.dividedBy(10), MAX_POLL_INTERVAL));
+  }
+
+  @Override
+  public void runOnce() {
+    newest = backups.latest().map(Backup::time);
+    backups
+        .createIfDue(interval)
+        .ifPresent(
+            backup -> {
+              LOG.info("created the backup {} in {}", backup.name(), backups.location());
+              newest = Optional.of(backup.time());
+            });
+  }
+
+  /** Returns Prometheus' text format. The age is absent while no backup is known. */
+  String metrics() {
+    return "hookline_worker_backup_interval_seconds "
+        + interval.toSeconds()
+        + "\n"
+        + newest
+            .map(time -> Duration.between(time, Instant.now()).toSeconds())
+            .map(age -> "hookline_worker_backup_age_seconds " + age + "\n")
+            .orElse("");
+  }
+}
