@@ -26,7 +26,6 @@ CREATE TABLE IF NOT EXISTS ${database}.audits
     unverified_objects   UInt64 COMMENT 'those whose event has no stored payload that its provider can read',
     fact_difference      UInt64 COMMENT 'facts that are wrong, missing or surplus',
     unverified_scopes    UInt64 COMMENT 'scopes of facts that kept changing during the comparison',
-    after_replay         Bool COMMENT 'whether copies that a replay leaves were permitted',
     report               String COMMENT 'the whole report as JSON, with the offsets and examples' CODEC(ZSTD(3)),
     started_at           DateTime64(3, 'UTC') COMMENT 'when the audit took its offsets',
     topic_id             LowCardinality(String) COMMENT 'Kafka''s id of the topic that the offsets belong to',

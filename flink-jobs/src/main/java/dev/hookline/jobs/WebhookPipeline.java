@@ -114,10 +114,12 @@ public final class WebhookPipeline {
             .transform(
                 OperatorIds.HOURLY_METRICS,
                 TypeInformation.of(PersonHour.class),
-                new BootstrapOperator<>(new HourlyMetrics(
-                    config.windows().lateness().plus(maxRecordAge),
-                    config.windows().fireInterval(),
-                    REJECTS), stored))
+                new BootstrapOperator<>(
+                    new HourlyMetrics(
+                        config.windows().lateness().plus(maxRecordAge),
+                        config.windows().fireInterval(),
+                        REJECTS),
+                    stored))
             .uid(OperatorIds.HOURLY_METRICS)
             .name(OperatorIds.HOURLY_METRICS);
     hours.sinkTo(sinks.hours()).uid(OperatorIds.HOURS_SINK).name(OperatorIds.HOURS_SINK);

@@ -29,9 +29,7 @@ import picocli.CommandLine.Option;
     footer = {
       "",
       "Exit code 0: settled, and nothing is lost, invented, duplicated, changed, expired or"
-          + " miscounted; 1: not settled, or any of these; 2: nothing could be compared.",
-      "After a start without state or from an older savepoint the job reads records again."
-          + " Use --after-replay then."
+          + " miscounted; 1: not settled, or any of these; 2: nothing could be compared."
     },
     mixinStandardHelpOptions = true)
 public final class AuditCommand implements Callable<Integer> {
@@ -51,15 +49,6 @@ public final class AuditCommand implements Callable<Integer> {
       description =
           "How long to wait for the job, and for the worker, to catch up. Default: ${DEFAULT-VALUE}.")
   private long wait = 120;
-
-  @Option(
-      names = "--after-replay",
-      description = {
-        "Use it if the job was started without state, from an older savepoint, or long after its"
-            + " savepoint. Physical duplicates and view counts that are too high are then reported,"
-            + " but are not errors."
-      })
-  private boolean afterReplay;
 
   @Option(
       names = "--since",
@@ -84,12 +73,7 @@ public final class AuditCommand implements Callable<Integer> {
     AuditReport report;
     try (Progress progress = terminal.progress("audit")) {
       report =
-          new Audit(
-                  installation.connections(),
-                  from,
-                  Duration.ofSeconds(wait),
-                  afterReplay,
-                  progress::setStep)
+          new Audit(installation.connections(), from, Duration.ofSeconds(wait), progress::setStep)
               .run();
     }
     AuditLog.add(installation.writer(), report).ifPresent(terminal::log);

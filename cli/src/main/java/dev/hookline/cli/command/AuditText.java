@@ -10,8 +10,8 @@ import java.util.Set;
 /** Formats an audit report as text. */
 public final class AuditText {
 
-  /** The fields that fail after a replay. They can also fail for other reasons. */
-  private static final Set<String> REPLAY_FIELDS = Set.of("physical_duplicates", "view_difference");
+  private static final Set<String> RECOVERABLE =
+      Set.of("lost", "aggregate_difference", "physical_duplicates", "view_difference");
 
   private AuditText() {}
 
@@ -32,14 +32,8 @@ public final class AuditText {
     for (AuditReport.Example example : report.examples()) {
       lines.add("  " + example.field() + ": " + example.detail());
     }
-    if (report.views().fewer() > 0) {
-      lines.add(
-          "  events_by_hour lacks events, which no replay explains; fill it again as"
-              + " docs/guides/materialized-views.md says");
-    } else if (!failed.isEmpty() && REPLAY_FIELDS.containsAll(failed)) {
-      lines.add(
-          "  the events that readers see are exact; after a start without state or from an older"
-              + " savepoint use --after-replay");
+    if (failed.stream().anyMatch(RECOVERABLE::contains)) {
+      lines.add("  to correct it, run 'hookline recover'");
     }
     lines.add(verdict(report, failed));
     return lines;
@@ -50,10 +44,7 @@ public final class AuditText {
       case PASSED ->
           "audit passed: every accepted event"
               + report.since().map(time -> " since " + time).orElse("")
-              + " is counted exactly once"
-              + (report.hasReplayDuplicates()
-                  ? "; the duplicates from the replay are shown above"
-                  : "");
+              + " is counted exactly once";
       case NOTHING_COMPARED -> "audit inconclusive: there was nothing to compare";
       case FAILED ->
           "audit failed: "

@@ -12,11 +12,11 @@ import org.junit.jupiter.api.Test;
 
 class AuditTextTest {
 
-  private static final String HINT = "use --after-replay";
+  private static final String HINT = "run 'hookline recover'";
 
   @Test
-  void replayDuplicatesFailAndSuggestAfterReplay() {
-    List<String> lines = AuditText.of(report(0, 4, 2, false));
+  void duplicatesFailAndSuggestARecovery() {
+    List<String> lines = AuditText.of(report(0, 4, 2));
     assertThat(lines)
         .anyMatch(line -> line.matches(" *physical_duplicates +4 +<- must be 0"))
         .anyMatch(line -> line.matches(" *view_difference +2 +<- must be 0"))
@@ -25,40 +25,21 @@ class AuditTextTest {
   }
 
   @Test
-  void aLossDoesNotSuggestAfterReplay() {
-    assertThat(AuditText.of(report(1, 4, 2, false))).noneMatch(line -> line.contains(HINT));
-  }
-
-  @Test
-  void aViewWithTooFewEventsSuggestsFillingItAndNotAfterReplay() {
-    assertThat(AuditText.of(report(0, 0, new AuditReport.Views(8, 2, 2), false)))
-        .anyMatch(line -> line.contains("fill it again"))
-        .noneMatch(line -> line.contains(HINT));
-  }
-
-  @Test
-  void afterAReplayTheNumbersAreShownAndNotMarked() {
-    List<String> lines = AuditText.of(report(0, 4, 2, true));
-    assertThat(lines)
-        .anyMatch(line -> line.matches(" *physical_duplicates +4"))
-        .noneMatch(line -> line.contains(HINT));
-    assertThat(last(lines))
-        .isEqualTo(
-            "audit passed: every accepted event is counted exactly once; the duplicates from the replay are shown above");
-    assertThat(last(AuditText.of(report(0, 0, 0, true)))).endsWith("counted exactly once");
+  void aPassedAuditSuggestsNothing() {
+    List<String> lines = AuditText.of(report(0, 0, 0));
+    assertThat(lines).noneMatch(line -> line.contains(HINT));
+    assertThat(last(lines)).endsWith("counted exactly once");
   }
 
   private static String last(List<String> lines) {
     return lines.get(lines.size() - 1);
   }
 
-  private static AuditReport report(
-      long lost, long duplicates, long differing, boolean afterReplay) {
-    return report(lost, duplicates, new AuditReport.Views(8, differing, 0), afterReplay);
+  private static AuditReport report(long lost, long duplicates, long differing) {
+    return report(lost, duplicates, new AuditReport.Views(8, differing, 0));
   }
 
-  private static AuditReport report(
-      long lost, long duplicates, AuditReport.Views views, boolean afterReplay) {
+  private static AuditReport report(long lost, long duplicates, AuditReport.Views views) {
     return new AuditReport(
         true,
         Optional.empty(),
@@ -69,7 +50,6 @@ class AuditTextTest {
         views,
         new AuditReport.Objects(0, 0, 0),
         new AuditReport.Facts(0, 0),
-        afterReplay,
         List.of());
   }
 }

@@ -66,7 +66,8 @@ public final class ClickHouseState implements StoredState {
   }
 
   @Override
-  public void identities(BiConsumerWithException<String, FirstDelivery, Exception> each) throws Exception {
+  public void identities(BiConsumerWithException<String, FirstDelivery, Exception> each)
+      throws Exception {
     read(
         identities,
         row ->

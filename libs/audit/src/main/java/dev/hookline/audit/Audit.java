@@ -56,7 +56,6 @@ public final class Audit {
   private final Optional<Instant> since;
   private final ClickHouseClient clickHouse;
   private final Duration timeout;
-  private final boolean afterReplay;
   private final Sleeper sleeper;
   private final Consumer<String> progress;
 
@@ -67,32 +66,26 @@ public final class Audit {
    * @param since only the records from this time on, and the numbers that they changed; empty for
    *     all
    * @param timeout how long to wait for the job to settle, and for the worker's facts
-   * @param afterReplay whether the job was started without its state, from an older savepoint, or
-   *     so long after its savepoint that its blocks have left the server's deduplication window.
-   *     Then physical duplicates and view counts that are too high are reported, but are not errors
    * @param progress receives the current step, from two threads
    */
   public Audit(
       Connections connections,
       Optional<Instant> since,
       Duration timeout,
-      boolean afterReplay,
       Consumer<String> progress) {
-    this(connections, since, timeout, afterReplay, Sleeper.SYSTEM, progress);
+    this(connections, since, timeout, Sleeper.SYSTEM, progress);
   }
 
   Audit(
       Connections connections,
       Optional<Instant> since,
       Duration timeout,
-      boolean afterReplay,
       Sleeper sleeper,
       Consumer<String> progress) {
     this.connections = connections;
     this.since = since;
     this.clickHouse = connections.clickHouse();
     this.timeout = timeout;
-    this.afterReplay = afterReplay;
     this.sleeper = sleeper;
     this.progress = progress;
   }
@@ -204,7 +197,6 @@ public final class Audit {
         view.summary(),
         AuditReport.Objects.of(objects),
         facts.facts(),
-        afterReplay,
         examples);
   }
 

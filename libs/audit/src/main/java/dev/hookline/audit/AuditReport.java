@@ -20,7 +20,6 @@ import java.util.Optional;
  * @param views from the recount of what a materialized view counts while rows are inserted
  * @param objects from the comparison of the tables of objects with the events
  * @param facts from the comparison of the facts with a fresh computation
- * @param afterReplay whether physical duplicates and view counts that are too high are permitted
  * @param examples a few examples for each failed field
  */
 public record AuditReport(
@@ -33,7 +32,6 @@ public record AuditReport(
     Views views,
     Objects objects,
     Facts facts,
-    boolean afterReplay,
     List<Example> examples) {
 
   /**
@@ -119,7 +117,6 @@ public record AuditReport(
         new Views(0, 0, 0),
         new Objects(0, 0, 0),
         new Facts(0, 0),
-        false,
         List.of());
   }
 
@@ -149,29 +146,20 @@ public record AuditReport(
     return verdict() == Verdict.PASSED;
   }
 
-  /**
-   * Returns the JSON keys of the counts that must be 0 and are not. After a replay, rows may be
-   * stored more than once and the view may count too many events. A view that counts too few always
-   * fails.
-   */
+  /** Returns the JSON keys of the counts that must be 0 and are not. */
   public List<String> failedFields() {
     List<String> failed = new ArrayList<>();
     addIf(failed, "lost", findings.lost());
     addIf(failed, "invented", findings.invented());
     addIf(failed, "duplicates", findings.duplicates());
     addIf(failed, "payload_mismatch", findings.payloadMismatch());
-    addIf(failed, "physical_duplicates", afterReplay ? 0 : findings.physicalDuplicates());
+    addIf(failed, "physical_duplicates", findings.physicalDuplicates());
     addIf(failed, "expired", findings.expired());
     addIf(failed, "aggregate_difference", aggregates.differing());
-    addIf(failed, "view_difference", afterReplay ? views.fewer() : views.differing());
+    addIf(failed, "view_difference", views.differing());
     addIf(failed, "object_difference", objects.differing());
     addIf(failed, "fact_difference", facts.differing());
     return failed;
-  }
-
-  /** Returns whether an audit after a replay found physical duplicates or view differences. */
-  public boolean hasReplayDuplicates() {
-    return afterReplay && (findings.physicalDuplicates() != 0 || views.differing() != 0);
   }
 
   private static void addIf(List<String> failed, String field, long count) {
@@ -214,7 +202,6 @@ public record AuditReport(
     json.put("unverified_objects", objects.unverified());
     json.put("fact_difference", facts.differing());
     json.put("unverified_scopes", facts.unverifiedScopes());
-    json.put("after_replay", afterReplay);
     var list = json.putArray("examples");
     for (Example example : examples) {
       list.addObject().put("field", example.field()).put("detail", example.detail());

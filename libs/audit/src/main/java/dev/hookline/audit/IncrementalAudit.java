@@ -96,7 +96,6 @@ final class IncrementalAudit {
         view.summary(),
         AuditReport.Objects.of(objects),
         facts.facts(),
-        false,
         examples);
   }
 

@@ -38,7 +38,7 @@ class AuditIT extends AuditedLog {
     assertThat(report.passed()).isTrue();
     assertThat(report.toJson().toString().replaceAll("(object_rows.:)\\d+", "$1N"))
         .isEqualTo(
-            "{'settled':true,'from_offsets':{'0':0,'1':0},'to_offsets':{'0':5,'1':2},'accepted':6,'rejected':2,'late':1,'rows':4,'lost':0,'invented':0,'duplicates':0,'payload_mismatch':0,'physical_duplicates':0,'expired':0,'aggregate_cells':1,'unverified_cells':0,'aggregate_difference':0,'view_cells':2,'view_difference':0,'object_rows':N,'object_difference':0,'unverified_objects':0,'fact_difference':0,'unverified_scopes':0,'after_replay':false,'examples':[]}"
+            "{'settled':true,'from_offsets':{'0':0,'1':0},'to_offsets':{'0':5,'1':2},'accepted':6,'rejected':2,'late':1,'rows':4,'lost':0,'invented':0,'duplicates':0,'payload_mismatch':0,'physical_duplicates':0,'expired':0,'aggregate_cells':1,'unverified_cells':0,'aggregate_difference':0,'view_cells':2,'view_difference':0,'object_rows':N,'object_difference':0,'unverified_objects':0,'fact_difference':0,'unverified_scopes':0,'examples':[]}"
                 .replace('\'', '"'));
   }
 
@@ -132,9 +132,9 @@ class AuditIT extends AuditedLog {
   }
 
   @Test
-  void aViewThatMissesABlockFailsEvenAfterAReplay() throws Exception {
+  void aViewThatMissesABlockFails() throws Exception {
     run("TRUNCATE TABLE events_by_hour");
-    AuditReport report = audit(Optional.empty(), Duration.ofSeconds(60), true);
+    AuditReport report = audit(Optional.empty(), Duration.ofSeconds(60));
     assertThat(report.failedFields()).containsExactly("view_difference");
   }
 
@@ -146,7 +146,7 @@ class AuditIT extends AuditedLog {
     assertThat(report.examples().get(0).detail())
         .startsWith(
             "differences in accounts: 1 (run 'hookline rebuild'), such as: ('acme', 'github', '7') lacks version");
-    assertThat(audit(Optional.of(afterB), TIMEOUT, false).objects().differing()).isOne();
+    assertThat(audit(Optional.of(afterB), TIMEOUT).objects().differing()).isOne();
   }
 
   @Test
@@ -177,7 +177,7 @@ class AuditIT extends AuditedLog {
   void sinceComparesLaterRecordsAndTheWholeHoursThatTheyChanged() throws Exception {
     run(
         "INSERT INTO employee_metrics_hourly (org, source, person_id, hour, pr_opened, version) VALUES ('acme', 'github', '7', '2020-01-01 10:00:00', 9, 9)");
-    AuditReport passed = audit(Optional.of(afterB), TIMEOUT, false);
+    AuditReport passed = audit(Optional.of(afterB), TIMEOUT);
     assertThat(passed.examples())
         .as("the duplicate of a has an older row; 2020 is not compared")
         .isEmpty();
@@ -185,15 +185,13 @@ class AuditIT extends AuditedLog {
     assertThat(passed.aggregates().cells()).isOne();
 
     writeAgain("'a'", "3 AS kafka_offset, 0 AS version, generateUUIDv7() AS ingest_block");
-    assertThat(audit(Optional.of(afterB), TIMEOUT, false).failedFields())
-        .contains("physical_duplicates");
+    assertThat(audit(Optional.of(afterB), TIMEOUT).failedFields()).contains("physical_duplicates");
 
     run("DELETE FROM normalized_events WHERE event_id = 'a'");
-    assertThat(audit(Optional.of(afterB), TIMEOUT, false).failedFields())
+    assertThat(audit(Optional.of(afterB), TIMEOUT).failedFields())
         .containsExactly("lost", "view_difference");
     run("DELETE FROM normalized_events WHERE event_id = 'b'");
-    assertThat(audit(Optional.of(afterB), TIMEOUT, false).failedFields())
-        .contains("aggregate_difference");
+    assertThat(audit(Optional.of(afterB), TIMEOUT).failedFields()).contains("aggregate_difference");
   }
 
   @Test
@@ -231,7 +229,6 @@ class AuditIT extends AuditedLog {
             new AuditReport.Views(3, 0, 0),
             new AuditReport.Objects(4, 0, 5),
             new AuditReport.Facts(0, 0),
-            false,
             List.of(new AuditReport.Example("lost", "it's the event at partition 0, offset 3")));
 
     assertThat(AuditLog.add(Optional.of(writer()), report)).isEmpty();
@@ -266,7 +263,7 @@ class AuditIT extends AuditedLog {
   void anUnreachableServerIsAnError() {
     Connections connections = connections("http://127.0.0.1:1");
     assertThatThrownBy(
-            () -> new Audit(connections, Optional.empty(), Duration.ZERO, false, step -> {}).run())
+            () -> new Audit(connections, Optional.empty(), Duration.ZERO, step -> {}).run())
         .isInstanceOfSatisfying(HooklineException.class, e -> assertThat(e.exitCode()).isEqualTo(2))
         .hasMessageContaining("ClickHouse at http://127.0.0.1:1");
   }

@@ -45,7 +45,6 @@ class AuditReportTest {
             "unverified_objects",
             "fact_difference",
             "unverified_scopes",
-            "after_replay",
             "examples");
   }
 
@@ -85,32 +84,13 @@ class AuditReportTest {
     assertThat(failedFields(new Findings(3, 0, 0, 2, 0, 0, 0, 0, 0, 1), 0))
         .containsExactly("expired");
     assertThat(failedFields(CLEAN, 1)).containsExactly("aggregate_difference");
-    assertThat(report(true, CLEAN, 0, new AuditReport.Views(5, 1, 0), false).failedFields())
+    assertThat(report(true, CLEAN, 0, new AuditReport.Views(5, 1, 0)).failedFields())
         .containsExactly("view_difference");
   }
 
   @Test
-  void afterAReplayDuplicatesAndHigherCountsAreShownAndPass() {
-    AuditReport report = report(true, DUPLICATES, 0, new AuditReport.Views(5, 2, 0), true);
-    assertThat(report.passed()).isTrue();
-    assertThat(report.hasReplayDuplicates()).isTrue();
-    assertThat(report.toJson().toString())
-        .contains(
-            "\"physical_duplicates\":4,",
-            "\"view_cells\":5,\"view_difference\":2,",
-            "\"after_replay\":true");
-    assertThat(report(true, CLEAN, 0, NO_VIEW, true).hasReplayDuplicates()).isFalse();
-  }
-
-  @Test
-  void aViewWithTooFewEventsFailsEvenAfterAReplay() {
-    AuditReport report = report(true, DUPLICATES, 0, new AuditReport.Views(5, 2, 1), true);
-    assertThat(report.failedFields()).containsExactly("view_difference");
-  }
-
-  @Test
-  void aDifferingObjectFailsEvenAfterAReplay() {
-    assertThat(report(true, CLEAN, 0, NO_VIEW, 1, true).failedFields())
+  void aDifferingObjectFails() {
+    assertThat(report(true, CLEAN, 0, NO_VIEW, 1).failedFields())
         .containsExactly("object_difference");
   }
 
@@ -121,7 +101,12 @@ class AuditReportTest {
   }
 
   private static AuditReport report(boolean settled, Findings findings, long differing) {
-    return report(settled, findings, differing, NO_VIEW, false);
+    return report(settled, findings, differing, NO_VIEW);
+  }
+
+  private static AuditReport report(
+      boolean settled, Findings findings, long differing, AuditReport.Views views) {
+    return report(settled, findings, differing, views, 0);
   }
 
   private static AuditReport report(
@@ -129,17 +114,7 @@ class AuditReportTest {
       Findings findings,
       long differing,
       AuditReport.Views views,
-      boolean afterReplay) {
-    return report(settled, findings, differing, views, 0, afterReplay);
-  }
-
-  private static AuditReport report(
-      boolean settled,
-      Findings findings,
-      long differing,
-      AuditReport.Views views,
-      long differingObjects,
-      boolean afterReplay) {
+      long differingObjects) {
     return new AuditReport(
         settled,
         Optional.empty(),
@@ -150,7 +125,6 @@ class AuditReportTest {
         views,
         new AuditReport.Objects(7, differingObjects, 2),
         new AuditReport.Facts(0, 0),
-        afterReplay,
         List.of(new AuditReport.Example("lost", "x")));
   }
 }

@@ -211,16 +211,15 @@ public abstract class AuditedLog {
   }
 
   protected static AuditReport audit(Duration timeout) throws InterruptedException {
-    return audit(Optional.empty(), timeout, false);
+    return audit(Optional.empty(), timeout);
   }
 
-  protected static AuditReport audit(Optional<Instant> since, Duration timeout, boolean afterReplay)
+  protected static AuditReport audit(Optional<Instant> since, Duration timeout)
       throws InterruptedException {
     Connections connections = connections(STACK.clickHouse().httpUrl());
     for (int audits = 1; ; audits++) {
       try {
-        return new Audit(connections, since, timeout, afterReplay, new FakeSleeper(), step -> {})
-            .run();
+        return new Audit(connections, since, timeout, new FakeSleeper(), step -> {}).run();
       } catch (HooklineException e) {
         if (audits == MAX_AUDITS) {
           throw e;

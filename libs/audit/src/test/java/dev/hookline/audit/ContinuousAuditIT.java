@@ -114,7 +114,7 @@ class ContinuousAuditIT extends AuditedLog {
 
   @Test
   void onlyAManualAuditThatLeavesNothingOutMovesThePosition() throws Exception {
-    assertThat(audit(Optional.of(afterB), TIMEOUT, false).coverage().completeUntil()).isEmpty();
+    assertThat(audit(Optional.of(afterB), TIMEOUT).coverage().completeUntil()).isEmpty();
     assertThat(audit(Optional.of(Instant.EPOCH), TIMEOUT, false).coverage().completeUntil())
         .isPresent();
   }

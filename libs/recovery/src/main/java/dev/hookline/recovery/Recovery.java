@@ -126,8 +126,7 @@ public final class Recovery {
 
   private AuditReport audit() throws InterruptedException {
     Consumer<String> steps = step -> progress.accept("audit: " + step);
-    AuditReport report =
-        new Audit(connections, Optional.empty(), AUDIT_TIMEOUT, false, steps).run();
+    AuditReport report = new Audit(connections, Optional.empty(), AUDIT_TIMEOUT, steps).run();
     AuditLog.add(Optional.of(writer), report).ifPresent(progress);
     return report;
   }

@@ -37,12 +37,7 @@ final class AuditCost {
     long heapBefore = liveHeap();
     long start = System.nanoTime();
     AuditReport audit =
-        new Audit(
-                installation.connections(),
-                Optional.empty(),
-                Duration.ofMinutes(5),
-                false,
-                cost::onStep)
+        new Audit(installation.connections(), Optional.empty(), Duration.ofMinutes(5), cost::onStep)
             .run();
     double seconds = (System.nanoTime() - start) / 1e9;
     if (!audit.passed()) {

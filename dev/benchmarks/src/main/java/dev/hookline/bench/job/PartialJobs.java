@@ -53,7 +53,7 @@ public final class PartialJobs {
               WebhookSource.of(config.kafka()),
               WebhookSource.inspector(config.kafka()),
               new WebhookNormalizer(config.lateness()),
-        StoredState.EMPTY,
+              StoredState.EMPTY,
               new WebhookSinks(
                   new DiscardingSink<>(),
                   new DiscardingSink<>(),

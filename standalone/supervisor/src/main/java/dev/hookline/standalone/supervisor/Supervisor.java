@@ -292,10 +292,7 @@ public final class Supervisor implements AutoCloseable {
                 stack.processes().stream()
                     .map(
                         service ->
-                            new LocalProcess(
-                                service.name(),
-                                stateOf(service),
-                                service.pid()))
+                            new LocalProcess(service.name(), stateOf(service), service.pid()))
                     .toList()));
   }
 

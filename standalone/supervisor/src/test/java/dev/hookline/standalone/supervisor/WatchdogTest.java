@@ -103,7 +103,8 @@ class WatchdogTest {
     FakeService one = new FakeService("one", 0);
     FakeService two = new FakeService("two", 0);
     AtomicInteger changes = new AtomicInteger();
-    try (Watchdog watch = new Watchdog(List.of(one, two), name -> false, changes::incrementAndGet)) {
+    try (Watchdog watch =
+        new Watchdog(List.of(one, two), name -> false, changes::incrementAndGet)) {
       one.kill();
       await("one to be alive again").atMost(TIMEOUT).until(one::isAlive);
       await("both changes to be told").atMost(TIMEOUT).until(() -> changes.get() == 2);

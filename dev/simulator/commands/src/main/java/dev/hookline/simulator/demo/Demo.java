@@ -257,7 +257,6 @@ public final class Demo {
                   installation.connections(),
                   Optional.of(since.truncatedTo(ChronoUnit.SECONDS)),
                   AUDIT_TIMEOUT,
-                  false,
                   steps)
               .run();
       AuditLog.add(installation.writer(), report).ifPresent(terminal::log);
