@@ -17,6 +17,7 @@ import dev.hookline.rebuild.Rebuild;
 import dev.hookline.rebuild.RebuildResult;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -89,7 +90,8 @@ public final class Recovery {
     Optional<MissingSpan> missing;
     try (WebhookLog log = new WebhookLog(connections.kafka())) {
       OffsetRanges topic = log.now();
-      missing = MissingSpan.find(writer, topic, log.firstTimes(), Instant.now());
+      Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
+      missing = MissingSpan.find(writer, topic, log.firstTimes(), now);
       awaitJob(log, topic);
     }
 

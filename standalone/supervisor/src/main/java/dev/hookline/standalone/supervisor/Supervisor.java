@@ -153,10 +153,13 @@ public final class Supervisor implements AutoCloseable {
     }
     processesChanged();
     jobFailure = FlinkResult.await(JOB_TIMEOUT, this::pollJob).value().orElseGet(this::whyNoJob);
+    boolean databaseLost = hadState && stack.createdDatabase();
+    String advice = advice(databaseLost, interrupted);
+    // The recovery for a lost database also restarts a failing job.
     String message =
-        jobFailure
-            .map(text -> "the job does not run: " + text)
-            .orElse(advice(hadState && stack.createdDatabase(), interrupted));
+        databaseLost
+            ? advice
+            : jobFailure.map(text -> "the job does not run: " + text).orElse(advice);
     update(now -> now.with(Phase.READY, message));
   }
 
