@@ -97,6 +97,7 @@ public final class ClickHouseState implements StoredState {
         new HourTotals(row.getLong("events"), sums));
   }
 
+  @SuppressWarnings("try") // Records.close() is declared to throw Exception
   private void read(String sql, ThrowingConsumer<GenericRecord, Exception> each) throws Exception {
     // With wait_end_of_query a failure has an error status, instead of a truncated result.
     QuerySettings settings = new QuerySettings().serverSetting("wait_end_of_query", "1");

@@ -115,8 +115,7 @@ class ContinuousAuditIT extends AuditedLog {
   @Test
   void onlyAManualAuditThatLeavesNothingOutMovesThePosition() throws Exception {
     assertThat(audit(Optional.of(afterB), TIMEOUT).coverage().completeUntil()).isEmpty();
-    assertThat(audit(Optional.of(Instant.EPOCH), TIMEOUT, false).coverage().completeUntil())
-        .isPresent();
+    assertThat(audit(Optional.of(Instant.EPOCH), TIMEOUT).coverage().completeUntil()).isPresent();
   }
 
   @Test
