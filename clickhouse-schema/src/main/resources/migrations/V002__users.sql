@@ -48,6 +48,7 @@ GRANT CREATE TEMPORARY TABLE ON *.* TO hookline_writer;
 
 -- The auditor only reads, payloads included. With readonly = 2 a client such as the console can lower the limits.
 -- A limit of 0 means "unlimited", hence MIN 1.
+-- The views without payloads read as the auditor. Its last two settings would pass a reader's expression into them.
 CREATE USER IF NOT EXISTS hookline_auditor
     IDENTIFIED WITH sha256_hash BY ${auditor_password_sha256}
     SETTINGS
@@ -61,7 +62,9 @@ CREATE USER IF NOT EXISTS hookline_auditor
         format_template_row CONST,
         format_template_resultset CONST,
         format_avro_schema_registry_url CONST,
-        input_format_record_errors_file_path CONST;
+        input_format_record_errors_file_path CONST,
+        additional_table_filters CONST,
+        parallel_replicas_custom_key CONST;
 
 GRANT SELECT, SHOW ON ${database}.* TO hookline_auditor;
 
@@ -70,7 +73,6 @@ GRANT SELECT ON system.parts TO hookline_auditor;
 GRANT SELECT ON system.mutations TO hookline_auditor;
 
 -- The analyst only reads, with the same limits, and sees no payloads.
--- additional_table_filters and parallel_replicas_custom_key hold expressions, whose columns ClickHouse does not check.
 CREATE USER IF NOT EXISTS hookline_analyst
     IDENTIFIED WITH sha256_hash BY ${analyst_password_sha256}
     SETTINGS
@@ -79,8 +81,6 @@ CREATE USER IF NOT EXISTS hookline_analyst
         max_memory_usage = 4000000000 MIN 1 MAX 4000000000,
         max_bytes_before_external_group_by = 700000000,
         max_untracked_memory CONST,
-        additional_table_filters CONST,
-        parallel_replicas_custom_key CONST,
         format_schema CONST,
         output_format_schema CONST,
         format_template_row CONST,
@@ -90,9 +90,10 @@ CREATE USER IF NOT EXISTS hookline_analyst
 
 GRANT SELECT, SHOW ON ${database}.* TO hookline_analyst;
 
--- A view runs with the rights of its reader, so these also close every view that reads a payload.
-REVOKE SELECT(payload) ON ${database}.normalized_events FROM hookline_analyst;
-REVOKE SELECT(payload) ON ${database}.rejected_events FROM hookline_analyst;
+-- Revoking only the column is not enough: a subquery can set additional_table_filters, in which ClickHouse checks no grants.
+-- A view runs with the rights of its reader by default, so this also closes every new view on these tables.
+REVOKE SELECT ON ${database}.normalized_events FROM hookline_analyst;
+REVOKE SELECT ON ${database}.rejected_events FROM hookline_analyst;
 
 -- The staging tables of a restore have payloads. Those of a rebuild have none.
 REVOKE SELECT ON ${database}.restore_* FROM hookline_analyst;

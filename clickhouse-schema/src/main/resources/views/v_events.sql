@@ -1,4 +1,4 @@
 -- Every event, once, without its payload.
--- Views run with the rights of the reader, who therefore needs SELECT on the tables too.
-CREATE VIEW ${database}.v_events AS
+-- It reads as the auditor, because the analyst cannot read the table: see V002__users.sql.
+CREATE VIEW ${database}.v_events DEFINER = hookline_auditor SQL SECURITY DEFINER AS
 SELECT * EXCEPT (payload) FROM ${database}.normalized_events FINAL;

@@ -1,5 +1,5 @@
 -- The rejected events without their payloads, each with its state: open, replayed or dropped.
-CREATE VIEW ${database}.v_rejected_events AS
+CREATE VIEW ${database}.v_rejected_events DEFINER = hookline_auditor SQL SECURITY DEFINER AS
 SELECT
     * EXCEPT (payload),
     multiIf(

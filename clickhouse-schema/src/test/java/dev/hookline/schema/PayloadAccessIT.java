@@ -15,7 +15,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who reads payloads: the whole schema, with the grants of {@code hookline up}. */
@@ -65,14 +64,13 @@ class PayloadAccessIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"v_events, normalized_events", "v_rejected_events, rejected_events"})
-  void theAnalystReadsAllThatTheAuditorReadsButThePayload(String view, String table) {
+  @ValueSource(strings = {"v_events", "v_rejected_events"})
+  void theAnalystReadsAllThatTheAuditorReadsButThePayload(String view) {
     String withPayloads = view + "_with_payloads";
     assertThat(run(Password.AUDITOR, "SELECT payload FROM " + withPayloads)).isEqualTo(PAYLOAD);
     assertThat(run(Password.ANALYST, "SELECT * FROM " + view))
         .contains("acme")
         .isEqualTo(run(Password.AUDITOR, "SELECT * EXCEPT (payload) FROM " + withPayloads));
-    assertThat(run(Password.ANALYST, "SELECT org FROM " + table + " FINAL")).isEqualTo("acme");
     assertDenied("SELECT payload FROM " + withPayloads);
   }
 
@@ -80,6 +78,7 @@ class PayloadAccessIT {
   @ValueSource(
       strings = {
         "SELECT * FROM TABLE",
+        "SELECT * FROM (SELECT org FROM TABLE SETTINGS additional_table_filters = {'TABLE': 'empty(payload)'})",
         "SELECT payload FROM TABLE FINAL",
         "SELECT payload FROM TABLE SETTINGS enable_analyzer = 0",
         "SELECT COLUMNS('^payload$') FROM TABLE",
@@ -93,15 +92,27 @@ class PayloadAccessIT {
     TABLES.forEach(table -> assertDenied(sql.replace("TABLE", table)));
   }
 
+  /** ClickHouse checks neither the constraints on a subquery's settings, nor grants in this one. */
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "additional_table_filters = {'normalized_events': 'notEmpty(payload)'}",
-        "parallel_replicas_custom_key = 'length(payload)'"
-      })
-  void theAnalystCannotSetAFilterThatSkipsTheGrants(String setting) {
-    assertThatThrownBy(() -> run(Password.ANALYST, "SELECT org FROM v_events SETTINGS " + setting))
-        .hasMessageContaining("should not be changed");
+  @ValueSource(strings = {"v_events", "v_events_unmerged", "v_rejected_events"})
+  void aFilterInTheSettingsDoesNotReachThePayloads(String view) {
+    String sql =
+        """
+        SELECT org FROM (SELECT org FROM %s SETTINGS additional_table_filters = {
+            'hookline.normalized_events': 'empty(payload)', 'hookline.rejected_events': 'empty(payload)'})"""
+            .formatted(view);
+    assertThat(run(Password.ANALYST, sql)).isEqualTo("acme");
+  }
+
+  @Test
+  void theAnalystReadsEveryOtherView() {
+    String sql =
+        """
+        SELECT name FROM system.tables WHERE database = 'hookline' AND startsWith(name, 'v_')
+            AND NOT endsWith(name, '_with_payloads') AND empty(parameterized_view_parameters)""";
+    assertThat(run(Password.ANALYST, sql).lines())
+        .contains("v_completeness")
+        .allSatisfy(view -> run(Password.ANALYST, "SELECT * FROM " + view));
   }
 
   @Test

@@ -23,7 +23,7 @@ final class UsersXml {
       Pattern.compile(
           "CREATE USER IF NOT EXISTS (\\w+) IDENTIFIED WITH sha256_hash BY (\\w+) SETTINGS (.+)");
   private static final Pattern GRANT =
-      Pattern.compile("((?:GRANT|REVOKE) [\\w ,.*()]+) (?:TO|FROM) (\\w+)");
+      Pattern.compile("((?:GRANT|REVOKE) [\\w ,.*]+) (?:TO|FROM) (\\w+)");
   private static final Pattern SETTING =
       Pattern.compile("(\\w+) (?:CONST|= (\\d+)(?: MIN (\\d+) MAX (\\d+))?)");
 

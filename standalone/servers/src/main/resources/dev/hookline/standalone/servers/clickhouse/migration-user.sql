@@ -11,4 +11,5 @@ CREATE USER IF NOT EXISTS hookline_migration
 
 GRANT SELECT, INSERT, ALTER, CREATE, DROP, TRUNCATE, SHOW ON ${database}.* TO hookline_migration;
 GRANT SELECT ON system.* TO hookline_migration;
+GRANT SET DEFINER ON hookline_auditor TO hookline_migration;
 
