@@ -97,11 +97,11 @@ class AccessIT {
             "CREATE TABLE hookline.staged ENGINE = MergeTree ORDER BY id AS SELECT id, 'a' AS text FROM hookline.notes",
             "ALTER TABLE hookline.staged UPDATE text = 'b' WHERE 1 SETTINGS mutations_sync = 2",
             "ALTER TABLE hookline.staged DELETE WHERE 1 SETTINGS mutations_sync = 2",
-            "KILL MUTATION WHERE database = 'hookline'",
             "OPTIMIZE TABLE hookline.staged FINAL")
         .forEach(writer::ok);
     assertThat(auditor.ok("SELECT count() FROM system.mutations WHERE table = 'staged'"))
         .isEqualTo("2");
+    writer.ok("KILL MUTATION WHERE table = 'staged'");
     writer.ok("DROP TABLE hookline.staged SYNC");
   }
 
