@@ -110,6 +110,7 @@ public final class RecoverCommand implements Callable<Integer> {
         : ExitCode.OK;
   }
 
+  @SuppressWarnings("SystemConsoleNull") // Java 17 has no Console.isTerminal()
   private void confirm(Terminal terminal, Optional<Backup> backup) {
     terminal.print(
         "This stops the job, "
