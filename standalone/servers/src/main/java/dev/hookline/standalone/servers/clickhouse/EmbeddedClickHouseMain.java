@@ -65,6 +65,9 @@ public final class EmbeddedClickHouseMain {
     if (!enterSandbox(conf, data, backups)) {
       System.err.println("This kernel has no Landlock: ClickHouse runs without a sandbox.");
     }
+    if (backups.folder().isEmpty()) {
+      createBackupThreadPool(chdb, data.resolve("first_connection"));
+    }
     Pointer result =
         chdb.getFunction("chdb_query_cmdline")
             .invokePointer(new Object[] {commandLine.length, commandLine});
@@ -90,6 +93,14 @@ public final class EmbeddedClickHouseMain {
             .map(Path::of)
             .toList();
     return Landlock.restrict(writable, readable, backups.port());
+  }
+
+  /** BACKUP TO S3 needs a thread pool that only the library's other entry point creates. */
+  private static void createBackupThreadPool(NativeLibrary chdb, Path scratch) {
+    String[] arguments = {"clickhouse", "--path=" + scratch};
+    Pointer connection =
+        chdb.getFunction("chdb_connect").invokePointer(new Object[] {arguments.length, arguments});
+    chdb.getFunction("chdb_close_conn").invokeVoid(new Object[] {connection});
   }
 
   /** A user-defined function that is loaded from disk hides the built-in one of the same name. */
