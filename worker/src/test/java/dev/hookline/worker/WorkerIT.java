@@ -51,7 +51,11 @@ class WorkerIT {
     try (Worker worker = start(directory)) {
       await()
           .atMost(TIMEOUT)
-          .until(() -> readiness().problem().contains("task reconcile is failing"));
+          .until(
+              () ->
+                  Http.get(address.resolve("/readyz"), TIMEOUT)
+                      .body()
+                      .contains("task reconcile is failing"));
       assertThat(Http.get(address.resolve("/metrics"), TIMEOUT).body())
           .contains("{task=\"reconcile\",state=\"failing\"} 1", "{task=\"rules\",state=\"off\"} 1");
 
