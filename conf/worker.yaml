@@ -15,7 +15,7 @@ clickhouse:
   auditorPassword: "${HOOKLINE_AUDITOR_PASSWORD:-}"
   writerPassword: "${HOOKLINE_WRITER_PASSWORD:-}"
 flink: "${HOOKLINE_FLINK:-http://127.0.0.1:8082}"
-# Deletes payloads after this time, such as 90d. Empty keeps them (docs/guides/personal-data.md).
+# Deletes payloads after this time, such as 90d. Empty keeps them (docs/guides/retention.md).
 payloadRetention: "${HOOKLINE_PAYLOAD_RETENTION:-}"
 backup:
   to: "${HOOKLINE_BACKUP_TO:-}"

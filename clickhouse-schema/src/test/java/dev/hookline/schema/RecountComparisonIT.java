@@ -74,6 +74,19 @@ class RecountComparisonIT extends RecountedTables {
   }
 
   @Test
+  void theDocumentedDeletionLeavesNoHourAndNoDifference() {
+    insertConsistentHours();
+    String page = Page.read("guides/retention.md");
+    int start = page.indexOf("ALTER TABLE", page.indexOf("## Switch off hourly activity"));
+    String statements = page.substring(start, page.indexOf(";\n```", start));
+    for (String statement : statements.split(";", -1)) {
+      database.run(statement.replace("hookline.", "DB."));
+    }
+    assertThat(database.rows("SELECT * FROM DB.v_employee_metrics_hourly")).isEmpty();
+    assertThat(summary()).isEqualTo("0 0 0 []");
+  }
+
+  @Test
   void aCellWithAnUnparsablePayloadIsUnverified() {
     insertConsistentHours();
     database.run(
