@@ -7,11 +7,14 @@ import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
 import dev.hookline.simulator.traffic.History;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * Checks that every delivery with a 2xx is a row of {@code v_events}. A valid delivery must not be
- * rejected permanently either, because its provider would not send it again.
+ * rejected permanently either, because its provider would not send it again. Whatever
+ * ClickHouse had before a {@link DataLoss} must be there again.
  */
 public final class NoLoss implements Checker {
 
@@ -42,7 +45,19 @@ public final class NoLoss implements Checker {
             .ifPresent(violations::add);
       }
     }
+    observed.losses().forEach(loss -> violations.addAll(forgotten(loss, observed.tables())));
     return violations;
+  }
+
+  private List<Violation> forgotten(DataLoss loss, Tables tables) {
+    Map<String, Integer> missing = new TreeMap<>();
+    loss.written().forEach(identity -> missing.merge(identity, 1, Integer::sum));
+    tables.events().forEach(row -> missing.merge(row.identity(), -1, Integer::sum));
+    tables.rejected().forEach(row -> missing.merge(row.identity(), -1, Integer::sum));
+    return missing.keySet().stream()
+        .filter(identity -> missing.get(identity) > 0)
+        .map(identity -> violation(identity, "lost a row that it had at " + loss.lostAt()))
+        .toList();
   }
 
   private static boolean isPermanentFailure(Attempt attempt) {

@@ -53,7 +53,10 @@ public enum FaultKind {
   SAVEPOINT(Requirement.ANY, JOB, CLICKHOUSE, KAFKA),
   JOB_DOWN(Requirement.ANY, JOB),
   KILL_IN_FACTS(Requirement.ANY, WORKER, JOB, CLICKHOUSE, KAFKA),
-  KILL_LEADER(Requirement.THREE_BROKERS, KAFKA);
+  KILL_LEADER(Requirement.THREE_BROKERS, KAFKA),
+  RESTORE_CLICKHOUSE(Requirement.ONE_BROKER, Resource.values()),
+  LOSE_FLINK_STATE(Requirement.ONE_BROKER, Resource.values()),
+  LOSE_KAFKA(Requirement.ONE_BROKER, Resource.values());
 
   /** The stack that a kind needs. */
   public enum Requirement {
@@ -91,6 +94,11 @@ public enum FaultKind {
   /** Returns whether both kinds can take effect at the same time. */
   public boolean canRunWith(FaultKind other) {
     return Collections.disjoint(resources, other.resources);
+  }
+
+  /** Returns whether a component loses its data, so that only the product's recovery heals it. */
+  public boolean losesData() {
+    return this == RESTORE_CLICKHOUSE || this == LOSE_FLINK_STATE || this == LOSE_KAFKA;
   }
 
   /** Returns whether the job can recover before the fault is healed. */

@@ -1,5 +1,6 @@
 package dev.hookline.chaos.nemesis;
 
+import dev.hookline.chaos.checker.DataLoss;
 import dev.hookline.chaos.stack.BreakableView;
 import dev.hookline.chaos.stack.ChaosStack;
 import dev.hookline.simulator.traffic.HistoryLog;
@@ -7,9 +8,10 @@ import dev.hookline.standalone.servers.Service;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** Creates the injector for each kind of fault. */
-record InjectorFactory(ChaosStack stack, HistoryLog history) {
+record InjectorFactory(ChaosStack stack, HistoryLog history, Consumer<DataLoss> losses) {
 
   FaultInjector create(Fault fault) {
     // Kinds such as kill-kafka end with the name of their component.
@@ -51,6 +53,9 @@ record InjectorFactory(ChaosStack stack, HistoryLog history) {
       case JOB_DOWN -> new JobInjectors.Down(stack);
       case KILL_IN_FACTS -> new KillInFactsInjector(stack);
       case KILL_LEADER -> new KillLeaderInjector(stack);
+      case RESTORE_CLICKHOUSE -> new DataLossInjectors.ClickHouse(stack, losses);
+      case LOSE_FLINK_STATE -> new DataLossInjectors.FlinkState(stack, losses);
+      case LOSE_KAFKA -> new DataLossInjectors.Kafka(stack, losses);
     };
   }
 

@@ -1,5 +1,6 @@
 package dev.hookline.chaos.nemesis;
 
+import dev.hookline.chaos.checker.DataLoss;
 import dev.hookline.chaos.stack.ChaosStack;
 import dev.hookline.simulator.traffic.HistoryLog;
 import java.io.IOException;
@@ -14,6 +15,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Injects faults into a stack, verifies that each took effect, and heals them. */
@@ -25,9 +27,12 @@ public final class Nemesis {
   private final Function<Fault, FaultInjector> injectors;
   private final HistoryLog history;
 
-  /** Creates a nemesis that records the start and the end of each fault in the history. */
-  public Nemesis(ChaosStack stack, HistoryLog history) {
-    this(new InjectorFactory(stack, history)::create, history);
+  /** Creates a nemesis that records the start and the end of each fault in the history.
+   *
+   * @param losses receives each loss of data after its recovery
+   */
+  public Nemesis(ChaosStack stack, HistoryLog history, Consumer<DataLoss> losses) {
+    this(new InjectorFactory(stack, history, losses)::create, history);
   }
 
   Nemesis(Function<Fault, FaultInjector> injectors, HistoryLog history) {

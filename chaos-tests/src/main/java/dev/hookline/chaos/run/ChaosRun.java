@@ -14,7 +14,8 @@ import java.util.function.LongFunction;
 
 /**
  * Runs schedules one after the other on a shared stack. It replaces the stack when a schedule does
- * not pass, when the next one needs another number of brokers, and when the history grows large.
+ * not pass or has lost data, when the next one needs another number of brokers, and when the history
+ * grows large.
  */
 public final class ChaosRun {
 
@@ -92,6 +93,9 @@ public final class ChaosRun {
       new FailureDump(stack.processes(), plan.directory()).write(result, reproduce);
       stopStack(/* keepFiles= */ true);
       log.accept("details are in " + plan.directory() + "; reproduce: " + reproduce);
+    } else if (schedule.faults().stream().anyMatch(fault -> fault.kind().losesData())) {
+      // The checkers allow for a recovery. Later schedules must not inherit that.
+      stopStack(/* keepFiles= */ false);
     }
     return result.passed();
   }

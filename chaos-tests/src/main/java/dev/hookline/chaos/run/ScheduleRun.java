@@ -1,6 +1,7 @@
 package dev.hookline.chaos.run;
 
 import dev.hookline.chaos.checker.Checkers;
+import dev.hookline.chaos.checker.DataLoss;
 import dev.hookline.chaos.checker.DrainedInTime;
 import dev.hookline.chaos.checker.Measurements;
 import dev.hookline.chaos.checker.ObjectsAgree.Comparison;
@@ -30,6 +31,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.awaitility.core.ConditionTimeoutException;
@@ -58,6 +60,7 @@ final class ScheduleRun {
   private final Schedule schedule;
   private final Consumer<String> progress;
   private final ScheduleResult result;
+  private final List<DataLoss> losses = new CopyOnWriteArrayList<>();
 
   private interface Phase {
     void run() throws IOException, InterruptedException;
@@ -120,7 +123,7 @@ final class ScheduleRun {
   }
 
   private void injectFaults(Instant start) throws InterruptedException {
-    Nemesis nemesis = new Nemesis(stack, log);
+    Nemesis nemesis = new Nemesis(stack, log, losses::add);
     boolean recovered = true;
     for (Step step : schedule.steps()) {
       sleepUntil(start.plus(step.faults().get(0).delay()));
@@ -199,8 +202,13 @@ final class ScheduleRun {
     List<Comparison> objects = ObjectsReader.read(stack.sql());
     long compared = objects.stream().mapToLong(Comparison::objects).sum();
     progress.accept("compared %d objects in %d tables".formatted(compared, objects.size()));
-    violations.addAll(
-        Checkers.check(Checkers.all(), new Observations(history, tables, measurements, objects)));
+    Observations observed = new Observations(history, tables, measurements, objects);
+    for (DataLoss loss : losses) {
+      observed = observed.after(loss);
+      loss.auditFindings()
+          .forEach(text -> violations.add(new Violation("RecoveryAudited", "audit", text)));
+    }
+    violations.addAll(Checkers.check(Checkers.all(), observed));
     violations.addAll(FactsAgree.check(stack.sql(), DRAIN_TIMEOUT, progress));
     long blocks = new BreakableView(stack.sql()).differingBlocks();
     if (blocks != 0) {

@@ -33,6 +33,16 @@ public record BreakableView(ClickHouseClient sql) {
             .formatted(ERROR));
   }
 
+  /** Fills the target table again from the stored events. The job must be stopped. */
+  public void refill() {
+    execute("TRUNCATE TABLE chaos_counted");
+    execute(
+        """
+        INSERT INTO chaos_counted SELECT event_type, count(), ingest_block
+        FROM normalized_events FINAL GROUP BY event_type, ingest_block
+        SETTINGS insert_deduplicate = 0""");
+  }
+
   /** Makes every insert of events fail after the table has stored its rows. */
   public void startFailing() {
     execute("INSERT INTO chaos_switch VALUES (0, 1)");

@@ -1,5 +1,6 @@
 package dev.hookline.chaos.stack;
 
+import dev.hookline.clients.Connections;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.clients.flink.FlinkResult;
@@ -71,6 +72,7 @@ public final class ChaosStack implements AutoCloseable {
   private static final int MAX_CONNECTIONS = 512;
 
   private final StackPlan plan;
+  private final Consumer<ClickHouseClient> prepare;
   private final Consumer<String> progress;
   private final DataDirectory directory;
   private final Map<String, FaultyProxy> proxies = new LinkedHashMap<>();
@@ -85,8 +87,9 @@ public final class ChaosStack implements AutoCloseable {
   private FlinkClient flink;
   private ServerProcess worker;
 
-  private ChaosStack(StackPlan plan, Consumer<String> progress) {
+  private ChaosStack(StackPlan plan, Consumer<ClickHouseClient> prepare, Consumer<String> progress) {
     this.plan = plan;
+    this.prepare = prepare;
     this.progress = progress;
     this.directory = new DataDirectory(plan.directory());
   }
@@ -98,11 +101,10 @@ public final class ChaosStack implements AutoCloseable {
    */
   public static ChaosStack start(
       StackPlan plan, Consumer<ClickHouseClient> prepare, Consumer<String> progress) {
-    ChaosStack stack = new ChaosStack(plan, progress);
+    ChaosStack stack = new ChaosStack(plan, prepare, progress);
     try {
       stack.startServers();
-      stack.migrate();
-      prepare.accept(stack.sql());
+      stack.createSchema();
       stack.startJob();
       for (int number = 1; number <= GATEWAYS; number++) {
         stack.startGateway(number);
@@ -155,7 +157,14 @@ public final class ChaosStack implements AutoCloseable {
     return proxy;
   }
 
-  private void migrate() {
+  /** Migrates an empty ClickHouse, and adds the suite's tables. */
+  public void createSchema() {
+    migrate();
+    prepare.accept(sql());
+  }
+
+  /** Applies the migrations, and creates the topics. */
+  public void migrate() {
     progress.accept("Migrating ...");
     new Migrator(
             MigrationSettings.of(
@@ -303,7 +312,17 @@ public final class ChaosStack implements AutoCloseable {
 
   /** Opens a new client for the webhook topic, which the caller must close. */
   public WebhookLog openLog() {
-    return new WebhookLog(new KafkaConfig(kafka().endpoint(), KafkaAccess.NONE));
+    return new WebhookLog(connections().kafka());
+  }
+
+  /** Returns the clients of an audit. */
+  public Connections connections() {
+    return new Connections(new KafkaConfig(kafka().endpoint(), KafkaAccess.NONE), flink, sql());
+  }
+
+  /** Returns the directory with the data of all components. */
+  public DataDirectory directory() {
+    return directory;
   }
 
   /** Runs a query on a new connection to Redis. */

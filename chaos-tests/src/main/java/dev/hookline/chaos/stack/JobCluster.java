@@ -1,15 +1,19 @@
 package dev.hookline.chaos.stack;
 
+import dev.hookline.recovery.JobControl;
 import dev.hookline.standalone.flink.FlinkCluster;
 import dev.hookline.standalone.flink.FlinkJob;
 import dev.hookline.standalone.servers.DataDirectory;
+import dev.hookline.standalone.servers.FileTree;
 import dev.hookline.standalone.servers.Service;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Runs the job on one JobManager and two TaskManagers with two slots each. */
-public final class JobCluster implements AutoCloseable {
+public final class JobCluster implements JobControl, AutoCloseable {
 
   /** The normal parallelism, for which one TaskManager is enough. */
   public static final int PARALLELISM = 2;
@@ -29,6 +33,21 @@ public final class JobCluster implements AutoCloseable {
   public void start(int parallelism) {
     close();
     cluster = FlinkCluster.builder(lib, directory, job.withParallelism(parallelism)).start();
+  }
+
+  @Override
+  public void stop() {
+    close();
+  }
+
+  @Override
+  public void startWithoutState() {
+    try {
+      FileTree.delete(directory.data("flink/state/checkpoints"));
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot delete the checkpoints", e);
+    }
+    start(PARALLELISM);
   }
 
   /** Returns the cluster that was started last. */

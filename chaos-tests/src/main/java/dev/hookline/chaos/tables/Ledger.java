@@ -31,4 +31,14 @@ public final class Ledger {
         FROM normalized_events""",
         "TSV");
   }
+
+  /** Fills the table again from the stored events. The job must be stopped. */
+  public static void refill(ClickHouseClient writer) {
+    writer.text("TRUNCATE TABLE chaos_ledger", "TSV");
+    writer.text(
+        """
+        INSERT INTO chaos_ledger SELECT ingest_block, concat(org, ':', source, ':', event_id)
+        FROM normalized_events FINAL SETTINGS insert_deduplicate = 0""",
+        "TSV");
+  }
 }

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Injects nearly every kind of fault once, on one stack. Only {@code ./hookline chaos} covers three
- * brokers, a full disk and rescaling.
+ * brokers, a full disk, rescaling and lost data.
  */
 class ChaosSuiteIT {
   /** With this seed the insert faults hit the tables of hourly activity and rejects. */
@@ -59,7 +59,7 @@ class ChaosSuiteIT {
             kind ->
                 kind.requirement() == Requirement.ANY
                     || kind.requirement() == Requirement.ONE_BROKER)
-        .filter(kind -> !LONG_RUN_ONLY.contains(kind))
+        .filter(kind -> !LONG_RUN_ONLY.contains(kind) && !kind.losesData())
         // The job's faults take longest, so each starts a step that shorter faults join.
         .sorted(Comparator.comparing(kind -> !kind.resources().contains(Resource.JOB)))
         .toList();

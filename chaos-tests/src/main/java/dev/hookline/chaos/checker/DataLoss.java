@@ -1,0 +1,74 @@
+package dev.hookline.chaos.checker;
+
+import dev.hookline.clients.gateway.Outcome;
+import dev.hookline.simulator.traffic.Attempt;
+import dev.hookline.simulator.traffic.DeliverySpec;
+import dev.hookline.simulator.traffic.History;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A component lost its data, and the product's recovery ran.
+ *
+ * @param written the identity of each event and each reject that ClickHouse had before the loss
+ * @param lostAt when the component was killed
+ * @param recoveredAt when the recovery ended
+ * @param missing the span that the recovery named; empty unless Kafka was lost
+ * @param auditFindings empty if the recovery's own audit passed
+ */
+public record DataLoss(
+    List<String> written,
+    Instant lostAt,
+    Instant recoveredAt,
+    Optional<Span> missing,
+    List<String> auditFindings) {
+
+  private static final int DUPLICATE = 200;
+
+  /** The times of receipt of the events that may be missing, both inclusive. */
+  public record Span(Instant from, Instant until) {}
+
+  /**
+   * Returns the history with an unknown outcome for each attempt whose record may be gone. The
+   * checkers then allow its row, but do not require it.
+   */
+  public History weaken(History history) {
+    List<Attempt> attempts = new ArrayList<>();
+    for (DeliverySpec spec : history.specs()) {
+      List<Attempt> all = history.attempts(spec.identity());
+      boolean inSpan = all.stream().anyMatch(this::mayBeGone);
+      for (Attempt attempt : all) {
+        // A 200 refers to an earlier record. After the recovery, a redelivery must arrive.
+        boolean gone =
+            attempt.status() == DUPLICATE
+                ? inSpan && attempt.startMillis() < recoveredAt.toEpochMilli()
+                : mayBeGone(attempt);
+        attempts.add(gone ? unknown(attempt) : attempt);
+      }
+    }
+    return History.of(history.specs(), attempts);
+  }
+
+  private boolean mayBeGone(Attempt attempt) {
+    return missing.isPresent()
+        && attempt.outcome() != Outcome.FAIL
+        && attempt.status() != DUPLICATE
+        && attempt.startMillis() <= lostAt.toEpochMilli()
+        && attempt.startMillis() <= missing.get().until().toEpochMilli()
+        && attempt.endMillis() >= missing.get().from().toEpochMilli();
+  }
+
+  private static Attempt unknown(Attempt attempt) {
+    return new Attempt(
+        attempt.identity(),
+        attempt.number(),
+        attempt.gateway(),
+        attempt.startMillis(),
+        attempt.endMillis(),
+        Outcome.UNKNOWN,
+        0,
+        "had status " + attempt.status() + " before Kafka was lost");
+  }
+}

@@ -1,0 +1,123 @@
+package dev.hookline.chaos.nemesis;
+
+import dev.hookline.audit.AuditReport;
+import dev.hookline.chaos.checker.DataLoss;
+import dev.hookline.chaos.stack.ChaosStack;
+import dev.hookline.clients.flink.FlinkClient;
+import dev.hookline.recovery.Recovery;
+import dev.hookline.recovery.RecoveryResult;
+import dev.hookline.standalone.servers.FileTree;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Deletes a component's data, and heals with the product's {@link Recovery}. */
+abstract class DataLossInjector implements FaultInjector {
+
+  private static final Duration REPLAY_TIMEOUT = Duration.ofMinutes(5);
+
+  private static final String WRITTEN =
+      """
+      SELECT concat(org, ':', source, ':', event_id) FROM v_events
+      UNION ALL SELECT concat(org, ':', source, ':', event_id) FROM v_rejected_events""";
+
+  final ChaosStack stack;
+  private final Consumer<DataLoss> losses;
+  private List<String> written = List.of();
+  private @Nullable Instant lostAt;
+  private String outcome = "";
+  private volatile String step = "replacing the component";
+
+  DataLossInjector(ChaosStack stack, Consumer<DataLoss> losses) {
+    this.stack = stack;
+    this.losses = losses;
+  }
+
+  /** Causes the loss with {@link #recordWritten} and {@link #delete}, and returns the evidence. */
+  abstract String lose() throws FaultHadNoEffectException, IOException, InterruptedException;
+
+  /** Starts what an operator must start before the recovery. */
+  abstract void replace();
+
+  /** Runs while the recovery has stopped the job. */
+  void restore() {}
+
+  /** Returns whether accepted events may be gone for good. */
+  boolean losesEvents() {
+    return false;
+  }
+
+  @Override
+  public final String inject() throws FaultHadNoEffectException, IOException, InterruptedException {
+    FlinkClient flink = stack.flink();
+    Await.reply("a checkpoint", flink::latestCheckpoint);
+    Await.until("a stored event", () -> countEvents() > 0);
+    return lose();
+  }
+
+  final long countEvents() {
+    return Long.parseLong(stack.sql().text("SELECT count() FROM v_events", "TSV").strip());
+  }
+
+  /** Records what must be in ClickHouse again after the recovery. */
+  final void recordWritten() {
+    written = stack.sql().text(WRITTEN, "TSVRaw").lines().toList();
+  }
+
+  /** Deletes a directory of the stack, whose process must be dead. */
+  final void delete(String directory) throws FaultHadNoEffectException, IOException {
+    Path path = stack.directory().data(directory);
+    if (!Files.isDirectory(path)) {
+      throw new FaultHadNoEffectException(path + " does not exist");
+    }
+    lostAt = Instant.now();
+    FileTree.delete(path);
+  }
+
+  @Override
+  public final void heal() throws InterruptedException {
+    Instant lost = lostAt;
+    if (lost == null) {
+      return; // the schedule restarts dead processes
+    }
+    RecoveryResult result = recover();
+    Optional<DataLoss.Span> span =
+        result.missing().map(named -> new DataLoss.Span(named.from(), named.until()));
+    List<String> findings = findings(result.audit());
+    losses.accept(
+        new DataLoss(written, lost, Instant.now(), span.filter(any -> losesEvents()), findings));
+    outcome =
+        "the recovery named "
+            + span.map(named -> named.from() + " to " + named.until()).orElse("no span")
+            + " as missing";
+  }
+
+  final void onStep(String text) {
+    step = text;
+  }
+
+  private RecoveryResult recover() throws InterruptedException {
+    try {
+      replace();
+      return new Recovery(stack.connections(), stack.sql(), stack.job(), REPLAY_TIMEOUT, this::onStep)
+          .run(this::restore);
+    } catch (RuntimeException e) {
+      throw new IllegalStateException("the recovery failed while " + step + ": " + e, e);
+    }
+  }
+
+  private static List<String> findings(AuditReport audit) {
+    return audit.passed() ? List.of() : List.of("the audit did not pass: " + audit.examples());
+  }
+
+  @Override
+  public final String verifyAfterHeal() {
+    return outcome;
+  }
+}

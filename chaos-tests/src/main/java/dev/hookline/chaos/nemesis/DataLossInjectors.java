@@ -1,0 +1,123 @@
+package dev.hookline.chaos.nemesis;
+
+import dev.hookline.backup.Backup;
+import dev.hookline.backup.BackupConfig;
+import dev.hookline.backup.Backups;
+import dev.hookline.chaos.checker.DataLoss;
+import dev.hookline.chaos.stack.BreakableView;
+import dev.hookline.chaos.stack.ChaosStack;
+import dev.hookline.chaos.tables.Ledger;
+import dev.hookline.clients.kafka.WebhookLog;
+import dev.hookline.config.Settings;
+import java.io.IOException;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/** Injects the loss of ClickHouse's, Flink's or Kafka's data. */
+final class DataLossInjectors {
+
+  private DataLossInjectors() {}
+
+  /** Loses ClickHouse's data some time after a backup. The job keeps running with its state. */
+  static final class ClickHouse extends DataLossInjector {
+
+    private final Backups backups;
+
+    ClickHouse(ChaosStack stack, Consumer<DataLoss> losses) {
+      super(stack, losses);
+      Map<String, Object> settings = Map.of("to", stack.directory().data("backups").toString());
+      this.backups = new Backups(stack.sql(), Settings.of(BackupConfig.class, settings));
+    }
+
+    @Override
+    String lose() throws FaultHadNoEffectException, IOException, InterruptedException {
+      backups.create(/* full= */ true);
+      awaitMoreEvents();
+      Backup incremental = backups.create(/* full= */ false);
+      long newer = awaitMoreEvents();
+      recordWritten();
+      KillInjector.kill(stack.clickHouse());
+      delete("clickhouse");
+      return "ClickHouse lost all data, with %d events that the backup %s lacks"
+          .formatted(newer, incremental.name());
+    }
+
+    private long awaitMoreEvents() throws FaultHadNoEffectException, InterruptedException {
+      long before = countEvents();
+      Await.until("an event that is not in the backup", () -> countEvents() > before);
+      return countEvents() - before;
+    }
+
+    @Override
+    void replace() {
+      stack.clickHouse().restart();
+      stack.createSchema();
+    }
+
+    @Override
+    void restore() {
+      backups.restore(backups.find(Backups.LATEST), this::onStep);
+      // A backup does not copy all tables at the same instant, so a user's views need this too.
+      Ledger.refill(stack.sql());
+      new BreakableView(stack.sql()).refill();
+    }
+  }
+
+  /** Kills all of Flink, and loses its checkpoints and savepoints. */
+  static final class FlinkState extends DataLossInjector {
+
+    FlinkState(ChaosStack stack, Consumer<DataLoss> losses) {
+      super(stack, losses);
+    }
+
+    @Override
+    String lose() throws FaultHadNoEffectException, IOException {
+      KillInjector.kill(stack.job().cluster());
+      recordWritten();
+      delete("flink/state");
+      return "Flink lost its state of " + countEvents() + " stored events";
+    }
+
+    /** Like a supervisor, it starts the job before anybody has noticed the loss. */
+    @Override
+    void replace() {
+      stack.job().cluster().restart();
+    }
+  }
+
+  /** Loses Kafka's data. Flink is killed first, so that some records are only in Kafka. */
+  static final class Kafka extends DataLossInjector {
+
+    /** Some seconds of deliveries. */
+    private static final int MIN_UNREAD_RECORDS = 40;
+
+    Kafka(ChaosStack stack, Consumer<DataLoss> losses) {
+      super(stack, losses);
+    }
+
+    @Override
+    String lose() throws FaultHadNoEffectException, IOException, InterruptedException {
+      KillInjector.kill(stack.job().cluster());
+      try (WebhookLog log = stack.openLog()) {
+        long atKill = log.now().size();
+        Await.until("new records", () -> log.now().size() >= atKill + MIN_UNREAD_RECORDS);
+      }
+      recordWritten();
+      KillInjector.kill(stack.kafka());
+      delete("kafka/data");
+      return "Kafka lost all data, with at least %d records that the job had not read"
+          .formatted(MIN_UNREAD_RECORDS);
+    }
+
+    @Override
+    void replace() {
+      stack.kafka().restart();
+      stack.migrate();
+    }
+
+    @Override
+    boolean losesEvents() {
+      return true;
+    }
+  }
+}
