@@ -13,8 +13,8 @@ import java.util.TreeMap;
 
 /**
  * Checks that every delivery with a 2xx is a row of {@code v_events}. A valid delivery must not be
- * rejected permanently either, because its provider would not send it again. Whatever
- * ClickHouse had before a {@link DataLoss} must be there again.
+ * rejected permanently either, because its provider would not send it again. Whatever ClickHouse
+ * had before a {@link DataLoss} must be there again.
  */
 public final class NoLoss implements Checker {
 

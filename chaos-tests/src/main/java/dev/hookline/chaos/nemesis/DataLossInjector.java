@@ -105,7 +105,8 @@ abstract class DataLossInjector implements FaultInjector {
   private RecoveryResult recover() throws InterruptedException {
     try {
       replace();
-      return new Recovery(stack.connections(), stack.sql(), stack.job(), REPLAY_TIMEOUT, this::onStep)
+      return new Recovery(
+              stack.connections(), stack.sql(), stack.job(), REPLAY_TIMEOUT, this::onStep)
           .run(this::restore);
     } catch (RuntimeException e) {
       throw new IllegalStateException("the recovery failed while " + step + ": " + e, e);

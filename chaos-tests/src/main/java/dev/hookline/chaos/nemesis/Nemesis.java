@@ -27,7 +27,8 @@ public final class Nemesis {
   private final Function<Fault, FaultInjector> injectors;
   private final HistoryLog history;
 
-  /** Creates a nemesis that records the start and the end of each fault in the history.
+  /**
+   * Creates a nemesis that records the start and the end of each fault in the history.
    *
    * @param losses receives each loss of data after its recovery
    */

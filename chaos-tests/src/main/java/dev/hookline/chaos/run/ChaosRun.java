@@ -14,8 +14,8 @@ import java.util.function.LongFunction;
 
 /**
  * Runs schedules one after the other on a shared stack. It replaces the stack when a schedule does
- * not pass or has lost data, when the next one needs another number of brokers, and when the history
- * grows large.
+ * not pass or has lost data, when the next one needs another number of brokers, and when the
+ * history grows large.
  */
 public final class ChaosRun {
 

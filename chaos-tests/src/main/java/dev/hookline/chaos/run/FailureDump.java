@@ -21,6 +21,7 @@ record FailureDump(ChaosStack stack, Path directory) {
       List.of(
           "normalized_events",
           "rejected_events",
+          "v_audits",
           "v_events",
           "v_employee_metrics_hourly",
           "v_employee_windows",

@@ -210,6 +210,9 @@ final class ScheduleRun {
     }
     violations.addAll(Checkers.check(Checkers.all(), observed));
     violations.addAll(FactsAgree.check(stack.sql(), DRAIN_TIMEOUT, progress));
+    if (!losses.isEmpty()) {
+      awaitWorkersAudit(start);
+    }
     long blocks = new BreakableView(stack.sql()).differingBlocks();
     if (blocks != 0) {
       violations.add(
@@ -217,6 +220,21 @@ final class ScheduleRun {
               "ViewsAgree", BreakableView.TARGET, blocks + " blocks differ from the table"));
     }
     restartDeadProcesses();
+  }
+
+  /** After a recovery the worker must prove by itself that the data is complete again. */
+  private void awaitWorkersAudit(Instant until) throws InterruptedException {
+    String passed =
+        "SELECT 1 FROM v_audits WHERE continuous AND complete_until >= fromUnixTimestamp64Milli(%d)"
+            .formatted(until.toEpochMilli());
+    try {
+      Polling.await("the worker's audit", RECOVERY_TIMEOUT)
+          .pollInterval(Duration.ofSeconds(1))
+          .until(() -> !stack.sql().text(passed, "TSV").isBlank());
+      progress.accept("the worker's audit passed");
+    } catch (ConditionTimeoutException e) {
+      result.violations.add(new Violation("RecoveryAudited", "worker", "no audit passed in time"));
+    }
   }
 
   private static void sleepUntil(Instant time) throws InterruptedException {

@@ -53,13 +53,14 @@ public final class ChaosStack implements AutoCloseable {
   /** The worker has its own proxy to ClickHouse, so that the job's faults hit the job's inserts. */
   public static final String WORKER_PROXY = "worker";
 
-  /** Without an outbox the worker only computes facts, and never connects to Flink. */
+  /** Without an outbox the worker only computes facts and audits. */
   private static final String WORKER_FILE =
       """
       listen: 127.0.0.1:%d
       kafka: {bootstrapServers: "%s"}
       clickhouse: {url: "%s", analystPassword: "%s", auditorPassword: "${file:passwords/auditor}", writerPassword: "%s"}
-      flink: http://127.0.0.1:1
+      flink: %s
+      audit: {interval: 30s}
       """;
 
   private static final int SMALL_DISK_MIB = 512;
@@ -87,7 +88,8 @@ public final class ChaosStack implements AutoCloseable {
   private FlinkClient flink;
   private ServerProcess worker;
 
-  private ChaosStack(StackPlan plan, Consumer<ClickHouseClient> prepare, Consumer<String> progress) {
+  private ChaosStack(
+      StackPlan plan, Consumer<ClickHouseClient> prepare, Consumer<String> progress) {
     this.plan = plan;
     this.prepare = prepare;
     this.progress = progress;
@@ -234,7 +236,8 @@ public final class ChaosStack implements AutoCloseable {
               kafkaForClients(),
               proxy(WORKER_PROXY, servers.clickHouse().port()).httpUrl(),
               servers.clickHouse().analystPassword(),
-              servers.clickHouse().writerPassword()));
+              servers.clickHouse().writerPassword(),
+              job.cluster().endpoint()));
     } catch (IOException e) {
       throw new StandaloneException("cannot write " + file, e);
     }
@@ -317,7 +320,8 @@ public final class ChaosStack implements AutoCloseable {
 
   /** Returns the clients of an audit. */
   public Connections connections() {
-    return new Connections(new KafkaConfig(kafka().endpoint(), KafkaAccess.NONE), flink, sql());
+    KafkaConfig kafka = new KafkaConfig(kafka().endpoint(), KafkaAccess.NONE);
+    return new Connections(kafka, flink, sql("hookline_auditor", Password.AUDITOR));
   }
 
   /** Returns the directory with the data of all components. */
@@ -335,11 +339,13 @@ public final class ChaosStack implements AutoCloseable {
 
   /** Returns a ClickHouse client with the writer's rights. */
   public ClickHouseClient sql() {
+    return sql(MigrationSettings.WRITER, Password.WRITER);
+  }
+
+  private ClickHouseClient sql(String user, Password password) {
+    URI url = URI.create(servers.clickHouse().httpUrl());
     return new ClickHouseClient(
-        URI.create(servers.clickHouse().httpUrl()),
-        MigrationSettings.WRITER,
-        servers.clickHouse().writerPassword(),
-        MigrationSettings.DEFAULT_DATABASE);
+        url, user, servers.password(password), MigrationSettings.DEFAULT_DATABASE);
   }
 
   /** Returns the file system of ClickHouse's data. The plan must include it. */

@@ -14,7 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Times are seconds after the fixture's deliveries: the loss is at 100, the recovery ends at 120. */
+/**
+ * Times are seconds after the fixture's deliveries: the loss is at 100, the recovery ends at 120.
+ */
 class DataLossTest extends HandWrittenHistory {
 
   private static final String GONE = "acme:github:gone";
