@@ -228,7 +228,7 @@ final class ScheduleRun {
         "SELECT 1 FROM v_audits WHERE continuous AND complete_until >= fromUnixTimestamp64Milli(%d)"
             .formatted(until.toEpochMilli());
     try {
-      Polling.await("the worker's audit", RECOVERY_TIMEOUT)
+      Polling.await("the worker's audit", DRAIN_TIMEOUT)
           .pollInterval(Duration.ofSeconds(1))
           .until(() -> !stack.sql().text(passed, "TSV").isBlank());
       progress.accept("the worker's audit passed");

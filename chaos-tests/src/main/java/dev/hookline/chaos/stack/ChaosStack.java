@@ -60,7 +60,7 @@ public final class ChaosStack implements AutoCloseable {
       kafka: {bootstrapServers: "%s"}
       clickhouse: {url: "%s", analystPassword: "%s", auditorPassword: "${file:passwords/auditor}", writerPassword: "%s"}
       flink: %s
-      audit: {interval: 30s}
+      audit: {interval: 2min}
       """;
 
   private static final int SMALL_DISK_MIB = 512;

@@ -56,17 +56,17 @@ class DataLossTest extends HandWrittenHistory {
   @Test
   void noSpanExcusesWhatTheJobHadWritten() {
     send(60, 202);
-    assertThat(violated(loss(List.of(GONE), span(-60, 115)))).containsExactly("NoLoss");
+    assertThat(violated(loss(List.of(GONE), span(50, 115)))).containsExactly("NoLoss");
 
     List<String> twoRejects = List.of(UNREADABLE.identity(), UNREADABLE.identity());
-    assertThat(violated(loss(twoRejects, span(-60, 115)))).containsExactly("NoLoss");
+    assertThat(violated(loss(twoRejects, span(50, 115)))).containsExactly("NoLoss");
   }
 
   @Test
   void aRecoveryExcusesNoDuplicate() {
     fixture.physical.add(Fixture.rowOf(OPENED, false, "block-2"));
 
-    assertThat(violated(loss(List.of(), span(-60, 115)))).containsExactly("NoDuplicates");
+    assertThat(violated(loss(List.of(), span(50, 115)))).containsExactly("NoDuplicates");
   }
 
   /** Sends an event that has no row. */
