@@ -70,6 +70,7 @@ x-command: &command
     HOOKLINE_BACKUP_TO: "${HOOKLINE_BACKUP_TO:-/var/lib/clickhouse/user_files/backups}"
     HOOKLINE_BACKUP_ACCESS_KEY_ID: "${HOOKLINE_BACKUP_ACCESS_KEY_ID:-}"
     HOOKLINE_BACKUP_SECRET_ACCESS_KEY: "${HOOKLINE_BACKUP_SECRET_ACCESS_KEY:-}"
+    HOOKLINE_ERASURE_DIR: /var/lib/hookline/erasures
     HOOKLINE_GATEWAY_CONFIG: /etc/hookline/gateway.yaml
     HOOKLINE_GITHUB_SECRET: "${HOOKLINE_GITHUB_SECRET:-}"
     HOOKLINE_JIRA_SECRET: "${HOOKLINE_JIRA_SECRET:-}"
@@ -77,6 +78,7 @@ x-command: &command
     - "${HOOKLINE_GATEWAY_CONFIG:-./conf/demo.yaml}:/etc/hookline/gateway.yaml:ro"
     - ./conf/worker.yaml:/opt/hookline/conf/worker.yaml:ro
     - ./conf/rules:/opt/hookline/conf/rules:ro
+    - erasures:/var/lib/hookline/erasures
     - "${HOOKLINE_KAFKA_PROPERTIES:-/dev/null}:/etc/hookline/kafka.properties:ro"
 
 services:
@@ -176,6 +178,7 @@ services:
     environment:
       HOOKLINE_WORKER_HOST: 0.0.0.0
       HOOKLINE_PAYLOAD_RETENTION: "${HOOKLINE_PAYLOAD_RETENTION:-}"
+      HOOKLINE_ERASURE_DIR: /var/lib/hookline/erasures
       HOOKLINE_OUTBOX: "${HOOKLINE_OUTBOX:-}"
       HOOKLINE_OUTBOX_PASSWORD: "${HOOKLINE_OUTBOX_PASSWORD:-}"
       HOOKLINE_KAFKA: "${HOOKLINE_KAFKA:-kafka:9092}"
@@ -202,6 +205,7 @@ services:
       - ./conf/worker.yaml:/etc/hookline/worker.yaml:ro
       - ./conf/apis.yaml:/etc/hookline/apis.yaml:ro
       - ./conf/rules:/etc/hookline/rules:ro
+      - erasures:/var/lib/hookline/erasures
       - "${HOOKLINE_KAFKA_PROPERTIES:-/dev/null}:/etc/hookline/kafka.properties:ro"
     ports:
       - "127.0.0.1:${HOOKLINE_WORKER_PORT:-8084}:8084"
@@ -286,4 +290,5 @@ volumes:
   clickhouse-data:
   clickhouse-backups:
   postgres-data:
+  erasures:
   flink-state:

@@ -35,6 +35,7 @@
     <module>libs/audit</module>
     <module>libs/backup</module>
     <module>libs/rebuild</module>
+    <module>libs/erasure</module>
     <module>libs/recovery</module>
     <module>libs/facts</module>
     <module>libs/fact-store</module>
@@ -128,6 +129,7 @@
       <dependency><groupId>dev.hookline</groupId><artifactId>audit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>backup</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>rebuild</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hookline</groupId><artifactId>erasure</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>recovery</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>facts</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>fact-store</artifactId><version>${project.version}</version></dependency>
@@ -475,7 +477,7 @@
                     <RestrictImports>
                       <includeTestCode>false</includeTestCode>
                       <reason>Use libs/clients to reach Flink and ClickHouse. Other modules' internals are private.</reason>
-                      <basePackages><basePackage>dev.hookline.backup.**</basePackage><basePackage>dev.hookline.audit.**</basePackage><basePackage>dev.hookline.rebuild.**</basePackage><basePackage>dev.hookline.recovery.**</basePackage><basePackage>dev.hookline.factstore.**</basePackage><basePackage>dev.hookline.importer.**</basePackage><basePackage>dev.hookline.worker.**</basePackage><basePackage>dev.hookline.console.**</basePackage><basePackage>dev.hookline.cli.**</basePackage><basePackage>dev.hookline.standalone.supervisor.**</basePackage><basePackage>dev.hookline.simulator.**</basePackage></basePackages>
+                      <basePackages><basePackage>dev.hookline.backup.**</basePackage><basePackage>dev.hookline.audit.**</basePackage><basePackage>dev.hookline.rebuild.**</basePackage><basePackage>dev.hookline.erasure.**</basePackage><basePackage>dev.hookline.recovery.**</basePackage><basePackage>dev.hookline.factstore.**</basePackage><basePackage>dev.hookline.importer.**</basePackage><basePackage>dev.hookline.worker.**</basePackage><basePackage>dev.hookline.console.**</basePackage><basePackage>dev.hookline.cli.**</basePackage><basePackage>dev.hookline.standalone.supervisor.**</basePackage><basePackage>dev.hookline.simulator.**</basePackage></basePackages>
                       <bannedImports><bannedImport>org.apache.flink.**</bannedImport><bannedImport>com.clickhouse.**</bannedImport><bannedImport>redis.clients.**</bannedImport><bannedImport>dev.hookline.jobs.**</bannedImport><bannedImport>dev.hookline.sink.**</bannedImport><bannedImport>dev.hookline.schema.internal.**</bannedImport></bannedImports>
                     </RestrictImports>
                     <RestrictImports>

@@ -23,6 +23,7 @@
     <dependency><groupId>dev.hookline</groupId><artifactId>audit</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>backup</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>rebuild</artifactId></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>erasure</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>recovery</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>importer</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>outbox</artifactId></dependency>

@@ -26,6 +26,10 @@ backup:
   to: "${HOOKLINE_BACKUP_TO:-/var/lib/clickhouse/user_files/backups}"
   accessKeyId: "${HOOKLINE_BACKUP_ACCESS_KEY_ID:-}"
   secretAccessKey: "${HOOKLINE_BACKUP_SECRET_ACCESS_KEY:-}"
+# The key and the list of erasures (docs/guides/personal-data.md). Worker and commands need the same key.
+erasure:
+  directory: "${HOOKLINE_ERASURE_DIR:-}"
+  key: "${HOOKLINE_ERASURE_KEY:-}"
 worker: "${HOOKLINE_WORKER:-http://127.0.0.1:8084}"
 console: "http://127.0.0.1:${HOOKLINE_CONSOLE_PORT:-8083}"
 # has the secrets that sign what `send` and `demo` send

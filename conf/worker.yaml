@@ -14,6 +14,10 @@ clickhouse:
   analystPassword: "${HOOKLINE_ANALYST_PASSWORD}"
   auditorPassword: "${HOOKLINE_AUDITOR_PASSWORD:-}"
   writerPassword: "${HOOKLINE_WRITER_PASSWORD:-}"
+# The key and the list of erasures (docs/guides/personal-data.md). Worker and commands need the same key.
+erasure:
+  directory: "${HOOKLINE_ERASURE_DIR:-}"
+  key: "${HOOKLINE_ERASURE_KEY:-}"
 flink: "${HOOKLINE_FLINK:-http://127.0.0.1:8082}"
 # Deletes payloads after this time, such as 90d. Empty keeps them (docs/guides/retention.md).
 payloadRetention: "${HOOKLINE_PAYLOAD_RETENTION:-}"

@@ -22,6 +22,7 @@ ENTRYPOINT ["java", "-Xmx512m", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError
 
 FROM eclipse-temurin:17.0.16_8-jre-jammy AS worker
 COPY --from=dist /hookline/target/dist/lib/worker /opt/hookline/lib
+RUN install -d -o 10001 -g 10001 -m 700 /var/lib/hookline/erasures
 USER 10001:10001
 WORKDIR /tmp
 ENTRYPOINT ["java", "-Xmx1g", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError", \
@@ -36,6 +37,7 @@ ENTRYPOINT ["java", "-Xmx96m", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError"
 
 FROM eclipse-temurin:17.0.16_8-jre-jammy AS cli
 COPY --from=dist /hookline/target/dist/lib/cli /opt/hookline/lib
+RUN install -d -o 10001 -g 10001 -m 700 /var/lib/hookline/erasures
 COPY conf/compose.yaml /etc/hookline/installation.yaml
 COPY conf/apis.yaml /opt/hookline/conf/
 ENV HOOKLINE_INSTALLATION=/etc/hookline/installation.yaml HOOKLINE_HOME=/tmp/hookline

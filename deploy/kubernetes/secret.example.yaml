@@ -14,6 +14,8 @@ stringData:
   writer-password: ""
   auditor-password: ""
   analyst-password: ""
+  # empty until the first `hookline erase`: docs/guides/personal-data.md
+  erasure-key: ""
   # The rest may stay as it is if Redis and Kafka have no authentication.
   redis-user: ""
   redis-password: ""

@@ -20,6 +20,8 @@ spec:
               valueFrom: {secretKeyRef: {name: hookline, key: analyst-password}}
             - name: HOOKLINE_AUDITOR_PASSWORD
               valueFrom: {secretKeyRef: {name: hookline, key: auditor-password}}
+            - name: HOOKLINE_ERASURE_KEY
+              valueFrom: {secretKeyRef: {name: hookline, key: erasure-key}}
           ports: [{name: web, containerPort: 8084}]
           startupProbe: {httpGet: {path: /healthz, port: web}, periodSeconds: 2, failureThreshold: 60}
           livenessProbe: {httpGet: {path: /healthz, port: web}, timeoutSeconds: 5}

@@ -1,5 +1,5 @@
 -- Every stored row, including copies that FINAL hides. payload_hash is 'expired' if the retention has deleted
--- the payload, and empty for any other NULL.
+-- the payload, 'erased' if an erasure has changed it, and empty for any other NULL.
 SELECT
     org,
     source,
@@ -8,6 +8,6 @@ SELECT
     kafka_offset,
     content_hash,
     late,
-    ifNull(lower(hex(SHA256(payload))), if(payload_expired, 'expired', '')) AS payload_hash
+    if(erased, 'erased', ifNull(lower(hex(SHA256(payload))), if(payload_expired, 'expired', ''))) AS payload_hash
 FROM ${database}.normalized_events
 WHERE ${in_range}

@@ -5,6 +5,7 @@ import dev.hookline.cli.command.AuditCommand;
 import dev.hookline.cli.command.BackupCommand;
 import dev.hookline.cli.command.CatalogCommand;
 import dev.hookline.cli.command.CommandFactory;
+import dev.hookline.cli.command.EraseCommand;
 import dev.hookline.cli.command.ExplainCommand;
 import dev.hookline.cli.command.ImportCommand;
 import dev.hookline.cli.command.MigrateCommand;
@@ -56,6 +57,7 @@ import picocli.CommandLine.ScopeType;
       BackupCommand.class,
       RebuildCommand.class,
       RecoverCommand.class,
+      EraseCommand.class,
       RejectsCommand.class,
       AlertsCommand.class,
       OutboxCommand.class,

@@ -2,6 +2,7 @@ package dev.hookline.worker;
 
 import dev.hookline.clients.HooklineException;
 import dev.hookline.config.HostCheck;
+import dev.hookline.erasure.Erasures;
 import dev.hookline.factstore.FactStore;
 import dev.hookline.importer.api.ApiConfig;
 import dev.hookline.outbox.DestinationQueue;
@@ -28,6 +29,7 @@ import java.util.stream.Stream;
  *   <li>{@code backup} backs up ClickHouse ({@link BackupTask}).
  *   <li>{@code facts} and {@code large-facts} keep the facts current ({@link FactStore}).
  *   <li>{@code audit} compares new records with their rows ({@link AuditTask}).
+ *   <li>{@code erasure} repeats the erasures on new rows ({@link ErasureTask}).
  *   <li>{@code rules} turns query results into messages in the outbox ({@link RuleRunner}).
  *   <li>{@code send-<destination>} sends them ({@link MessageSender}). One of these destinations is
  *       Kafka, for events that the gateway accepted during an outage.
@@ -71,6 +73,7 @@ public final class Worker implements AutoCloseable {
       start("facts", () -> facts.get()::update, FACTS_INTERVAL);
       start("large-facts", () -> facts.get()::updateLarge, FACTS_INTERVAL);
       start("audit", () -> new AuditTask(config, facts.get()), AuditTask.POLL_INTERVAL);
+      start("erasure", () -> erasureTask(config), ErasureTask.INTERVAL);
     } else {
       off.add(new TaskStatus("facts", TaskStatus.OFF, "clickhouse.writerPassword is not set"));
     }
@@ -105,6 +108,12 @@ public final class Worker implements AutoCloseable {
                 retention,
                 Clock.systemUTC()),
         PayloadRetention.INTERVAL);
+  }
+
+  private static Task erasureTask(WorkerConfig config) {
+    return new ErasureTask(
+        new Erasures(
+            config.clickhouse().writer().orElseThrow(), config.erasure(), config.outbox()));
   }
 
   private void startOutboxTasks(WorkerConfig config, OutboxDatabase outbox, OutboxReport report) {

@@ -8,6 +8,7 @@ import dev.hookline.config.Setting;
 import dev.hookline.config.SettingException;
 import dev.hookline.config.Settings;
 import dev.hookline.contract.Topics;
+import dev.hookline.erasure.ErasureConfig;
 import dev.hookline.importer.api.ApiConfig;
 import dev.hookline.outbox.Message;
 import dev.hookline.outbox.OutboxConfig;
@@ -41,6 +42,7 @@ public record WorkerConfig(
     KafkaConfig kafka,
     ClickHouseConfig clickhouse,
     BackupConfig backup,
+    ErasureConfig erasure,
     @Setting(example = "http://127.0.0.1:8082") URI flink,
     @Setting("rules") String rules,
     @Setting(value = "5s", min = "100ms", max = "30s") Duration interval,
@@ -125,6 +127,7 @@ public record WorkerConfig(
             read.kafka,
             read.clickhouse,
             read.backup,
+            read.erasure.relativeTo(file),
             read.flink,
             file.toAbsolutePath().resolveSibling(read.rules).toString(),
             read.interval,

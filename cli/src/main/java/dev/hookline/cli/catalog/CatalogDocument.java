@@ -47,7 +47,7 @@ public record CatalogDocument(String organisation, JsonNode json) {
   }
 
   /** Parses a stored document. */
-  static CatalogDocument read(String organisation, String document) {
+  public static CatalogDocument read(String organisation, String document) {
     try {
       return new CatalogDocument(organisation, JSON.readTree(document));
     } catch (JsonProcessingException e) {

@@ -9,6 +9,7 @@ import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.console.panel.KnownNames;
+import dev.hookline.erasure.Erasures;
 import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -38,8 +39,12 @@ public final class CatalogCommand {
       @Option(names = "--dry-run", description = "Only print what it would change.") boolean dryRun,
       @Mixin InstallationOption installationOption) {
     Terminal terminal = context.terminal(false);
-    CatalogDocument document = CatalogDocument.load(file);
+    CatalogDocument loaded = CatalogDocument.load(file);
     Installation installation = installationOption.load(context);
+    CatalogDocument document = withoutErased(loaded, installation);
+    if (!document.equals(loaded)) {
+      terminal.log("warning: " + file + " names an erased person, for whom a placeholder is used");
+    }
     CatalogTable table = new CatalogTable(installation);
     ClickHouseClient analyst = installation.analyst();
     CatalogCheck.warnings(document, new KnownNames(analyst))
@@ -59,6 +64,21 @@ public final class CatalogCommand {
     table.replace(before, document);
     terminal.print("applied");
     FactsWait.run(installation, terminal);
+  }
+
+  private static CatalogDocument withoutErased(
+      CatalogDocument document, Installation installation) {
+    if (installation.writer().isEmpty()) {
+      // Only a dry run is possible then.
+      return document;
+    }
+    try (Erasures erasures = installation.erasures()) {
+      String json = document.json().toString();
+      String scrubbed = erasures.scrub(json);
+      return scrubbed.equals(json)
+          ? document
+          : CatalogDocument.read(document.organisation(), scrubbed);
+    }
   }
 
   @Command(

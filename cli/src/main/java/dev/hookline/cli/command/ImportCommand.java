@@ -17,6 +17,7 @@ import dev.hookline.clients.progress.CatchUp;
 import dev.hookline.clients.progress.JobProgress;
 import dev.hookline.config.Secret;
 import dev.hookline.contract.ContentHash;
+import dev.hookline.erasure.Erasures;
 import dev.hookline.importer.GatewaySender;
 import dev.hookline.importer.ImportPlan;
 import dev.hookline.importer.Importer;
@@ -107,6 +108,7 @@ public final class ImportCommand implements Callable<Integer> {
                   org, installation.auditor(), gateway, journal, terminal::log, progress::setStep)
               .run(plan);
     }
+    repeatErasures(installation, terminal);
     terminal.print(
         "sent %s events, %s were there already; those since %s are left to webhooks"
             .formatted(result.sent(), result.present(), result.until()));
@@ -128,6 +130,23 @@ public final class ImportCommand implements Callable<Integer> {
             "skipped",
             result.skipped()));
     return result.skipped().isEmpty() ? ExitCode.OK : ExitCode.CHECK_FAILED;
+  }
+
+  /** The provider still knows the names that were erased here. */
+  private static void repeatErasures(Installation installation, Terminal terminal)
+      throws InterruptedException {
+    if (installation.writer().isEmpty()) {
+      terminal.log("without clickhouse.writerPassword, erasures are left to the worker");
+      return;
+    }
+    try (Erasures erasures = installation.erasures()) {
+      if (!erasures.isEmpty()) {
+        awaitJob(installation, terminal);
+        try (Progress progress = terminal.progress("erase")) {
+          erasures.sweepNew(progress::setStep);
+        }
+      }
+    }
   }
 
   /** Waits until every accepted event is a row. Otherwise the import would send it again. */

@@ -9,6 +9,7 @@ import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.progress.JobBarrier;
+import dev.hookline.erasure.Erasures;
 import dev.hookline.rebuild.Rebuild;
 import dev.hookline.rebuild.RebuildResult;
 import java.time.Duration;
@@ -61,8 +62,10 @@ public final class RebuildCommand implements Callable<Integer> {
     JobBarrier job =
         JobBarrier.of(installation.connections(), Duration.ofSeconds(wait), Sleeper.SYSTEM);
     RebuildResult result;
-    try (Progress progress = terminal.progress("rebuild")) {
+    try (Progress progress = terminal.progress("rebuild");
+        Erasures erasures = installation.erasures()) {
       result = Rebuild.run(installation.requireWriter(), job, progress::setStep);
+      erasures.sweepNew(progress::setStep);
     }
     terminal.print(
         String.format(

@@ -16,6 +16,7 @@ import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.flink.FlinkClient;
+import dev.hookline.erasure.Erasures;
 import dev.hookline.recovery.JobControl;
 import dev.hookline.recovery.MissingSpan;
 import dev.hookline.recovery.Recovery;
@@ -84,7 +85,8 @@ public final class RecoverCommand implements Callable<Integer> {
         Optional.ofNullable(backupName).map(name -> installation.backups().find(name));
     confirm(terminal, backup);
     RecoveryResult result;
-    try (Progress progress = terminal.progress("recover")) {
+    try (Progress progress = terminal.progress("recover");
+        Erasures erasures = installation.erasures()) {
       Runnable restore =
           () ->
               backup
@@ -98,6 +100,8 @@ public final class RecoverCommand implements Callable<Integer> {
                   Duration.ofSeconds(wait),
                   progress::setStep)
               .run(restore);
+      // A backup and Kafka both have names that were erased later.
+      erasures.sweep(progress::setStep);
     } catch (HooklineException e) {
       throw HooklineException.error(
           "the recovery is incomplete, and the job may be stopped; run it again: " + e.getMessage(),

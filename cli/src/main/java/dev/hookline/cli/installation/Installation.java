@@ -15,6 +15,8 @@ import dev.hookline.config.Secret;
 import dev.hookline.config.Setting;
 import dev.hookline.config.SettingException;
 import dev.hookline.config.Settings;
+import dev.hookline.erasure.ErasureConfig;
+import dev.hookline.erasure.Erasures;
 import dev.hookline.gateway.GatewayConfig;
 import dev.hookline.outbox.OutboxConfig;
 import dev.hookline.schema.MigrationSettings;
@@ -37,6 +39,7 @@ import java.util.Optional;
  * @param flink the JobManager's REST API
  * @param clickhouse the server and its users
  * @param backup where ClickHouse keeps its backups
+ * @param erasure where erasures are kept outside ClickHouse
  * @param worker where the worker responds to {@code /readyz}
  * @param console the web page
  * @param gatewayConfig the gateway's file, with the secrets that sign webhooks; required for
@@ -50,6 +53,7 @@ public record Installation(
     @Setting(example = "http://127.0.0.1:8082") URI flink,
     ClickHouse clickhouse,
     BackupConfig backup,
+    ErasureConfig erasure,
     Optional<URI> worker,
     Optional<URI> console,
     Optional<String> gatewayConfig) {
@@ -96,6 +100,7 @@ public record Installation(
           loaded.flink,
           loaded.clickhouse,
           loaded.backup,
+          loaded.erasure.relativeTo(file),
           loaded.worker,
           loaded.console,
           loaded.gatewayConfig.map(path -> directory.resolve(path).toString()));
@@ -165,6 +170,11 @@ public record Installation(
         password ->
             new ClickHouseClient(
                 clickhouse.url, MigrationSettings.WRITER, password.reveal(), clickhouse.database));
+  }
+
+  /** Returns the erasures for the caller to close, or fails if the writer's password is not set. */
+  public Erasures erasures() {
+    return new Erasures(requireWriter(), erasure, outbox);
   }
 
   /** Returns the writer's client, or fails if its password is not set. */

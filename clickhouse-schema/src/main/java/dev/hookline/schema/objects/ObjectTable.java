@@ -9,6 +9,7 @@ import dev.hookline.model.ModelObject;
 import dev.hookline.model.ObjectType;
 import dev.hookline.model.ObjectTypes;
 import dev.hookline.model.Origin;
+import dev.hookline.model.Placeholders;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,8 +30,9 @@ public final class ObjectTable {
    *
    * @param key the sorting key as an SQL tuple, such as {@code ('acme', 'github', 7)}
    * @param checksum the CRC-32 of all columns
+   * @param isErased whether a column has the placeholder of an erased person
    */
-  public record Digest(String key, Origin origin, long checksum) {}
+  public record Digest(String key, Origin origin, long checksum, boolean isErased) {}
 
   private final ObjectType type;
   private final List<ObjectType.Column> columns;
@@ -140,8 +142,9 @@ public final class ObjectTable {
 
   private Digest digest(Map<String, @Nullable Object> row, Origin origin) {
     CRC32 checksum = new CRC32();
-    checksum.update(tuple(columns, row).getBytes(UTF_8));
-    return new Digest(tuple(key, row), origin, checksum.getValue());
+    String content = tuple(columns, row);
+    checksum.update(content.getBytes(UTF_8));
+    return new Digest(tuple(key, row), origin, checksum.getValue(), Placeholders.occursIn(content));
   }
 
   private static String tuple(List<ObjectType.Column> columns, Map<String, @Nullable Object> row) {

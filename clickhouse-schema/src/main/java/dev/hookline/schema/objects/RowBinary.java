@@ -124,13 +124,15 @@ public final class RowBinary {
     return new String(readBytes(in), UTF_8);
   }
 
-  static byte[] readBytes(DataInputStream in) throws IOException {
+  /** Reads a String that need not be UTF-8. */
+  public static byte[] readBytes(DataInputStream in) throws IOException {
     byte[] bytes = new byte[readLength(in)];
     in.readFully(bytes);
     return bytes;
   }
 
-  private static int readLength(DataInputStream in) throws IOException {
+  /** Reads the length of a String or an Array. */
+  public static int readLength(DataInputStream in) throws IOException {
     int length = 0;
     for (int shift = 0, next = 0x80; next >= 0x80; shift += 7) {
       next = in.readUnsignedByte();

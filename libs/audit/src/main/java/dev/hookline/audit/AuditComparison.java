@@ -255,7 +255,9 @@ public final class AuditComparison {
       return "the row has hash " + row.contentHash() + ", the record " + digest.body();
     }
 
-    return row.payloadHash().equals("expired") || digest.payload() == hashPrefix(row.payloadHash())
+    return row.payloadHash().equals("expired")
+            || row.payloadHash().equals("erased")
+            || digest.payload() == hashPrefix(row.payloadHash())
         ? ""
         : "the row's payload is not the record's";
   }

@@ -11,7 +11,8 @@ package dev.hookline.audit;
  * @param contentHash the SHA-256 of the body, as the row states it
  * @param late whether it is marked as late
  * @param payloadHash the SHA-256 of its payload in hex; empty when it has none or the query does
- *     not select it; {@code expired} if the retention has deleted it
+ *     not select it; {@code expired} if the retention has deleted it; {@code erased} after an
+ *     erasure
  */
 public record EventRow(
     String org,

@@ -134,6 +134,10 @@ public final class ObjectComparison implements AutoCloseable {
   private void add(ObjectTable table, Side side, ObjectTable.Digest row) {
     Origin origin = row.origin();
     String event = origin.org() + ":" + origin.source() + ":" + origin.eventId();
+    if (row.isErased()) {
+      // A sweep reaches payload and row one after the other, and a text may be cut elsewhere.
+      byEvent.add(event, new Row(Side.UNREAD, "", 0, 0));
+    }
     byObject.add(
         table.name() + " " + row.key(), new Row(side, event, origin.version(), row.checksum()));
   }

@@ -80,6 +80,13 @@ class AuditIT extends AuditedLog {
   }
 
   @Test
+  void aChangedPayloadPassesIfAnErasureChangedIt() throws Exception {
+    run(
+        "ALTER TABLE normalized_events UPDATE payload = concat(payload, ' '), erased = true WHERE true SETTINGS mutations_sync = 2");
+    assertThat(audit(TIMEOUT).failedFields()).isEmpty();
+  }
+
+  @Test
   void aChangedPayloadIsAMismatchAlsoWhereNothingIsCountedFromIt() throws Exception {
     writeAgain("'b'", "concat(payload, ' ') AS payload, generateUUIDv7() AS ingest_block");
     assertThat(audit(Duration.ofSeconds(60)).failedFields())

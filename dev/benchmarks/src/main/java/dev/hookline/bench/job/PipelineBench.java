@@ -14,6 +14,7 @@ import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.clients.progress.JobBarrier;
 import dev.hookline.config.KafkaAccess;
 import dev.hookline.config.Settings;
+import dev.hookline.erasure.ErasureConfig;
 import dev.hookline.outbox.OutboxConfig;
 import dev.hookline.rebuild.Rebuild;
 import dev.hookline.rebuild.RebuildResult;
@@ -231,6 +232,7 @@ public final class PipelineBench extends Benchmark {
                 "writerPassword",
                 server.writerPassword())),
         Settings.of(BackupConfig.class, Map.of()),
+        ErasureConfig.NONE,
         Optional.empty(),
         Optional.empty(),
         Optional.empty());

@@ -223,6 +223,7 @@ public final class StackSettings {
     variables.put("HOOKLINE_WORKER", worker());
     variables.put("HOOKLINE_ADMIN", admin);
     variables.put(BACKUP_TO, backups());
+    variables.put("HOOKLINE_ERASURE_DIR", context.home().resolve("erasures").toString());
     variables.put("HOOKLINE_FLINK", "http://" + address("flink"));
     return variables;
   }
@@ -290,6 +291,7 @@ public final class StackSettings {
           to: "%s"
           accessKeyId: "${HOOKLINE_BACKUP_ACCESS_KEY_ID:-}"
           secretAccessKey: "${HOOKLINE_BACKUP_SECRET_ACCESS_KEY:-}"
+        erasure: {directory: erasures, key: "${HOOKLINE_ERASURE_KEY:-}"}
         worker: "%s"
         console: "%s"
         gatewayConfig: "%s"

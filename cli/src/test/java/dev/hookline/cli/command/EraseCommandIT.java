@@ -1,0 +1,102 @@
+package dev.hookline.cli.command;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hookline.cli.CommandRun;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.contract.EventIdentity;
+import dev.hookline.provider.EventRows;
+import dev.hookline.schema.MigrationSettings;
+import dev.hookline.schema.Migrator;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import dev.hookline.testsupport.junit.ServersExtension;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code erase}, and {@code catalog apply} after it. ErasuresIT tests the sweep. */
+class EraseCommandIT {
+
+  @RegisterExtension
+  static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
+
+  private static final String DATABASE = "erase_command";
+
+  @TempDir private Path home;
+
+  @Test
+  void erasesOnlyWithConsentAndTheOldCatalogFileBringsNoNameBack() throws Exception {
+    ClickHouseClient writer = install();
+    byte[] push =
+        """
+        {"sender": {"id": 7, "login": "ada"}, "pusher": {"name": "ada", "email": "al@example.com"}}"""
+            .getBytes(UTF_8);
+    new EventRows()
+        .add(
+            EventRows.normalize(
+                new EventIdentity("acme", "github", "1"), "push", push, Instant.now()))
+        .flush(sql -> writer.text(sql, "TSV"));
+    Path catalog = home.resolve("catalog.yaml");
+    Files.writeString(
+        catalog,
+        "{organisation: acme, people: {Ada Lovelace: ['github:ada']}, teams: {shop: [Ada Lovelace]}}");
+    assertThat(run("catalog", "apply", catalog.toString()).out()).contains("applied");
+
+    CommandRun preview = run("erase", "ada");
+    assertThat(preview.exitCode()).as(preview.err()).isOne();
+    assertThat(preview.out())
+        .contains("ada lovelace (catalog)", "al@example.com (payloads)", "normalized_events 1");
+    assertThat(writer.text("SELECT login FROM accounts", "TSV")).isEqualTo("ada\n");
+
+    CommandRun erased = run("erase", "ada", "--yes", "--json");
+    assertThat(erased.exitCode()).as(erased.err()).isZero();
+    assertThat(erased.json().at("/rows/catalogs").asInt()).isOne();
+    assertThat(home.resolve("erasures/erasures.tsv")).exists();
+
+    CommandRun again = run("catalog", "apply", catalog.toString());
+    assertThat(again.err()).contains("names an erased person");
+    assertThat(again.out()).contains("nothing to change");
+    assertThat(writer.text("SELECT login, person FROM v_accounts", "TSV"))
+        .matches("erased-\\w+\terased-\\w+\n");
+    writer.text("DROP DATABASE " + DATABASE, "TSV");
+  }
+
+  private ClickHouseClient install() throws Exception {
+    EmbeddedClickHouse server = STACK.clickHouse();
+    URI url = URI.create(server.httpUrl());
+    new Migrator(
+            MigrationSettings.of(
+                    url,
+                    EmbeddedClickHouse.WRITER,
+                    server.writerPassword(),
+                    server.analystPassword())
+                .withDatabase(DATABASE))
+        .migrate();
+    Files.writeString(
+        home.resolve("installation.yaml"),
+        """
+        kafka: {bootstrapServers: "127.0.0.1:1"}
+        gateway: http://127.0.0.1:1
+        admin: http://127.0.0.1:1
+        flink: http://127.0.0.1:1
+        clickhouse: {url: "%s", database: %s, analystPassword: %s, writerPassword: %s}
+        erasure: {directory: erasures}
+        """
+            .formatted(url, DATABASE, server.analystPassword(), server.writerPassword()));
+    return new ClickHouseClient(url, EmbeddedClickHouse.WRITER, server.writerPassword(), DATABASE);
+  }
+
+  private CommandRun run(String... arguments) {
+    return CommandRun.of(
+        home,
+        Map.of("HOOKLINE_INSTALLATION", home.resolve("installation.yaml").toString()),
+        arguments);
+  }
+}

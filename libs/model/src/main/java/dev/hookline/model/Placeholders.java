@@ -1,0 +1,31 @@
+package dev.hookline.model;
+
+import java.util.regex.Pattern;
+
+/** The words that stand for erased logins, names and addresses, such as erased-kqzmwhtrpx. */
+public final class Placeholders {
+
+  private static final String PREFIX = "erased-";
+
+  /** No hex digits, so that no placeholder looks like a commit hash. */
+  private static final String LETTERS = "ghjkmnpqrstvwxyz";
+
+  private static final int LENGTH = 10;
+  private static final Pattern ANY = Pattern.compile(PREFIX + "[" + LETTERS + "]{" + LENGTH + "}");
+
+  private Placeholders() {}
+
+  /** Returns the placeholder for a hash of at least 10 hex digits. */
+  public static String of(String hash) {
+    StringBuilder placeholder = new StringBuilder(PREFIX);
+    for (int i = 0; i < LENGTH; i++) {
+      placeholder.append(LETTERS.charAt(Character.digit(hash.charAt(i), 16)));
+    }
+    return placeholder.toString();
+  }
+
+  /** Returns whether a text contains a placeholder. */
+  public static boolean occursIn(String text) {
+    return text.contains(PREFIX) && ANY.matcher(text).find();
+  }
+}
