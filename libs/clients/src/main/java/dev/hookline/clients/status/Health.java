@@ -24,7 +24,7 @@ public record Health(State state, String problem) {
   static final Health UP = new Health(State.UP, "");
 
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
-  private static final int MAX_BODY_CHARACTERS = 300;
+  private static final int MAX_BODY_CHARACTERS = 1_000;
 
   /** A component is up, responds but is not ready, or does not respond. */
   public enum State {
