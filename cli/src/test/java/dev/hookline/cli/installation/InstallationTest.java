@@ -97,6 +97,7 @@ class InstallationTest {
 
   @Test
   void theReferenceListsEverySetting() throws IOException {
-    ConfigurationPage.assertDocuments("Commands", Installation.class);
+    ConfigurationPage.assertDocuments(
+        "docs/reference/command-settings.md", "Commands", Installation.class);
   }
 }

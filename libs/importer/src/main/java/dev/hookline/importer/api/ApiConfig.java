@@ -7,7 +7,8 @@ import java.net.URI;
 import java.util.Optional;
 
 /**
- * Addresses and credentials of the providers' APIs, described in docs/reference/configuration.md.
+ * Addresses and credentials of the providers' APIs, described in
+ * docs/reference/command-settings.md.
  *
  * @param org the organisation in Hookline, unless a command names one
  * @param github the GitHub API settings, used by import and reconcile

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Test;
 class ApiConfigTest {
   @Test
   void theReferenceListsEverySetting() throws IOException {
-    ConfigurationPage.assertDocuments("Providers' APIs", ApiConfig.class);
+    ConfigurationPage.assertDocuments(
+        "docs/reference/command-settings.md", "Providers' APIs", ApiConfig.class);
   }
 }
