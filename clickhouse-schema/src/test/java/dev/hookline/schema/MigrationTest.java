@@ -30,7 +30,8 @@ class MigrationTest {
       assertThat(migration.statements())
           .as(migration.fileName())
           .allMatch(
-              statement -> statement.matches("(?s).*( IF NOT EXISTS |GRANT | MODIFY SETTING ).*"));
+              statement ->
+                  statement.matches("(?s).*( IF NOT EXISTS |GRANT |REVOKE | MODIFY SETTING ).*"));
     }
   }
 

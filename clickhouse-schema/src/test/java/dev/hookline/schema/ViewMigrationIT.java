@@ -91,7 +91,7 @@ class ViewMigrationIT {
         new ClickHouseClient(
             server.endpoint(),
             MigrationSettings.ANALYST,
-            server.analystPassword(),
+            STACK.clickHouse().analystPassword(),
             server.database());
     assertThat(analyst.text("SELECT count() FROM v_events, v_teams", "CSV")).isEqualTo("0\n");
     assertThat(

@@ -10,6 +10,7 @@ import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.FileTree;
+import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import java.io.IOException;
 import java.net.URI;
@@ -45,7 +46,11 @@ class BackupIT {
     server = EmbeddedClickHouse.start(new DataDirectory(home), 0, "");
     URI url = URI.create(server.httpUrl());
     new Migrator(
-            MigrationSettings.of(url, server.user(), server.password(), server.analystPassword()))
+            MigrationSettings.of(
+                url,
+                MigrationSettings.MIGRATION,
+                server.passwordOf(Password.MIGRATION),
+                server.analystPassword()))
         .migrate();
     writer =
         new ClickHouseClient(url, EmbeddedClickHouse.WRITER, server.writerPassword(), "hookline");
