@@ -63,7 +63,7 @@ function valueView([metric, value, counts, before, change, band, trend], start, 
     element("strong", {}, value.value === null ? "No data" : value.text),
     element("span", { class: "label counts" }, capitalized(counts.text)),
     element("span", { class: "rating" },
-      band.value && element("span", { class: `tag ${band.value}` }, `${capitalized(band.value)} performance · DORA 2023`),
+      band.value && element("span", { class: `tag ${band.value}` }, `${capitalized(band.value)} · DORA 2023`),
       before.value !== null && element("span", { class: "label" }, comparison)),
     sparkline(trend.value.slice(start)));
 }
