@@ -31,7 +31,7 @@ class MigrationTest {
           .as(migration.fileName())
           .allMatch(
               statement ->
-                  statement.matches("(?s).*( IF NOT EXISTS |GRANT |REVOKE | MODIFY SETTING ).*"));
+                  statement.matches("(?s).*( IF NOT EXISTS\\s|GRANT |REVOKE | MODIFY SETTING ).*"));
     }
   }
 
