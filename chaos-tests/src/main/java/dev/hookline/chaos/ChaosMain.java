@@ -62,9 +62,10 @@ public final class ChaosMain implements Callable<Integer> {
       names = "--faults",
       paramLabel = "KIND",
       split = ",",
-      description = "Only these kinds of fault (default: all): ${COMPLETION-CANDIDATES}.",
+      description =
+          "Only these kinds of fault (default: all that lose no data): ${COMPLETION-CANDIDATES}.",
       completionCandidates = Labels.class)
-  private List<String> faults = new Labels();
+  private List<String> faults = FaultKind.defaults().stream().map(FaultKind::label).toList();
 
   @Option(names = "--mutants", description = "Test the checkers on broken versions of the product.")
   private boolean mutants;

@@ -7,7 +7,9 @@ import static dev.hookline.chaos.nemesis.Resource.KAFKA;
 import static dev.hookline.chaos.nemesis.Resource.REDIS;
 import static dev.hookline.chaos.nemesis.Resource.WORKER;
 
+import java.util.Arrays;
 import java.util.Collections;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
@@ -94,6 +96,11 @@ public enum FaultKind {
   /** Returns whether both kinds can take effect at the same time. */
   public boolean canRunWith(FaultKind other) {
     return Collections.disjoint(resources, other.resources);
+  }
+
+  /** Returns the kinds of a run without {@code --faults}. A recovery takes too long for it. */
+  public static List<FaultKind> defaults() {
+    return Arrays.stream(values()).filter(kind -> !kind.losesData()).toList();
   }
 
   /** Returns whether a component loses its data, so that only the product's recovery heals it. */
