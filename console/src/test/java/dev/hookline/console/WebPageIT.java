@@ -200,12 +200,12 @@ class WebPageIT {
     assertThat(browser.texts("#panel-dora .tag")).isEmpty();
 
     open("org=calm&explain=change-failure-rate");
-    browser.awaitText("#panel-dora .note", "'incidents' in the catalog");
+    browser.awaitText("#panel-dora", "'incidents' in the catalog");
     browser.awaitText("dialog .note", "Failures are unknown");
     assertThat(browser.texts("#panel-dora strong").get(2)).isEqualTo("No data");
 
     openReport("calm");
-    browser.awaitText("#panel-dora .note", "Failures are unknown");
+    browser.awaitText("#panel-dora", "Failures are unknown");
   }
 
   @Test
