@@ -27,7 +27,15 @@ public final class SmallDisk implements AutoCloseable {
   public static SmallDisk mount(Path directory, int mebibytes) throws IOException {
     Files.createDirectories(directory);
     SmallDisk disk = new SmallDisk(directory);
-    run(List.of("mount", "-t", "tmpfs", "-o", "size=" + mebibytes + "m", "tmpfs", directory + ""));
+    run(
+        List.of(
+            "mount",
+            "-t",
+            "tmpfs",
+            "-o",
+            "mode=700,size=" + mebibytes + "m",
+            "tmpfs",
+            directory + ""));
     // A mount outlives the process that created it.
     Runtime.getRuntime().addShutdownHook(disk.onExit);
     return disk;
