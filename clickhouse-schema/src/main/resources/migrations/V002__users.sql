@@ -95,5 +95,6 @@ GRANT SELECT, SHOW ON ${database}.* TO hookline_analyst;
 REVOKE SELECT ON ${database}.normalized_events FROM hookline_analyst;
 REVOKE SELECT ON ${database}.rejected_events FROM hookline_analyst;
 
--- The staging tables of a restore have payloads. Those of a rebuild have none.
+-- The staging tables of a restore and of an erasure have payloads. Those of a rebuild have none.
 REVOKE SELECT ON ${database}.restore_* FROM hookline_analyst;
+REVOKE SELECT ON ${database}.erase_* FROM hookline_analyst;

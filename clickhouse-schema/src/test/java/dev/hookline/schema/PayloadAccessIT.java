@@ -123,9 +123,9 @@ class PayloadAccessIT {
     assertDenied("SELECT text FROM later");
   }
 
-  @Test
-  void theStagingTablesOfARestoreAreClosed() {
-    String table = "restore_0123456789ab_staged";
+  @ParameterizedTest
+  @ValueSource(strings = {"restore_0123456789ab_staged", "erase_0123456789ab_values"})
+  void stagingTablesWithPayloadsAreClosed(String table) {
     run(Password.WRITER, "CREATE TABLE " + table + " AS normalized_events");
     try {
       assertDenied("SELECT payload FROM " + table);
