@@ -1,14 +1,20 @@
 package dev.hookline.erasure;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.text.Normalizer.Form.NFC;
 
 import java.net.URLDecoder;
+import java.text.Normalizer;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** A text without the escapes of JSON, URLs and forms, and the way back to the original. */
+/**
+ * A text without the escapes of JSON, URLs and forms, in Unicode's composed form (NFC), and the way
+ * back to the original.
+ */
 final class Decoded {
 
   private static final Pattern LOOKS_LIKE_JSON = Pattern.compile("[\\s\\uFEFF]*+[{\\[]");
@@ -21,6 +27,7 @@ final class Decoded {
 
   private static final Pattern URL_ESCAPE = Pattern.compile(PERCENT);
   private static final Pattern FORM_ESCAPE = Pattern.compile(PERCENT + "|\\+");
+  private static final Pattern GRAPHEME = Pattern.compile("\\X");
 
   private final String text;
 
@@ -42,9 +49,12 @@ final class Decoded {
     if ((isForm || looksLikeJson(original)) && decoded.text.contains("\\")) {
       decoded = decoded.replace(JSON_ESCAPE, Decoded::unescape);
     }
-    return decoded.text.contains("%")
-        ? decoded.replace(URL_ESCAPE, escape -> URLDecoder.decode(escape, UTF_8))
-        : decoded;
+    if (decoded.text.contains("%")) {
+      decoded = decoded.replace(URL_ESCAPE, escape -> URLDecoder.decode(escape, UTF_8));
+    }
+    return Normalizer.isNormalized(decoded.text, NFC)
+        ? decoded
+        : decoded.replace(GRAPHEME, letter -> Normalizer.normalize(letter, NFC));
   }
 
   static boolean looksLikeJson(String text) {
@@ -71,24 +81,27 @@ final class Decoded {
     };
   }
 
-  /** Replaces each escape by the first character of its meaning. */
+  /** Replaces each escape by its meaning. */
   private Decoded replace(Pattern escapes, UnaryOperator<String> meaning) {
     StringBuilder result = new StringBuilder(text.length());
-    int[] origins = new int[text.length() + 1];
+    IntStream.Builder origins = IntStream.builder();
     Matcher escape = escapes.matcher(text);
     int next = escape.find() ? escape.start() : -1;
     int index = 0;
     while (index < text.length()) {
-      origins[result.length()] = originalOffset(index);
       if (index == next) {
-        result.append(meaning.apply(escape.group()).charAt(0));
+        String meant = meaning.apply(escape.group());
+        for (int i = 0; i < meant.length(); i++) {
+          origins.add(originalOffset(Math.min(index + i, escape.end() - 1)));
+        }
+        result.append(meant);
         index = escape.end();
         next = escape.find() ? escape.start() : -1;
       } else {
+        origins.add(originalOffset(index));
         result.append(text.charAt(index++));
       }
     }
-    origins[result.length()] = originalOffset(index);
-    return new Decoded(result.toString(), origins);
+    return new Decoded(result.toString(), origins.add(originalOffset(index)).build().toArray());
   }
 }

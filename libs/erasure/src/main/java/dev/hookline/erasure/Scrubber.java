@@ -26,9 +26,15 @@ final class Scrubber {
   /** Between two letters, these make one word: ann-marie is not ann. */
   private static final String JOINERS = "-_.";
 
+  /** GitLab also names the base branch. Only the usual ones count: ann-marie-patch-1 is Marie's. */
+  private static final String WEB_EDIT = "(-(main|master|develop))?-patch-\\d";
+
   /** What providers append to a login: the branch of a web edit, a site, an avatar. */
   private static final Pattern SUFFIX =
-      Pattern.compile("-patch-\\d|\\.git(hub|lab)\\.io\\b|\\.(png|git|keys|gpg)\\b");
+      Pattern.compile(WEB_EDIT + "|\\.git(hub|lab)\\.io\\b|\\.(png|git|keys|gpg)\\b");
+
+  /** What GitHub puts before the branch of a pull request that it reverts. */
+  private static final Pattern PREFIX = Pattern.compile("\\brevert-\\d+-");
 
   /** Mentions of GitHub and Jira, accounts of the catalog, URLs, and the subject of a merge. */
   private static final Pattern BEFORE_LOGIN =
@@ -36,7 +42,7 @@ final class Scrubber {
           "((?<![\\w./-])@|\\[~|\\b(github|gitlab|jira|pagerduty):|://[^/\\s\"]+/((users|repos)/)?"
               + "|\\bgit@[\\w.-]+:|[?&](username|ownerId)=|#\\d+ from )\\z");
 
-  private static final Pattern AFTER_LOGIN = Pattern.compile("@users\\.noreply\\.|-patch-\\d");
+  private static final Pattern AFTER_LOGIN = Pattern.compile("@users\\.noreply\\.|" + WEB_EDIT);
   private static final Pattern BEFORE_TRAILER = Pattern.compile("-by: *\\z");
   private static final Pattern AFTER_VALUE = Pattern.compile("\\.?(\\z|[\"\r\n]| <)");
   private static final Pattern SURNAME = Pattern.compile(" \\p{Lu}\\p{Ll}");
@@ -95,6 +101,7 @@ final class Scrubber {
         }
       }
     }
+    PREFIX.matcher(text).results().forEach(prefix -> starts.set(prefix.end()));
     List<Match> matches = new ArrayList<>();
     for (int start = starts.nextSetBit(0); start >= 0; start = starts.nextSetBit(start + 1)) {
       for (int end = ends.previousSetBit(start + lengths.length());

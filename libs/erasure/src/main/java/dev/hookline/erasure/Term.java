@@ -1,6 +1,7 @@
 package dev.hookline.erasure;
 
 import dev.hookline.model.Placeholders;
+import java.text.Normalizer;
 import java.util.regex.Pattern;
 
 /**
@@ -23,9 +24,11 @@ public record Term(String text, boolean isWord, String origin) {
   private static final Pattern NOBODY =
       Pattern.compile("ghost|unknown|redacted|github|web-flow|.*\\[bot.*|(no-?reply|root)@.*");
 
-  /** Returns the text in lower case, without spaces and punctuation at its ends. */
+  /**
+   * Returns the text composed (NFC) and in lower case, without spaces and punctuation at its ends.
+   */
   public static String normalize(String text) {
-    return lower(EDGES.matcher(text).replaceAll(""));
+    return lower(EDGES.matcher(Normalizer.normalize(text, Normalizer.Form.NFC)).replaceAll(""));
   }
 
   /** Keeps the length, unlike {@link String#toLowerCase}. */

@@ -30,6 +30,10 @@ class ScrubberTest {
         "Thanks, «Ann». cc @«ANN», [~«ann»] and _«ann»_",
         "annual planning, joann, ann2, ann-marie, mary_ann, ann.smith@example.com, Ann Smith",
         "«ann»:fix «ann»/fix «ann»-patch-1 https://«ann».github.io https://github.com/«ann».png",
+        "revert-12-«ann»-patch-1 revert-13-revert-12-«ann»/fix «ann»-main-patch-40512",
+        "revert-12-ann-marie/fix ann-marie-patch-1 bob-main-patch-40512",
+        "«Ann Mu\u0308ller», e\u0301 \u0958\r\n«ann»\u200d «Ann%20Mu%CC%88ller» ann\u0303",
+        "{'name':'«Ann Mu\\u0308ller»'}",
         "7+«ann»@users.noreply.github.com",
         "Fix\n\nCo-authored-by: «Ann Müller» <«A.M+x@example.com»>",
         "b.a.m+x@example.com a.m+x@example.com.au",
@@ -72,6 +76,7 @@ class ScrubberTest {
     String ann = scrubber.scrub("ann", Field.OTHER);
     assertThat(scrubber.scrub("[\"A\\u006eN\"]", Field.OTHER)).isEqualTo("[\"" + ann + "\"]");
     assertThat(scrubber.scrub("Ann Müller", Field.OTHER)).isNotEqualTo(ann);
+    assertThat(Term.normalize("Ann Mu\u0308ller")).isEqualTo("ann müller");
     assertThat(Mentions.parse(ann)).isEqualTo(Mentions.NONE);
   }
 
