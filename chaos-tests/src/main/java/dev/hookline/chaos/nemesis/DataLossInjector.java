@@ -4,6 +4,9 @@ import dev.hookline.audit.AuditReport;
 import dev.hookline.chaos.checker.DataLoss;
 import dev.hookline.chaos.stack.ChaosStack;
 import dev.hookline.clients.flink.FlinkClient;
+import dev.hookline.erasure.ErasureConfig;
+import dev.hookline.erasure.Erasures;
+import dev.hookline.outbox.OutboxConfig;
 import dev.hookline.recovery.Recovery;
 import dev.hookline.recovery.RecoveryResult;
 import dev.hookline.standalone.servers.FileTree;
@@ -103,10 +106,10 @@ abstract class DataLossInjector implements FaultInjector {
   }
 
   private RecoveryResult recover() throws InterruptedException {
-    try {
+    try (Erasures erasures = new Erasures(stack.sql(), ErasureConfig.NONE, OutboxConfig.NONE)) {
       replace();
       return new Recovery(
-              stack.connections(), stack.sql(), stack.job(), REPLAY_TIMEOUT, this::onStep)
+              stack.connections(), stack.sql(), erasures, stack.job(), REPLAY_TIMEOUT, this::onStep)
           .run(this::restore);
     } catch (RuntimeException e) {
       throw new IllegalStateException("the recovery failed while " + step + ": " + e, e);

@@ -96,12 +96,11 @@ public final class RecoverCommand implements Callable<Integer> {
           new Recovery(
                   installation.connections(),
                   installation.requireWriter(),
+                  erasures,
                   jobControl(installation, terminal),
                   Duration.ofSeconds(wait),
                   progress::setStep)
               .run(restore);
-      // A backup and Kafka both have names that were erased later.
-      erasures.sweep(progress::setStep);
     } catch (HooklineException e) {
       throw HooklineException.error(
           "the recovery is incomplete, and the job may be stopped; run it again: " + e.getMessage(),
@@ -166,11 +165,6 @@ public final class RecoverCommand implements Callable<Integer> {
             .missing()
             .map(RecoverCommand::describe)
             .orElse("No span is missing: Kafka continues where the stored events end."));
-    if (result.missing().isPresent()) {
-      terminal.print(
-          "If Kafka was replaced, restart all gateways and workers that ran before: the new"
-              + " cluster issues their producer ids again.");
-    }
     terminal.print(
         "Kafka cannot bring back changes of the catalog, decisions about rejects, or the results of"
             + " reconcile and audits. If ClickHouse lost data, repeat those since "

@@ -228,6 +228,10 @@ public abstract class AuditedLog {
     }
   }
 
+  protected static URI flinkAddress() {
+    return flink.address();
+  }
+
   static ClickHouseClient writer() {
     EmbeddedClickHouse server = STACK.clickHouse();
     return new ClickHouseClient(

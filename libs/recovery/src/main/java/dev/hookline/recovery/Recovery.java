@@ -13,6 +13,7 @@ import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.clients.progress.CatchUp;
 import dev.hookline.clients.progress.JobBarrier;
 import dev.hookline.clients.progress.JobProgress;
+import dev.hookline.erasure.Erasures;
 import dev.hookline.rebuild.Rebuild;
 import dev.hookline.rebuild.RebuildResult;
 import java.time.Duration;
@@ -30,6 +31,7 @@ import java.util.function.Consumer;
  *   <li>It starts the job without state. The job then takes its state from the stored events, reads
  *       Kafka from its first record, and writes only what is missing.
  *   <li>It rebuilds the objects, which makes the worker compute the facts, and runs a full audit.
+ *   <li>It repeats all erasures: a backup and Kafka both have names that were erased later.
  * </ol>
  *
  * <p>It keeps no state. After a failure or a kill at any step, run it again.
@@ -40,6 +42,7 @@ public final class Recovery {
 
   private final Connections connections;
   private final ClickHouseClient writer;
+  private final Erasures erasures;
   private final JobControl job;
   private final Duration timeout;
   private final Consumer<String> progress;
@@ -48,17 +51,20 @@ public final class Recovery {
    * Creates a recovery. The schema and the topics must exist: migrate first.
    *
    * @param connections as for an audit
+   * @param erasures the caller closes them
    * @param timeout how long the job may take to start and to read Kafka
    * @param progress receives the current step
    */
   public Recovery(
       Connections connections,
       ClickHouseClient writer,
+      Erasures erasures,
       JobControl job,
       Duration timeout,
       Consumer<String> progress) {
     this.connections = connections;
     this.writer = writer;
+    this.erasures = erasures;
     this.job = job;
     this.timeout = timeout;
     this.progress = progress;
@@ -100,7 +106,10 @@ public final class Recovery {
             writer,
             JobBarrier.of(connections, timeout, Sleeper.SYSTEM),
             step -> progress.accept("rebuild: " + step));
-    return new RecoveryResult(duplicates, missing, rebuild, audit());
+    AuditReport audit = audit();
+    // Last, because the audit's stored report can name a person too.
+    erasures.sweep(progress);
+    return new RecoveryResult(duplicates, missing, rebuild, audit);
   }
 
   private void awaitJob(WebhookLog log, OffsetRanges topic) throws InterruptedException {

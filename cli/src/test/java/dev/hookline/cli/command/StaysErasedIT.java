@@ -1,0 +1,182 @@
+package dev.hookline.cli.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import dev.hookline.audit.AuditedLog;
+import dev.hookline.backup.Backup;
+import dev.hookline.cli.CommandRun;
+import dev.hookline.cli.installation.Installation;
+import dev.hookline.contract.EventIdentity;
+import dev.hookline.erasure.Erasures;
+import dev.hookline.importer.standin.ApiStandIn;
+import dev.hookline.provider.EventRows;
+import dev.hookline.recovery.JobControl;
+import dev.hookline.recovery.Recovery;
+import dev.hookline.simulator.organisation.Organisation;
+import dev.hookline.standalone.servers.Password;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A backup and a provider still know Abbott, the author of the events of {@link AuditedLog}. */
+class StaysErasedIT extends AuditedLog {
+
+  private final ApiStandIn api = new ApiStandIn(Instant.now());
+
+  @TempDir private Path home;
+  private HttpServer gateway;
+  private Installation installation;
+
+  @BeforeEach
+  void install() throws IOException {
+    gateway = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    gateway.createContext("/", this::store);
+    gateway.start();
+    Files.writeString(home.resolve("gateway.yaml"), "organisations: {}");
+    Files.writeString(
+        home.resolve("installation.yaml"),
+        """
+        gateway: http://127.0.0.1:%d
+        gatewayConfig: gateway.yaml
+        admin: http://127.0.0.1:1
+        flink: %s
+        kafka: {bootstrapServers: "%s"}
+        clickhouse: {url: "%s", database: %s, analystPassword: "%s", auditorPassword: "%s", writerPassword: "%s"}
+        backup: {to: "%s/%s"}
+        erasure: {directory: erasures}
+        """
+            .formatted(
+                gateway.getAddress().getPort(),
+                flinkAddress(),
+                STACK.kafka().bootstrapServers(),
+                STACK.clickHouse().httpUrl(),
+                DATABASE,
+                STACK.clickHouse().analystPassword(),
+                STACK.clickHouse().passwordOf(Password.AUDITOR),
+                STACK.clickHouse().writerPassword(),
+                STACK.clickHouse().backupLocation(),
+                UUID.randomUUID()));
+    installation = Installation.load(home.resolve("installation.yaml"), Map.of());
+  }
+
+  @AfterEach
+  void stop() {
+    gateway.stop(0);
+    api.close();
+  }
+
+  @Test
+  void afterARecoveryFromAnOlderBackup() throws Exception {
+    Backup backup = installation.backups().create(true);
+    erase();
+    for (String table : List.of("normalized_events", "accounts", "erasures", "erasure_sweeps")) {
+      run("TRUNCATE TABLE " + table);
+    }
+
+    try (Erasures erasures = installation.erasures()) {
+      new Recovery(
+              installation.connections(),
+              installation.requireWriter(),
+              erasures,
+              new JobWithNothingToWrite(),
+              TIMEOUT,
+              step -> {})
+          .run(
+              () -> {
+                installation.backups().restore(backup, step -> {});
+                assertThat(tablesWithTheName()).contains("normalized_events");
+              });
+    }
+
+    assertThat(tablesWithTheName()).isEmpty();
+    assertThat(lines("SELECT event_id FROM normalized_events FINAL WHERE erased"))
+        .containsExactlyInAnyOrder("a", "b", "c");
+  }
+
+  @Test
+  void afterAnImport() {
+    erase();
+    Organisation acme = new Organisation("acme", 1, api::apply);
+    acme.repository("shop")
+        .issue(acme.user("abbott"), Instant.parse("2024-04-01T10:00:00Z"), "Bug");
+
+    hookline("import", "github", "--org", "acme");
+
+    assertThat(tablesWithTheName()).isEmpty();
+    assertThat(lines("SELECT actor_login FROM normalized_events WHERE event_type = 'issues'"))
+        .singleElement()
+        .matches(login -> login.startsWith("erased-"));
+  }
+
+  private void erase() {
+    hookline("erase", "abbott", "--yes");
+    assertThat(tablesWithTheName()).isEmpty();
+  }
+
+  /** Searches every column of every table. */
+  private List<String> tablesWithTheName() {
+    return lines(
+        lines(
+                "SELECT name FROM system.tables WHERE database = currentDatabase() AND engine NOT LIKE '%View'")
+            .stream()
+            .map(
+                "SELECT DISTINCT '%1$s' FROM %1$s WHERE toString(tuple(*)) ILIKE '%%abbott%%'"
+                    ::formatted)
+            .collect(Collectors.joining(" UNION ALL ")));
+  }
+
+  /** Does the part of the gateway and the job. */
+  private void store(HttpExchange exchange) throws IOException {
+    try (exchange) {
+      var headers = exchange.getRequestHeaders();
+      new EventRows()
+          .add(
+              EventRows.normalize(
+                  new EventIdentity("acme", "github", headers.getFirst("X-GitHub-Delivery")),
+                  headers.getFirst("X-GitHub-Event"),
+                  exchange.getRequestBody().readAllBytes(),
+                  Instant.now()))
+          .flush(this::lines);
+      exchange.sendResponseHeaders(202, -1);
+    }
+  }
+
+  private List<String> lines(String sql) {
+    return installation.requireWriter().text(sql, "TSV").lines().toList();
+  }
+
+  private void hookline(String... arguments) {
+    Map<String, String> environment =
+        Map.of(
+            "HOOKLINE_INSTALLATION", home.resolve("installation.yaml").toString(),
+            "HOOKLINE_GITHUB_URL", api.url().toString(),
+            "HOOKLINE_GITHUB_TOKEN", ApiStandIn.TOKEN);
+    CommandRun run = CommandRun.of(home, environment, arguments);
+    assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
+  }
+
+  /** The backup has a row for every record, so the job only commits its offsets. */
+  private static final class JobWithNothingToWrite implements JobControl {
+    @Override
+    public void stop() {}
+
+    @Override
+    public void startWithoutState() {
+      assertThatCode(() -> commit(5, 2)).doesNotThrowAnyException();
+    }
+  }
+}
