@@ -19,7 +19,8 @@ import java.util.TreeMap;
  * delivery, and no other rows. Rejects are not deduplicated.
  *
  * <p>A 202 means that this attempt was written to Kafka, a 200 that an earlier one was. An attempt
- * with an unknown outcome may have been written.
+ * with an unknown outcome may have been written. The producer's retries can write each attempt more
+ * than once.
  */
 public final class RejectedComplete implements Checker {
 
@@ -59,11 +60,15 @@ public final class RejectedComplete implements Checker {
 
   private Optional<Violation> checkCount(String identity, List<Attempt> attempts, int rows) {
     long accepted = attempts.stream().filter(each -> each.status() == ACCEPTED).count();
-    long unknown = attempts.stream().filter(each -> each.outcome() == Outcome.UNKNOWN).count();
+    boolean unknown = attempts.stream().anyMatch(each -> each.outcome() == Outcome.UNKNOWN);
     boolean acknowledged = attempts.stream().anyMatch(each -> each.outcome() == Outcome.OK);
     long min = Math.max(accepted, acknowledged ? 1 : 0);
-    long max = Math.max(min, accepted + unknown);
-    String text = "has %d rows in v_rejected_events; expected %d to %d".formatted(rows, min, max);
-    return rows < min || rows > max ? Optional.of(violation(identity, text)) : Optional.empty();
+    boolean neverWritten = min == 0 && !unknown;
+    String text =
+        "has %d rows in v_rejected_events; expected %s"
+            .formatted(rows, neverWritten ? "none" : min + " or more");
+    return rows < min || (neverWritten && rows > 0)
+        ? Optional.of(violation(identity, text))
+        : Optional.empty();
   }
 }

@@ -17,11 +17,10 @@ class RejectedCompleteTest extends HandWrittenHistory {
   }
 
   @Test
-  void aRejectMayBeReportedForEachAttemptOfUnknownOutcomeAndNoMore() {
+  void aRejectMayBeReportedForEachRetryOfTheProducer() {
+    fixture.rejected.add(rejectOf(UNREADABLE));
     fixture.rejected.add(rejectOf(UNREADABLE));
     assertThat(violations()).isEmpty();
-    fixture.rejected.add(rejectOf(UNREADABLE));
-    assertViolated("RejectedComplete");
   }
 
   @Test

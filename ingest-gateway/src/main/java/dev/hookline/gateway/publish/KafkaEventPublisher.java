@@ -26,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Publishes with acks=all and idempotence. The producer's {@code send} may block for up to
- * max.block.ms, for metadata or buffer space. Separate threads call it, so no request waits for it.
+ * Publishes with acks=all. The producer's {@code send} may block for up to max.block.ms, for
+ * metadata or buffer space. Separate threads call it, so no request waits for it.
  */
 public final class KafkaEventPublisher implements EventPublisher {
 
@@ -90,7 +90,9 @@ public final class KafkaEventPublisher implements EventPublisher {
     settings.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, kafka.bootstrapServers());
     settings.put(ProducerConfig.CLIENT_ID_CONFIG, "hookline-gateway");
     settings.put(ProducerConfig.ACKS_CONFIG, "all");
-    settings.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, true);
+    // A replaced cluster issues old producer ids again, and would confirm our records as duplicates
+    // of another producer's without storing them. The job drops the duplicates of retries.
+    settings.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, false);
     settings.put(ProducerConfig.COMPRESSION_TYPE_CONFIG, "lz4");
     settings.put(ProducerConfig.MAX_REQUEST_SIZE_CONFIG, Topics.MAX_RECORD_BYTES);
     settings.put(ProducerConfig.BUFFER_MEMORY_CONFIG, kafka.buffer().bytes());

@@ -6,10 +6,6 @@ import java.time.Duration;
  * The producer's timeouts, derived from the request timeout. Blocking and delivery together are
  * shorter than it, so the outcome is known before the request times out.
  *
- * <p>They do not limit a record that the producer accepts before it has a producer id. Such a
- * record waits until a broker responds (seen with Kafka's client 4.2 and a paused broker). Its
- * request still times out, but its body counts as in flight until then.
- *
  * @param maxBlock {@code max.block.ms}
  * @param delivery {@code delivery.timeout.ms}
  * @param request {@code request.timeout.ms}; two attempts fit into the delivery timeout

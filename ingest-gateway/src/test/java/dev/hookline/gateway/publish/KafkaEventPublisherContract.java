@@ -18,11 +18,14 @@ import dev.hookline.gateway.testing.EventsTopic;
 import dev.hookline.standalone.servers.Server;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -91,6 +94,17 @@ abstract class KafkaEventPublisherContract {
     assertThat(topic.records(record.identity().toString())).containsExactly(record);
   }
 
+  /** A broker drops a record only by its producer id, which a replaced cluster issues again. */
+  @Test
+  void theBrokerKnowsNoProducerIdByWhichItCouldDropARecord() throws Exception {
+    Confirmed stored = (Confirmed) outcome(publisher.publish(record(new byte[] {1}), TIMEOUT));
+    TopicPartition partition = new TopicPartition(Topics.WEBHOOK_EVENTS, stored.partition());
+    try (Admin admin = Admin.create(Map.of("bootstrap.servers", kafka().endpoint()))) {
+      var state = admin.describeProducers(List.of(partition)).partitionResult(partition);
+      assertThat(state.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS).activeProducers()).isEmpty();
+    }
+  }
+
   @Test
   void theLargestBodyFitsEvenWhenItCannotBeCompressed() {
     byte[] noise = new byte[Topics.MAX_BODY_BYTES];
@@ -148,11 +162,7 @@ abstract class KafkaEventPublisherContract {
     }
   }
 
-  /**
-   * A paused broker returns no metadata, so a cold producer accepts no record. The warm producer
-   * accepts it, and may report the outcome only after the broker resumes: without a producer id it
-   * ignores its delivery timeout.
-   */
+  /** A paused broker returns no metadata, so a cold producer accepts no record. */
   @Test
   void warmUpFetchesTheMetadataBeforeTheFirstRecord() {
     KafkaEventPublisher warm = publisher(kafka().endpoint(), Duration.ofSeconds(4));

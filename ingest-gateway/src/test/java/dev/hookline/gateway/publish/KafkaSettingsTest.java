@@ -39,7 +39,7 @@ class KafkaSettingsTest {
   void keepsThePropertiesThatTheGuaranteesNeed() throws Exception {
     assertThat(KafkaEventPublisher.settings(kafka(), PublishTimeouts.within(Duration.ofSeconds(8))))
         .containsEntry("acks", "all")
-        .containsEntry("enable.idempotence", true)
+        .containsEntry("enable.idempotence", false)
         .containsEntry("bootstrap.servers", "k:9092")
         .containsEntry("delivery.timeout.ms", 6_000);
   }

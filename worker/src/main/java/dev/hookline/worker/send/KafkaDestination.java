@@ -45,7 +45,9 @@ public final class KafkaDestination implements Destination {
     int third = (int) timeout.toMillis() / 3;
     settings = new HashMap<>(access);
     settings.put(ProducerConfig.ACKS_CONFIG, "all");
-    settings.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, true);
+    // Idempotence can lose records after a cluster is replaced (ADR 0002). The outbox keeps the
+    // order.
+    settings.put(ProducerConfig.ENABLE_IDEMPOTENCE_CONFIG, false);
     settings.put(ProducerConfig.COMPRESSION_TYPE_CONFIG, "lz4");
     settings.put(ProducerConfig.MAX_REQUEST_SIZE_CONFIG, Topics.MAX_RECORD_BYTES);
     settings.put(ProducerConfig.BATCH_SIZE_CONFIG, 64 * 1024);
