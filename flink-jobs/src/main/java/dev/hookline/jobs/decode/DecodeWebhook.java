@@ -95,7 +95,10 @@ public final class DecodeWebhook extends ProcessFunction<KafkaRecord, Normalized
     } catch (RuntimeException | StackOverflowError e) {
       // This is a bug in the normalizer, but one record must not stop the job.
       LOG.warn("the normalizer failed for {} at {}", record.identity(), kafkaRecord.origin(), e);
-      return new Unreadable(RejectReason.UNREADABLE_PAYLOAD, "the normalizer failed: " + e);
+      // The message may quote the payload, and the analyst can read the detail.
+      return new Unreadable(
+          RejectReason.UNREADABLE_PAYLOAD,
+          "the normalizer failed with " + e.getClass().getName() + "; see the job's log");
     }
   }
 

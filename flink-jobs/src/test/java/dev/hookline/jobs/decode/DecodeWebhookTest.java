@@ -140,7 +140,9 @@ class DecodeWebhookTest {
         });
     Reject reject = reject(event("a").kafkaRecord());
     assertThat(reject.reason()).isEqualTo(RejectReason.UNREADABLE_PAYLOAD);
-    assertThat(reject.detail()).contains("a bug");
+    assertThat(reject.detail())
+        .contains("the normalizer failed with java.")
+        .doesNotContain("a bug");
     assertThat(decode(event("b").kafkaRecord())).isNotNull();
   }
 

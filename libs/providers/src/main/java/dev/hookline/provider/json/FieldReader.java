@@ -1,7 +1,9 @@
 package dev.hookline.provider.json;
 
 import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import dev.hookline.contract.ContentType;
 import dev.hookline.contract.JsonBody;
 import dev.hookline.contract.MalformedBodyException;
@@ -51,7 +53,8 @@ public final class FieldReader {
     } catch (MalformedBodyException e) {
       throw e;
     } catch (IOException e) {
-      throw new MalformedBodyException("not well-formed JSON: " + firstLine(e.getMessage()));
+      // The parser's message quotes the body, and the analyst can read the detail of a reject.
+      throw new MalformedBodyException("not well-formed JSON" + describe(e));
     }
   }
 
@@ -172,8 +175,12 @@ public final class FieldReader {
     return true;
   }
 
-  private static String firstLine(String message) {
-    int end = message == null ? -1 : message.indexOf('\n');
-    return end < 0 ? message : message.substring(0, end);
+  private static String describe(IOException error) {
+    if (error instanceof StreamConstraintsException limit) {
+      return ": " + limit.getOriginalMessage(); // only sizes
+    }
+    return error instanceof JsonProcessingException json && json.getLocation() != null
+        ? " near byte " + json.getLocation().getByteOffset()
+        : "";
   }
 }

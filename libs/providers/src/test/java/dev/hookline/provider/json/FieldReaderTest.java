@@ -55,6 +55,12 @@ class FieldReaderTest {
   }
 
   @Test
+  void anErrorDoesNotQuoteTheBody() {
+    assertThatThrownBy(() -> read("{'action':confidential}"))
+        .hasMessageMatching("not well-formed JSON near byte \\d+");
+  }
+
+  @Test
   void takesTheLastOfARepeatedName() throws MalformedBodyException {
     assertThat(read("{'action':'a','action':'b'}").string("action")).isEqualTo("b");
   }
