@@ -162,7 +162,7 @@ public final class Backups {
    * <p>Migrate the database first. Afterwards, compute the derived tables again: a backup does not
    * copy all tables at the same instant.
    *
-   * @param progress is told each step, such as {@code restoring commits}
+   * @param progress receives each step, such as {@code restoring commits}
    */
   public RestoreResult restore(Backup backup, Consumer<String> progress) {
     return new Restore(writer, location, backup).run(progress);

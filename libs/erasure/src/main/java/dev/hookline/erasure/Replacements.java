@@ -1,6 +1,7 @@
 package dev.hookline.erasure;
 
 import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.contract.ContentHash;
 import dev.hookline.erasure.SweptTable.Column;
@@ -151,9 +152,9 @@ final class Replacements {
     String own =
         "database = %s AND position(command, '%s') > 0"
             .formatted(Literals.of(writer.database()), prefix);
-    long deadline = System.nanoTime() + MUTATION_TIMEOUT.toNanos();
+    long deadline = Sleeper.SYSTEM.nanoTime() + MUTATION_TIMEOUT.toNanos();
     for (long pause = 5;
-        System.nanoTime() < deadline;
+        Sleeper.SYSTEM.nanoTime() - deadline < 0;
         pause = Math.min(MAX_POLL_MILLIS, pause * 2)) {
       List<String> failures = new ArrayList<>();
       writer.rows(
@@ -168,7 +169,7 @@ final class Replacements {
             "ClickHouse cannot change %s; run it again when this is fixed: %s"
                 .formatted(table.name(), failures.get(0).lines().findFirst().orElse("")));
       }
-      Thread.sleep(pause);
+      Sleeper.SYSTEM.sleep(Duration.ofMillis(pause));
     }
     throw HooklineException.error(
         "ClickHouse has not changed %s within an hour; see system.mutations, and run it again"

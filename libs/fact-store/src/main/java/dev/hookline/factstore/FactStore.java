@@ -55,7 +55,9 @@ public final class FactStore {
     this(clickHouse, step -> {});
   }
 
-  /** Tells {@code beforeStep} of each "insert", and of each scope that it is about to compute. */
+  /**
+   * Calls {@code beforeStep} with each "insert", and with each scope that it is about to compute.
+   */
   FactStore(ClickHouseClient clickHouse, Consumer<String> beforeStep) {
     this.clickHouse = clickHouse;
     this.beforeStep = beforeStep;

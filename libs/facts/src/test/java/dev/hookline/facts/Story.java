@@ -108,7 +108,7 @@ final class Story {
             map("id", sha(commit))));
   }
 
-  /** Opens and merges a pull request. Its push is told on its own. */
+  /** Opens and merges a pull request. It sends no push. */
   void merge(int number, String branch, String head, String base, String mergeCommit) {
     String created = now.plus(Duration.ofHours(1)).toString();
     for (boolean merged : List.of(false, true)) {

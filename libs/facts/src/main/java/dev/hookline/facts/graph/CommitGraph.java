@@ -64,7 +64,7 @@ public final class CommitGraph {
     return List.copyOf(nodes.keySet());
   }
 
-  /** Returns whether an event told where this commit is. */
+  /** Returns whether an event gave this commit's position. */
   public boolean isKnown(String sha) {
     return nodes.containsKey(sha);
   }

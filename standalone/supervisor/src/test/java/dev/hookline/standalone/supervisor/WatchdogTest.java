@@ -107,7 +107,7 @@ class WatchdogTest {
         new Watchdog(List.of(one, two), name -> false, changes::incrementAndGet)) {
       one.kill();
       await("one to be alive again").atMost(TIMEOUT).until(one::isAlive);
-      await("both changes to be told").atMost(TIMEOUT).until(() -> changes.get() == 2);
+      await("both changes to be reported").atMost(TIMEOUT).until(() -> changes.get() == 2);
       assertThat(watch.isRestarting("one")).isFalse();
       assertThat(two.restarts).hasValue(0);
     }

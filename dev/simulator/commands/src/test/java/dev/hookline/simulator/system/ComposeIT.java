@@ -94,7 +94,7 @@ class ComposeIT {
   }
 
   /**
-   * The process and not the container: the engine does not restart one that it was told to kill.
+   * The process and not the container: the engine does not restart one that it killed on request.
    */
   private void kill(String service) throws IOException {
     String container = compose.run(SHORT, "ps", "-q", service).lines().findFirst().orElseThrow();
