@@ -9,6 +9,7 @@ import dev.hookline.contract.ContentHash;
 import dev.hookline.erasure.SweptTable.Partition;
 import dev.hookline.outbox.OutboxConfig;
 import dev.hookline.outbox.OutboxDatabase;
+import dev.hookline.schema.PersonHours;
 import dev.hookline.schema.objects.Literals;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -30,12 +31,21 @@ public final class Erasures implements AutoCloseable {
 
   private static final String OUTBOX = "outbox";
 
+  /** Only in Jira Data Center can the id of a person be a login. So other events are not read. */
+  private static final String ERASED_IDS =
+      """
+      startsWith(person_id, 'erased-') AND (org, source) IN (
+          SELECT org, source FROM employee_metrics_hourly WHERE startsWith(person_id, 'erased-'))""";
+
   private final ClickHouseClient writer;
   private final ErasureStore store;
   private final Optional<MessageSweep> messages;
 
   /** The erasures that the last sweep of the outbox knew. */
   private String sweptMessages = "";
+
+  /** True at first, because another process may have been killed before its recount. */
+  private boolean needsRecount = true;
 
   /**
    * Works on the writer's database, and on the outbox if there is one. It connects on first use.
@@ -118,6 +128,7 @@ public final class Erasures implements AutoCloseable {
         // Numbers start again if a table was emptied.
         long changed = run(scrubber, table, partition, last < partition.head() ? last : 0);
         count(counts, table.name(), changed);
+        needsRecount |= changed > 0;
         done.append(done.isEmpty() ? "" : ", ")
             .append("('%s', %s, %d)".formatted(id, Literals.of(name), partition.head()));
         if (table.marksPayloads()) {
@@ -127,6 +138,7 @@ public final class Erasures implements AutoCloseable {
       }
     }
     writeProgress(done);
+    recountHours();
     if (messages.isPresent()) {
       progress.accept("erasing in the outbox");
       if (everything || !id.equals(sweptMessages)) {
@@ -136,6 +148,17 @@ public final class Erasures implements AutoCloseable {
       count(counts, OUTBOX, messages.get().run(scrubber));
     }
     return counts;
+  }
+
+  /**
+   * After a recovery the job counts an hour in two parts: stored events under the placeholder, and
+   * new ones under the id. The sweep gives both rows one key, and only one of them would remain.
+   */
+  private void recountHours() {
+    if (needsRecount) {
+      writer.text(PersonHours.recount(ERASED_IDS), "TSV");
+      needsRecount = false;
+    }
   }
 
   private long run(Scrubber scrubber, SweptTable table, Partition partition, long after)

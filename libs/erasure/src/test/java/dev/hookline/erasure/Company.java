@@ -62,13 +62,18 @@ final class Company {
                     "ingest_block",
                     block)));
     rows.flush(sql -> writer.text(sql, "TSV"));
-    writer.text(
-        "INSERT INTO employee_metrics_hourly (org, source, person_id, hour, issues_created, events, version, ingest_block)"
-            + " VALUES ('acme', 'jira', 'bliskov', '2026-03-02 10:00:00', 1, 1, 1, generateUUIDv7())",
-        "TSV");
+    writeHour(writer);
     writer.text(
         "INSERT INTO rejected_events (topic, reason, detail, payload, ingest_block) VALUES ('other', 'malformed_body',"
             + " 'near barbara', 'payload=%7B%22name%22%3A%22Barbara+Liskov%22\\xFF', generateUUIDv7())",
+        "TSV");
+  }
+
+  /** Writes the row of a job that has seen one event of her hour in Jira. */
+  static void writeHour(ClickHouseClient writer) {
+    writer.text(
+        "INSERT INTO employee_metrics_hourly (org, source, person_id, hour, issues_created, events, version, ingest_block)"
+            + " VALUES ('acme', 'jira', 'bliskov', '2026-03-02 10:00:00', 1, 1, 1, generateUUIDv7())",
         "TSV");
   }
 

@@ -227,6 +227,23 @@ class ErasuresIT {
     }
   }
 
+  @Test
+  @Order(20)
+  void anHourAddsUpIfTheJobHasLostItsEarlierEvents() throws Exception {
+    run(
+        "INSERT INTO normalized_events SELECT * REPLACE ('later' AS event_id, 'bliskov' AS person_id,"
+            + " generateUUIDv7() AS ingest_block)"
+            + " FROM (SELECT * FROM normalized_events FINAL WHERE event_id = 'issue')");
+    Company.writeHour(writer);
+
+    erasures.sweepNew(step -> {});
+
+    assertThat(
+            run(
+                "SELECT issues_created, events FROM v_employee_windows WHERE startsWith(person_id, 'erased-')"))
+        .containsExactly("2\t2");
+  }
+
   private static void assertErased() {
     assertThat(traces()).isEmpty();
     FactStore.updateAll(writer);

@@ -1,10 +1,8 @@
 package dev.hookline.recovery;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.provider.Metric;
+import dev.hookline.schema.PersonHours;
 import java.time.Duration;
-import java.util.Arrays;
-import java.util.stream.Collectors;
 
 /** Repairs the events' table and the two hourly tables. The job must be stopped. Idempotent. */
 final class EventTables {
@@ -23,25 +21,13 @@ final class EventTables {
   /** As views/fill_events_by_hour.sql. */
   private static final String EVENTS_BY_HOUR =
       """
-      (org, source, event_type, hour, ingest_block, events, payload_size_avg)
+      INSERT INTO events_by_hour (org, source, event_type, hour, ingest_block, events, payload_size_avg)
       SELECT org, source, event_type, toStartOfHour(event_time, 'UTC') AS hour, ingest_block,
           count(), avgStateIf(payload_size, payload_size > 0)
       FROM normalized_events FINAL
-      GROUP BY org, source, event_type, hour, ingest_block""";
-
-  /** With the job's version, the number of events. So the job's next row of an hour wins. */
-  private static final String PERSON_HOURS =
-      """
-      (org, source, person_id, hour, %s, events, version)
-      SELECT org, source, person_id, toStartOfHour(event_time, 'UTC') AS hour, %s, count(), count()
-      FROM normalized_events FINAL
-      WHERE late = 0 AND person_id <> '' AND length(contributions) > 0
-      GROUP BY org, source, person_id, hour"""
-          .formatted(metrics("%s"), metrics("sum(contributions['%s'])"));
-
-  private static final String SETTINGS =
-      " SETTINGS insert_deduplicate = 0, async_insert = 0, max_partitions_per_insert_block = 0,"
-          + " max_bytes_before_external_group_by = 500000000";
+      GROUP BY org, source, event_type, hour, ingest_block
+      SETTINGS insert_deduplicate = 0, async_insert = 0, max_partitions_per_insert_block = 0,
+          max_bytes_before_external_group_by = 500000000""";
 
   private final ClickHouseClient writer;
 
@@ -63,17 +49,11 @@ final class EventTables {
   /** Computes both hourly tables from the events. */
   void recount() {
     refill("events_by_hour", EVENTS_BY_HOUR);
-    refill("employee_metrics_hourly", PERSON_HOURS);
+    refill("employee_metrics_hourly", PersonHours.recount("true"));
   }
 
-  private void refill(String table, String rows) {
+  private void refill(String table, String insert) {
     writer.text("TRUNCATE TABLE " + table, "TSV");
-    writer.text("INSERT INTO " + table + " " + rows + SETTINGS, "TSV");
-  }
-
-  private static String metrics(String format) {
-    return Arrays.stream(Metric.values())
-        .map(metric -> format.replace("%s", metric.column()))
-        .collect(Collectors.joining(", "));
+    writer.text(insert, "TSV");
   }
 }

@@ -1,0 +1,35 @@
+package dev.hookline.schema;
+
+import dev.hookline.provider.Metric;
+import java.util.Arrays;
+import java.util.stream.Collectors;
+
+/** Computes rows of {@code employee_metrics_hourly} from the stored events. */
+public final class PersonHours {
+
+  private PersonHours() {}
+
+  /**
+   * Returns an INSERT that can be repeated beside the job. The rows have the job's version, the
+   * number of events. So the row with the most events of an hour wins.
+   *
+   * @param condition SQL on {@code normalized_events}; it must select whole hours of a person
+   */
+  public static String recount(String condition) {
+    return """
+        INSERT INTO employee_metrics_hourly (org, source, person_id, hour, %s, events, version)
+        SELECT org, source, person_id, toStartOfHour(event_time, 'UTC') AS hour, %s, count(), count()
+        FROM normalized_events FINAL
+        WHERE late = 0 AND person_id <> '' AND length(contributions) > 0 AND (%s)
+        GROUP BY org, source, person_id, hour
+        SETTINGS insert_deduplicate = 0, async_insert = 0, max_partitions_per_insert_block = 0,
+            max_bytes_before_external_group_by = 500000000"""
+        .formatted(metrics("%s"), metrics("sum(contributions['%s'])"), condition);
+  }
+
+  private static String metrics(String format) {
+    return Arrays.stream(Metric.values())
+        .map(metric -> format.replace("%s", metric.column()))
+        .collect(Collectors.joining(", "));
+  }
+}
