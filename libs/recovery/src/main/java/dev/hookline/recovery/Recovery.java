@@ -106,9 +106,11 @@ public final class Recovery {
             writer,
             JobBarrier.of(connections, timeout, Sleeper.SYSTEM),
             step -> progress.accept("rebuild: " + step));
-    AuditReport audit = audit();
-    // Last, because the audit's stored report can name a person too.
+    // Otherwise the audit could see the worker's sweep half done, and fail.
     erasures.sweep(progress);
+    AuditReport audit = audit();
+    // The audit's stored report can name a person too.
+    erasures.sweepNew(progress);
     return new RecoveryResult(duplicates, missing, rebuild, audit);
   }
 
