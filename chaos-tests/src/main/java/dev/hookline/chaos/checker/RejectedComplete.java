@@ -19,8 +19,8 @@ import java.util.TreeMap;
  * delivery, and no other rows. Rejects are not deduplicated.
  *
  * <p>A 202 means that this attempt was written to Kafka, a 200 that an earlier one was. An attempt
- * with an unknown outcome may have been written. The producer's retries can write each attempt more
- * than once.
+ * with an unknown outcome may have been written. The producer may write an attempt twice: rows with
+ * one time of receipt count as one for the maximum.
  */
 public final class RejectedComplete implements Checker {
 
@@ -45,10 +45,10 @@ public final class RejectedComplete implements Checker {
       }
       String identity = spec.identity();
       List<RejectedRow> rows = Objects.requireNonNullElse(unmatched.remove(identity), List.of());
-      checkCount(identity, history.attempts(identity), rows.size()).ifPresent(violations::add);
-      RejectedRow expected = new RejectedRow(identity, REASON, spec.bodyHash());
+      checkCount(identity, history.attempts(identity), rows).ifPresent(violations::add);
+      String expected = REASON + " of " + spec.bodyHash();
       rows.stream()
-          .filter(row -> !row.equals(expected))
+          .filter(row -> !expected.equals(row.reason() + " of " + row.contentHash()))
           .forEach(row -> violations.add(violation(identity, "is " + row + ", not " + expected)));
       if (events.contains(identity)) {
         violations.add(violation(identity, "is unreadable but was stored as an event"));
@@ -58,16 +58,18 @@ public final class RejectedComplete implements Checker {
     return violations;
   }
 
-  private Optional<Violation> checkCount(String identity, List<Attempt> attempts, int rows) {
+  private Optional<Violation> checkCount(
+      String identity, List<Attempt> attempts, List<RejectedRow> rows) {
     long accepted = attempts.stream().filter(each -> each.status() == ACCEPTED).count();
-    boolean unknown = attempts.stream().anyMatch(each -> each.outcome() == Outcome.UNKNOWN);
+    long unknown = attempts.stream().filter(each -> each.outcome() == Outcome.UNKNOWN).count();
     boolean acknowledged = attempts.stream().anyMatch(each -> each.outcome() == Outcome.OK);
     long min = Math.max(accepted, acknowledged ? 1 : 0);
-    boolean neverWritten = min == 0 && !unknown;
+    long max = Math.max(min, accepted + unknown);
+    long receipts = rows.stream().map(RejectedRow::receivedMillis).distinct().count();
     String text =
-        "has %d rows in v_rejected_events; expected %s"
-            .formatted(rows, neverWritten ? "none" : min + " or more");
-    return rows < min || (neverWritten && rows > 0)
+        "has %d rows of %d receipts in v_rejected_events; expected %d to %d"
+            .formatted(rows.size(), receipts, min, max);
+    return rows.size() < min || receipts > max
         ? Optional.of(violation(identity, text))
         : Optional.empty();
   }

@@ -64,6 +64,7 @@ public record Tables(
   /** The number of events and their average size, which is NaN if none has a payload. */
   public record TypeCount(long events, double averagePayloadBytes) {}
 
-  /** One Kafka record that the job rejected. */
-  public record RejectedRow(String identity, String reason, String contentHash) {}
+  /** One Kafka record that the job rejected. A producer's retry repeats its time of receipt. */
+  public record RejectedRow(
+      String identity, String reason, String contentHash, long receivedMillis) {}
 }

@@ -175,10 +175,13 @@ public final class TablesReader {
   private List<RejectedRow> rejected() {
     return list(
         "v_rejected_events",
-        IDENTITY + ", reason, content_hash",
+        IDENTITY + ", reason, content_hash, toUnixTimestamp64Milli(received_at)",
         row ->
             new RejectedRow(
-                row.get(0).textValue(), row.get(1).textValue(), row.get(2).textValue()));
+                row.get(0).textValue(),
+                row.get(1).textValue(),
+                row.get(2).textValue(),
+                row.get(3).asLong()));
   }
 
   private <T> List<T> list(String table, String columns, Function<JsonNode, T> mapper) {

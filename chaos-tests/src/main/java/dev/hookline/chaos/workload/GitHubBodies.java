@@ -17,6 +17,9 @@ final class GitHubBodies {
   private static final String GITHUB = "github";
   private static final long MAX_REVIEW_MILLIS = 48L * 3_600_000;
 
+  /** In each organisation. A new one makes the worker compute all the others again. */
+  private static final int REPOSITORIES = 20;
+
   private final RandomGenerator random;
   private final EventTimes times;
   private int objects;
@@ -266,7 +269,7 @@ final class GitHubBodies {
     body.put("action", action);
     body.put("chaos", id);
     ObjectNode repository = object();
-    repository.put("id", random.nextInt(1, 1_000));
+    repository.put("id", random.nextInt(1, REPOSITORIES + 1));
     repository.put("full_name", "chaos/repository");
     repository.put("description", RandomText.any(random));
     body.set("repository", repository);

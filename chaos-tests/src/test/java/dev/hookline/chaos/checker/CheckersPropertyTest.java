@@ -136,7 +136,7 @@ class CheckersPropertyTest {
           fixture.eventsByHour.compute(type(fixture), (cell, count) -> more(count));
       case MISSING_IN_VIEW -> fixture.eventsByHour.remove(type(fixture));
       case REJECT_VALID_EVENT ->
-          fixture.rejected.add(new RejectedRow(row.identity(), "why", row.contentHash()));
+          fixture.rejected.add(new RejectedRow(row.identity(), "why", row.contentHash(), 0));
     }
   }
 

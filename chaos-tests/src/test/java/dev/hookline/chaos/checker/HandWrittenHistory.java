@@ -78,7 +78,7 @@ abstract class HandWrittenHistory {
   }
 
   static RejectedRow rejectOf(DeliverySpec spec) {
-    return new RejectedRow(spec.identity(), "unreadable_payload", spec.bodyHash());
+    return new RejectedRow(spec.identity(), "unreadable_payload", spec.bodyHash(), 0);
   }
 
   List<Violation> violations() {

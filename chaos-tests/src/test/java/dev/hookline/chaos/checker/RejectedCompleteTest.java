@@ -17,10 +17,23 @@ class RejectedCompleteTest extends HandWrittenHistory {
   }
 
   @Test
-  void aRejectMayBeReportedForEachRetryOfTheProducer() {
+  void aRejectMayBeReportedForEachAttemptOfUnknownOutcomeAndNoMore() {
+    fixture.rejected.add(receivedAt(1));
+    assertThat(violations()).isEmpty();
+    fixture.rejected.add(receivedAt(2));
+    assertViolated("RejectedComplete");
+  }
+
+  @Test
+  void aRetryOfTheProducerIsNoFurtherAttempt() {
     fixture.rejected.add(rejectOf(UNREADABLE));
     fixture.rejected.add(rejectOf(UNREADABLE));
     assertThat(violations()).isEmpty();
+  }
+
+  private static RejectedRow receivedAt(long millis) {
+    return new RejectedRow(
+        UNREADABLE.identity(), "unreadable_payload", UNREADABLE.bodyHash(), millis);
   }
 
   @Test
@@ -33,20 +46,22 @@ class RejectedCompleteTest extends HandWrittenHistory {
 
   @Test
   void aValidDeliveryMustNotBeRejected() {
-    fixture.rejected.add(new RejectedRow(OPENED.identity(), "identity_conflict", "other"));
+    fixture.rejected.add(new RejectedRow(OPENED.identity(), "identity_conflict", "other", 0));
     assertViolated("RejectedComplete");
   }
 
   @Test
   void detectsARejectWithAnotherHash() {
-    fixture.rejected.set(0, new RejectedRow(UNREADABLE.identity(), "unreadable_payload", "other"));
+    fixture.rejected.set(
+        0, new RejectedRow(UNREADABLE.identity(), "unreadable_payload", "other", 0));
     assertViolated("RejectedComplete");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"identity_conflict", "malformed_body", "content_hash_mismatch", ""})
   void detectsARejectWithAnotherReason(String reason) {
-    fixture.rejected.set(0, new RejectedRow(UNREADABLE.identity(), reason, UNREADABLE.bodyHash()));
+    fixture.rejected.set(
+        0, new RejectedRow(UNREADABLE.identity(), reason, UNREADABLE.bodyHash(), 0));
     assertViolated("RejectedComplete");
   }
 

@@ -190,7 +190,7 @@ class TablesReaderIT {
     assertThat(tables.eventsByHour())
         .isEqualTo(Map.of(new TypeCell("acme", "github", "push", HOUR), new TypeCount(1, 17)));
     assertThat(tables.rejected())
-        .containsExactly(new RejectedRow("acme:jira:x", "malformed_body", "hash-of-x"));
+        .containsExactly(new RejectedRow("acme:jira:x", "malformed_body", "hash-of-x", 0));
   }
 
   private static PersonCell cell(String metric) {
