@@ -25,6 +25,8 @@ rest:
 web:
   # how long REST responses are cached, in ms
   refresh-interval: 200
+  # the default, *, lets any web page in the operator's browser read the responses
+  access-control-allow-origin: "http://127.0.0.1:{{restPort}}"
   # the job is stopped by a SIGTERM
   cancel:
     enable: false
