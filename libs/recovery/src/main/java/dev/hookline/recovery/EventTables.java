@@ -2,9 +2,10 @@ package dev.hookline.recovery;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.schema.PersonHours;
+import dev.hookline.schema.objects.ObjectTable;
 import java.time.Duration;
 
-/** Repairs the events' table and the two hourly tables. The job must be stopped. Idempotent. */
+/** Repairs the tables that the job writes. The job must be stopped. Idempotent. */
 final class EventTables {
 
   /** Each statement may read or rewrite the events of years. */
@@ -29,6 +30,9 @@ final class EventTables {
       SETTINGS insert_deduplicate = 0, async_insert = 0, max_partitions_per_insert_block = 0,
           max_bytes_before_external_group_by = 500000000""";
 
+  private static final String IS_ORPHAN =
+      "sipHash64(org, source, event_id) NOT IN (SELECT sipHash64(org, source, event_id) FROM %s.normalized_events)";
+
   private final ClickHouseClient writer;
 
   EventTables(ClickHouseClient writer) {
@@ -44,6 +48,23 @@ final class EventTables {
       removed += Long.parseLong(fields[1]);
     }
     return removed;
+  }
+
+  /**
+   * Deletes the objects of events that are not stored. The job writes objects before their events,
+   * so they outlive an event that Kafka has lost.
+   */
+  void removeOrphanedObjects() {
+    String isOrphan = IS_ORPHAN.formatted(writer.database());
+    for (ObjectTable table : ObjectTable.all(writer).values()) {
+      String any = "SELECT 1 FROM %s WHERE %s LIMIT 1".formatted(table.name(), isOrphan);
+      if (!writer.text(any, "TSV").isBlank()) {
+        writer.text(
+            "ALTER TABLE %s DELETE WHERE %s SETTINGS mutations_sync = 2"
+                .formatted(table.name(), isOrphan),
+            "TSV");
+      }
+    }
   }
 
   /** Computes both hourly tables from the events. */

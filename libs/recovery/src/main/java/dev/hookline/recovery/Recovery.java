@@ -27,7 +27,8 @@ import java.util.function.Consumer;
  *
  * <ol>
  *   <li>It stops the job, and restores a backup if there is one.
- *   <li>It removes duplicate rows, and computes both hourly tables from the events.
+ *   <li>It removes duplicate rows and objects without an event, and computes both hourly tables
+ *       from the events.
  *   <li>It starts the job without state. The job then takes its state from the stored events, reads
  *       Kafka from its first record, and writes only what is missing.
  *   <li>It rebuilds the objects, which makes the worker compute the facts, and runs a full audit.
@@ -88,6 +89,8 @@ public final class Recovery {
     EventTables tables = new EventTables(writer);
     progress.accept("removing duplicate rows");
     long duplicates = tables.removeDuplicates();
+    progress.accept("removing objects without an event");
+    tables.removeOrphanedObjects();
     progress.accept("computing the hourly tables");
     tables.recount();
 

@@ -77,6 +77,18 @@ class RecoveredTablesIT {
   }
 
   @Test
+  void anObjectOfALostEventIsRemoved() {
+    store("old", 0, 0, "10:10");
+    lines(
+        "INSERT INTO tags (org, source, event_id, name) VALUES ('acme', 'github', 'old/0/0', 'v1'),"
+            + " ('acme', 'github', 'old/0/1', 'v2'), ('globex', 'github', 'old/0/0', 'v3')");
+
+    new EventTables(writer).removeOrphanedObjects();
+
+    assertThat(lines("SELECT name FROM tags")).containsExactly("v1");
+  }
+
+  @Test
   void nothingIsMissingIfKafkaContinuesWhereTheRowsEnd() {
     assertThat(missing(0, 0)).isEmpty();
     store("new", 0, 3, "10:00");
