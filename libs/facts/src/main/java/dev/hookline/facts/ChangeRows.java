@@ -198,14 +198,16 @@ final class ChangeRows {
     Optional<DeploymentLink> link = Optional.ofNullable(firstDeliveries.get(change));
     Instant deployedAt = link.map(DeploymentLink::at).orElse(null);
     Instant writtenAt = Change.writtenAt(change.commits().get(0));
+    Instant startedAt = Timeline.min(writtenAt, change.mergedAt());
     LeadTime lead =
-        LeadTime.ofCommit(
-            Timeline.min(writtenAt, change.mergedAt()), change.mergedAt(), deployedAt);
+        change.isFromGit()
+            ? LeadTime.withoutParts(startedAt, deployedAt)
+            : LeadTime.ofCommit(startedAt, change.mergedAt(), deployedAt);
     List<String> names = servicesOf(change);
     String whyNot = whyNot(change, author, names);
     return new ChangeFact(
         org,
-        repository.source(),
+        change.commits().get(0).origin().source(),
         repository.id(),
         repository.name(),
         "commit",

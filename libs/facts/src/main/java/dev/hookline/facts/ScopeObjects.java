@@ -45,19 +45,28 @@ final class ScopeObjects {
   ScopeObjects(Catalog catalog, Collection<? extends ModelObject> objects) {
     this.catalog = catalog;
     repositories.put(ServiceDirectory.UNKNOWN, new RepositoryObjects("", 0));
-    for (ModelObject object : objects) {
-      Long repoId = repoIdOf(object);
-      String source = object.origin().source();
-      if (repoId == null) {
-        others.add(object);
-      } else {
-        repositories
-            .computeIfAbsent(
-                ServiceDirectory.key(source, repoId), key -> new RepositoryObjects(source, repoId))
-            .add(object);
+    objects.stream().filter(object -> repoIdOf(object) == null).forEach(others::add);
+    List<Repository> named =
+        objects.stream().filter(Repository.class::isInstance).map(Repository.class::cast).toList();
+    directory = new ServiceDirectory(catalog, named, reports());
+    for (Map.Entry<String, Repository> entry : directory.repositories().entrySet()) {
+      Repository one = entry.getValue();
+      if (directory.originalOf(entry.getKey()).equals(entry.getKey())) {
+        repository(one.origin().source(), one.repoId()).add(one);
       }
     }
-    directory = new ServiceDirectory(catalog, named(), reports());
+    for (ModelObject object : objects) {
+      Long repoId = repoIdOf(object);
+      if (repoId != null && !(object instanceof Repository)) {
+        repository(object.origin().source(), repoId).add(object);
+      }
+    }
+  }
+
+  private RepositoryObjects repository(String source, long repoId) {
+    return repositories.computeIfAbsent(
+        directory.originalOf(ServiceDirectory.key(source, repoId)),
+        key -> new RepositoryObjects(source, repoId));
   }
 
   /** Returns the repository of an object; null for incidents, reports, issues and people. */
@@ -142,9 +151,5 @@ final class ScopeObjects {
             .thenComparing(IncidentCandidate::id)
             .thenComparing(IncidentCandidate::key));
     return incidentCandidates;
-  }
-
-  private List<Repository> named() {
-    return repositories.values().stream().flatMap(one -> one.all(Repository.class)).toList();
   }
 }

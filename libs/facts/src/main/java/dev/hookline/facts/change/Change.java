@@ -1,5 +1,6 @@
 package dev.hookline.facts.change;
 
+import dev.hookline.facts.graph.GitClone;
 import dev.hookline.facts.graph.PullRequestHistory;
 import dev.hookline.model.Commit;
 import dev.hookline.model.Mentions;
@@ -44,7 +45,16 @@ public final class Change {
    * row, because it names a pull request. It still takes its original back.
    */
   public boolean isOnlyRevert() {
-    return request == null && !commits.get(0).mentions().pullRequestNumbers().isEmpty();
+    return request == null
+        && !isFromGit()
+        && !commits.get(0).mentions().pullRequestNumbers().isEmpty();
+  }
+
+  /**
+   * Returns whether it is a commit that only a clone tells. Its committer date stands for a push.
+   */
+  public boolean isFromGit() {
+    return request == null && commits.get(0).origin().source().equals(GitClone.SOURCE);
   }
 
   /** Returns its pull request; null for a direct commit. */

@@ -25,6 +25,7 @@ public final class Changes {
   private final Map<String, Change> byNumber = new HashMap<>();
   private final Map<String, Change> byCommit = new HashMap<>();
   private final Map<String, List<Change>> byHead = new HashMap<>();
+  private final Map<String, Change> squashesBySubject = new HashMap<>();
   private final int[][] deliveredByIndex;
   private final PathIndex pathIndex;
 
@@ -40,6 +41,7 @@ public final class Changes {
     for (PullRequestHistory request : history.merged()) {
       addRequest(request, cameWithMerge.getOrDefault(request.sha(), List.of()));
     }
+    GitChanges.select(history, all).forEach(this::addFromGit);
     Map<String, List<Change>> deliveredBy = new HashMap<>();
     for (Change change : all) {
       if (!change.isPromotion()) {
@@ -70,7 +72,10 @@ public final class Changes {
     return history;
   }
 
-  /** Returns the direct commits and then the merged pull requests, each oldest first. */
+  /**
+   * Returns the direct commits, the merged pull requests and the clone's commits, each oldest
+   * first.
+   */
   public List<Change> all() {
     return all;
   }
@@ -111,6 +116,21 @@ public final class Changes {
 
   @Nullable Change withCommit(String hash) {
     return byCommit.get(history.graph().expand(hash));
+  }
+
+  /** Returns the change that a revert of a commit takes back. For a merge, that is its last one. */
+  @Nullable Change revertedWith(String hash) {
+    Change change = withCommit(hash);
+    List<String> parents = history.git().parents(history.graph().expand(hash));
+    return change == null && parents.size() > 1 ? byCommit.get(parents.get(1)) : change;
+  }
+
+  private void addFromGit(Commit commit) {
+    Change change = new Change(all.size(), null, List.of(commit), commit.paths());
+    all.add(change);
+    if (commit.onDefaultBranch() && !commit.mentions().pullRequestNumbers().isEmpty()) {
+      squashesBySubject.putIfAbsent(commit.subject(), change);
+    }
   }
 
   /** Cuts a push after each merge commit. What follows the last one may be direct commits. */
@@ -187,6 +207,13 @@ public final class Changes {
         }
       }
     }
+    Change squash = squashesBySubject.get(commit.subject());
+    if (originals.isEmpty()
+        && squash != null
+        && !commit.onDefaultBranch()
+        && !squash.sha().equals(commit.sha())) {
+      originals.add(squash);
+    }
     return originals;
   }
 
@@ -205,7 +232,11 @@ public final class Changes {
   private boolean isBackport(Change change) {
     Predicate<Commit> isPicked =
         commit ->
-            originalsOf(commit).stream().anyMatch(other -> !other.base().equals(change.base()));
+            originalsOf(commit).stream()
+                .anyMatch(
+                    other ->
+                        !other.base().equals(change.base())
+                            || (change.isFromGit() && other.isFromGit()));
     Commit merge = history.log().commits().get(change.sha());
     List<Commit> others =
         change.commits().stream().filter(commit -> !commit.sha().equals(change.sha())).toList();

@@ -42,7 +42,7 @@ public record Revert(Change change, Change original) {
     List<Change> originals = new ArrayList<>();
     for (Mentions mentions : change.mentions()) {
       for (String hash : mentions.revertedCommits()) {
-        Optional.ofNullable(changes.withCommit(hash)).ifPresent(originals::add);
+        Optional.ofNullable(changes.revertedWith(hash)).ifPresent(originals::add);
       }
       for (String reference : mentions.revertedPullRequests()) {
         int mark = reference.indexOf('#');

@@ -43,8 +43,13 @@ final class DeploymentRules {
     this.objects = history.repository();
   }
 
-  /** Returns the deployments in the order of their success. */
-  List<Deployment> find() {
+  /**
+   * Returns the deployments in the order of their success.
+   *
+   * @param services the catalog's services of this repository
+   * @param reports the API's reports about them
+   */
+  List<Deployment> find(List<Catalog.Service> services, List<DeploymentReport> reports) {
     // Rules find them nearly in order. Keeping that order makes the final sort cheap.
     Map<List<String>, Deployment> found = new LinkedHashMap<>();
     for (Catalog.Rule rule : catalog.rulesFor(objects.name())) {
@@ -63,7 +68,23 @@ final class DeploymentRules {
                   one,
                   (a, b) -> b.liveAt().isBefore(a.liveAt()) ? b : a));
     }
-    return found.values().stream().sorted(Deployment.ORDER).toList();
+    List<Deployment> all = new ArrayList<>(found.values());
+    if (countsVersionTags(services, reports)) {
+      List<String> patterns =
+          services.stream().map(Catalog.Service::tags).filter(tags -> !tags.isEmpty()).toList();
+      VersionTags.select(history, newestTags().values().stream(), patterns, List.copyOf(all))
+          .forEach(tag -> all.add(fromTag(tag, "", true)));
+    }
+    all.sort(Deployment.ORDER);
+    return all;
+  }
+
+  private boolean countsVersionTags(
+      List<Catalog.Service> services, List<DeploymentReport> reports) {
+    return !history.git().isEmpty()
+        && catalog.rulesFor(objects.name()).stream().noneMatch(rule -> rule.by() == Catalog.By.TAG)
+        && services.stream().allMatch(service -> service.deployedFrom() == null)
+        && reports.stream().noneMatch(report -> fromReport(report, "").isLive());
   }
 
   /** Returns the deployment that a report to the API stands for. */
@@ -226,16 +247,21 @@ final class DeploymentRules {
   private Stream<Deployment> fromTags(Catalog.Rule rule) {
     return newestTags().values().stream()
         .filter(tag -> Glob.matches(rule.pattern(), tag.name()))
-        .map(
-            tag ->
-                deployment(
-                    rule,
-                    tag.name(),
-                    new Deployment.Code(tag.sha(), "", tag.name(), List.of()),
-                    tag.pushedAt(),
-                    Deployment.Progress.success(tag.pushedAt()),
-                    "",
-                    ""));
+        .map(tag -> fromTag(tag, rule.environment(), isProduction(rule)));
+  }
+
+  private static Deployment fromTag(Tag tag, String environment, boolean isProduction) {
+    return new Deployment(
+        tag.origin().source(),
+        "tag",
+        tag.name(),
+        environment,
+        isProduction,
+        new Deployment.Code(tag.sha(), "", tag.name(), List.of()),
+        tag.pushedAt(),
+        Deployment.Progress.success(tag.pushedAt()),
+        "",
+        "");
   }
 
   private Stream<Deployment> fromMerges(Catalog.Rule rule) {
@@ -265,8 +291,9 @@ final class DeploymentRules {
         || (commit != null && commit.onDefaultBranch() && commit.branch().equals(base));
   }
 
+  /** The provider knows when a tag was pushed, so its tag replaces that of a clone. */
   private Map<String, Tag> newestTags() {
-    Map<String, Tag> tags = new HashMap<>();
+    Map<String, Tag> tags = new HashMap<>(history.git().tags());
     objects
         .all(Tag.class)
         .sorted(Comparator.comparing(Tag::pushedAt).thenComparing(Tag::sha))

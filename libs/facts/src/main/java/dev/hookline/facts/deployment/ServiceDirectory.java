@@ -1,8 +1,10 @@
 package dev.hookline.facts.deployment;
 
 import dev.hookline.facts.catalog.Catalog;
+import dev.hookline.facts.graph.GitClone;
 import dev.hookline.model.DeploymentReport;
 import dev.hookline.model.Repository;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -30,17 +32,17 @@ public final class ServiceDirectory {
   private final Map<String, String> keyByReportedService = new HashMap<>();
   private final Map<String, String> namedKeyByService = new HashMap<>();
   private final Map<String, String> manifestsByService = new HashMap<>();
+  private final Map<String, String> originalByClone = new HashMap<>();
   private final Map<String, String> parents = new HashMap<>();
 
-  /** Indexes the repositories of an organisation, and the services that the API reports. */
+  /**
+   * Indexes the repositories of an organisation, and the services that the API reports.
+   *
+   * @param repositories one for each name that a repository has had
+   */
   public ServiceDirectory(
       Catalog catalog, Collection<Repository> repositories, Collection<DeploymentReport> reports) {
-    // A name can pass to another repository: the one that used it last has it.
-    repositories.stream()
-        .sorted(
-            Comparator.comparingLong((Repository one) -> one.origin().version())
-                .thenComparing(ServiceDirectory::keyOf))
-        .forEach(this::add);
+    addAll(repositories);
     Map<String, String> keyByProject = new HashMap<>();
     for (Catalog.Service service : catalog.services()) {
       String key = withName(service.repository());
@@ -84,9 +86,14 @@ public final class ServiceDirectory {
     return Collections.unmodifiableMap(byKey);
   }
 
+  /** Returns the key under which a repository counts. A clone counts as its provider's. */
+  public String originalOf(String key) {
+    return originalByClone.getOrDefault(key, key);
+  }
+
   /** Returns the scope of a repository: the lowest key of those that are tied to it. */
   public String scopeOf(String key) {
-    String root = key;
+    String root = originalOf(key);
     while (parents.containsKey(root)) {
       root = parents.get(root);
     }
@@ -133,10 +140,47 @@ public final class ServiceDirectory {
     return text.toLowerCase(Locale.ROOT);
   }
 
-  private void add(Repository repository) {
-    byKey.put(keyOf(repository), repository);
+  /** A name can pass to another repository: the one that used it last has it. */
+  private void addAll(Collection<Repository> repositories) {
+    List<Repository> oldestFirst =
+        repositories.stream()
+            .sorted(
+                Comparator.comparingLong((Repository one) -> one.origin().version())
+                    .thenComparing(ServiceDirectory::keyOf)
+                    .thenComparing(Repository::name))
+            .toList();
+    oldestFirst.forEach(one -> byKey.put(keyOf(one), one));
+    Map<String, String> keyByAnyName = new HashMap<>();
+    List<Repository> clones = new ArrayList<>();
+    for (Repository one : oldestFirst) {
+      boolean isNewest = one.equals(byKey.get(keyOf(one)));
+      if (one.origin().source().equals(GitClone.SOURCE)) {
+        if (isNewest) {
+          clones.add(one);
+        }
+      } else if (!one.origin().source().equals("jira")) {
+        keyByAnyName.put(lower(one.name()), keyOf(one));
+        if (isNewest) {
+          addName(one);
+        }
+      }
+    }
+    keyByAnyName.putAll(keyByName);
+    // Of clones that share a name and have no provider, the lowest id stands for all.
+    clones.sort(Comparator.comparingLong(Repository::repoId));
+    for (Repository clone : clones) {
+      String original = keyByAnyName.putIfAbsent(lower(clone.name()), keyOf(clone));
+      if (original == null) {
+        addName(clone);
+      } else if (!original.equals(keyOf(clone))) {
+        originalByClone.put(keyOf(clone), original);
+      }
+    }
+  }
+
+  private void addName(Repository repository) {
     String name = lower(repository.name());
-    if (!repository.origin().source().equals("jira") && !name.isEmpty()) {
+    if (!name.isEmpty()) {
       keyByName.put(name, keyOf(repository));
       keyByShortName.merge(
           name.substring(name.lastIndexOf('/') + 1),

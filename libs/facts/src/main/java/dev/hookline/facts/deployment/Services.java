@@ -28,7 +28,7 @@ public final class Services {
   private final Map<String, List<Deployment>> deployments = new HashMap<>();
 
   /**
-   * Finds the deployments of some repositories.
+   * Takes the repositories whose deployments are to be found.
    *
    * @param repositories by key, with {@link ServiceDirectory#UNKNOWN}
    */
@@ -36,9 +36,6 @@ public final class Services {
     this.catalog = catalog;
     this.directory = directory;
     this.repositories = repositories;
-    repositories.forEach(
-        (key, changes) ->
-            deployments.put(key, new DeploymentRules(catalog, changes.history()).find()));
   }
 
   /** Returns whether a repository has the manifests from which services are deployed (GitOps). */
@@ -55,6 +52,12 @@ public final class Services {
             .filter(report -> !report.status().equals("void"))
             .sorted(Comparator.comparing(DeploymentReport::at).thenComparing(DeploymentReport::id))
             .collect(Collectors.groupingBy(directory::repositoryOf));
+    repositories.forEach(
+        (key, changes) ->
+            deployments.put(
+                key,
+                new DeploymentRules(catalog, changes.history())
+                    .find(entriesOf(key), reported.getOrDefault(key, List.of()))));
     Map<String, List<Service>> all = new TreeMap<>();
     repositories.forEach(
         (key, changes) -> {
@@ -65,11 +68,14 @@ public final class Services {
     return all;
   }
 
+  private List<Catalog.Service> entriesOf(String key) {
+    return catalog.services().stream()
+        .filter(entry -> directory.withName(entry.repository()).equals(key))
+        .toList();
+  }
+
   private List<Service> of(String key, Changes changes, List<DeploymentReport> reports) {
-    List<Catalog.Service> entries =
-        catalog.services().stream()
-            .filter(entry -> directory.withName(entry.repository()).equals(key))
-            .toList();
+    List<Catalog.Service> entries = entriesOf(key);
     List<Listed> listed =
         key.equals(ServiceDirectory.UNKNOWN)
             ? List.of()

@@ -26,8 +26,10 @@ final class Edges {
     this.defaultBranch = defaultBranch;
   }
 
-  static CommitGraph graphOf(PushLog log, List<PullRequestHistory> requests, String defaultBranch) {
+  static CommitGraph graphOf(
+      PushLog log, GitClone git, List<PullRequestHistory> requests, String defaultBranch) {
     Edges edges = new Edges(log, defaultBranch);
+    git.commits().keySet().forEach(sha -> edges.graph.addEdge(sha, ""));
     for (BranchPush push : log.pushes()) {
       // Commits enter the graph in the order of time, which keeps searches short.
       edges.graph.addEdge(push.after(), "");
@@ -49,9 +51,21 @@ final class Edges {
         previous = push.after();
       }
     }
+    edges.continueClone(git);
     edges.gaps.sort(Comparator.comparing(CommitGraph.Gap::at));
     edges.graph.complete(edges.gaps);
     return edges.graph;
+  }
+
+  /** If the last import ended before the provider's first push, that push probably contains it. */
+  private void continueClone(GitClone git) {
+    List<BranchPush> line = log.to(defaultBranch);
+    if (!line.isEmpty() && !git.tip().isEmpty()) {
+      BranchPush first = line.get(0);
+      if (git.commits().get(git.tip()).pushedAt().isBefore(first.at())) {
+        guess(first.before().isEmpty() ? first.after() : first.before(), git.tip());
+      }
+    }
   }
 
   private void addRequest(PullRequestHistory request) {

@@ -8,12 +8,14 @@ import java.util.function.Predicate;
 /**
  * What happened in a repository.
  *
+ * @param git what was imported from its clones
  * @param requests all pull requests, by number
  * @param merged the merged ones, in the order of their merges
  */
 public record History(
     RepositoryObjects repository,
     String defaultBranch,
+    GitClone git,
     PushLog log,
     List<PullRequestHistory> requests,
     List<PullRequestHistory> merged,
@@ -21,7 +23,8 @@ public record History(
 
   /** Derives the history from a repository's objects. */
   public static History of(RepositoryObjects objects, Predicate<Push> isByBot) {
-    PushLog log = new PushLog(objects, isByBot);
+    GitClone git = objects.readClone();
+    PushLog log = new PushLog(objects, git, isByBot);
     List<PullRequestHistory> requests = PullRequestHistory.allOf(objects, log);
     List<PullRequestHistory> merged =
         requests.stream()
@@ -31,6 +34,12 @@ public record History(
     log.addMissingPushes(merged);
     String defaultBranch = objects.defaultBranch();
     return new History(
-        objects, defaultBranch, log, requests, merged, Edges.graphOf(log, requests, defaultBranch));
+        objects,
+        defaultBranch,
+        git,
+        log,
+        requests,
+        merged,
+        Edges.graphOf(log, git, requests, defaultBranch));
   }
 }

@@ -28,7 +28,7 @@ public final class PushLog {
   private final Map<String, List<String>> parents = new LinkedHashMap<>();
   private final SortedMap<String, List<BranchPush>> branches = new TreeMap<>();
 
-  PushLog(RepositoryObjects objects, Predicate<Push> isByBot) {
+  PushLog(RepositoryObjects objects, GitClone git, Predicate<Push> isByBot) {
     for (BranchPush listed : inOrder(read(objects, isByBot))) {
       List<Commit> firstSeen = new ArrayList<>();
       for (Commit commit : listed.commits()) {
@@ -43,6 +43,22 @@ public final class PushLog {
       pushes.add(push);
       branches.computeIfAbsent(push.branch(), branch -> new ArrayList<>()).add(push);
     }
+    for (Commit commit : git.commits().values()) {
+      commits.putIfAbsent(commit.sha(), commit);
+      parents.put(commit.sha(), commit.parents());
+    }
+  }
+
+  /**
+   * Returns the time of the first reported push to the default branch; {@link Instant#MAX} if there
+   * is none. Other events can be about a distant past, such as a new label on an old pull request.
+   */
+  public Instant firstPushAt() {
+    return pushes.stream()
+        .filter(BranchPush::onDefaultBranch)
+        .map(BranchPush::at)
+        .findFirst()
+        .orElse(Instant.MAX);
   }
 
   /** Returns the reported pushes, oldest first. */
@@ -50,7 +66,7 @@ public final class PushLog {
     return pushes;
   }
 
-  /** Returns each commit as its first push lists it, by hash and oldest first. */
+  /** Returns each commit as its first push lists it, and then the others of the clone, by hash. */
   public Map<String, Commit> commits() {
     return commits;
   }

@@ -15,6 +15,7 @@ public final class RepositoryObjects {
   private final String source;
   private final long id;
   private final Map<Class<?>, List<ModelObject>> byType = new HashMap<>();
+  private final List<ModelObject> fromGit = new ArrayList<>();
   private String name = "";
   private String defaultBranch = "";
 
@@ -24,16 +25,23 @@ public final class RepositoryObjects {
     this.id = id;
   }
 
-  /** Adds an object of this repository. */
+  /** Adds an object of this repository, or of a clone of it. */
   public void add(ModelObject object) {
     if (object instanceof Repository repository) {
       name = repository.name();
       defaultBranch = repository.defaultBranch();
+    } else if (object.origin().source().equals(GitClone.SOURCE)) {
+      fromGit.add(object);
+      return;
     }
     byType.computeIfAbsent(object.getClass(), type -> new ArrayList<>()).add(object);
   }
 
-  /** Returns the objects of a type, in no particular order. */
+  GitClone readClone() {
+    return new GitClone(fromGit);
+  }
+
+  /** Returns the provider's objects of a type, in no particular order. */
   public <T extends ModelObject> Stream<T> all(Class<T> type) {
     return byType.getOrDefault(type, List.of()).stream().map(type::cast);
   }

@@ -31,6 +31,12 @@ public record LeadTime(
         deployedAt);
   }
 
+  /** Returns a lead time whose parts are not known. */
+  public static LeadTime withoutParts(Instant startedAt, @Nullable Instant deployedAt) {
+    return new LeadTime(
+        null, null, null, null, deployedAt == null ? null : seconds(startedAt, deployedAt));
+  }
+
   /** Returns the lead time of a pull request that started at or before its creation. */
   public static LeadTime ofRequest(
       Instant startedAt,

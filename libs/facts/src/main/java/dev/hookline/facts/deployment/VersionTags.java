@@ -1,0 +1,58 @@
+package dev.hookline.facts.deployment;
+
+import dev.hookline.facts.graph.History;
+import dev.hookline.model.Tag;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The deployments of an imported clone for which the catalog has no rule {@code by: tag}. */
+public final class VersionTags {
+
+  private static final Pattern VERSION =
+      Pattern.compile("([vV]\\d+|\\d+\\.\\d+)(\\.\\d+){0,3}(\\+[\\w.-]+)?");
+
+  private VersionTags() {}
+
+  /** Returns whether a tag is a version such as v1, v1.2.3 or 1.2, and no pre-release. */
+  public static boolean isVersion(String name) {
+    return VERSION.matcher(name).matches();
+  }
+
+  /**
+   * Returns the tags that count: those before the provider's first production deployment.
+   *
+   * @param patterns the tags of the repository's services, which count beside the versions
+   * @param provided the deployments that the catalog's rules found
+   */
+  static Stream<Tag> select(
+      History history, Stream<Tag> tags, List<String> patterns, List<Deployment> provided) {
+    Instant firstPushAt = history.log().firstPushAt();
+    List<Deployment> live = provided.stream().filter(Deployment::isLive).toList();
+    Instant until =
+        live.stream()
+            // Editing an old release sends it alone, without the releases that followed it.
+            .filter(
+                one ->
+                    !one.method().equals("release")
+                        || firstPushAt.equals(Instant.MAX)
+                        || !one.liveAt().isBefore(firstPushAt))
+            .map(Deployment::createdAt)
+            .min(Comparator.naturalOrder())
+            .orElse(Instant.MAX);
+    Set<String> deployed =
+        live.stream()
+            .filter(one -> !one.createdAt().isAfter(until))
+            .map(one -> one.code().sha())
+            .collect(Collectors.toSet());
+    return tags.filter(tag -> tag.pushedAt().isBefore(until) && !deployed.contains(tag.sha()))
+        .filter(
+            tag ->
+                isVersion(tag.name())
+                    || patterns.stream().anyMatch(pattern -> Glob.matches(pattern, tag.name())));
+  }
+}

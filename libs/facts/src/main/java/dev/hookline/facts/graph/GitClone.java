@@ -1,0 +1,138 @@
+package dev.hookline.facts.graph;
+
+import dev.hookline.model.Commit;
+import dev.hookline.model.ModelObject;
+import dev.hookline.model.Push;
+import dev.hookline.model.Tag;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** What all imports from a repository's clones have sent: commits with real parents, and tags. */
+public final class GitClone {
+
+  /** The source of the objects that are read from a clone. */
+  public static final String SOURCE = "git";
+
+  /** Several imports may send a commit. The row that tells most comes first. */
+  private static final Comparator<Commit> COMMIT_ORDER =
+      Comparator.comparing(Commit::pushedAt)
+          .thenComparing(Commit::sha)
+          .thenComparing(commit -> -commit.parents().size())
+          .thenComparing(commit -> commit.paths().isEmpty())
+          .thenComparing(commit -> !commit.onDefaultBranch())
+          .thenComparing(commit -> commit.origin().eventId());
+
+  private final Map<String, Commit> commits = new LinkedHashMap<>();
+  private final Map<String, Tag> tags = new HashMap<>();
+  private final String tip;
+
+  GitClone(List<ModelObject> objects) {
+    only(Commit.class, objects)
+        .sorted(COMMIT_ORDER)
+        .forEach(commit -> commits.putIfAbsent(commit.sha(), commit));
+    // A lightweight tag has its commit's time, so only the import's time tells where it is now.
+    only(Tag.class, objects)
+        .sorted(
+            Comparator.comparingLong((Tag tag) -> tag.origin().version())
+                .thenComparing(Tag::pushedAt)
+                .thenComparing(Tag::sha))
+        .forEach(tag -> tags.put(tag.name(), tag));
+    tip =
+        newestTip(
+            only(Push.class, objects)
+                .sorted(Comparator.comparing(Push::pushedAt).thenComparing(Push::afterSha))
+                .map(Push::afterSha)
+                .filter(commits::containsKey)
+                .toList());
+  }
+
+  /** Returns whether nothing was imported. */
+  public boolean isEmpty() {
+    return commits.isEmpty() && tags.isEmpty();
+  }
+
+  /** Returns all commits by hash, in the order of their committer dates. */
+  public Map<String, Commit> commits() {
+    return commits;
+  }
+
+  /** Returns the tags by name. */
+  public Map<String, Tag> tags() {
+    return tags;
+  }
+
+  /** Returns the default branch's commit; empty if it is unknown. */
+  String tip() {
+    return tip;
+  }
+
+  /** Returns the commits without those that a force push removed, oldest first. */
+  public Stream<Commit> reachable() {
+    if (tip.isEmpty()) {
+      return commits.values().stream();
+    }
+    Set<String> found = new HashSet<>();
+    addAncestors(tip, found);
+    tags.values().forEach(tag -> addAncestors(tag.sha(), found));
+    return commits.values().stream().filter(commit -> found.contains(commit.sha()));
+  }
+
+  /** Returns the parents of a commit; empty if it is a root or unknown. */
+  public List<String> parents(String sha) {
+    Commit commit = commits.get(sha);
+    return commit == null ? List.of() : commit.parents();
+  }
+
+  /** Adds a commit and its ancestors to those seen, and returns the ones that were new. */
+  public List<String> addAncestors(String sha, Set<String> seen) {
+    return walk(sha, this::parents, seen);
+  }
+
+  /** The last import decides. If an earlier one was ahead of it, its clone was only stale. */
+  private String newestTip(List<String> tips) {
+    Map<String, List<String>> children = new HashMap<>();
+    for (Commit commit : commits.values()) {
+      for (String parent : commit.parents()) {
+        children.computeIfAbsent(parent, sha -> new ArrayList<>(1)).add(commit.sha());
+      }
+    }
+    String newest = "";
+    Set<String> ahead = new HashSet<>();
+    for (int i = tips.size() - 1; i >= 0; i--) {
+      if (newest.isEmpty() || (!newest.equals(tips.get(i)) && ahead.contains(tips.get(i)))) {
+        newest = tips.get(i);
+        ahead = new HashSet<>();
+        walk(newest, sha -> children.getOrDefault(sha, List.of()), ahead);
+      }
+    }
+    return newest;
+  }
+
+  private static List<String> walk(
+      String start, Function<String, List<String>> next, Set<String> seen) {
+    List<String> found = new ArrayList<>();
+    Deque<String> open = new ArrayDeque<>(List.of(start));
+    while (!open.isEmpty()) {
+      String sha = open.pop();
+      if (seen.add(sha)) {
+        found.add(sha);
+        open.addAll(next.apply(sha));
+      }
+    }
+    return found;
+  }
+
+  private static <T> Stream<T> only(Class<T> type, List<ModelObject> objects) {
+    return objects.stream().filter(type::isInstance).map(type::cast);
+  }
+}
