@@ -12,8 +12,8 @@ SELECT
         {series:String} = 'review', review_seconds,
         {series:String} = 'deploy', deploy_seconds,
         lead_seconds)) AS value,
-    c.counted AS counted,
-    ifNull(c.why_not, '') AS why_not,
+    toBool(c.counted AND value IS NOT NULL) AS counted,
+    ifNull(c.why_not, if(value IS NULL, 'part not known', '')) AS why_not,
     url AS link,
     entity_id
 FROM v_dora_changes(

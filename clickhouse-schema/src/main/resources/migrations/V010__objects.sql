@@ -21,7 +21,7 @@ ENGINE = ReplacingMergeTree(version)
 ORDER BY (org, source, account_id)
 SETTINGS non_replicated_deduplication_window = 0, min_free_disk_bytes_to_perform_insert = 268435456;
 
--- A repository, or a project of an issue tracker.
+-- A repository, or a project of an issue tracker. It has a row for each name that it has had.
 CREATE TABLE IF NOT EXISTS ${database}.repositories
 (
     org            LowCardinality(String) COMMENT 'organisation',
@@ -29,12 +29,12 @@ CREATE TABLE IF NOT EXISTS ${database}.repositories
     event_id       String COMMENT 'event that this row comes from',
     version        UInt64 COMMENT 'the row with the highest version wins',
     repo_id        UInt64 COMMENT 'the provider''s id of the repository or project',
-    name           String COMMENT 'name in the newest event',
+    name           String COMMENT 'name; the current one has the highest version',
     default_branch String COMMENT 'default branch; empty if the newest event does not name it',
     ingest_block   UUID COMMENT 'insert block that wrote the row'
 )
 ENGINE = ReplacingMergeTree(version)
-ORDER BY (org, source, repo_id)
+ORDER BY (org, source, repo_id, name)
 SETTINGS non_replicated_deduplication_window = 0, min_free_disk_bytes_to_perform_insert = 268435456;
 
 -- An account that joined or left a team.

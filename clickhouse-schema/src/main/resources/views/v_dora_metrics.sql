@@ -19,22 +19,24 @@ SELECT
     quantileExactInclusive(0.5)(recovery_seconds) AS recovery_median_seconds,
     countIf(is_rework) AS rework_deployments,
     rework_deployments / nullIf(deployments, 0) AS rework_rate,
-    uniqExactIf(service_hash, is_deployment) AS services
+    uniqExactIf(service_hash, is_deployment) AS services,
+    countIf(is_from_git) AS git_changes
 FROM
 (
-    SELECT at, true AS is_deployment, cityHash64(service) AS service_hash, NULL AS lead_seconds, failed, recovery_seconds, is_rework
+    SELECT at, true AS is_deployment, cityHash64(service) AS service_hash, NULL AS lead_seconds, failed, recovery_seconds, is_rework,
+        false AS is_from_git
     FROM ${database}.v_dora_deployments(
         org = {org:String}, repo_id = {repo_id:UInt64}, team = {team:String}, service = {service:String},
         `from` = {before:DateTime64(3, 'UTC')}, `to` = {to:DateTime64(3, 'UTC')})
     WHERE counted
     UNION ALL
-    SELECT at, false, 0, lead_seconds, false, NULL, false
+    SELECT at, false, 0, lead_seconds, false, NULL, false, toBool(source = 'git')
     FROM ${database}.v_dora_changes(
         org = {org:String}, repo_id = {repo_id:UInt64}, team = {team:String}, service = {service:String},
         `from` = {before:DateTime64(3, 'UTC')}, `to` = {to:DateTime64(3, 'UTC')})
     WHERE counted
     UNION ALL
-    SELECT at, false, 0, NULL, false, NULL, false
+    SELECT at, false, 0, NULL, false, NULL, false, false
     FROM ${database}.v_days(`from` = {from:DateTime64(3, 'UTC')}, `to` = {to:DateTime64(3, 'UTC')})
 )
 GROUP BY GROUPING SETS ((is_before), (is_before, period_start))

@@ -8,6 +8,7 @@ import com.clickhouse.client.api.Client;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.config.Settings;
+import dev.hookline.console.panel.KnownNames;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
 import dev.hookline.standalone.servers.ServerType;
@@ -85,6 +86,28 @@ class ConsoleServerIT {
           .startsWith("200")
           .contains("octocat", "application/json", "nosniff");
     }
+  }
+
+  @Test
+  void theFilterNamesARepositoryOnceWhateverItsClonesAndFormerNames() {
+    EmbeddedClickHouse server = STACK.clickHouse();
+    ClickHouseClient client =
+        new ClickHouseClient(
+            URI.create(server.httpUrl()),
+            EmbeddedClickHouse.WRITER,
+            server.writerPassword(),
+            DATABASE);
+    client.text(
+        """
+        INSERT INTO repositories (org, source, repo_id, name, version)
+        SELECT 'acme', * FROM values(('github', 1, 'acme/Shop', 1), ('github', 1, 'acme/store', 2),
+            ('git', 90, 'acme/shop', 3), ('git', 91, 'acme/store', 4),
+            ('git', 92, 'acme/lib', 5), ('git', 93, 'acme/lib', 6))
+        """,
+        "TSV");
+
+    assertThat(new KnownNames(client).repositories("acme"))
+        .isEqualTo(Map.of("acme/store", 1L, "acme/lib", 92L));
   }
 
   @Test

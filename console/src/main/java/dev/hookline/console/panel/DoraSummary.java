@@ -15,12 +15,18 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Puts the DORA metrics into words: each with its counts, and none without data. */
 final class DoraSummary {
 
   private static final double WEEK = 7 * 86_400;
   private static final double WEEKS_A_YEAR = 365.25 / 7;
+
+  private static final String GIT_NOTE =
+      "Changes imported from git count from each commit's author date. A squash hides coding and"
+          + " review time, so the real lead time may be longer. Its parts are not known. Connect"
+          + " GitHub or GitLab to measure them (docs/guides/webhooks.md).";
 
   /** Data without which a metric has no value. */
   private enum Missing {
@@ -94,11 +100,16 @@ final class DoraSummary {
 
   /** Returns which data is missing, and how to supply it. */
   List<String> notes() {
-    return Arrays.stream(DoraMetric.values())
-        .flatMap(metric -> missing(metric).stream())
-        .distinct()
-        .map(missing -> missing.note)
-        .toList();
+    Stream<String> missing =
+        Arrays.stream(DoraMetric.values())
+            .flatMap(metric -> missing(metric).stream())
+            .distinct()
+            .map(one -> one.note);
+    return Stream.concat(gitNotes().stream(), missing).toList();
+  }
+
+  private List<String> gitNotes() {
+    return total.path("git_changes").asLong() > 0 ? List.of(GIT_NOTE) : List.of();
   }
 
   /** Makes the explanation of a DORA metric agree with its row. Others stay as they are. */
@@ -108,6 +119,9 @@ final class DoraSummary {
         Optional<Missing> missing = missing(metric);
         if (missing.isPresent()) {
           return result.with("no data", List.of(missing.get().note));
+        }
+        if (metric == DoraMetric.LEAD_TIME && !gitNotes().isEmpty()) {
+          return result.with(result.total(), gitNotes());
         }
         if (metric == DEPLOYMENT_FREQUENCY) {
           return result.with(

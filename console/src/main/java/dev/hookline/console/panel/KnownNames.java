@@ -16,11 +16,24 @@ import java.util.TreeSet;
  */
 public record KnownNames(ClickHouseClient clickhouse) {
 
+  /** Names each repository as the facts do. Of several clones, the lowest id stands for all. */
+  private static final String REPOSITORIES =
+      """
+      SELECT name, repo_id FROM (
+          SELECT source, repo_id, name, version FROM repositories FINAL WHERE org = {org:String}
+          ORDER BY version DESC, name DESC LIMIT 1 BY source, repo_id)
+      WHERE source <> 'git' OR lowerUTF8(name) NOT IN (
+          SELECT lowerUTF8(name) FROM repositories
+          WHERE org = {org:String} AND source NOT IN ('git', 'jira'))
+      ORDER BY if(source = 'git', repo_id, 0) DESC, version
+      """;
+
   /** Organisations with an event. */
   public Set<String> organisations() {
-    // A report to the API names no account.
+    // A report to the API and a clone name no account.
     return column(
-        "SELECT DISTINCT org FROM accounts UNION DISTINCT SELECT DISTINCT org FROM deployment_reports",
+        "SELECT DISTINCT org FROM accounts UNION DISTINCT SELECT DISTINCT org FROM deployment_reports"
+            + " UNION DISTINCT SELECT DISTINCT org FROM repositories",
         "");
   }
 
@@ -43,13 +56,11 @@ public record KnownNames(ClickHouseClient clickhouse) {
 
   /**
    * Maps repository names and Jira project keys to their ids. If two share a name, the newer wins.
+   * A clone is not listed if a provider's repository has, or had, its name.
    */
   public Map<String, Long> repositories(String org) {
     Map<String, Long> repositories = new TreeMap<>();
-    for (JsonNode row :
-        rows(
-            "SELECT name, repo_id FROM repositories FINAL WHERE org = {org:String} ORDER BY version",
-            org)) {
+    for (JsonNode row : rows(REPOSITORIES, org)) {
       repositories.put(row.get("name").asText(), row.get("repo_id").asLong());
     }
     return repositories;

@@ -68,6 +68,17 @@ class DoraSummaryTest {
     assertThat(table.notes()).anyMatch(note -> note.contains("needs its repository and commit"));
   }
 
+  @ParameterizedTest
+  @CsvSource({"0, false", "3, true"})
+  void changesFromGitSayWhatASquashHides(int changes, boolean hasNote) throws IOException {
+    String rows = "[{\"span\": \"total\", \"git_changes\": " + changes + "}]";
+    Instant now = day("2026-03-30");
+    PanelFilter filter =
+        new PanelFilter("acme", "", 0, "", day("2026-03-02"), now, "week", ZoneOffset.UTC);
+    List<String> notes = new DoraSummary(new ObjectMapper().readTree(rows), filter, now).notes();
+    assertThat(notes.stream().anyMatch(note -> note.contains("A squash hides"))).isEqualTo(hasNote);
+  }
+
   private static List<Cell> frequency(String firstEvent, String now, String team)
       throws IOException {
     return summary(firstEvent, now, team).table().rows().get(0);

@@ -114,7 +114,7 @@ final class Batch {
 
   private List<Fact> delivery(List<ModelObject> own) {
     List<ModelObject> objects = new ArrayList<>(own);
-    objects.addAll(org.repositories.values());
+    objects.addAll(org.repositoryNames());
     return DeliveryFacts.compute(reader.org(), org.catalog, org.people, objects).all();
   }
 

@@ -17,6 +17,7 @@ import dev.hookline.model.Repository;
 import dev.hookline.model.TeamChange;
 import dev.hookline.schema.objects.Literals;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -46,7 +47,7 @@ final class Organisation {
   final ObjectReader reader;
   final Catalog catalog;
   final People people;
-  final Map<Unit, Repository> repositories = new HashMap<>();
+  private final Map<Unit, Repository> repositories = new HashMap<>();
 
   /** By the name of the scope, for the parts about issues and CI. */
   final Map<String, Unit> units = new HashMap<>();
@@ -77,7 +78,11 @@ final class Organisation {
     }
     readShared(all, tables);
     this.people = People.of(catalog, shared(Account.class), shared(TeamChange.class));
-    shared(Repository.class).forEach(one -> repositories.put(Unit.of(one), one));
+    repositoryNames().stream()
+        .sorted(
+            Comparator.comparingLong((Repository one) -> one.origin().version())
+                .thenComparing(Repository::name))
+        .forEach(one -> repositories.put(Unit.of(one), one));
     for (Touch touch : touches) {
       if (touch.isOfUnit()) {
         units.put(touch.unit().scope(ISSUES), touch.unit());
@@ -125,7 +130,7 @@ final class Organisation {
   }
 
   private void route() {
-    Scopes scopes = Scopes.of(catalog, repositories.values(), shared(DeploymentReport.class));
+    Scopes scopes = Scopes.of(catalog, repositoryNames(), shared(DeploymentReport.class));
     for (Unit unit : units.values()) {
       String scope = DELIVERY + scopes.ofRepository(unit.source(), unit.repoId());
       Repository repository = repositories.get(unit);
@@ -204,6 +209,7 @@ final class Organisation {
   private List<?> common() {
     Set<List<?>> names = new HashSet<>();
     repositories.forEach((unit, repository) -> names.add(List.of(unit, repository.name())));
+    repositoryNames().forEach(one -> names.add(List.of(Unit.of(one), "ever", one.name())));
     for (Account account : shared(Account.class)) {
       String source = account.origin().source();
       names.add(
@@ -214,6 +220,11 @@ final class Organisation {
               people.byLogin(source, account.login(), false)));
     }
     return List.of(catalog, names, people.memberships());
+  }
+
+  /** Returns each repository once for each name that it has had. */
+  List<Repository> repositoryNames() {
+    return shared(Repository.class);
   }
 
   /** Returns a unit's newest name; empty if it is not known. */

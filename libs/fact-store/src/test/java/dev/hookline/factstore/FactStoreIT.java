@@ -9,6 +9,8 @@ import dev.hookline.model.IncidentReport;
 import dev.hookline.model.IssueTransition;
 import dev.hookline.model.ObjectTypes;
 import dev.hookline.model.Origin;
+import dev.hookline.model.Repository;
+import dev.hookline.model.Tag;
 import dev.hookline.model.WorkflowRun;
 import dev.hookline.provider.Bodies;
 import dev.hookline.provider.EventRows;
@@ -34,6 +36,21 @@ class FactStoreIT extends FactStoreFixture {
                 "SELECT name FROM system.tables WHERE database = currentDatabase()"
                     + " AND engine_full LIKE '%enable_block_number_column = 1%'"))
         .containsAll(ObjectTypes.all().stream().map(type -> type.table()).toList());
+  }
+
+  @Test
+  void aCloneJoinsItsProvidersRepositoryAndStaysThereAfterARename() {
+    Origin git = new Origin("acme", "git", "import", 1);
+    String deployments = "SELECT repo_id, repo_name, deployment_id FROM fact_deployments FINAL";
+    insert(new Repository(git, 90, "acme/lib", "main"), new Tag(git, 90, "v1", "abc1234", TIME));
+    store.update();
+    assertThat(run(deployments)).containsExactly("90\tacme/lib\tv1");
+
+    insert(repository("acme/lib"), repository("acme/sdk"));
+    assertThat(store.catchUp()).isEmpty();
+
+    assertThat(run(deployments)).containsExactly("7\tacme/sdk\tv1");
+    assertCurrent();
   }
 
   @Test

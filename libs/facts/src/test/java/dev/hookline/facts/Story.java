@@ -16,8 +16,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 
 /**
@@ -31,7 +33,7 @@ final class Story {
 
   private final String source;
   private final List<Delivery> deliveries = new ArrayList<>();
-  private final List<ModelObject> objects = new ArrayList<>();
+  private final Set<ModelObject> objects = new LinkedHashSet<>();
   private final Map<String, String> tips = new HashMap<>();
   private Instant now = Instant.parse("2026-03-02T00:00:00Z");
   private long repoId = 1;
@@ -264,6 +266,11 @@ final class Story {
     Origin origin = new Origin(TestObjects.ORG, "api", id, 1);
     objects.add(
         new DeploymentReport(origin, id, service, named, hash, "production", status, now, "", ""));
+  }
+
+  /** Adds objects of another source, each only once. */
+  void add(List<ModelObject> others) {
+    objects.addAll(others);
   }
 
   /** Computes the rows, and checks that the reverse order gives the same. */

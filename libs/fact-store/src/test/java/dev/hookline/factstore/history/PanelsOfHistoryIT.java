@@ -180,7 +180,7 @@ class PanelsOfHistoryIT {
 
     assertThat(late.get(late.size() - 1))
         .startsWith("before")
-        .endsWith(early.subList(1, 14).toArray(String[]::new));
+        .endsWith(early.subList(1, early.size()).toArray(String[]::new));
     assertThat(database.run("SELECT toUnixTimestamp(toStartOfHour(min(event_time))) FROM v_events"))
         .containsExactly(early.get(12));
   }
