@@ -27,6 +27,11 @@ backup:
   secretAccessKey: "${HOOKLINE_BACKUP_SECRET_ACCESS_KEY:-}"
   # such as 1d; without it the worker makes no backups
   interval: "${HOOKLINE_BACKUP_INTERVAL:-}"
+# What `hookline connect` has stored (docs/guides/connect.md). The worker imports and reconciles each GitHub in it.
+connections: "${HOOKLINE_CONNECTIONS:-}"
+imports:
+  gateway: "${HOOKLINE_GATEWAY:-http://127.0.0.1:8080}"
+  interval: "${HOOKLINE_IMPORT_INTERVAL:-1h}"
 destinations:
   # The shipped rules send here. Without a URL they are off.
   team:

@@ -18,6 +18,7 @@ import dev.hookline.cli.command.RecoverCommand;
 import dev.hookline.cli.command.RejectsCommand;
 import dev.hookline.cli.command.ReportCommand;
 import dev.hookline.cli.command.StatusCommand;
+import dev.hookline.cli.connect.ConnectCommand;
 import dev.hookline.clients.ControlCharacters;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
@@ -46,6 +47,7 @@ import picocli.CommandLine.ScopeType;
     synopsisSubcommandLabel = "COMMAND",
     subcommands = {
       StatusCommand.class,
+      ConnectCommand.class,
       ImportCommand.class,
       ReconcileCommand.class,
       PanelCommand.class,

@@ -1,10 +1,12 @@
 package dev.hookline.gateway;
 
+import dev.hookline.config.ConnectionStore;
 import dev.hookline.config.SettingException;
 import dev.hookline.config.Settings;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
+import java.util.Map;
 
 /** Starts a gateway from the command line: {@code GatewayMain [--config FILE]}. */
 public final class GatewayMain {
@@ -23,15 +25,20 @@ public final class GatewayMain {
   public static void main(String[] args) {
     try {
       Path file = file(List.of(args));
-      Gateway gateway =
-          Gateway.start(
-              () -> Settings.load(file, GatewayConfig.class, System.getenv()), Clock.systemUTC());
+      Gateway gateway = Gateway.start(() -> load(file, System.getenv()), Clock.systemUTC());
       Runtime.getRuntime().addShutdownHook(new Thread(gateway::close, "drain"));
     } catch (SettingException e) {
       exit(e, EXIT_INVALID_CONFIG);
     } catch (StartException e) {
       exit(e, EXIT_START_FAILED);
     }
+  }
+
+  static GatewayConfig load(Path file, Map<String, String> environment) {
+    GatewayConfig config = Settings.load(file, GatewayConfig.class, environment);
+    return ConnectionStore.of(environment)
+        .map(store -> ConnectedSecrets.addTo(config, store))
+        .orElse(config);
   }
 
   private static Path file(List<String> args) {

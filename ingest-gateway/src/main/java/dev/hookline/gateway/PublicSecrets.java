@@ -19,6 +19,10 @@ final class PublicSecrets {
 
   private PublicSecrets() {}
 
+  static boolean contains(WebhookSecret secret) {
+    return PUBLIC.contains(secret.value().reveal());
+  }
+
   /** Throws a {@link SettingException} if an organisation has a public secret. */
   static void reject(Map<String, Organisation> organisations) {
     List<String> settings = find(organisations);
@@ -44,7 +48,7 @@ final class PublicSecrets {
     List<String> settings = new ArrayList<>();
     for (var organisation : organisations.entrySet()) {
       for (var source : organisation.getValue().secrets().entrySet()) {
-        if (source.getValue().stream().anyMatch(s -> PUBLIC.contains(s.value().reveal()))) {
+        if (source.getValue().stream().anyMatch(PublicSecrets::contains)) {
           settings.add("organisations." + organisation.getKey() + ".secrets." + source.getKey());
         }
       }

@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Does what {@code hookline reconcile github} does, for the organisation in the API settings. */
+/** Does what {@code hookline reconcile github} does, for one organisation. */
 final class ReconcileTask implements Task {
 
   private static final Logger LOG = LoggerFactory.getLogger(ReconcileTask.class);
@@ -23,19 +23,20 @@ final class ReconcileTask implements Task {
   private final List<String> repositories;
   private String warning = "";
 
-  ReconcileTask(WorkerConfig config, ApiConfig apis) {
-    org = apis.org().orElseThrow();
+  ReconcileTask(
+      WorkerConfig config, String org, ApiConfig.GitHub github, List<String> repositories) {
+    this.org = org;
     if (!EventIdentity.isOrg(org)) {
       throw HooklineException.error(
           "HOOKLINE_ORG must be 1 to 64 of a-z, 0-9, _ and -; got '" + org + "'");
     }
-    api = new GitHubApi(apis.github(), org, Sleeper.SYSTEM, LOG::info);
+    api = new GitHubApi(github, org, Sleeper.SYSTEM, LOG::info);
     writer =
         config
             .clickhouse()
             .writer()
             .orElseThrow(() -> HooklineException.error("clickhouse.writerPassword is not set"));
-    repositories = config.reconcile().repositories();
+    this.repositories = repositories;
   }
 
   /** Returns what is missing in the settings, or empty if the task can run. */

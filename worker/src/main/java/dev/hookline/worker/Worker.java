@@ -1,6 +1,7 @@
 package dev.hookline.worker;
 
 import dev.hookline.clients.HooklineException;
+import dev.hookline.config.ConnectionStore;
 import dev.hookline.config.HostCheck;
 import dev.hookline.erasure.Erasures;
 import dev.hookline.factstore.FactStore;
@@ -13,6 +14,7 @@ import dev.hookline.worker.rule.RuleRunner;
 import dev.hookline.worker.send.HttpDestination;
 import dev.hookline.worker.send.KafkaDestination;
 import dev.hookline.worker.send.MessageSender;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -37,6 +39,8 @@ import java.util.stream.Stream;
  *   <li>{@code cleanup} deletes old messages.
  *   <li>{@code reconcile} requests redelivery of what never arrived from GitHub ({@link
  *       ReconcileTask}).
+ *   <li>{@code connections} runs {@code import-<org>} and {@code reconcile-<org>} for each
+ *       connected GitHub ({@link ConnectionTasks}).
  * </ul>
  */
 public final class Worker implements AutoCloseable {
@@ -49,6 +53,7 @@ public final class Worker implements AutoCloseable {
   private final List<TaskRunner> runners = new CopyOnWriteArrayList<>();
   private final List<TaskStatus> off = new CopyOnWriteArrayList<>();
   private final Optional<OutboxDatabase> database;
+  private final Optional<ConnectionTasks> connections;
   private final WorkerServer server;
 
   /** Starts every configured task, also while the servers that it needs are down. */
@@ -60,6 +65,10 @@ public final class Worker implements AutoCloseable {
                 new OutboxReport(new OutboxAdmin(outbox), config.activeDestinations().keySet()));
     Optional<FactStore> facts = config.clickhouse().writer().map(FactStore::new);
     Optional<BackupTask> backup = BackupTask.of(config);
+    connections =
+        config
+            .connections()
+            .map(path -> new ConnectionTasks(config, new ConnectionStore(Path.of(path)), database));
     // First, so that no task is running if the port is taken.
     server =
         new WorkerServer(
@@ -84,13 +93,20 @@ public final class Worker implements AutoCloseable {
       off.add(new TaskStatus("rules", TaskStatus.OFF, "outbox.url is not set"));
     }
     backup.ifPresent(task -> start("backup", () -> task, task.pollInterval()));
+    connections.ifPresent(
+        tasks -> start("connections", () -> tasks, ConnectionTasks.POLL_INTERVAL));
     ReconcileTask.whyOff(apis)
         .ifPresentOrElse(
             reason -> off.add(new TaskStatus("reconcile", TaskStatus.OFF, reason)),
             () ->
                 start(
                     "reconcile",
-                    () -> new ReconcileTask(config, apis),
+                    () ->
+                        new ReconcileTask(
+                            config,
+                            apis.org().orElseThrow(),
+                            apis.github(),
+                            config.reconcile().repositories()),
                     config.reconcile().interval()));
   }
 
@@ -144,7 +160,14 @@ public final class Worker implements AutoCloseable {
   }
 
   private List<TaskStatus> tasks() {
-    return Stream.concat(runners.stream().map(TaskRunner::status), off.stream()).toList();
+    Stream<TaskRunner> connected = connections.stream().flatMap(ConnectionTasks::runners);
+    List<TaskStatus> on =
+        Stream.concat(runners.stream(), connected).map(TaskRunner::status).toList();
+    // Beside reconcile-acme, "reconcile is off" would mislead.
+    Stream<TaskStatus> stillOff =
+        off.stream()
+            .filter(task -> on.stream().noneMatch(it -> it.name().startsWith(task.name() + "-")));
+    return Stream.concat(on.stream(), stillOff).toList();
   }
 
   /** Waits for the requests in flight, and records their outcomes. */

@@ -34,6 +34,7 @@ import java.util.TreeMap;
  * @param interval between two runs of the rules
  * @param payloadRetention how long payloads are kept after their receipt; empty: for ever
  * @param destinations by the name that rules use
+ * @param connections the directory of {@code hookline connect}
  */
 public record WorkerConfig(
     @Setting("127.0.0.1:8084") InetSocketAddress listen,
@@ -49,7 +50,9 @@ public record WorkerConfig(
     @Setting(min = "1d", max = "3650d") Optional<Duration> payloadRetention,
     @Setting(max = "100") Map<String, DestinationConfig> destinations,
     Audit audit,
-    Reconcile reconcile) {
+    Reconcile reconcile,
+    Optional<String> connections,
+    Imports imports) {
 
   /** Validates the destinations' names and topics, and that backups can be made. */
   public WorkerConfig {
@@ -94,6 +97,16 @@ public record WorkerConfig(
       @Setting(value = "10min", min = "1s", max = "24h") Duration interval,
       List<String> repositories) {}
 
+  /**
+   * The scheduled import of each connected GitHub.
+   *
+   * @param gateway where the events are sent
+   * @param interval between the starts of two imports of a connection without webhooks
+   */
+  public record Imports(
+      @Setting("http://127.0.0.1:8080") URI gateway,
+      @Setting(value = "1h", min = "1min", max = "24h") Duration interval) {}
+
   /** Returns the destinations that have an address, and the one for events that wait for Kafka. */
   Map<String, DestinationConfig> activeDestinations() {
     Map<String, DestinationConfig> active = new TreeMap<>(destinations);
@@ -137,7 +150,9 @@ public record WorkerConfig(
             new Reconcile(
                 file.toAbsolutePath().resolveSibling(read.reconcile.apis).toString(),
                 read.reconcile.interval,
-                read.reconcile.repositories));
+                read.reconcile.repositories),
+            read.connections.map(path -> file.toAbsolutePath().resolveSibling(path).toString()),
+            read.imports);
     config.destinations.keySet().forEach(config::template);
     return config;
   }

@@ -1,11 +1,14 @@
 package dev.hookline.worker;
 
+import static dev.hookline.importer.Payloads.object;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.hookline.clients.Http;
 import dev.hookline.clients.status.Health;
+import dev.hookline.config.ConnectionStore;
 import dev.hookline.importer.EventTables;
+import dev.hookline.importer.Importer;
 import dev.hookline.importer.standin.ApiStandIn;
 import dev.hookline.simulator.organisation.Organisation;
 import dev.hookline.simulator.organisation.Webhook;
@@ -18,6 +21,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -77,6 +81,50 @@ class WorkerIT {
                         .body()
                         .contains("hookline_worker_backup_age_seconds "));
       }
+    }
+  }
+
+  @Test
+  void aConnectionWithoutWebhooksIsImportedUpToNowWheneverItIsDue(@TempDir Path directory)
+      throws Exception {
+    ConnectionStore store = new ConnectionStore(directory);
+    ConnectionStore.Key key = new ConnectionStore.Key("acme", "github");
+    store.write(
+        key,
+        object(
+            "webhook",
+            object("secrets", List.of("s")),
+            "api",
+            object("url", api.url(), "token", ApiStandIn.TOKEN)));
+    Organisation acme = new Organisation("acme", 1, api::apply);
+    var shop = acme.repository("shop");
+    shop.issue(acme.user("ada"), api.now().minus(Duration.ofHours(5)), "First");
+    try (EventTables tables = new EventTables(SERVERS.clickHouse(), "scheduled")) {
+      // After a webhook, an import leaves the last days to reconcile.
+      Webhook ping = new Webhook("github", "ping", "old", api.now(), new byte[] {'{', '}'});
+      tables.add(EventTables.delivery("acme", ping), Instant.now().minus(Duration.ofDays(9)));
+      Importer importer =
+          new Importer(
+              "acme",
+              tables.writer,
+              event -> tables.add(event, Instant.now()),
+              store.file(key, "journal"),
+              line -> {},
+              line -> {});
+      List<List<String>> titles = new ArrayList<>();
+      for (int minutes : List.of(1, 30, 62)) {
+        Clock clock = Clock.offset(Clock.systemUTC(), Duration.ofMinutes(minutes));
+        new ImportTask(store, key, importer, tables::flush, Duration.ofHours(1), clock).runOnce();
+        titles.add(
+            tables.lines(
+                "SELECT DISTINCT substringIndex(title, ' ', 1) AS word FROM issues ORDER BY word"));
+        if (minutes == 1) {
+          shop.issue(acme.user("ada"), api.now(), "Second");
+          api.sleep(Duration.ofHours(1));
+        }
+      }
+      assertThat(titles)
+          .containsExactly(List.of("First"), List.of("First"), List.of("First", "Second"));
     }
   }
 

@@ -2,11 +2,13 @@ package dev.hookline.cli.command;
 
 import dev.hookline.cli.CliContext;
 import dev.hookline.clients.HooklineException;
+import dev.hookline.config.ConnectionStore;
 import dev.hookline.config.SettingException;
 import dev.hookline.config.Settings;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.importer.api.ApiConfig;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -23,13 +25,34 @@ final class ApiOptions {
 
   ApiConfig load(CliContext context) {
     try {
-      return Settings.load(
-          file.orElse(context.root().resolve("conf/apis.yaml")),
-          ApiConfig.class,
-          context.environment());
+      ApiConfig config =
+          Settings.load(
+              file.orElse(context.root().resolve("conf/apis.yaml")),
+              ApiConfig.class,
+              context.environment());
+      return withConnection(config, ConnectionStore.in(context.home()));
     } catch (SettingException e) {
       throw HooklineException.error(e.getMessage(), e);
     }
+  }
+
+  /** Without credentials for GitHub, those of {@code hookline connect github} are used. */
+  private ApiConfig withConnection(ApiConfig config, ConnectionStore store) {
+    Optional<String> name = org.or(config::org);
+    List<ConnectionStore.Key> keys =
+        store.keys().stream()
+            .filter(
+                key -> key.source().equals("github") && key.org().equals(name.orElse(key.org())))
+            .toList();
+    if (keys.size() != 1
+        || config.github().token().isPresent()
+        || config.github().appId().isPresent()) {
+      return config;
+    }
+    return new ApiConfig(
+        Optional.of(keys.get(0).org()),
+        store.read(keys.get(0), "api", ApiConfig.GitHub.class).orElse(config.github()),
+        config.jira());
   }
 
   String org(ApiConfig config) {

@@ -11,12 +11,14 @@ import dev.hookline.clients.kafka.KafkaConfig;
 import dev.hookline.clients.status.Component;
 import dev.hookline.clients.status.Status;
 import dev.hookline.clients.status.StatusReader;
+import dev.hookline.config.ConnectionStore;
 import dev.hookline.config.Secret;
 import dev.hookline.config.Setting;
 import dev.hookline.config.SettingException;
 import dev.hookline.config.Settings;
 import dev.hookline.erasure.ErasureConfig;
 import dev.hookline.erasure.Erasures;
+import dev.hookline.gateway.ConnectedSecrets;
 import dev.hookline.gateway.GatewayConfig;
 import dev.hookline.outbox.OutboxConfig;
 import dev.hookline.schema.MigrationSettings;
@@ -44,6 +46,7 @@ import java.util.Optional;
  * @param console the web page
  * @param gatewayConfig the gateway's file, with the secrets that sign webhooks; required for
  *     sending
+ * @param connectionStore the directory of {@code hookline connect}, if the gateway reads it
  */
 public record Installation(
     @Setting(example = "http://127.0.0.1:8080") URI gateway,
@@ -56,7 +59,8 @@ public record Installation(
     ErasureConfig erasure,
     Optional<URI> worker,
     Optional<URI> console,
-    Optional<String> gatewayConfig) {
+    Optional<String> gatewayConfig,
+    Optional<String> connectionStore) {
 
   /**
    * A ClickHouse server.
@@ -103,7 +107,8 @@ public record Installation(
           loaded.erasure.relativeTo(file),
           loaded.worker,
           loaded.console,
-          loaded.gatewayConfig.map(path -> directory.resolve(path).toString()));
+          loaded.gatewayConfig.map(path -> directory.resolve(path).toString()),
+          loaded.connectionStore.map(path -> directory.resolve(path).toString()));
     } catch (SettingException e) {
       throw HooklineException.error(e.getMessage(), e);
     }
@@ -242,8 +247,19 @@ public record Installation(
                     "the installation file has no gatewayConfig: name the gateway's file there, which"
                         + " has the secrets that sign webhooks"));
     try {
-      return Settings.load(
-              Path.of(file), "organisations." + org, GatewayConfig.Organisation.class, environment)
+      Map<String, GatewayConfig.Organisation> inFile =
+          Settings.load(
+                  Path.of(file),
+                  "organisations." + org,
+                  GatewayConfig.Organisation.class,
+                  environment)
+              .map(organisation -> Map.of(org, organisation))
+              .orElse(Map.of());
+      Map<String, GatewayConfig.Organisation> all =
+          connectionStore
+              .map(path -> ConnectedSecrets.addTo(inFile, new ConnectionStore(Path.of(path))))
+              .orElse(inFile);
+      return Optional.ofNullable(all.get(org))
           .flatMap(organisation -> organisation.secrets(source, Instant.now()).stream().findFirst())
           .map(Secret::reveal)
           .orElse("unconfigured");

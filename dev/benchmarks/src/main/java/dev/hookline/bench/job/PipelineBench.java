@@ -235,6 +235,7 @@ public final class PipelineBench extends Benchmark {
         ErasureConfig.NONE,
         Optional.empty(),
         Optional.empty(),
+        Optional.empty(),
         Optional.empty());
   }
 

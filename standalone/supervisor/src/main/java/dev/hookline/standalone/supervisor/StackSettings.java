@@ -2,6 +2,7 @@ package dev.hookline.standalone.supervisor;
 
 import dev.hookline.cli.CliContext;
 import dev.hookline.clients.HooklineException;
+import dev.hookline.config.ConnectionStore;
 import dev.hookline.config.SettingException;
 import dev.hookline.config.Settings;
 import dev.hookline.console.ConsoleConfig;
@@ -221,6 +222,7 @@ public final class StackSettings {
     variables.put(portVariable("console"), Integer.toString(port("console")));
     variables.put(portVariable("worker"), Integer.toString(port("worker")));
     variables.put("HOOKLINE_WORKER", worker());
+    variables.put("HOOKLINE_GATEWAY", gateway);
     variables.put("HOOKLINE_ADMIN", admin);
     variables.put(BACKUP_TO, backups());
     variables.put("HOOKLINE_ERASURE_DIR", context.home().resolve("erasures").toString());
@@ -267,6 +269,8 @@ public final class StackSettings {
         "redis://" + address("redis"),
         "HOOKLINE_CLICKHOUSE",
         "http://" + address("clickhouse"),
+        ConnectionStore.VARIABLE,
+        ConnectionStore.in(context.home()).directory().toString(),
         "HOOKLINE_REJECTED_BLOCKS_DIR",
         context.home().resolve("rejected-blocks").toString());
   }
@@ -295,6 +299,7 @@ public final class StackSettings {
         worker: "%s"
         console: "%s"
         gatewayConfig: "%s"
+        connectionStore: connections
         """
         .formatted(
             gateway,

@@ -1,0 +1,81 @@
+package dev.hookline.cli.connect;
+
+import static dev.hookline.importer.Payloads.object;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * Describes the App that GitHub is asked to create. It is private, and can only read.
+ *
+ * @param server such as {@code https://github.com}
+ * @param owner the organisation or personal account
+ * @param hookUrl where it delivers
+ */
+record AppManifest(String server, String owner, boolean personal, String hookUrl) {
+
+  private static final int MAX_NAME_LENGTH = 34;
+
+  /** GitHub rejects a manifest that has an event without its permission. */
+  private static final Map<String, List<String>> EVENTS_BY_PERMISSION =
+      Map.of(
+          "metadata", List.of("repository"),
+          "contents", List.of("push", "release"),
+          "pull_requests",
+              List.of("pull_request", "pull_request_review", "pull_request_review_comment"),
+          "issues", List.of("issues", "issue_comment"),
+          "deployments", List.of("deployment_status"),
+          "actions", List.of("workflow_run", "workflow_job"),
+          "members", List.of("membership", "team", "organization"));
+
+  /** Returns the address of a server's REST API. */
+  static URI apiOf(String server) {
+    String host = URI.create(server).getHost();
+    return URI.create(
+        host.equals("github.com") || host.endsWith(".ghe.com")
+            ? "https://api." + host
+            : server.replaceAll("/api/v3$", "") + "/api/v3");
+  }
+
+  /** Returns the address of the server that has a REST API. */
+  static String serverOf(URI api) {
+    String address = api.toString().replaceAll("/+$", "");
+    return address.endsWith("/api/v3")
+        ? address.replaceAll("/api/v3$", "")
+        : address.replace("://api.", "://");
+  }
+
+  /** Returns where the browser posts the manifest. */
+  String formUrl(String state) {
+    return server
+        + (personal ? "" : "/organizations/" + owner)
+        + "/settings/apps/new?state="
+        + state;
+  }
+
+  JsonNode json(String redirectUrl) {
+    ObjectNode permissions = object();
+    List<String> events = new ArrayList<>();
+    new TreeMap<>(EVENTS_BY_PERMISSION)
+        .forEach(
+            (permission, itsEvents) -> {
+              if (!personal || !permission.equals("members")) {
+                permissions.put(permission, "read");
+                events.addAll(itsEvents);
+              }
+            });
+    String name = "Hookline " + owner;
+    ObjectNode manifest =
+        object("default_permissions", permissions, "default_events", events)
+            .put("name", name.substring(0, Math.min(name.length(), MAX_NAME_LENGTH)))
+            .put("url", server + "/" + owner)
+            .put("redirect_url", redirectUrl)
+            .put("public", false);
+    return manifest.set("hook_attributes", object("url", hookUrl, "active", true));
+  }
+}

@@ -1,0 +1,186 @@
+package dev.hookline.cli.connect;
+
+import static dev.hookline.importer.Payloads.object;
+import static java.util.stream.Collectors.joining;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.clients.ExitCode;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.Sleeper;
+import dev.hookline.config.ConnectionStore;
+import dev.hookline.config.Secret;
+import dev.hookline.importer.api.ApiConfig;
+import dev.hookline.importer.api.ApiException;
+import dev.hookline.importer.api.GitHubAppApi;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Connects GitHub through an App. Once the App is stored, every later step can be repeated.
+ *
+ * @param url the gateway's public address
+ */
+record AppSetup(
+    Connection connection, URI api, String owner, String url, Map<String, String> environment) {
+
+  /** The section {@code app} of a connection. */
+  public record App(String installPage) {}
+
+  /** Lets the user create the App in a browser, and stores it. */
+  void create(boolean personal, int port, Duration timeout)
+      throws IOException, InterruptedException {
+    AppManifest manifest = new AppManifest(AppManifest.serverOf(api), owner, personal, hookUrl());
+    try (ManifestServer server = new ManifestServer(manifest, port, this::exchange)) {
+      print(
+          "Open this address in a browser. Confirm the App, then install it for all repositories.");
+      print("  " + server.startUrl());
+      if (!personal) {
+        print(
+            "You must be an owner of "
+                + owner
+                + ". For a personal account, run this again with --personal.");
+      }
+      openBrowser(server.startUrl());
+      server.await(timeout);
+    }
+  }
+
+  private void openBrowser(String address) {
+    if (environment.containsKey("DISPLAY") || environment.containsKey("WAYLAND_DISPLAY")) {
+      try {
+        new ProcessBuilder("xdg-open", address)
+            .redirectErrorStream(true)
+            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+            .start();
+      } catch (IOException e) {
+        connection.terminal().log("no browser was opened: " + e.getMessage());
+      }
+    }
+  }
+
+  /** Exchanges GitHub's code, and returns the page that installs the App. */
+  String exchange(String code) {
+    JsonNode app;
+    try {
+      app = GitHubAppApi.convert(api, code, Sleeper.SYSTEM, connection.terminal()::log);
+    } catch (ApiException e) {
+      throw HooklineException.error(
+          e.getMessage()
+              + "; a code works once, for an hour. Try it again with --code, or delete the App at"
+              + " GitHub and connect again",
+          e);
+    }
+    // Stored before anything else can fail: GitHub never shows the key again.
+    String secret = app.path("webhook_secret").asText("");
+    String installPage = app.path("html_url").asText() + "/installations/new";
+    save(
+        List.of(secret.isBlank() ? ConnectionStore.newSecret() : new Secret(secret)),
+        app.path("id").asText(),
+        app.path("pem").asText(),
+        installPage);
+    print("The App is created. Its key and its secret are in " + file("yaml"));
+    return installPage;
+  }
+
+  private void save(List<Secret> secrets, String appId, String key, String installPage) {
+    JsonNode github = object("url", api, "owner", owner, "appId", appId, "appKey", key);
+    connection.save(
+        secrets,
+        Optional.of(url),
+        object("api", github, "app", object("installPage", installPage)));
+  }
+
+  /** Points the stored App at the gateway, and waits for its installation and a delivery. */
+  int finish(Duration timeout) throws InterruptedException {
+    ConnectionStore store = connection.store();
+    var github = store.read(connection.key(), "api", ApiConfig.GitHub.class).orElseThrow();
+    String page = store.read(connection.key(), "app", App.class).orElseThrow().installPage();
+    boolean active = connection.activate();
+    if (!connection.local()) {
+      printWorkerSettings(github);
+    }
+    GitHubAppApi app = new GitHubAppApi(github, Sleeper.SYSTEM, connection.terminal()::log);
+    setWebhook(app);
+    FirstDelivery first =
+        new FirstDelivery(
+            app, hookUrl(), this::isAnyStored, Sleeper.SYSTEM, connection.terminal()::log);
+    Optional<String> problem =
+        active
+            ? first.awaitInstallation(owner, page, timeout)
+            : Optional.of("the gateway lacks the settings above");
+    // The worker restarts the connection's tasks at once, which have failed until the installation.
+    save(
+        connection.secrets(),
+        github.appId().orElseThrow(),
+        github.appKey().orElseThrow().reveal(),
+        page);
+    if (problem.isEmpty()) {
+      problem = first.awaitDelivery(timeout);
+    }
+    if (problem.isPresent()) {
+      throw HooklineException.checkFailed(problem.get() + ". Then run this command again");
+    }
+    print("Connected: a delivery from GitHub to " + hookUrl() + " is stored.");
+    if (connection.local()) {
+      print(
+          "The worker imports the history, and requests missed deliveries: './hookline logs worker'.");
+    }
+    connection.installation().console().ifPresent(console -> print("Your numbers: " + console));
+    return ExitCode.OK;
+  }
+
+  private void setWebhook(GitHubAppApi app) {
+    try {
+      app.setWebhook(hookUrl(), connection.secrets().get(0));
+    } catch (ApiException | HooklineException e) {
+      throw HooklineException.error(
+          e.getMessage()
+              + "; if the App was deleted, remove "
+              + file("yaml")
+              + " and connect again",
+          e);
+    }
+  }
+
+  private void printWorkerSettings(ApiConfig.GitHub github) {
+    ConnectionStore.writeFile(file("pem"), github.appKey().orElseThrow().reveal());
+    print(
+        "Set these for the worker, which then reconciles, and run 'hookline import github' with them:");
+    print("  HOOKLINE_ORG=" + connection.key().org());
+    print("  HOOKLINE_GITHUB_URL=" + api);
+    print("  HOOKLINE_GITHUB_OWNER=" + owner);
+    print("  HOOKLINE_GITHUB_APP_ID=" + github.appId().orElseThrow());
+    print("  HOOKLINE_GITHUB_APP_KEY=\"$(cat " + file("pem") + ")\"");
+  }
+
+  private boolean isAnyStored(List<String> eventIds) {
+    String ids =
+        eventIds.stream()
+            .map(id -> id.replaceAll("[^\\w-]", ""))
+            .collect(joining("', '", "'", "'"));
+    String sql =
+        "SELECT 1 FROM v_events WHERE org = '%s' AND source = 'github' AND event_id IN (%s) LIMIT 1";
+    return !connection
+        .installation()
+        .analyst()
+        .text(sql.formatted(connection.key().org(), ids), "TSV")
+        .isBlank();
+  }
+
+  private String hookUrl() {
+    return url + "/webhooks/github/" + connection.key().org();
+  }
+
+  private Path file(String extension) {
+    return connection.store().file(connection.key(), extension);
+  }
+
+  private void print(String line) {
+    connection.terminal().print(line);
+  }
+}

@@ -1,0 +1,22 @@
+package dev.hookline.cli.connect;
+
+import picocli.CommandLine.Command;
+
+/** {@code hookline connect}. */
+@Command(
+    name = "connect",
+    description = "Connect GitHub, GitLab, Jira, PagerDuty, the deployment API or git.",
+    footer = {"", "Each can be run again. See docs/guides/connect.md."},
+    synopsisSubcommandLabel = "SOURCE",
+    subcommands = {
+      ConnectGitHubCommand.class,
+      ConnectSecretCommand.GitLab.class,
+      ConnectSecretCommand.Jira.class,
+      ConnectSecretCommand.PagerDuty.class,
+      ConnectSecretCommand.Api.class,
+      ConnectSecretCommand.Git.class
+    },
+    mixinStandardHelpOptions = true)
+public final class ConnectCommand {
+  ConnectCommand() {}
+}

@@ -1,0 +1,152 @@
+package dev.hookline.cli.connect;
+
+import dev.hookline.cli.CliContext;
+import dev.hookline.cli.command.InstallationOption;
+import dev.hookline.clients.ExitCode;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.config.ConnectionStore;
+import dev.hookline.config.Durations;
+import dev.hookline.config.SettingException;
+import dev.hookline.config.Settings;
+import dev.hookline.importer.api.ApiConfig;
+import dev.hookline.importer.api.ApiException;
+import dev.hookline.provider.github.GitHubProvider;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code hookline connect github}: chooses between an App and a token. */
+@Command(
+    name = "github",
+    description = "Create a GitHub App, import the history, and wait for the first delivery.",
+    footer = {
+      "",
+      "Without a public address: set HOOKLINE_GITHUB_TOKEN and leave out --url. The worker then imports every hour.",
+      "Exit code 1 if a step is still missing; run it again to continue."
+    },
+    mixinStandardHelpOptions = true)
+final class ConnectGitHubCommand implements Callable<Integer> {
+
+  private final CliContext context;
+
+  @Mixin private InstallationOption installationOption;
+
+  @Parameters(paramLabel = "OWNER", description = "The organisation or account at GitHub.")
+  private String owner;
+
+  @Option(
+      names = "--url",
+      converter = PublicUrl.class,
+      description = "The gateway's public address, such as https://hooks.example.com.")
+  private Optional<String> url = Optional.empty();
+
+  @Option(names = "--org", description = "Its name in Hookline. Default: OWNER in lower case.")
+  private Optional<String> org = Optional.empty();
+
+  @Option(names = "--personal", description = "OWNER is a personal account.")
+  private boolean personal;
+
+  @Option(
+      names = "--server",
+      converter = PublicUrl.class,
+      description = "The address of an Enterprise Server, such as https://github.example.com.")
+  private Optional<String> server = Optional.empty();
+
+  @Option(names = "--port", description = "The port for the browser, on 127.0.0.1. Default: any.")
+  private int port;
+
+  @Option(names = "--code", description = "Continue with the code of an App that was just created.")
+  private Optional<String> code = Optional.empty();
+
+  @Option(
+      names = "--wait",
+      defaultValue = "10min",
+      description = "The timeout of each step. Default: ${DEFAULT-VALUE}.")
+  private String wait;
+
+  ConnectGitHubCommand(CliContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    Duration timeout = validateOptions();
+    ConnectionStore.Key key =
+        new ConnectionStore.Key(org.orElse(owner.toLowerCase(Locale.ROOT)), GitHubProvider.NAME);
+    try (Connection connection = Connection.open(context, installationOption, key)) {
+      return connect(connection, timeout);
+    } catch (SettingException | ApiException e) {
+      throw HooklineException.error(e.getMessage(), e);
+    }
+  }
+
+  private Duration validateOptions() {
+    if (!owner.matches("[\\w-]{1,64}")) {
+      throw HooklineException.error(
+          "OWNER must be a login, such as my-company in github.com/my-company; got '"
+              + owner
+              + "'");
+    }
+    if (code.isPresent() && !code.get().matches(ManifestServer.CODE)) {
+      throw HooklineException.error("--code must be the value after 'code=' in the address");
+    }
+    try {
+      return Durations.parse(wait);
+    } catch (IllegalArgumentException e) {
+      throw HooklineException.error("--wait must be such as 30s or 10min; got '" + wait + "'", e);
+    }
+  }
+
+  private int connect(Connection connection, Duration timeout)
+      throws IOException, InterruptedException {
+    Optional<ApiConfig.GitHub> stored =
+        connection.store().read(connection.key(), "api", ApiConfig.GitHub.class);
+    ApiConfig.GitHub given =
+        Settings.load(
+                context.root().resolve("conf/apis.yaml"), ApiConfig.class, context.environment())
+            .github();
+    URI api = server.map(AppManifest::apiOf).orElse(stored.orElse(given).url());
+    stored.ifPresent(before -> requireSameOwner(connection, before, api));
+    boolean hasApp = stored.flatMap(ApiConfig.GitHub::appId).isPresent();
+    var token = given.token().or(() -> stored.flatMap(ApiConfig.GitHub::token));
+    if (!hasApp && url.isEmpty() && token.isPresent()) {
+      return new TokenSetup(connection, api, owner).run(token.get(), timeout);
+    }
+    Optional<String> address = url.or(connection::knownUrl);
+    if (address.isEmpty()) {
+      """
+      The gateway listens at %s. GitHub is not connected yet.
+      Give the gateway a public HTTPS address, with a proxy or a tunnel. Then run this command again with
+        --url https://THAT-ADDRESS
+      Without a public address, set HOOKLINE_GITHUB_TOKEN and run it again: Hookline then imports every hour.
+      """
+          .formatted(connection.installation().gateway())
+          .lines()
+          .forEach(connection.terminal()::print);
+      return ExitCode.CHECK_FAILED;
+    }
+    AppSetup setup = new AppSetup(connection, api, owner, address.get(), context.environment());
+    if (!hasApp && code.isPresent()) {
+      setup.exchange(code.get());
+    } else if (!hasApp) {
+      setup.create(personal, port, timeout);
+    }
+    return setup.finish(timeout);
+  }
+
+  /** Overwriting would lose the App's key, and mix two histories. */
+  private void requireSameOwner(Connection connection, ApiConfig.GitHub stored, URI api) {
+    if (!stored.url().equals(api) || !stored.owner().orElse(owner).equalsIgnoreCase(owner)) {
+      throw HooklineException.error(
+          "%s is connected to %s at %s; choose another name with --org"
+              .formatted(connection.key().org(), stored.owner().orElse(owner), stored.url()));
+    }
+  }
+}

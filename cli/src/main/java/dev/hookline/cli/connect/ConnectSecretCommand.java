@@ -1,0 +1,219 @@
+package dev.hookline.cli.connect;
+
+import static dev.hookline.importer.Payloads.object;
+
+import dev.hookline.cli.CliContext;
+import dev.hookline.cli.command.InstallationOption;
+import dev.hookline.clients.ExitCode;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.config.ConnectionStore;
+import dev.hookline.config.Secret;
+import dev.hookline.config.SettingException;
+import dev.hookline.gateway.GatewayConfig.Organisation;
+import dev.hookline.gateway.WebhookSecret;
+import java.io.IOException;
+import java.util.Base64;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Connects a source that needs only a secret, and prints what to enter where. */
+@Command(mixinStandardHelpOptions = true)
+abstract class ConnectSecretCommand implements Callable<Integer> {
+
+  private final CliContext context;
+  private final String source;
+  private final String instructions;
+
+  @Mixin private InstallationOption installationOption;
+
+  @Parameters(paramLabel = "ORG", description = "The organisation in Hookline, such as my-company.")
+  private String org;
+
+  @Option(
+      names = "--url",
+      converter = PublicUrl.class,
+      description = "The gateway's public address. Default: the one that was given before.")
+  private Optional<String> url = Optional.empty();
+
+  /** The instructions have the placeholders {url}, {org} and {secret}. */
+  ConnectSecretCommand(CliContext context, String source, String instructions) {
+    this.context = context;
+    this.source = source;
+    this.instructions = instructions;
+  }
+
+  /** Returns the secrets to store. A second run keeps the secret, which a provider may be using. */
+  List<Secret> secrets(List<Secret> stored) {
+    return stored.isEmpty() ? List.of(newSecret()) : stored;
+  }
+
+  Secret newSecret() {
+    return ConnectionStore.newSecret();
+  }
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    ConnectionStore.Key key = new ConnectionStore.Key(org, source);
+    try (Connection connection = Connection.open(context, installationOption, key)) {
+      Optional<String> address = url.or(connection::knownUrl);
+      List<Secret> secrets = secrets(connection.secrets());
+      if (!secrets.isEmpty()) {
+        validate(secrets);
+        connection.save(secrets, address, object());
+        connection.activate();
+      }
+      String gateway = connection.installation().gateway().toString();
+      instructions
+          .replace("{url}", address.orElse(gateway))
+          .replace("{org}", org)
+          .replace("{secret}", secrets.isEmpty() ? "" : secrets.get(0).reveal())
+          .lines()
+          .forEach(connection.terminal()::print);
+      if (address.isEmpty()) {
+        connection
+            .terminal()
+            .print(
+                "A sender on another machine needs an HTTPS proxy for "
+                    + gateway
+                    + ". Name it with --url.");
+      }
+      connection
+          .terminal()
+          .print(
+              secrets.isEmpty()
+                  ? "Not connected yet: the secret is missing."
+                  : "Secrets stored: "
+                      + secrets.size()
+                      + ". 'hookline status' shows when each last matched.");
+      return secrets.isEmpty() ? ExitCode.CHECK_FAILED : ExitCode.OK;
+    }
+  }
+
+  /** A stored secret that the gateway rejects would block its reloads and its next start. */
+  private void validate(List<Secret> secrets) {
+    try {
+      var unused =
+          new Organisation(
+              Map.of(source, WebhookSecret.listOf(secrets.toArray(Secret[]::new))),
+              Optional.empty());
+    } catch (SettingException e) {
+      throw HooklineException.error(e.getMessage(), e);
+    }
+  }
+
+  @Command(name = "gitlab", description = "Generate the token of a GitLab webhook.")
+  static final class GitLab extends ConnectSecretCommand {
+    GitLab(CliContext context) {
+      super(
+          context,
+          "gitlab",
+          """
+          In your GitLab group or project, open Settings > Webhooks > Add new webhook.
+            URL      {url}/webhooks/gitlab/{org}
+            Token    {secret}
+                     as the signing token, or else as the secret token
+            Trigger  push (all branches), tag push, comments, issues, merge request, job, pipeline,
+                     deployment and releases events
+          Pipeline events contain the values of pipeline variables, and Hookline stores them.
+          GitLab never retries a delivery. 'hookline import git' reads the history of a clone.
+          """);
+    }
+
+    /** This form serves as a signing token and as a secret token. */
+    @Override
+    Secret newSecret() {
+      byte[] key = HexFormat.of().parseHex(super.newSecret().reveal());
+      return new Secret("whsec_" + Base64.getEncoder().encodeToString(key));
+    }
+  }
+
+  @Command(name = "jira", description = "Generate the secret of a Jira webhook.")
+  static final class Jira extends ConnectSecretCommand {
+    Jira(CliContext context) {
+      super(
+          context,
+          "jira",
+          """
+          As an administrator of Jira, open System > WebHooks > Create.
+            URL      {url}/webhooks/jira/{org}
+            Secret   {secret}
+            Events   issue created, updated and deleted; comment created
+            Leave "Exclude body" off.
+          'hookline import jira --org {org}' reads the history (docs/guides/import.md).
+          """);
+    }
+  }
+
+  @Command(name = "pagerduty", description = "Store the secret that PagerDuty issues.")
+  static final class PagerDuty extends ConnectSecretCommand {
+    @Option(
+        names = "--secret",
+        interactive = true,
+        prompt = "PagerDuty's secret: ",
+        description = "Read the secret of a subscription from the terminal or from stdin.")
+    private String secret = "";
+
+    PagerDuty(CliContext context) {
+      super(
+          context,
+          "pagerduty",
+          """
+          For each subscription, open Integrations > Generic Webhooks (v3) > New Webhook in PagerDuty.
+            URL      {url}/webhooks/pagerduty/{org}
+            Scope    the account, if you can
+            Events   all incident.* events
+          PagerDuty then shows a secret, only once. Store it at once:
+            hookline connect pagerduty {org} --secret
+          """);
+    }
+
+    /** Each subscription has a secret of its own. */
+    @Override
+    List<Secret> secrets(List<Secret> stored) {
+      return secret == null || secret.isBlank()
+          ? stored
+          : Stream.concat(stored.stream(), Stream.of(new Secret(secret.strip())))
+              .distinct()
+              .toList();
+    }
+  }
+
+  @Command(name = "api", description = "Generate a token for the deployment and incident API.")
+  static final class Api extends ConnectSecretCommand {
+    Api(CliContext context) {
+      super(
+          context,
+          "api",
+          """
+          Keep this token as a secret of your pipeline: {secret}
+          Report each deployment (docs/guides/api.md):
+            curl --fail-with-body --retry 5 {url}/api/{org}/deployments \\
+              -H "Authorization: Bearer $TOKEN" -H 'Content-Type: application/json' \\
+              -d '{"id": "build-812", "service": "orders", "commit": "3f9c2ab"}'
+          """);
+    }
+  }
+
+  @Command(name = "git", description = "Generate the secret that signs 'hookline import git'.")
+  static final class Git extends ConnectSecretCommand {
+    Git(CliContext context) {
+      super(
+          context,
+          "git",
+          """
+          Import a clone: hookline import git DIR --org {org}
+          In a CI job (docs/guides/import-git.md):
+            export HOOKLINE_GIT_SECRET={secret}
+            hookline import git . --org {org} --branch main --gateway {url}
+          """);
+    }
+  }
+}

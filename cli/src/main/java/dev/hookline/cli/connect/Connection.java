@@ -1,0 +1,169 @@
+package dev.hookline.cli.connect;
+
+import static dev.hookline.importer.Payloads.object;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.cli.CliContext;
+import dev.hookline.cli.CliPlugin;
+import dev.hookline.cli.HooklineMain;
+import dev.hookline.cli.LocalInstallation;
+import dev.hookline.cli.Terminal;
+import dev.hookline.cli.command.InstallationOption;
+import dev.hookline.cli.installation.Installation;
+import dev.hookline.clients.ExitCode;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.Http;
+import dev.hookline.clients.Sleeper;
+import dev.hookline.config.ConnectionStore;
+import dev.hookline.config.Secret;
+import dev.hookline.contract.ContentHash;
+import dev.hookline.contract.EventIdentity;
+import dev.hookline.gateway.ConnectedSecrets;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.channels.FileChannel;
+import java.nio.file.StandardOpenOption;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * One source of one organisation, while a command connects it to an installation. It holds a lock,
+ * so that two commands never create two secrets or two Apps.
+ *
+ * @param local whether the installation reads the store itself
+ */
+record Connection(
+    ConnectionStore.Key key,
+    ConnectionStore store,
+    Installation installation,
+    boolean local,
+    Terminal terminal,
+    FileChannel lock)
+    implements AutoCloseable {
+
+  private static final Duration RELOAD_TIMEOUT = Duration.ofSeconds(30);
+  private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(5);
+
+  /** Replaces the demo's public secrets, and starts the local stack if it is not up. */
+  static Connection open(CliContext context, InstallationOption option, ConnectionStore.Key key)
+      throws IOException {
+    if (!EventIdentity.isOrg(key.org())) {
+      throw HooklineException.error(
+          "the organisation must be 1 to 64 of a-z, 0-9, _ and -; got '" + key.org() + "'");
+    }
+    boolean local = option.given(context).isEmpty();
+    if (local
+        && CliPlugin.all().stream().anyMatch(plugin -> plugin.localJob(context).isPresent())) {
+      ConnectionStore.in(context.home()).replaceDemoSecrets();
+      if (LocalInstallation.find(context).filter(up -> up.phase().equals("ready")).isEmpty()
+          && HooklineMain.run(context, "up", "--detach") == ExitCode.ERROR) {
+        throw HooklineException.error("the stack did not start; fix that, then connect again");
+      }
+    }
+    Installation installation = option.load(context);
+    // The local stack must not take up the connections of another installation.
+    String id = ContentHash.of(installation.gateway().toString().getBytes(UTF_8)).substring(0, 8);
+    ConnectionStore store =
+        ConnectionStore.in(local ? context.home() : context.home().resolve("installation-" + id));
+    store.replaceDemoSecrets();
+    FileChannel lock =
+        FileChannel.open(
+            store.file(key, "lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+    if (lock.tryLock() == null) {
+      lock.close();
+      throw HooklineException.error(
+          "another command is connecting %s of %s; end it first"
+              .formatted(key.source(), key.org()));
+    }
+    return new Connection(key, store, installation, local, context.terminal(false), lock);
+  }
+
+  /** Returns the stored secrets; empty before the first run. */
+  List<Secret> secrets() {
+    return store.webhook(key).map(ConnectionStore.Webhook::secrets).orElse(List.of());
+  }
+
+  /** Returns the public address of this connection, else that of any other. */
+  Optional<String> knownUrl() {
+    return urlOf(key)
+        .or(() -> store.keys().stream().flatMap(other -> urlOf(other).stream()).findFirst());
+  }
+
+  private Optional<String> urlOf(ConnectionStore.Key other) {
+    return store.webhook(other).flatMap(ConnectionStore.Webhook::url);
+  }
+
+  /** Stores the connection, with its further sections. */
+  void save(List<Secret> secrets, Optional<String> url, ObjectNode sections) {
+    List<String> values = secrets.stream().map(Secret::reveal).toList();
+    store.write(key, sections.set("webhook", object("secrets", values, "url", url.orElse(null))));
+  }
+
+  /**
+   * Waits until a local gateway has the stored secrets. For another one that lacks them, it prints
+   * the settings to add.
+   *
+   * @return whether the gateway has them
+   */
+  boolean activate() throws InterruptedException {
+    List<String> names = secrets().stream().map(ConnectedSecrets::nameOf).toList();
+    if (local) {
+      awaitGateway(names);
+      return true;
+    }
+    if (hasSecrets(names)) {
+      return true;
+    }
+    terminal.print(
+        "Add this to the gateway's settings file. Remove 'demo: true' and the demo's secrets.");
+    terminal.print("organisations:");
+    terminal.print("  \"" + key.org() + "\":");
+    terminal.print("    secrets:");
+    terminal.print("      " + key.source() + ":");
+    for (Secret secret : secrets()) {
+      terminal.print(
+          "        - " + object("name", ConnectedSecrets.nameOf(secret), "value", secret.reveal()));
+    }
+    return false;
+  }
+
+  private void awaitGateway(List<String> names) throws InterruptedException {
+    long deadline = System.nanoTime() + RELOAD_TIMEOUT.toNanos();
+    if (!Sleeper.SYSTEM.pollUntil(deadline, Duration.ofMillis(250), () -> hasSecrets(names))) {
+      throw HooklineException.error(
+          "the secret is stored, but the gateway has not loaded it: "
+              + get(installation.admin(), "/settings").path("rejected").asText("")
+              + "; run './hookline status', or './hookline down' and this command again");
+    }
+  }
+
+  private boolean hasSecrets(List<String> names) {
+    return get(installation.admin(), "/settings")
+        .path("secrets")
+        .valueStream()
+        .filter(secret -> secret.path("org").asText().equals(key.org()))
+        .filter(secret -> secret.path("source").asText().equals(key.source()))
+        .map(secret -> secret.path("name").asText())
+        .toList()
+        .containsAll(names);
+  }
+
+  /** Reads JSON from one of the installation's servers; a missing node if that fails. */
+  static JsonNode get(URI server, String path) {
+    try {
+      return new ObjectMapper().readTree(Http.get(server.resolve(path), REQUEST_TIMEOUT).body());
+    } catch (IOException e) {
+      return MissingNode.getInstance();
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    lock.close();
+  }
+}

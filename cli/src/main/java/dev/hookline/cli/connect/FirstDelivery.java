@@ -1,0 +1,144 @@
+package dev.hookline.cli.connect;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.clients.Sleeper;
+import dev.hookline.importer.api.ApiFields;
+import dev.hookline.importer.api.GitHubAppApi;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/** Waits until a delivery of an App is a row. Until then, the App's delivery log says why not. */
+final class FirstDelivery {
+
+  private static final Duration POLL_INTERVAL = Duration.ofSeconds(3);
+  private static final Duration REDELIVERY_INTERVAL = Duration.ofSeconds(30);
+
+  /** No import sends these, so a redelivery cannot count twice. */
+  private static final Set<String> PROBES = Set.of("ping", "installation");
+
+  private final GitHubAppApi api;
+  private final String hookUrl;
+  private final Predicate<List<String>> isAnyStored;
+  private final Sleeper sleeper;
+  private final Consumer<String> log;
+  private Instant nextRedelivery = Instant.MIN;
+  private String problem = "";
+
+  /**
+   * @param isAnyStored whether one of these event ids has a row
+   * @param log receives each new diagnosis
+   */
+  FirstDelivery(
+      GitHubAppApi api,
+      String hookUrl,
+      Predicate<List<String>> isAnyStored,
+      Sleeper sleeper,
+      Consumer<String> log) {
+    this.api = api;
+    this.hookUrl = hookUrl;
+    this.isAnyStored = isAnyStored;
+    this.sleeper = sleeper;
+    this.log = log;
+  }
+
+  /** Waits until the App is installed. Returns what is wrong, or empty. */
+  Optional<String> awaitInstallation(String owner, String installPage, Duration timeout)
+      throws InterruptedException {
+    return poll(
+        timeout,
+        () ->
+            api.installedIn().stream().anyMatch(owner::equalsIgnoreCase)
+                ? ""
+                : "the App is not installed in " + owner + "; install it at " + installPage);
+  }
+
+  /**
+   * Waits until a delivery arrives. Returns what is wrong, or empty.
+   *
+   * <p>Earlier attempts prove nothing: they may have had another address, and the first ping comes
+   * before the gateway has the secret. So it requests a redelivery.
+   */
+  Optional<String> awaitDelivery(Duration timeout) throws InterruptedException {
+    List<JsonNode> before = api.deliveries();
+    Set<JsonNode> oldIds = Set.copyOf(before.stream().map(old -> old.path("id")).toList());
+    return poll(timeout, () -> check(oldIds));
+  }
+
+  private String check(Set<JsonNode> oldIds) {
+    List<JsonNode> all = api.deliveries();
+    List<JsonNode> attempts = all.stream().filter(one -> !oldIds.contains(one.path("id"))).toList();
+    List<String> acknowledged =
+        attempts.stream()
+            .takeWhile(attempt -> attempt.path("status_code").asInt() / 100 == 2)
+            .map(attempt -> ApiFields.text(attempt, "/guid"))
+            .toList();
+    if (!acknowledged.isEmpty() && isAnyStored.test(acknowledged)) {
+      return "";
+    }
+    if (!api.now().isBefore(nextRedelivery)) {
+      nextRedelivery = api.now().plus(REDELIVERY_INTERVAL);
+      all.stream().filter(FirstDelivery::isProbe).findFirst().ifPresent(api::redeliver);
+    }
+    if (!attempts.isEmpty()) {
+      return diagnose(attempts.get(0));
+    }
+    return all.stream().anyMatch(FirstDelivery::isProbe)
+        ? "GitHub has not made the requested redelivery yet"
+        : "GitHub has not tried to deliver yet; a push or a comment causes a delivery";
+  }
+
+  /** A delivery that was accepted before is dropped as a duplicate. */
+  private static boolean isProbe(JsonNode attempt) {
+    return PROBES.contains(attempt.path("event").asText())
+        || attempt.path("status_code").asInt() / 100 == 2;
+  }
+
+  private String diagnose(JsonNode attempt) {
+    int code = attempt.path("status_code").asInt();
+    String status = attempt.path("status").asText();
+    if (code / 100 == 2) {
+      return hookUrl
+          + " has accepted a delivery, which is not stored yet; if that lasts, check that the"
+          + " address leads to this gateway, and run 'hookline status'";
+    }
+    // GitHub gives a failed connection a status code of its own making.
+    if (code == 0 || !status.contains(Integer.toString(code))) {
+      return "GitHub cannot reach %s (%s); check the name, the certificate, the firewall and the proxy"
+          .formatted(hookUrl, status);
+    }
+    String advice =
+        switch (code) {
+          case 401 ->
+              "the signature is wrong; the proxy must not change the body or ask for a login";
+          case 404, 405 -> "the proxy must pass the path on to the gateway's port";
+          case 502, 504 -> "the proxy does not reach the gateway; check its port";
+          case 429, 503 -> "the gateway or the proxy is not ready; run 'hookline status'";
+          default ->
+              "the gateway does not answer so; check the proxy, and that it does not redirect";
+        };
+    return hookUrl + " answers " + code + ": " + advice;
+  }
+
+  private Optional<String> poll(Duration timeout, Supplier<String> check)
+      throws InterruptedException {
+    boolean done =
+        sleeper.pollUntil(
+            sleeper.nanoTime() + timeout.toNanos(),
+            POLL_INTERVAL,
+            () -> {
+              String found = check.get();
+              if (!found.isEmpty() && !found.equals(problem)) {
+                log.accept("waiting: " + found);
+              }
+              problem = found;
+              return found.isEmpty();
+            });
+    return done ? Optional.empty() : Optional.of(problem);
+  }
+}

@@ -1,0 +1,105 @@
+package dev.hookline.cli.connect;
+
+import static dev.hookline.importer.Payloads.object;
+
+import dev.hookline.cli.Progress;
+import dev.hookline.cli.Terminal;
+import dev.hookline.clients.ExitCode;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.Sleeper;
+import dev.hookline.config.ConnectionStore;
+import dev.hookline.config.Secret;
+import dev.hookline.importer.api.ApiConfig;
+import dev.hookline.importer.api.GitHubApi;
+import dev.hookline.worker.ImportCheckpoint;
+import java.net.URI;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Connects GitHub with a token and without webhooks. The worker imports, and this follows it. */
+record TokenSetup(Connection connection, URI api, String owner) {
+
+  int run(Secret token, Duration timeout) throws InterruptedException {
+    Terminal terminal = connection.terminal();
+    ApiConfig.GitHub github =
+        new ApiConfig.GitHub(
+            api, Optional.of(owner), Optional.of(token), Optional.empty(), Optional.empty());
+    // First, so that a wrong token never replaces one that works.
+    int repositories =
+        new GitHubApi(github, owner, Sleeper.SYSTEM, terminal::log).repositories().size();
+    if (repositories == 0) {
+      throw HooklineException.error(
+          "the token sees no repository of " + owner + "; see docs/guides/import.md#access");
+    }
+    terminal.print("The token sees " + repositories + " repositories of " + owner + ".");
+    List<Secret> stored = connection.secrets();
+    connection.save(
+        stored.isEmpty() ? List.of(ConnectionStore.newSecret()) : stored,
+        Optional.empty(),
+        object("api", object("url", api, "owner", owner, "token", token.reveal())));
+    boolean active = connection.activate();
+    if (connection.local()) {
+      return follow(timeout);
+    }
+    terminal.print("Run this every hour, with the token and the same installation:");
+    terminal.print(
+        "  HOOKLINE_GITHUB_URL=%s HOOKLINE_GITHUB_OWNER=%s hookline import github --org %s"
+            .formatted(api, owner, connection.key().org()));
+    return active ? ExitCode.OK : ExitCode.CHECK_FAILED;
+  }
+
+  private int follow(Duration timeout) throws InterruptedException {
+    Terminal terminal = connection.terminal();
+    terminal.print("The worker imports now, and then every hour. Ctrl-C does not stop it.");
+    connection.installation().console().ifPresent(page -> terminal.print("Your numbers: " + page));
+    try (Progress progress = terminal.progress("import")) {
+      Sleeper.SYSTEM.pollUntil(
+          System.nanoTime() + timeout.toNanos(),
+          Duration.ofSeconds(2),
+          () -> {
+            progress.setStep(failure().orElseGet(() -> storedEvents() + " events are stored"));
+            return finished().isPresent();
+          });
+    }
+    Optional<ImportCheckpoint> result = finished();
+    if (result.isEmpty()) {
+      Optional<String> failure = failure();
+      terminal.print(failure.orElse("The import continues") + "; see './hookline logs worker'.");
+      return failure.isEmpty() ? ExitCode.OK : ExitCode.CHECK_FAILED;
+    }
+    terminal.print(
+        "Connected: imported %s new events, until %s."
+            .formatted(result.get().sent(), result.get().until()));
+    result.get().skipped().ifPresent(skipped -> terminal.print("The import " + skipped));
+    return result.get().skipped().isEmpty() ? ExitCode.OK : ExitCode.CHECK_FAILED;
+  }
+
+  private Optional<ImportCheckpoint> finished() {
+    Instant connectedAt = connection.store().writtenAt(connection.key());
+    return ImportCheckpoint.read(connection.store(), connection.key())
+        .filter(checkpoint -> !checkpoint.startedAt().isBefore(connectedAt));
+  }
+
+  private Optional<String> failure() {
+    var tasks = Connection.get(connection.installation().worker().orElseThrow(), "/tasks");
+    if (tasks.isMissingNode()) {
+      return Optional.of("The worker does not respond");
+    }
+    return tasks.findParents("name").stream()
+        .filter(task -> task.path("name").asText().equals("import-" + connection.key().org()))
+        .filter(task -> task.path("state").asText().equals("failing"))
+        .map(task -> "The import fails: " + task.path("detail").asText())
+        .findFirst();
+  }
+
+  private String storedEvents() {
+    String sql = "SELECT sum(events) FROM v_events_by_hour WHERE org = '%s' AND source = 'github'";
+    return connection
+        .installation()
+        .analyst()
+        .text(sql.formatted(connection.key().org()), "TSV")
+        .strip();
+  }
+}

@@ -1,0 +1,201 @@
+package dev.hookline.cli.connect;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.sun.net.httpserver.HttpServer;
+import dev.hookline.cli.CommandRun;
+import dev.hookline.cli.installation.Installations;
+import dev.hookline.clients.ExitCode;
+import dev.hookline.clients.Sleeper;
+import dev.hookline.config.ConnectionStore;
+import dev.hookline.importer.api.ApiConfig;
+import dev.hookline.importer.api.GitHubAppApi;
+import dev.hookline.importer.standin.ApiStandIn;
+import dev.hookline.importer.standin.GitHubManifests;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ConnectCommandTest {
+  private static final ConnectionStore.Key KEY = new ConnectionStore.Key("acme", "github");
+  private static final String NOWHERE = "http://127.0.0.1:1";
+
+  @AutoClose private final ApiStandIn api = new ApiStandIn(Instant.now());
+  @AutoClose private final GitHubManifests github = new GitHubManifests(api, 0);
+  private final AppManifest manifest = new AppManifest(github.url(), "acme", false, NOWHERE + "/x");
+  @TempDir private Path home;
+
+  ConnectCommandTest() throws GeneralSecurityException {}
+
+  @Test
+  void aCodeIsAcceptedOnlyWithTheState() throws Exception {
+    List<String> codes = new ArrayList<>();
+    try (ManifestServer server =
+        new ManifestServer(
+            manifest,
+            0,
+            code -> {
+              codes.add(code);
+              return "https://example.org/install";
+            })) {
+      String back = confirm(get(server.startUrl()).body());
+      assertThat(get(back.replace("state=", "state=0")).statusCode()).isEqualTo(403);
+      assertThat(get(server.startUrl().replaceAll("\\?.*", "")).statusCode()).isEqualTo(403);
+      assertThat(codes).isEmpty();
+      assertThat(get(back).headers().firstValue("Location"))
+          .hasValue("https://example.org/install");
+      server.await(Duration.ofMinutes(1));
+      assertThat(get(back).statusCode()).isEqualTo(409);
+      assertThat(codes).hasSize(1);
+    }
+  }
+
+  @Test
+  void theAppIsStoredForItsOwnerOnlyAndASecondRunKeepsIt() throws Exception {
+    CommandRun first = createApp();
+    assertThat(first.exitCode()).as(first.err()).isEqualTo(ExitCode.CHECK_FAILED);
+    assertThat(first.out())
+        .contains(
+            store().webhook(KEY).orElseThrow().secrets().get(0).reveal(),
+            "HOOKLINE_GITHUB_APP_ID=42");
+    assertThat(Files.getPosixFilePermissions(store().file(KEY, "yaml")))
+        .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+
+    assertThat(first.out()).endsWith(connect("github", "acme").out());
+    assertThat(github.manifests).hasSize(1);
+    assertThat(connect("github", "other", "--org", "acme").err()).contains("is connected to acme");
+  }
+
+  @Test
+  void theDeliveryLogSaysWhyNothingArrives() throws Exception {
+    createApp();
+    GitHubAppApi app =
+        new GitHubAppApi(
+            store().read(KEY, "api", ApiConfig.GitHub.class).orElseThrow(),
+            Sleeper.SYSTEM,
+            line -> {});
+    assertThat(waiting(app, true).awaitInstallation("Acme", "PAGE", Duration.ZERO))
+        .hasValue("the App is not installed in Acme; install it at PAGE");
+    get(github.url() + "/apps/hookline/installations/new");
+    assertThat(waiting(app, true).awaitInstallation("Acme", "PAGE", Duration.ZERO)).isEmpty();
+    Duration timeout = Duration.ofSeconds(3);
+    assertThat(waiting(app, true).awaitDelivery(timeout).orElseThrow()).contains("cannot reach");
+
+    AtomicInteger status = new AtomicInteger(401);
+    HttpServer proxy =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    proxy.createContext(
+        "/",
+        exchange -> {
+          exchange.sendResponseHeaders(status.get(), -1);
+          exchange.close();
+        });
+    proxy.start();
+    try {
+      connect("github", "acme", "--url", "http://127.0.0.1:" + proxy.getAddress().getPort());
+      assertThat(waiting(app, true).awaitDelivery(timeout).orElseThrow())
+          .contains("signature is wrong");
+      status.set(202);
+      assertThat(waiting(app, false).awaitDelivery(timeout).orElseThrow()).contains("not stored");
+      assertThat(waiting(app, true).awaitDelivery(timeout)).isEmpty();
+    } finally {
+      proxy.stop(0);
+    }
+  }
+
+  @Test
+  void aSecondRunPrintsTheSameSecretAndAddress() {
+    for (String source : List.of("gitlab", "jira", "api")) {
+      CommandRun first = connect(source, "acme", "--url", "https://hooks.example.org/");
+      assertThat(first.out()).as(first.err()).contains("https://hooks.example.org/", "connect-");
+      assertThat(connect(source, "acme")).isEqualTo(first);
+    }
+    assertThat(connect("pagerduty", "acme").exitCode()).isEqualTo(ExitCode.CHECK_FAILED);
+  }
+
+  @Test
+  void eachKindOfServerAndAccountHasItsAddresses() {
+    Map.of(
+            "https://github.com", "https://api.github.com",
+            "https://acme.ghe.com", "https://api.acme.ghe.com",
+            "https://git.example.org", "https://git.example.org/api/v3")
+        .forEach(
+            (server, rest) -> {
+              assertThat(AppManifest.apiOf(server)).hasToString(rest);
+              assertThat(AppManifest.serverOf(URI.create(rest))).isEqualTo(server);
+            });
+    AppManifest personal = new AppManifest("https://github.com", "ada", true, NOWHERE);
+    assertThat(personal.formUrl("s")).isEqualTo("https://github.com/settings/apps/new?state=s");
+    assertThat(personal.json(NOWHERE).toString()).contains("push").doesNotContain("member");
+  }
+
+  /** Its sleeps take no time. */
+  private FirstDelivery waiting(GitHubAppApi app, boolean stored) {
+    return new FirstDelivery(app, "URL", ids -> stored, api, line -> {});
+  }
+
+  /** As after a command that died while the browser was at GitHub. */
+  private CommandRun createApp() throws Exception {
+    try (ManifestServer server = new ManifestServer(manifest, 0, code -> code)) {
+      String code = confirm(get(server.startUrl()).body()).replaceAll(".*code=|&.*", "");
+      return connect("github", "acme", "--server", github.url(), "--url", NOWHERE, "--code", code);
+    }
+  }
+
+  private CommandRun connect(String... arguments) {
+    return CommandRun.of(
+        home,
+        Map.of("HOOKLINE_ADMIN", NOWHERE, "HOOKLINE_INSTALLATION", Installations.FILE.toString()),
+        Stream.concat(Stream.of("connect"), Stream.of(arguments)).toArray(String[]::new));
+  }
+
+  private ConnectionStore store() throws IOException {
+    try (Stream<Path> installations = Files.list(home)) {
+      return ConnectionStore.in(installations.findFirst().orElseThrow());
+    }
+  }
+
+  /** Submits the form as a browser does, and returns where GitHub redirects. */
+  private static String confirm(String page) throws Exception {
+    String action = page.replaceAll("(?s).*action=\"([^\"]*).*", "$1");
+    String json = page.replaceAll("(?s).*value=\"([^\"]*).*", "$1").replace("&quot;", "\"");
+    return send(HttpRequest.newBuilder(URI.create(action))
+            .header("Content-Type", "application/x-www-form-urlencoded")
+            .POST(
+                HttpRequest.BodyPublishers.ofString("manifest=" + URLEncoder.encode(json, UTF_8))))
+        .headers()
+        .firstValue("Location")
+        .orElseThrow();
+  }
+
+  private static HttpResponse<String> get(String url) throws Exception {
+    return send(HttpRequest.newBuilder(URI.create(url)));
+  }
+
+  private static HttpResponse<String> send(HttpRequest.Builder request) throws Exception {
+    return HttpClient.newHttpClient()
+        .send(
+            request.version(HttpClient.Version.HTTP_1_1).build(),
+            HttpResponse.BodyHandlers.ofString());
+  }
+}

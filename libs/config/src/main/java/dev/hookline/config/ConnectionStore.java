@@ -1,0 +1,156 @@
+package dev.hookline.config;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.SecureRandom;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The directory that {@code hookline connect} writes, and that gateway, worker and commands read.
+ * Each connection is one settings file, {@code ORG.SOURCE.yaml}. Only its owner can read a file,
+ * and it is replaced atomically.
+ *
+ * @param directory may not exist yet
+ */
+public record ConnectionStore(Path directory) {
+
+  /** Names the directory for the gateway and the worker. */
+  public static final String VARIABLE = "HOOKLINE_CONNECTIONS";
+
+  private static final String DEMO_SECRET = "demo-secret";
+  private static final SecureRandom RANDOM = new SecureRandom();
+
+  /** Identifies a connection. */
+  public record Key(String org, String source) {}
+
+  /**
+   * The section {@code webhook}, which every connection has.
+   *
+   * @param secrets accepted by the gateway; the first one signs imports
+   * @param url the gateway's public address; empty if it has none
+   */
+  public record Webhook(@Setting(min = "1") List<Secret> secrets, Optional<String> url) {}
+
+  /** Returns the store of a home directory such as {@code .hookline}. */
+  public static ConnectionStore in(Path home) {
+    return new ConnectionStore(home.resolve("connections"));
+  }
+
+  /** Returns the store that {@link #VARIABLE} names. */
+  public static Optional<ConnectionStore> of(Map<String, String> environment) {
+    return Optional.ofNullable(environment.get(VARIABLE))
+        .filter(path -> !path.isBlank())
+        .map(path -> new ConnectionStore(Path.of(path)));
+  }
+
+  /** Generates 256 random bits, as hex digits. */
+  public static Secret newSecret() {
+    byte[] bytes = new byte[32];
+    RANDOM.nextBytes(bytes);
+    return new Secret(HexFormat.of().formatHex(bytes));
+  }
+
+  /** Lists the connections, sorted by name. */
+  public List<Key> keys() {
+    if (!Files.isDirectory(directory)) {
+      return List.of();
+    }
+    try (Stream<Path> files = Files.list(directory)) {
+      return files
+          .sorted()
+          .map(file -> file.getFileName().toString().split("\\.", -1))
+          .filter(parts -> parts.length == 3 && parts[2].equals("yaml"))
+          .map(parts -> new Key(parts[0], parts[1]))
+          .toList();
+    } catch (IOException e) {
+      throw new SettingException(VARIABLE, directory + " cannot be read (" + e + ")");
+    }
+  }
+
+  /** Returns a file of a connection. Its settings have the extension {@code yaml}. */
+  public Path file(Key key, String extension) {
+    return directory.resolve(key.org() + "." + key.source() + "." + extension);
+  }
+
+  /** Reads one section; empty if the connection or the section does not exist. */
+  public <T extends Record> Optional<T> read(Key key, String section, Class<T> type) {
+    Path file = file(key, "yaml");
+    return Files.exists(file) ? Settings.load(file, section, type, Map.of()) : Optional.empty();
+  }
+
+  /** Reads the section {@code webhook}; empty if the connection does not exist. */
+  public Optional<Webhook> webhook(Key key) {
+    return read(key, "webhook", Webhook.class);
+  }
+
+  /** Returns when a connection was last written. */
+  public Instant writtenAt(Key key) {
+    try {
+      return Files.getLastModifiedTime(file(key, "yaml")).toInstant();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Creates or replaces a connection. */
+  public void write(Key key, JsonNode sections) {
+    replaceDemoSecrets();
+    writeFile(file(key, "yaml"), sections);
+  }
+
+  /** Returns the secret that replaces the demo's public ones; empty if nothing was connected. */
+  public Optional<Secret> demoSecret() {
+    Path file = directory.resolve(DEMO_SECRET);
+    return Files.exists(file)
+        ? Optional.of(new Secret(SettingFile.readValue("", file)))
+        : Optional.empty();
+  }
+
+  /** Generates the {@link #demoSecret}, unless it exists. */
+  public void replaceDemoSecrets() {
+    if (demoSecret().isEmpty()) {
+      writeFile(directory.resolve(DEMO_SECRET), newSecret().reveal());
+    }
+  }
+
+  /** Writes a file that {@link Settings} can load. JSON is YAML. */
+  public static void writeFile(Path file, JsonNode settings) {
+    writeFile(file, settings.toPrettyString().replace("${", "$${"));
+  }
+
+  /** Writes a file atomically and durably, for its owner only. */
+  public static void writeFile(Path file, String text) {
+    Path parent = file.toAbsolutePath().getParent();
+    try {
+      Files.createDirectories(
+          parent,
+          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+      Path next = Files.createTempFile(parent, "next", ".tmp"); // mode 0600
+      try (FileChannel channel = FileChannel.open(next, StandardOpenOption.WRITE)) {
+        Channels.newOutputStream(channel).write((text + "\n").getBytes(UTF_8));
+        channel.force(true);
+      }
+      Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+      try (FileChannel channel = FileChannel.open(parent)) {
+        channel.force(true);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot write " + file, e);
+    }
+  }
+}

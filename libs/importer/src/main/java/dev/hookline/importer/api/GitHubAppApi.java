@@ -1,0 +1,82 @@
+package dev.hookline.importer.api;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.hookline.clients.Sleeper;
+import dev.hookline.config.Secret;
+import java.net.URI;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+
+/**
+ * The requests that set up a GitHub App. They need no installation, and fail with {@link
+ * ApiException}.
+ */
+public final class GitHubAppApi {
+  private final ApiClient client;
+
+  /** Creates a client for the App in the settings, without sending a request. */
+  public GitHubAppApi(ApiConfig.GitHub config, Sleeper sleeper, Consumer<String> log) {
+    AppKey key = new AppKey(config.appId().orElseThrow(), config.appKey().orElseThrow());
+    client =
+        new ApiClient(
+            config.url(), now -> Map.of("Authorization", "Bearer " + key.token(now)), sleeper, log);
+  }
+
+  /**
+   * Exchanges the code of a manifest. GitHub answers this only once.
+   *
+   * @return the App, with {@code id}, {@code html_url}, {@code pem} and {@code webhook_secret}
+   */
+  public static JsonNode convert(URI api, String code, Sleeper sleeper, Consumer<String> log) {
+    return new ApiClient(api, now -> Map.of(), sleeper, log)
+        .send(
+            "POST",
+            "/app-manifests/" + code + "/conversions",
+            failures -> "",
+            body -> body.hasNonNull("id") && body.hasNonNull("pem"))
+        .body();
+  }
+
+  /** Sets where the App's webhook delivers, and its secret. */
+  public void setWebhook(String url, Secret secret) {
+    String body =
+        JsonNodeFactory.instance
+            .objectNode()
+            .put("url", url)
+            .put("content_type", "json")
+            .put("secret", secret.reveal())
+            .toString();
+    client.send("PATCH", "/app/hook/config", failures -> body, JsonNode::isObject);
+  }
+
+  /** Returns the logins of the accounts in which the App is installed and not suspended. */
+  public List<String> installedIn() {
+    return firstPage("/app/installations").stream()
+        .filter(installation -> !installation.hasNonNull("suspended_at"))
+        .map(installation -> installation.at("/account/login").asText())
+        .toList();
+  }
+
+  /** Returns the last 100 attempts to deliver, the newest first. */
+  public List<JsonNode> deliveries() {
+    return firstPage("/app/hook/deliveries");
+  }
+
+  /** Requests another attempt of a listed delivery. */
+  public void redeliver(JsonNode delivery) {
+    String path = "/app/hook/deliveries/" + delivery.path("id").asLong() + "/attempts";
+    client.send("POST", path, failures -> "", body -> true);
+  }
+
+  /** Returns GitHub's time. It is the local time until the first response. */
+  public Instant now() {
+    return client.now();
+  }
+
+  private List<JsonNode> firstPage(String path) {
+    return client.get(path + "?per_page=100", JsonNode::isArray).body().valueStream().toList();
+  }
+}

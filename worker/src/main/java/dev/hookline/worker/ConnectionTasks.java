@@ -1,0 +1,142 @@
+package dev.hookline.worker;
+
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.Sleeper;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.flink.FlinkClient;
+import dev.hookline.clients.gateway.WebhookClient;
+import dev.hookline.clients.kafka.WebhookLog;
+import dev.hookline.clients.progress.CatchUp;
+import dev.hookline.clients.progress.JobProgress;
+import dev.hookline.config.ConnectionStore;
+import dev.hookline.config.SettingException;
+import dev.hookline.importer.GatewaySender;
+import dev.hookline.importer.Importer;
+import dev.hookline.importer.api.ApiConfig;
+import dev.hookline.outbox.Outbox;
+import dev.hookline.outbox.OutboxDatabase;
+import dev.hookline.provider.github.GitHubProvider;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the tasks of each connected GitHub: its import, and reconcile if it has a webhook. They
+ * start, restart and stop as the connection's file appears, changes and disappears.
+ */
+final class ConnectionTasks implements Task {
+
+  static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+
+  private static final Logger LOG = LoggerFactory.getLogger(ConnectionTasks.class);
+  private static final Duration CATCH_UP_TIMEOUT = Duration.ofMinutes(5);
+
+  private record Running(Instant writtenAt, List<TaskRunner> runners) {}
+
+  private final WorkerConfig config;
+  private final ConnectionStore store;
+  private final Optional<OutboxDatabase> outbox;
+  private final Map<ConnectionStore.Key, Running> running = new ConcurrentHashMap<>();
+  private String warning = "";
+
+  ConnectionTasks(WorkerConfig config, ConnectionStore store, Optional<OutboxDatabase> outbox) {
+    this.config = config;
+    this.store = store;
+    this.outbox = outbox;
+  }
+
+  @Override
+  public void runOnce() {
+    List<ConnectionStore.Key> keys =
+        store.keys().stream().filter(key -> key.source().equals(GitHubProvider.NAME)).toList();
+    for (ConnectionStore.Key key : List.copyOf(running.keySet())) {
+      if (!keys.contains(key) || !store.writtenAt(key).equals(running.get(key).writtenAt())) {
+        running.remove(key).runners().forEach(TaskRunner::close);
+      }
+    }
+    warning = "";
+    for (ConnectionStore.Key key : keys) {
+      try {
+        running.computeIfAbsent(key, this::start);
+      } catch (SettingException e) {
+        warning = e.getMessage();
+      }
+    }
+  }
+
+  private Running start(ConnectionStore.Key key) {
+    Instant writtenAt = store.writtenAt(key);
+    ConnectionStore.Webhook webhook = store.webhook(key).orElseThrow();
+    ApiConfig.GitHub github = store.read(key, "api", ApiConfig.GitHub.class).orElseThrow();
+    List<TaskRunner> runners = new ArrayList<>();
+    runners.add(
+        new TaskRunner(
+            "import-" + key.org(),
+            () -> importTask(key, webhook),
+            ImportTask.POLL_INTERVAL,
+            Duration.ZERO));
+    if (webhook.url().isPresent()) {
+      runners.add(
+          new TaskRunner(
+              "reconcile-" + key.org(),
+              () -> new ReconcileTask(config, key.org(), github, List.of()),
+              config.reconcile().interval(),
+              Duration.ZERO));
+    }
+    return new Running(writtenAt, runners);
+  }
+
+  private Task importTask(ConnectionStore.Key key, ConnectionStore.Webhook webhook) {
+    ClickHouseClient writer =
+        config
+            .clickhouse()
+            .writer()
+            .orElseThrow(() -> HooklineException.error("clickhouse.writerPassword is not set"));
+    GatewaySender gateway =
+        new GatewaySender(
+            new WebhookClient(config.imports().gateway()),
+            webhook.secrets().get(0),
+            Sleeper.SYSTEM,
+            LOG::info);
+    Importer importer =
+        new Importer(key.org(), writer, gateway, store.file(key, "journal"), LOG::warn, LOG::info);
+    return new ImportTask(
+        store, key, importer, this::awaitJob, config.imports().interval(), Clock.systemUTC());
+  }
+
+  private void awaitJob() throws InterruptedException {
+    if (outbox.isPresent() && new Outbox(outbox.get()).hasEvents()) {
+      throw HooklineException.error("accepted events still wait for Kafka");
+    }
+    try (WebhookLog log = new WebhookLog(config.kafka())) {
+      JobProgress job = JobProgress.of(log, new FlinkClient(config.flink()));
+      CatchUp catchUp = new CatchUp(job, log.now(), Sleeper.SYSTEM);
+      if (!catchUp.await(CATCH_UP_TIMEOUT)) {
+        throw HooklineException.error("the job is behind, " + catchUp.reason());
+      }
+    }
+  }
+
+  Stream<TaskRunner> runners() {
+    return running.values().stream().flatMap(tasks -> tasks.runners().stream());
+  }
+
+  @Override
+  public String warning() {
+    return warning;
+  }
+
+  @Override
+  public void close() {
+    runners().forEach(TaskRunner::close);
+    running.clear();
+  }
+}

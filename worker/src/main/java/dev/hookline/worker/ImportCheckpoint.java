@@ -1,0 +1,43 @@
+package dev.hookline.worker;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.hookline.config.ConnectionStore;
+import dev.hookline.config.Settings;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The outcome of a connection's last scheduled import. Without it, the next one is due at once.
+ *
+ * @param startedAt by this machine's clock
+ * @param until events before this time were imported
+ * @param sent the number of events that were missing
+ * @param skipped describes what was skipped
+ */
+public record ImportCheckpoint(
+    Instant startedAt, Instant until, int sent, Optional<String> skipped) {
+
+  private static final String EXTENSION = "checkpoint";
+
+  /** Reads the checkpoint; empty until an import has finished. */
+  public static Optional<ImportCheckpoint> read(ConnectionStore store, ConnectionStore.Key key) {
+    Path file = store.file(key, EXTENSION);
+    return Files.exists(file)
+        ? Optional.of(Settings.load(file, ImportCheckpoint.class, Map.of()))
+        : Optional.empty();
+  }
+
+  void write(ConnectionStore store, ConnectionStore.Key key) {
+    ConnectionStore.writeFile(
+        store.file(key, EXTENSION),
+        JsonNodeFactory.instance
+            .objectNode()
+            .put("startedAt", startedAt.toString())
+            .put("until", until.toString())
+            .put("sent", sent)
+            .put("skipped", skipped.orElse(null)));
+  }
+}

@@ -1,0 +1,117 @@
+package dev.hookline.worker;
+
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.Sleeper;
+import dev.hookline.config.ConnectionStore;
+import dev.hookline.importer.ImportPlan;
+import dev.hookline.importer.Importer;
+import dev.hookline.importer.api.ApiConfig;
+import dev.hookline.importer.api.GitHubApi;
+import dev.hookline.importer.github.GitHubImport;
+import java.io.IOException;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Imports a connected GitHub: everything at first, then what has changed. An import is due after
+ * the interval, and after each {@code hookline connect github}.
+ */
+final class ImportTask implements Task {
+
+  static final Duration POLL_INTERVAL = Duration.ofMinutes(1);
+
+  private static final Logger LOG = LoggerFactory.getLogger(ImportTask.class);
+
+  /** With webhooks, an import only fills what reconcile cannot. */
+  private static final Duration INTERVAL_WITH_WEBHOOKS = Duration.ofDays(1);
+
+  /**
+   * Replaces GitHub's days of redelivery if the connection has no webhook. Otherwise one delivery
+   * of the past, such as a ping, would leave the last days to a reconcile that never runs.
+   */
+  private static final Duration WINDOW_WITHOUT_WEBHOOKS = Duration.ofMinutes(10);
+
+  /** Waits until every accepted event is a row. Otherwise an import would send it again. */
+  interface JobWait {
+    void await() throws InterruptedException;
+  }
+
+  private final ConnectionStore store;
+  private final ConnectionStore.Key key;
+  private final Importer importer;
+  private final JobWait job;
+  private final Duration interval;
+  private final Clock clock;
+
+  ImportTask(
+      ConnectionStore store,
+      ConnectionStore.Key key,
+      Importer importer,
+      JobWait job,
+      Duration interval,
+      Clock clock) {
+    this.store = store;
+    this.key = key;
+    this.importer = importer;
+    this.job = job;
+    this.interval = interval;
+    this.clock = clock;
+  }
+
+  @Override
+  public void runOnce() throws InterruptedException {
+    boolean webhooks = store.webhook(key).orElseThrow().url().isPresent();
+    Optional<ImportCheckpoint> last = ImportCheckpoint.read(store, key);
+    Instant start = clock.instant();
+    if (last.isPresent() && !isDue(last.get(), webhooks, start)) {
+      return;
+    }
+    ImportPlan plan = plan(webhooks);
+    job.await();
+    Importer.Result result;
+    try {
+      result = importer.run(plan);
+    } catch (IOException e) {
+      throw HooklineException.error("cannot use the import's journal: " + e, e);
+    }
+    LOG.info("imported {} events of {}, until {}", result.sent(), key.org(), result.until());
+    new ImportCheckpoint(
+            start,
+            result.until(),
+            Math.toIntExact(result.sent()),
+            result.skipped().stream()
+                .findFirst()
+                .map(first -> "skipped " + result.skipped().size() + ", such as " + first))
+        .write(store, key);
+  }
+
+  private boolean isDue(ImportCheckpoint last, boolean webhooks, Instant now) {
+    Duration pause = webhooks ? INTERVAL_WITH_WEBHOOKS : interval;
+    return store.writtenAt(key).isAfter(last.startedAt())
+        || !now.isBefore(last.startedAt().plus(pause));
+  }
+
+  private ImportPlan plan(boolean webhooks) {
+    ApiConfig.GitHub github = store.read(key, "api", ApiConfig.GitHub.class).orElseThrow();
+    GitHubApi api = new GitHubApi(github, key.org(), Sleeper.SYSTEM, LOG::info);
+    ImportPlan plan = GitHubImport.plan(api, List.of(), Instant.EPOCH);
+    return webhooks
+        ? plan
+        : new ImportPlan(plan.keys(), plan.now(), WINDOW_WITHOUT_WEBHOOKS, plan.steps());
+  }
+
+  @Override
+  public String warning() {
+    return ImportCheckpoint.read(store, key)
+        .flatMap(ImportCheckpoint::skipped)
+        .map(
+            skipped ->
+                skipped + "; fix that, then run 'hookline import github --org " + key.org() + "'")
+        .orElse("");
+  }
+}
