@@ -17,6 +17,7 @@
 
   <dependencies>
     <dependency><groupId>dev.hookline</groupId><artifactId>clients</artifactId></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>facts</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>providers</artifactId><scope>test</scope><type>test-jar</type></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>clickhouse-schema</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>console</artifactId><scope>test</scope></dependency>

@@ -49,7 +49,7 @@ import picocli.CommandLine.Parameters;
     footer = {
       "",
       "It can be killed and repeated: nothing is counted twice. See docs/guides/import.md.",
-      "Exit code 1 if a step was skipped."
+      "Exit code 1 if a step or an object was skipped."
     },
     mixinStandardHelpOptions = true)
 public final class ImportCommand implements Callable<Integer> {
@@ -77,6 +77,16 @@ public final class ImportCommand implements Callable<Integer> {
       description = "Only what has changed since this day, such as 2024-01-01.")
   private LocalDate since;
 
+  @Option(
+      names = "--jobs",
+      description = "Also read the jobs of all workflow runs: one request for each run.")
+  private boolean jobs;
+
+  @Option(
+      names = "--full",
+      description = "Read everything again, not only what has changed since the last import.")
+  private boolean full;
+
   @Option(names = "--json", description = "Print one JSON object.")
   private boolean json;
 
@@ -103,10 +113,13 @@ public final class ImportCommand implements Callable<Integer> {
             new WebhookClient(installation.gateway()), secret, Sleeper.SYSTEM, terminal::log);
     Importer.Result result;
     try (Progress progress = terminal.progress("import")) {
-      result =
+      Importer importer =
           new Importer(
-                  org, installation.auditor(), gateway, journal, terminal::log, progress::setStep)
-              .run(plan);
+              org, installation.auditor(), gateway, journal, terminal::log, progress::setStep);
+      if (full) {
+        importer.forgetLastImport();
+      }
+      result = importer.run(plan);
     }
     repeatErasures(installation, terminal);
     terminal.print(
@@ -180,7 +193,8 @@ public final class ImportCommand implements Callable<Integer> {
           GitHubImport.plan(
               new GitHubApi(config.github(), org, Sleeper.SYSTEM, terminal::log),
               names,
-              since.atStartOfDay(ZoneOffset.UTC).toInstant());
+              since.atStartOfDay(ZoneOffset.UTC).toInstant(),
+              jobs);
       case "jira" ->
           JiraImport.plan(new JiraApi(config.jira(), Sleeper.SYSTEM, terminal::log), names, since);
       default ->

@@ -1,11 +1,17 @@
 package dev.hookline.importer;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.type.TypeReference;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.gateway.OutgoingDelivery;
+import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.importer.api.ApiException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -21,8 +27,10 @@ import java.util.function.Consumer;
  * @param org the organisation in Hookline
  * @param clickHouse reads the stored events
  * @param gateway sends a delivery, and blocks until the gateway has accepted it
- * @param journalFile records the finished steps; pass the same file to resume an import
- * @param log receives each skipped step
+ * @param journalFile records the finished steps; pass the same file to resume an import, or to read
+ *     only what has changed since the last one. A file beside it, ending in {@code .complete},
+ *     stays
+ * @param log receives each skipped step or object
  * @param progress receives the current step
  */
 public record Importer(
@@ -33,6 +41,10 @@ public record Importer(
     Consumer<String> log,
     Consumer<String> progress) {
   private static final int MAX_CONSECUTIVE_FAILURES = 3;
+  private static final int MAX_SKIPPED = 1_000;
+
+  /** For objects that a provider lists late. */
+  private static final Duration OVERLAP = Duration.ofHours(1);
 
   /**
    * The result of an import.
@@ -40,7 +52,7 @@ public record Importer(
    * @param sent events that were missing
    * @param present events that were already stored
    * @param until the cutoff time; later events were not imported
-   * @param skipped the steps that failed, each with its reason
+   * @param skipped the steps and objects that failed, each with its reason; at most 1,000
    */
   public record Result(long sent, long present, Instant until, List<String> skipped) {}
 
@@ -66,25 +78,30 @@ public record Importer(
             .orElse(known.importableUntil(plan.now(), plan.redeliveryWindow()))
             .truncatedTo(ChronoUnit.SECONDS);
     MissingEvents events = new MissingEvents(org, plan.keys(), known, until, gateway);
+    LastImport last = new LastImport(lastImportFile(), catalog());
+    Map<String, Instant> imported = last.read(known.stored());
+    imported.putAll(finished);
     List<String> skipped = new ArrayList<>();
     long start = System.nanoTime();
     int failures = 0;
     for (int done = 0; done < steps.size(); done++) {
       ImportPlan.Step step = steps.get(done);
+      String left =
+          estimate(TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start), done, steps.size());
       progress.accept(
           "%s; step %s of %s, %s events sent%s"
-              .formatted(
-                  step.name(),
-                  done + 1,
-                  steps.size(),
-                  events.sent(),
-                  estimate(
-                      TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start),
-                      done,
-                      steps.size())));
+              .formatted(step.name(), done + 1, steps.size(), events.sent(), left));
+      Consumer<String> skip = reason -> skip(step.name() + ": " + reason, skipped);
+      Instant before = imported.get(step.name());
+      events.begin(
+          new StepRun(
+              last.catalog(), before == null ? Instant.EPOCH : before.minus(OVERLAP), skip));
       try {
         step.work().accept(events);
-        journal.add(step.name(), until);
+        if (events.step().isComplete()) {
+          journal.add(step.name(), until);
+          imported.put(step.name(), until);
+        }
         failures = 0;
       } catch (ApiException e) {
         failures = e.isPermanent() ? 0 : failures + 1;
@@ -92,12 +109,43 @@ public record Importer(
           throw HooklineException.error(
               e.getMessage() + "; run the same command later to continue", e);
         }
-        skipped.add(step.name() + ": " + e.getMessage());
-        log.accept("skipped " + step.name() + ": " + e.getMessage());
+        skip.accept(e.getMessage());
       }
     }
+    last.write(imported, known.stored() + events.sent());
     journal.remove();
     return new Result(events.sent(), events.present(), until, skipped);
+  }
+
+  /** Makes the next run read everything again. */
+  public void forgetLastImport() throws IOException {
+    Files.deleteIfExists(lastImportFile());
+  }
+
+  private Path lastImportFile() {
+    return journalFile.resolveSibling(journalFile.getFileName() + ".complete");
+  }
+
+  private void skip(String line, List<String> skipped) {
+    log.accept("skipped " + line);
+    if (skipped.size() < MAX_SKIPPED) {
+      skipped.add(line);
+    }
+  }
+
+  private Catalog catalog() {
+    String document =
+        clickHouse.text(
+            "SELECT document FROM catalogs FINAL WHERE org = '%s'".formatted(org), "RawBLOB");
+    try {
+      return document.isEmpty()
+          ? Catalog.DEFAULT
+          : Catalog.of(
+              new ObjectMapper().readValue(document, new TypeReference<Map<String, Object>>() {}));
+    } catch (JsonProcessingException | IllegalArgumentException e) {
+      throw HooklineException.error(
+          "the catalog of " + org + " is not valid; run 'hookline catalog apply' again", e);
+    }
   }
 
   private static String estimate(long seconds, int done, int all) {

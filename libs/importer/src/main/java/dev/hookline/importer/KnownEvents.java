@@ -23,7 +23,9 @@ public final class KnownEvents {
   private final Set<Long> imported = new HashSet<>();
   private Instant firstWebhook = Instant.MAX;
 
-  private KnownEvents() {}
+  private long stored;
+
+  KnownEvents() {}
 
   /** Reads the keys of all events. */
   public static KnownEvents all(ClickHouseClient clickHouse, String org, EventKeys keys) {
@@ -75,6 +77,7 @@ public final class KnownEvents {
   }
 
   private void addStored(long key, boolean wasImported) {
+    stored++;
     unmatched.merge(key, 1, Integer::sum);
     if (wasImported) {
       imported.add(key);
@@ -96,9 +99,18 @@ public final class KnownEvents {
   }
 
   private boolean match(long key) {
-    boolean found = unmatched.containsKey(key);
-    unmatched.computeIfPresent(key, (same, count) -> count == 1 ? null : count - 1);
+    boolean found = unmatched.getOrDefault(key, 0) > 0;
+    unmatched.computeIfPresent(key, (same, count) -> Math.max(0, count - 1));
     return found;
+  }
+
+  /** How many keys were stored before this import. */
+  long stored() {
+    return stored;
+  }
+
+  boolean isStored(EventKey key) {
+    return unmatched.containsKey(key.number());
   }
 
   /** Whether an earlier import sent any of the events. */

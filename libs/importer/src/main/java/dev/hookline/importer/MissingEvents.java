@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.gateway.OutgoingDelivery;
+import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.importer.api.ApiException;
 import dev.hookline.provider.EventKey;
 import java.time.Instant;
@@ -18,6 +19,7 @@ public final class MissingEvents {
   private final Instant until;
   private final Consumer<OutgoingDelivery> gateway;
   private long sent;
+  private StepRun step = new StepRun(Catalog.DEFAULT, Instant.EPOCH, line -> {});
 
   /**
    * Creates a filter that has sent nothing yet.
@@ -59,6 +61,20 @@ public final class MissingEvents {
     }
   }
 
+  void begin(StepRun next) {
+    step = next;
+  }
+
+  /** The step that is running. */
+  public StepRun step() {
+    return step;
+  }
+
+  /** Whether this event was stored before the import began. It must be one that cannot repeat. */
+  public boolean isStored(String eventType, JsonNode payload) {
+    return known.isStored(keyOf(eventType, payload.toString()));
+  }
+
   /** Whether an earlier import sent this event, and so everything that it offered before. */
   public boolean wasImported(String eventType, JsonNode payload) {
     return known.wasImported(keyOf(eventType, payload.toString()));
@@ -67,7 +83,7 @@ public final class MissingEvents {
   private EventKey keyOf(String eventType, String json) {
     List<EventKey> found = keys.of(eventType, json);
     if (found.isEmpty()) {
-      throw ApiException.retryable(
+      throw ApiException.permanent(
           "a response lacks the id or the time of a " + eventType + " event");
     }
     return found.get(0);

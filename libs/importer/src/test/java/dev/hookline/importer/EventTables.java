@@ -16,12 +16,16 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Real tables, filled by the job's normalizer. Nothing drops duplicates on the way. */
 public final class EventTables implements AutoCloseable {
 
   public final ClickHouseClient writer;
 
+  final ClickHouseClient analyst;
+
+  private final @Nullable RunningStack stack;
   private final String database;
   private final EventRows rows = new EventRows();
 
@@ -38,6 +42,17 @@ public final class EventTables implements AutoCloseable {
     this.database = database;
     this.writer =
         new ClickHouseClient(url, EmbeddedClickHouse.WRITER, server.writerPassword(), database);
+    this.analyst =
+        new ClickHouseClient(url, MigrationSettings.ANALYST, server.analystPassword(), database);
+    this.stack = null;
+  }
+
+  /** The tables of a stack, filled through its gateway, Kafka and the job. */
+  EventTables(RunningStack stack) throws IOException {
+    this.stack = stack;
+    this.database = MigrationSettings.DEFAULT_DATABASE;
+    this.writer = stack.clickHouse("writer");
+    this.analyst = stack.clickHouse("analyst");
   }
 
   public static OutgoingDelivery delivery(String org, Webhook webhook) {
@@ -53,6 +68,10 @@ public final class EventTables implements AutoCloseable {
 
   /** Adds an event, which is a row after {@link #flush}. */
   public void add(OutgoingDelivery delivery, Instant receivedAt) {
+    if (stack != null) {
+      stack.send(delivery);
+      return;
+    }
     NormalizedEvent event =
         EventRows.normalize(delivery.identity(), delivery.eventType(), delivery.body(), receivedAt);
     // The view of the hours counts late events itself.
@@ -62,13 +81,21 @@ public final class EventTables implements AutoCloseable {
   }
 
   public void flush() {
-    rows.flush(sql -> writer.text(sql, "TSV"));
+    if (stack == null) {
+      rows.flush(sql -> writer.text(sql, "TSV"));
+    } else {
+      stack.awaitRows(writer);
+    }
   }
 
   /** Does the worker's part. */
   void updateFacts() {
     flush();
-    FactStore.updateAll(writer);
+    if (stack == null) {
+      FactStore.updateAll(writer);
+    } else {
+      stack.awaitFacts(writer);
+    }
   }
 
   /** Imports into these tables. The listener sees each event after it is stored. */
@@ -94,6 +121,10 @@ public final class EventTables implements AutoCloseable {
 
   @Override
   public void close() {
-    writer.text("DROP DATABASE " + database, "TSV");
+    if (stack == null) {
+      writer.text("DROP DATABASE " + database, "TSV");
+    } else {
+      stack.close();
+    }
   }
 }

@@ -3,7 +3,6 @@ package dev.hookline.importer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.console.panel.Cell;
 import dev.hookline.console.panel.PanelFilter;
 import dev.hookline.console.panel.PanelReader;
@@ -12,14 +11,13 @@ import dev.hookline.importer.github.GitHubImport;
 import dev.hookline.importer.jira.JiraImport;
 import dev.hookline.importer.standin.ApiDescriptions;
 import dev.hookline.importer.standin.ApiStandIn;
-import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Panel;
 import dev.hookline.schema.Panels;
 import dev.hookline.simulator.organisation.OrganisationHistory;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.io.IOException;
-import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -60,7 +58,11 @@ class ImportedNumbersIT {
     api.pageSize = Math.min(100, REPOSITORIES);
     api.graphQl.maxPageSize = 20;
     api.requestsPerHour = Math.min(5_000, WEBHOOKS / 10);
-    tables = new EventTables(STACK.clickHouse(), "imported_numbers");
+    String home = System.getProperty("import.stack");
+    tables =
+        home == null
+            ? new EventTables(STACK.clickHouse(), "imported_numbers")
+            : new EventTables(new RunningStack(Path.of(home)));
     Random random = new Random(1);
     new OrganisationHistory(1, END)
         .span(SPAN)
@@ -92,10 +94,11 @@ class ImportedNumbersIT {
     api.jira.cloud = org.equals("imported");
     for (ImportPlan plan :
         List.of(
-            GitHubImport.plan(api.client(line -> {}), List.of(), Instant.EPOCH),
+            GitHubImport.plan(api.client(line -> {}), List.of(), Instant.EPOCH, /* jobs= */ true),
             JiraImport.plan(api.jira.client(), List.of(), LocalDate.EPOCH))) {
       api.sleep(Duration.ofHours(1));
       api.requests.set(0);
+      Files.deleteIfExists(directory.resolve(org + ".complete"));
       Importer.Result result = tables.runImport(org, plan, directory, delivery -> {});
       System.out.printf(
           "%s from %s in %s requests: %s%n", org, plan.keys().source(), api.requests, result);
@@ -136,13 +139,7 @@ class ImportedNumbersIT {
 
   @Test
   void panelsEqualThoseFromWebhooks() {
-    ClickHouseClient analyst =
-        new ClickHouseClient(
-            URI.create(STACK.clickHouse().httpUrl()),
-            MigrationSettings.ANALYST,
-            STACK.clickHouse().analystPassword(),
-            "imported_numbers");
-    PanelReader reader = new PanelReader(analyst, People.VISIBLE);
+    PanelReader reader = new PanelReader(tables.analyst, People.VISIBLE);
     assertThat(Panels.all().values())
         .filteredOn(panel -> !panel.page().equals("data"))
         .allSatisfy(

@@ -16,6 +16,7 @@ import dev.hookline.simulator.organisation.PullRequest;
 import dev.hookline.testsupport.junit.RecordingGateway;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.time.LocalDate;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -24,6 +25,11 @@ class ImporterIT extends SmallOrganisation {
 
   private PullRequest pullRequest(int days) {
     return shop.pullRequest(ada, daysAgo(days), "b" + days, shop.commit(ada, daysAgo(days), "a"));
+  }
+
+  private Importer.Result runFully() throws IOException {
+    Files.delete(directory.resolve(org + ".complete"));
+    return run(plan());
   }
 
   private List<String> kinds() {
@@ -52,9 +58,20 @@ class ImporterIT extends SmallOrganisation {
 
     assertThat(run(plan()).sent()).isZero();
     assertThat(sent).doesNotHaveDuplicates();
-    assertThat(api.exchanges).noneMatch(exchange -> exchange.route().endsWith("graphql"));
+    assertThat(api.exchanges).noneMatch(exchange -> exchange.route().endsWith("/activity"));
     assertThat(ApiDescriptions.restViolations(api.exchanges)).isEmpty();
-    assertThat(run(plan()).present()).as("the next import reads everything").isEqualTo(5);
+    assertThat(run(plan()).present()).as("the next import reads only what is new").isZero();
+  }
+
+  @Test
+  void aRepeatedImportReadsEverythingAgainAfterEventsWereLost() throws IOException {
+    shop.issue(ada, daysAgo(9), "Bug");
+    run(plan());
+    tables.lines(
+        "ALTER TABLE normalized_events DELETE WHERE org = '%s' SETTINGS mutations_sync = 2"
+            .formatted(org));
+
+    assertThat(run(plan()).sent()).isOne();
   }
 
   @Test
@@ -65,11 +82,8 @@ class ImporterIT extends SmallOrganisation {
     shop.rename(ada, daysAgo(1), "store");
     api.github.delete("old");
 
-    assertThat(run(plan).skipped())
-        .isNotEmpty()
-        .allMatch(line -> line.contains("acme/old returned 404"));
-    assertThat(tables.lines("SELECT repo_name FROM v_events WHERE org = '" + org + "'"))
-        .containsExactly("acme/store", "acme/store");
+    assertThat(run(plan).skipped()).isNotEmpty().allMatch(line -> line.contains(" of acme/old: "));
+    assertThat(kinds()).containsExactly("issues:opened", "issues:labeled");
   }
 
   @Test
@@ -111,7 +125,7 @@ class ImporterIT extends SmallOrganisation {
 
     run(GitHubImport.plan(api.client(line -> {}), List.of("shop"), daysAgo(10)));
 
-    assertThat(kinds()).containsExactly("push", "pull_request:opened", "pull_request:closed");
+    assertThat(kinds()).containsExactly("pull_request:opened", "pull_request:closed", "push");
   }
 
   @Test
@@ -135,7 +149,7 @@ class ImporterIT extends SmallOrganisation {
     receive(webhooks.get(3), daysAgo(8));
 
     run(plan());
-    run(plan());
+    runFully();
 
     assertThat(kinds()).containsExactly("issues:opened", "issues:reopened", "issues:closed");
   }
@@ -175,7 +189,7 @@ class ImporterIT extends SmallOrganisation {
         "ALTER TABLE normalized_events UPDATE payload = NULL WHERE org = '%s' SETTINGS mutations_sync = 2"
             .formatted(org));
 
-    assertThat(run(plan())).extracting("sent", "present").containsExactly(0L, first.present() + 2);
+    assertThat(runFully()).extracting("sent", "present").containsExactly(0L, first.present() + 2);
   }
 
   @Test
@@ -189,7 +203,7 @@ class ImporterIT extends SmallOrganisation {
     tables.lines(
         "INSERT INTO reject_decisions (reason, decision) SELECT 'invalid_header', 'dropped'");
     assertThat(tables.lines("SELECT state FROM v_rejected_events")).containsOnly("dropped");
-    assertThat(run(plan()).sent()).isZero();
+    assertThat(runFully().sent()).isZero();
   }
 
   @Test

@@ -8,7 +8,7 @@ import java.time.Instant;
  * @param repoId repository or project
  * @param issueId issue
  * @param at when it changed
- * @param field status or resolution
+ * @param field status, resolution or {@link #INITIAL_STATUS}
  * @param fromId id of the value before
  * @param toId id of the value after
  * @param fromName name of the value before
@@ -27,6 +27,9 @@ public record IssueTransition(
     String toName,
     String toCategory)
     implements ModelObject {
+
+  /** The field of a row that is no change. It names the category of a new issue's status. */
+  public static final String INITIAL_STATUS = "initial_status";
 
   public IssueTransition {
     field = Limits.text(field);

@@ -64,7 +64,7 @@ final class IssueHistories {
           h.expect("SELECT assignee_id FROM v_issues", h.bob.accountId());
           h.expect(
               "SELECT from_name, from_category, to_category, from_seconds FROM v_issue_transitions ORDER BY at",
-              "To Do - indeterminate 3600",
+              "To Do new indeterminate 3600",
               "In Progress indeterminate done 10800");
           h.expectPanel(
               "time-in-status", "status, median_seconds", "In Progress 10800", "To Do 3600");

@@ -40,10 +40,7 @@ final class Branches {
 
   /** Returns the pushes to its branch since the previous merge from it, or its later creation. */
   List<BranchPush> pushesOf(PullRequestHistory request) {
-    if (request.isFromFork()) {
-      return List.of();
-    }
-    String branch = request.latest().headRef();
+    String branch = request.branch();
     List<PullRequestHistory> merges = byBranch.getOrDefault(branch, List.of());
     int earlier = Timeline.countBefore(merges, PullRequestHistory::end, request.end());
     Instant since = earlier == 0 ? Instant.MIN : merges.get(earlier - 1).end();

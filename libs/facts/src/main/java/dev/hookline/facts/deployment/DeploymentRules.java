@@ -135,6 +135,11 @@ final class DeploymentRules {
         failures.add(status.at());
       }
     }
+    // After 90 days GitHub keeps only the last status. Only a success is ever taken over.
+    if (statuses.stream().allMatch(status -> status.state().equals("inactive"))) {
+      state = "success";
+      successes.add(createdAt);
+    }
     String environment = last.environment().isEmpty() ? rule.environment() : last.environment();
     boolean isProduction =
         isProduction(

@@ -72,11 +72,9 @@ final class Edges {
     if (request.mergedAt() != null) {
       graph.addEdge(request.sha(), request.latest().headSha());
     }
-    if (!request.isFromFork()) {
-      statesByBranch
-          .computeIfAbsent(request.latest().headRef(), branch -> new ArrayList<>())
-          .addAll(request.states());
-    }
+    statesByBranch
+        .computeIfAbsent(request.branch(), branch -> new ArrayList<>())
+        .addAll(request.states());
   }
 
   private void addPush(BranchPush push, String previous) {

@@ -37,6 +37,16 @@ public record PullRequestHistory(
     return latest.headRepoId() != latest.repoId();
   }
 
+  /** Returns the branch whose pushes have its commits. */
+  public String branch() {
+    return isFromFork() ? forkBranch(latest.number()) : latest.headRef();
+  }
+
+  /** Returns the branch under which an import reports the commits from a fork. */
+  public static String forkBranch(long number) {
+    return "pull/" + number + "/head";
+  }
+
   /** Returns when it was merged or closed; {@link Instant#MAX} while it is open. */
   public Instant end() {
     if (mergedAt != null) {

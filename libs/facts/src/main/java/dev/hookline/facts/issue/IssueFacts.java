@@ -48,8 +48,12 @@ public record IssueFacts(List<IssueFact> issues, List<IssueTransitionFact> trans
     for (IssueTransition transition : transitions.stream().sorted(BY_TIME).toList()) {
       List<IssueTransition> history = byIssue.get(transition.issueId());
       if (history != null) {
-        history.add(transition);
-        if (transition.field().equals("status") && CATEGORIES.contains(transition.toCategory())) {
+        boolean isInitial = transition.field().equals(IssueTransition.INITIAL_STATUS);
+        if (!isInitial) {
+          history.add(transition);
+        }
+        if ((isInitial || transition.field().equals("status"))
+            && CATEGORIES.contains(transition.toCategory())) {
           categories.put(transition.toId(), transition.toCategory());
         }
       }

@@ -128,7 +128,7 @@ final class ApiClient {
           throw HooklineException.error(problem + "; check the token or the key");
         }
       } else if (response.isPermanentError()) {
-        throw ApiException.permanent(problem);
+        throw new ApiException(problem, true, response.status());
       } else if (++failures < MAX_FAILURES) {
         long seconds = 1L << (failures - 1);
         log.accept(problem + "; next attempt in " + seconds + " s");

@@ -8,8 +8,8 @@ import java.time.format.DateTimeParseException;
 import java.util.regex.Pattern;
 
 /**
- * Reads required fields of a response. Each method throws {@link ApiException} if its field is
- * missing.
+ * Reads required fields of a response. Each method throws a permanent {@link ApiException} if its
+ * field is missing.
  */
 public final class ApiFields {
   private static final Pattern OFFSET_WITHOUT_COLON = Pattern.compile("([+-]\\d\\d)(\\d\\d)$");
@@ -20,7 +20,7 @@ public final class ApiFields {
   public static String text(JsonNode node, String pointer) {
     String text = node.at(pointer).asText("");
     if (text.isEmpty()) {
-      throw ApiException.retryable("a response lacks the field " + pointer);
+      throw ApiException.permanent("a response lacks the field " + pointer);
     }
     return text;
   }
@@ -29,7 +29,7 @@ public final class ApiFields {
   public static long id(JsonNode node, String pointer) {
     long id = node.at(pointer).asLong();
     if (id <= 0) {
-      throw ApiException.retryable("a response has no id in the field " + pointer);
+      throw ApiException.permanent("a response has no id in the field " + pointer);
     }
     return id;
   }
@@ -41,7 +41,7 @@ public final class ApiFields {
               OFFSET_WITHOUT_COLON.matcher(text(node, pointer)).replaceFirst("$1:$2"))
           .toInstant();
     } catch (DateTimeParseException e) {
-      throw ApiException.retryable("a response has no time in the field " + pointer);
+      throw ApiException.permanent("a response has no time in the field " + pointer);
     }
   }
 
@@ -50,6 +50,6 @@ public final class ApiFields {
     if (node instanceof ObjectNode object) {
       return object.deepCopy();
     }
-    throw ApiException.retryable("a response has " + node.getNodeType() + " instead of an object");
+    throw ApiException.permanent("a response has " + node.getNodeType() + " instead of an object");
   }
 }

@@ -7,14 +7,17 @@ import dev.hookline.config.Secret;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 public final class GitHubApi {
   /** Later versions have no merge_commit_sha and no assignee. */
   private static final String VERSION = "2022-11-28";
+
+  /** An error that may be transient is accepted in one field after this many attempts. */
+  private static final int MAX_FIELD_FAILURES = 5;
 
   private final String owner;
   private final boolean enterpriseServer;
@@ -80,9 +86,12 @@ public final class GitHubApi {
   /** The id of the App's installation in the organisation; empty with a token. */
   public Optional<Long> installation() {
     if (app.isPresent() && installation == 0) {
+      Function<String, Long> read =
+          account ->
+              ApiFields.id(
+                  app.get().get(account + "/installation", JsonNode::isObject).body(), "/id");
       installation =
-          ApiFields.id(
-              app.get().get(organisation() + "/installation", JsonNode::isObject).body(), "/id");
+          orOfUser(() -> read.apply(organisation()), () -> read.apply("/users/" + owner));
     }
     return app.map(any -> installation);
   }
@@ -97,11 +106,49 @@ public final class GitHubApi {
     return "/repos/" + (name.contains("/") ? name : owner + "/" + name);
   }
 
-  /** The full names of the organisation's repositories. */
+  /** The full names of the repositories of the organisation or personal account. */
   public List<String> repositories() {
-    return list(organisation() + "/repos?sort=created&direction=asc")
+    return listRepositories().stream()
         .map(repository -> ApiFields.text(repository, "/full_name"))
         .toList();
+  }
+
+  /** The repositories of the organisation or personal account. */
+  public List<JsonNode> listRepositories() {
+    return orOfUser(
+        () -> list(organisation() + "/repos?sort=created&direction=asc").toList(),
+        this::repositoriesOfUser);
+  }
+
+  /** A user's own list has only the public repositories. */
+  private List<JsonNode> repositoriesOfUser() {
+    Map<String, JsonNode> byName = new LinkedHashMap<>();
+    Stream.concat(
+            list("/users/" + owner + "/repos"),
+            app.isPresent()
+                ? list("/installation/repositories", "/repositories")
+                : list("/user/repos?affiliation=owner,collaborator"))
+        .forEach(repository -> byName.put(ApiFields.text(repository, "/full_name"), repository));
+    byName
+        .keySet()
+        .removeIf(name -> !name.regionMatches(true, 0, owner + "/", 0, owner.length() + 1));
+    return List.copyOf(byName.values());
+  }
+
+  /** The paths of an organisation return 404 for a personal account. */
+  private static <T> T orOfUser(Supplier<T> ofOrganisation, Supplier<T> ofUser) {
+    try {
+      return ofOrganisation.get();
+    } catch (ApiException first) {
+      if (first.status() != 404) {
+        throw first;
+      }
+      try {
+        return ofUser.get();
+      } catch (ApiException second) {
+        throw second.status() == 404 ? first : second;
+      }
+    }
   }
 
   /** GitHub's time. It is the local time until the first response. */
@@ -147,23 +194,36 @@ public final class GitHubApi {
   }
 
   /**
-   * Runs a GraphQL query. A response with errors is not used: its data may be partial.
+   * Runs a GraphQL query. A response is not used if an error may have cut its data short.
    *
    * @param request computes the query from the number of failed attempts, because a slow query gets
    *     a 502
-   * @return the object at the JSON pointer
+   * @param pointer where the response must have an object or a list
+   * @return the response; each of its {@code errors} has the path of a field that is null
    */
   public JsonNode query(IntFunction<String> request, String pointer) {
+    AtomicInteger failed = new AtomicInteger();
     return client
         .send(
             "POST",
             enterpriseServer ? "/../graphql" : "/graphql",
-            request,
+            failures -> {
+              failed.set(failures);
+              return request.apply(failures);
+            },
             body ->
-                body.path("errors").valueStream().allMatch(GitHubApi::isAboutFiles)
-                    && body.at(pointer).isObject())
-        .body()
-        .at(pointer);
+                body.at(pointer).isContainerNode()
+                    && body.path("errors")
+                        .valueStream()
+                        .allMatch(error -> isFinal(error, failed.get())))
+        .body();
+  }
+
+  private static boolean isFinal(JsonNode error, int failures) {
+    return !error.path("path").isEmpty()
+        && (failures >= MAX_FIELD_FAILURES
+            || isAboutFiles(error)
+            || Set.of("FORBIDDEN", "NOT_FOUND").contains(error.path("type").asText()));
   }
 
   /** The files of a huge pull request may never be listed. They only determine its service. */

@@ -1,112 +1,128 @@
 package dev.hookline.importer.github;
 
 import static dev.hookline.importer.Payloads.object;
-import static dev.hookline.importer.api.ApiFields.copy;
-import static dev.hookline.importer.api.ApiFields.id;
 import static dev.hookline.importer.api.ApiFields.text;
-import static dev.hookline.importer.api.ApiFields.time;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.importer.EventKeys;
 import dev.hookline.importer.ImportPlan;
 import dev.hookline.importer.MissingEvents;
+import dev.hookline.importer.api.ApiException;
 import dev.hookline.importer.api.GitHubApi;
 import dev.hookline.provider.github.GitHubProvider;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Plans the import of a GitHub organisation. */
 public final class GitHubImport {
-  private static final List<Map.Entry<String, Consumer<RepositoryEvents>>> KINDS =
+  private record Kind(String name, Consumer<RepositoryEvents> work) {}
+
+  /** What the DORA metrics need. */
+  private static final List<Kind> DELIVERY =
       List.of(
-          Map.entry("pull requests", repository -> new PullRequestEvents(repository).offerAll()),
-          Map.entry("pushes", PushEvents::offerAll),
-          Map.entry("deployments", GitHubImport::deployments),
-          Map.entry("releases", GitHubImport::releases),
-          Map.entry("issues", IssueEvents::offerAll),
-          Map.entry("workflow runs", WorkflowEvents::offerAll));
+          new Kind("changes", PushEvents::offerWithPullRequests),
+          new Kind("deployments", DeploymentEvents::offerAll),
+          new Kind("tags", ReleaseEvents::offerTags),
+          new Kind("releases", ReleaseEvents::offerReleases),
+          new Kind(
+              "deploying runs", repository -> new WorkflowEvents(repository).offerDeployingRuns()),
+          new Kind("incidents", IssueEvents::offerIncidents));
+
+  private static final List<Kind> CONVERSATIONS =
+      List.of(
+          new Kind("review comments", PullRequestEvents::offerReviewComments),
+          new Kind("issues", IssueEvents::offerOthers));
+
+  private static final List<Kind> RUNS =
+      List.of(new Kind("workflow runs", repository -> new WorkflowEvents(repository).offerRuns()));
+  private static final List<Kind> JOBS =
+      List.of(new Kind("jobs", repository -> new WorkflowEvents(repository).offerJobs()));
 
   private GitHubImport() {}
 
-  /**
-   * Lists the steps.
-   *
-   * @param repositories their names; empty: all
-   * @param since objects that have not changed since then are left out
-   */
+  /** Lists the steps, without the optional jobs. */
   public static ImportPlan plan(GitHubApi api, List<String> repositories, Instant since) {
-    api.get(api.organisation()); // verifies the credentials, and sets the clock
-    Map<String, JsonNode> byName = new HashMap<>();
+    return plan(api, repositories, since, /* jobs= */ false);
+  }
+
+  /**
+   * Lists the steps. What the DORA metrics need comes first, for all repositories.
+   *
+   * @param repositories their names; empty: all, the most recently pushed first
+   * @param since objects that have not changed since then are left out
+   * @param jobs whether to read the jobs of every workflow run, at one request for each run
+   */
+  public static ImportPlan plan(
+      GitHubApi api, List<String> repositories, Instant since, boolean jobs) {
     List<ImportPlan.Step> steps = new ArrayList<>();
-    steps.add(new ImportPlan.Step("teams", events -> teams(api, events)));
-    for (String name : repositories.isEmpty() ? api.repositories() : repositories) {
-      for (var kind : KINDS) {
-        steps.add(
-            new ImportPlan.Step(
-                kind.getKey() + " of " + name,
-                events -> {
-                  JsonNode repository = byName.computeIfAbsent(api.repository(name), api::get);
-                  kind.getValue().accept(new RepositoryEvents(api, repository, since, events));
-                }));
+    if (isOrganisation(api)) {
+      steps.add(new ImportPlan.Step("teams", events -> teams(api, events)));
+    }
+    Map<String, JsonNode> listed = new LinkedHashMap<>();
+    if (repositories.isEmpty()) {
+      api.listRepositories().stream()
+          .sorted(
+              Comparator.comparing((JsonNode one) -> one.path("pushed_at").asText("")).reversed())
+          .forEach(one -> listed.put(text(one, "/full_name"), one));
+    }
+    List<String> names = repositories.isEmpty() ? List.copyOf(listed.keySet()) : repositories;
+    Map<String, Map<String, ObjectNode>> pullRequests = new HashMap<>();
+    for (List<Kind> phase : List.of(DELIVERY, CONVERSATIONS, RUNS, jobs ? JOBS : List.<Kind>of())) {
+      for (String name : names) {
+        Function<MissingEvents, RepositoryEvents> open =
+            events ->
+                new RepositoryEvents(
+                    api,
+                    listed.computeIfAbsent(name, any -> api.get(api.repository(name))),
+                    since,
+                    events,
+                    pullRequests.computeIfAbsent(name, any -> new HashMap<>()));
+        for (Kind kind : phase) {
+          steps.add(
+              new ImportPlan.Step(
+                  kind.name() + " of " + name, events -> kind.work().accept(open.apply(events))));
+        }
       }
     }
     return new ImportPlan(
         new EventKeys(GitHubProvider.NAME), api.now(), api.deliveryRetention(), steps);
   }
 
+  /** Also verifies the credentials, and sets the clock. */
+  private static boolean isOrganisation(GitHubApi api) {
+    api.installation();
+    try {
+      api.get(api.organisation());
+      return true;
+    } catch (ApiException e) {
+      if (e.status() != 404) {
+        throw e;
+      }
+      return false;
+    }
+  }
+
   private static void teams(GitHubApi api, MissingEvents events) {
     for (JsonNode team : api.list(api.organisation() + "/teams").toList()) {
-      api.list(api.organisation() + "/teams/" + text(team, "/slug") + "/members")
-          .forEach(
-              member ->
-                  events.offer(
-                      "membership",
-                      Instant.EPOCH,
-                      object("action", "added", "scope", "team", "team", team, "member", member)));
+      events.step().attempt("team " + team.path("slug").asText(), () -> members(api, team, events));
     }
   }
 
-  private static void deployments(RepositoryEvents repository) {
-    repository
-        .list("/deployments")
-        .filter(deployment -> !time(deployment, "/updated_at").isBefore(repository.since()))
-        .forEach(deployment -> deployment(repository, deployment));
-  }
-
-  private static void deployment(RepositoryEvents repository, JsonNode deployment) {
-    repository.offer(
-        "deployment",
-        time(deployment, "/created_at"),
-        deployment.path("creator"),
-        object("action", "created", "deployment", deployment));
-    for (JsonNode status :
-        repository.list("/deployments/" + id(deployment, "/id") + "/statuses").toList()) {
-      // GitHub sends no webhook for this state.
-      if (!text(status, "/state").equals("inactive")) {
-        repository.offer(
-            "deployment_status",
-            time(status, "/created_at"),
-            status.path("creator"),
-            object("action", "created", "deployment", deployment, "deployment_status", status));
-      }
-    }
-  }
-
-  private static void releases(RepositoryEvents repository) {
-    repository
-        .list("/releases")
-        .filter(release -> release.hasNonNull("published_at"))
-        .filter(release -> !time(release, "/published_at").isBefore(repository.since()))
+  private static void members(GitHubApi api, JsonNode team, MissingEvents events) {
+    api.list(api.organisation() + "/teams/" + text(team, "/slug") + "/members")
         .forEach(
-            release ->
-                repository.offer(
-                    "release",
-                    time(release, "/published_at"),
-                    release.path("author"),
-                    object("action", "published", "release", copy(release).without("assets"))));
+            member ->
+                events.offer(
+                    "membership",
+                    Instant.EPOCH,
+                    object("action", "added", "scope", "team", "team", team, "member", member)));
   }
 }

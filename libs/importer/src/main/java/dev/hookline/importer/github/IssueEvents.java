@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The events of issues, and the comments on issues and pull requests. */
 final class IssueEvents {
@@ -22,32 +23,59 @@ final class IssueEvents {
 
   private IssueEvents() {}
 
-  static void offerAll(RepositoryEvents repository) {
+  static void offerIncidents(RepositoryEvents repository) {
+    repository.forEach(
+        "issue",
+        list(repository).filter(issue -> isIncident(repository, issue)),
+        issue -> issue(repository, issue));
+  }
+
+  /** Offers the other issues, and all comments. */
+  static void offerOthers(RepositoryEvents repository) {
     Map<String, JsonNode> byNumber = new HashMap<>();
-    repository
-        .list("/issues?state=all&" + repository.changedSince())
-        .forEach(
-            issue -> {
-              ObjectNode summary = copy(issue).retain("id", "number", "html_url", "pull_request");
-              summary.set("user", object("id", issue.at("/user/id")));
-              byNumber.put(text(issue, "/number"), summary);
-              if (!issue.hasNonNull("pull_request")) {
-                issue(repository, issue);
-              }
-            });
-    repository
-        .list("/issues/comments?" + repository.changedSince())
-        .forEach(
-            comment -> {
-              JsonNode issue = byNumber.get(RepositoryEvents.number(comment, "/issue_url"));
-              if (issue != null) {
-                repository.offer(
-                    "issue_comment",
-                    time(comment, "/created_at"),
-                    comment.path("user"),
-                    object("action", "created", "issue", issue, "comment", comment));
-              }
-            });
+    repository.forEach(
+        "issue",
+        list(repository),
+        issue -> {
+          ObjectNode summary = copy(issue).retain("id", "number", "html_url", "pull_request");
+          summary.set("user", object("id", issue.at("/user/id")));
+          byNumber.put(text(issue, "/number"), summary);
+          if (!issue.hasNonNull("pull_request") && !isIncident(repository, issue)) {
+            issue(repository, issue);
+          }
+        });
+    if (byNumber.isEmpty()) {
+      return;
+    }
+    // Newest first, because GitHub ends a long list early.
+    repository.forEach(
+        "comment",
+        repository.list("/issues/comments?sort=created&direction=desc&since=" + repository.since()),
+        comment -> {
+          JsonNode issue = byNumber.get(RepositoryEvents.number(comment, "/issue_url"));
+          if (issue != null) {
+            repository.offer(
+                "issue_comment",
+                time(comment, "/created_at"),
+                comment.path("user"),
+                object("action", "created", "issue", issue, "comment", comment));
+          }
+        });
+  }
+
+  /** In this order new issues shift no page. */
+  private static Stream<JsonNode> list(RepositoryEvents repository) {
+    return repository.list(
+        "/issues?state=all&sort=created&direction=asc&since=" + repository.since());
+  }
+
+  private static boolean isIncident(RepositoryEvents repository, JsonNode issue) {
+    return !issue.hasNonNull("pull_request")
+        && repository
+            .catalog()
+            .incidents()
+            .matches(
+                issue.at("/type/name").asText(), issue.path("labels").findValuesAsText("name"));
   }
 
   private static void issue(RepositoryEvents repository, JsonNode issue) {
@@ -57,7 +85,7 @@ final class IssueEvents {
             .filter(change -> ACTIONS.contains(change.path("event").asText()))
             .sorted(Comparator.comparing(change -> time(change, "/created_at")))
             .toList();
-    ObjectNode state = copy(issue).remove(List.of("closed_by", "state_reason"));
+    ObjectNode state = copy(issue).without("closed_by");
     change(
         repository,
         state,
@@ -94,7 +122,9 @@ final class IssueEvents {
       state.put("state", "open").putNull("closed_at");
     }
     ObjectNode payload = copy(change).retain("label", "assignee").put("action", action);
-    payload.set("issue", state.put("updated_at", at.toString()));
+    ObjectNode issue = state.deepCopy().put("updated_at", at.toString());
+    // The reason, such as not planned, belongs to the closed issue.
+    payload.set("issue", issue.hasNonNull("closed_at") ? issue : issue.without("state_reason"));
     repository.offer("issues", at, change.path("actor"), payload);
   }
 }

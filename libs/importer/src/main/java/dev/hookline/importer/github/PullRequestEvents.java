@@ -5,13 +5,11 @@ import static dev.hookline.importer.api.ApiFields.copy;
 import static dev.hookline.importer.api.ApiFields.id;
 import static dev.hookline.importer.api.ApiFields.text;
 import static dev.hookline.importer.api.ApiFields.time;
+import static dev.hookline.importer.github.GraphQl.account;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -34,41 +32,57 @@ final class PullRequestEvents {
           "reopened");
 
   private final RepositoryEvents repository;
-  private final Map<String, ObjectNode> byNumber = new HashMap<>();
 
   PullRequestEvents(RepositoryEvents repository) {
     this.repository = repository;
   }
 
-  void offerAll() {
-    new PullRequestPages(repository).forEach(this::pullRequest);
-    repository.list("/pulls/comments?" + repository.changedSince()).forEach(this::reviewComment);
+  static void offerReviewComments(RepositoryEvents repository) {
+    Map<String, ObjectNode> byNumber = repository.pullRequests();
+    if (byNumber.isEmpty()) { // An earlier process may have read them.
+      new PullRequestPages(repository)
+          .forEach(node -> byNumber.put(text(node, "/number"), summary(node)));
+    }
+    if (!byNumber.isEmpty()) {
+      repository.forEach(
+          "comment",
+          repository.list(
+              "/pulls/comments?sort=created&direction=desc&since=" + repository.since()),
+          new PullRequestEvents(repository)::reviewComment);
+    }
+    byNumber.clear();
   }
 
-  private void pullRequest(JsonNode node) {
-    ObjectNode summary =
-        object(
-            "id",
-            id(node, "/fullDatabaseId"),
-            "number",
-            id(node, "/number"),
-            "html_url",
-            node.path("url"),
-            "user",
-            account(node.path("author")),
-            "created_at",
-            time(node, "/createdAt"));
-    byNumber.put(text(node, "/number"), summary);
-    firstCommit(node);
+  private static ObjectNode summary(JsonNode node) {
+    return object(
+        "id",
+        id(node, "/fullDatabaseId"),
+        "number",
+        id(node, "/number"),
+        "html_url",
+        node.path("url"),
+        "user",
+        account(node.path("author")),
+        "created_at",
+        time(node, "/createdAt"));
+  }
+
+  void offer(JsonNode node) {
+    ObjectNode summary = summary(node);
+    repository.pullRequests().put(text(node, "/number"), summary);
     transitions(node, full(node, summary));
     for (JsonNode review : node.at("/reviews/nodes")) {
-      String state = text(review, "/state").toLowerCase(Locale.ROOT);
-      if (!state.equals("pending")) {
-        review("submitted", time(review, "/submittedAt"), review, state, summary);
-      }
-      if (state.equals("dismissed")) {
-        review("dismissed", time(review, "/updatedAt"), review, state, summary);
-      }
+      repository.attempt("a review of pull request", node, () -> review(review, summary));
+    }
+  }
+
+  private void review(JsonNode review, ObjectNode summary) {
+    String state = text(review, "/state").toLowerCase(Locale.ROOT);
+    if (!state.equals("pending")) {
+      review("submitted", time(review, "/submittedAt"), review, state, summary);
+    }
+    if (state.equals("dismissed")) {
+      review("dismissed", time(review, "/updatedAt"), review, state, summary);
     }
   }
 
@@ -80,10 +94,13 @@ final class PullRequestEvents {
         object(
             "ref",
             node.path("headRefName"),
+            "sha",
+            node.path("headRefOid"),
             "repo",
             headId.isNumber() ? object("id", headId) : null));
     full.set("base", object("ref", node.path("baseRefName")));
     full.set("title", node.get("title"));
+    full.set("body", node.get("body"));
     full.set("additions", node.get("additions"));
     full.set("deletions", node.get("deletions"));
     full.set("changed_files", node.get("changedFiles"));
@@ -133,30 +150,6 @@ final class PullRequestEvents {
         "pull_request", at, account(actor), object("action", action, "pull_request", state));
   }
 
-  /** The lead time starts with this commit. As with webhooks, pushes to forks stay unknown. */
-  private void firstCommit(JsonNode node) {
-    String branch = text(node, "/headRefName");
-    if (node.at("/headRepository/databaseId").asLong() != id(repository.repository(), "/id")
-        || branch.equals(text(repository.repository(), "/default_branch"))) {
-      return;
-    }
-    node.path("commits").findValues("commit").stream()
-        .min(Comparator.comparing(commit -> time(commit, "/authoredDate")))
-        .map(
-            commit ->
-                PushEvents.commit(
-                    text(commit, "/oid"),
-                    time(commit, "/authoredDate"),
-                    node.path("files").findValuesAsText("path")))
-        .ifPresent(
-            commit ->
-                repository.offer(
-                    "push",
-                    time(node, "/createdAt"),
-                    account(node.path("author")),
-                    PushEvents.push(branch, List.of(commit))));
-  }
-
   private void review(String action, Instant at, JsonNode node, String state, ObjectNode summary) {
     JsonNode reviewer = account(node.path("author"));
     JsonNode review =
@@ -183,7 +176,8 @@ final class PullRequestEvents {
   }
 
   private void reviewComment(JsonNode comment) {
-    JsonNode pullRequest = byNumber.get(RepositoryEvents.number(comment, "/pull_request_url"));
+    JsonNode pullRequest =
+        repository.pullRequests().get(RepositoryEvents.number(comment, "/pull_request_url"));
     if (pullRequest != null) {
       repository.offer(
           "pull_request_review_comment",
@@ -197,18 +191,5 @@ final class PullRequestEvents {
               "pull_request",
               pullRequest));
     }
-  }
-
-  /** An account as webhooks show it; null if it was deleted. GraphQL has other names for bots. */
-  private static JsonNode account(JsonNode actor) {
-    if (!actor.hasNonNull("databaseId")) {
-      return JsonNodeFactory.instance.nullNode();
-    }
-    String type = text(actor, "/__typename");
-    String login = text(actor, "/login");
-    if (type.equals("Bot")) {
-      login = login.equals("copilot-swe-agent") ? "Copilot" : login + "[bot]";
-    }
-    return object("id", actor.get("databaseId"), "login", login, "type", type);
   }
 }

@@ -3,14 +3,12 @@ package dev.hookline.importer.github;
 import static dev.hookline.importer.Payloads.object;
 import static dev.hookline.importer.api.ApiFields.text;
 import static dev.hookline.importer.api.ApiFields.time;
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static dev.hookline.importer.github.GraphQl.hasNext;
+import static dev.hookline.importer.github.GraphQl.next;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.importer.api.ApiException;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.Set;
@@ -21,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * Reads the pull requests of a repository by GraphQL, each with all its reviews and transitions.
  */
 final class PullRequestPages {
-  private static final String QUERY = query();
+  private static final String QUERY = GraphQl.load("/pull-requests.graphql");
+  private static final String PAGE = "/data/node/pullRequests";
   private static final int PAGE_SIZE = 25;
   private static final int MAX_PASSES = 10;
 
@@ -45,10 +44,18 @@ final class PullRequestPages {
       while (accept(page, since, action) && hasNext(page)) {
         page = page(next(page, cursors));
       }
-      if (cursors.isEmpty() || time(first, "/nodes/0/updatedAt").equals(since)) {
+      Instant newest =
+          first
+              .path("nodes")
+              .valueStream()
+              .filter(node -> node.hasNonNull("updatedAt"))
+              .map(node -> time(node, "/updatedAt"))
+              .findFirst()
+              .orElse(since);
+      if (cursors.isEmpty() || newest.equals(since)) {
         return;
       }
-      since = time(first, "/nodes/0/updatedAt");
+      since = newest;
     }
     throw ApiException.retryable("the pull requests change faster than they can be read");
   }
@@ -56,62 +63,66 @@ final class PullRequestPages {
   /** Returns false at the first one that is too old. */
   private boolean accept(JsonNode page, Instant since, Consumer<JsonNode> action) {
     for (JsonNode pullRequest : page.path("nodes")) {
-      if (time(pullRequest, "/updatedAt").isBefore(since)) {
+      if (RepositoryEvents.isBefore(pullRequest, "/updatedAt", since)) {
         return false;
       }
-      readRest(pullRequest, "reviews");
-      readRest(pullRequest, "timelineItems");
-      action.accept(pullRequest);
+      if (!pullRequest.isNull()) {
+        repository.attempt(
+            "pull request",
+            pullRequest,
+            () -> {
+              readRest(pullRequest, "reviews");
+              readRest(pullRequest, "timelineItems");
+              action.accept(pullRequest);
+            });
+      }
     }
     return true;
   }
 
   /** Halves the page size after each failure, and increases it by one for each new page. */
   private JsonNode page(@Nullable String cursor) {
-    return repository
-        .api()
-        .query(
-            failures -> {
-              pageSize =
-                  failures == 0 ? Math.min(PAGE_SIZE, pageSize + 1) : Math.max(1, pageSize / 2);
-              return request("Page", object("size", pageSize, "cursor", cursor));
-            },
-            "/data/node/pullRequests");
+    JsonNode response =
+        repository
+            .api()
+            .query(
+                failures -> {
+                  pageSize =
+                      failures == 0 ? Math.min(PAGE_SIZE, pageSize + 1) : Math.max(1, pageSize / 2);
+                  return request("Page", object("size", pageSize, "cursor", cursor));
+                },
+                PAGE);
+    response.path("errors").forEach(error -> report(response.at(PAGE), error));
+    return response.at(PAGE);
+  }
+
+  /** The path of an error is such as {@code node, pullRequests, nodes, 3, headRepository}. */
+  private void report(JsonNode page, JsonNode error) {
+    JsonNode number = page.path("nodes").path(error.at("/path/3").asInt(-1)).path("number");
+    repository
+        .events()
+        .step()
+        .skip(
+            number.isMissingNode()
+                ? "a pull request"
+                : error.at("/path/4").asText() + " of pull request " + number,
+            error.path("message").asText().replaceAll("\\p{Cntrl}", " "));
   }
 
   private void readRest(JsonNode pullRequest, String list) {
     Set<String> cursors = new HashSet<>();
     JsonNode page = pullRequest.path(list);
-    while (hasNext(page)) {
+    String pointer = "/data/node/pullRequest/" + list;
+    while (page.isObject() && hasNext(page)) {
       String request =
           request("One", object("number", pullRequest.path("number"), list, next(page, cursors)));
-      page = repository.api().query(failures -> request, "/data/node/pullRequest/" + list);
+      page = repository.api().query(failures -> request, pointer).at(pointer);
       page.path("nodes").forEach(pullRequest.path(list).withArrayProperty("nodes")::add);
     }
   }
 
   private String request(String operation, ObjectNode variables) {
-    variables.put("repository", text(repository.repository(), "/node_id"));
-    return object("query", QUERY, "operationName", operation, "variables", variables).toString();
-  }
-
-  private static boolean hasNext(JsonNode page) {
-    return text(page, "/pageInfo/hasNextPage").equals("true");
-  }
-
-  private static String next(JsonNode page, Set<String> cursors) {
-    String cursor = text(page, "/pageInfo/endCursor");
-    if (!cursors.add(cursor)) {
-      throw ApiException.retryable("the pages do not end");
-    }
-    return cursor;
-  }
-
-  private static String query() {
-    try (InputStream in = PullRequestPages.class.getResourceAsStream("/pull-requests.graphql")) {
-      return new String(in.readAllBytes(), UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return GraphQl.request(
+        QUERY, operation, variables.put("repository", text(repository.repository(), "/node_id")));
   }
 }

@@ -10,105 +10,181 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.URLEncoder;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
-import java.util.HashMap;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
- * The pushes to the default branch. Their order determines which deployment contains which merge.
+ * The pushes to the default branch, and to each branch that is merged into or deployed. Their
+ * commits determine which deployment contains which change.
  */
 final class PushEvents {
   /** As in GitHub's webhooks. */
   private static final int MAX_COMMITS = 2_048;
 
+  /** Keeps the payload of a push far below the gateway's limit. */
+  private static final int MAX_MESSAGES_LENGTH = 2_000_000;
+
   /** A commit may be pushed long after it was made. */
   private static final Duration COMMIT_AGE = Duration.ofDays(30);
 
-  private record Commit(Instant authoredAt, List<String> parents) {}
+  private record Push(String branch, Instant at, String before, String after, JsonNode activity) {}
 
-  private PushEvents() {}
+  private final RepositoryEvents repository;
+  private final PullRequestBranches requests;
+  private final Commits commits;
+  private final List<Push> pushes = new ArrayList<>();
+  private final Set<String> seen = new HashSet<>();
+  private final Set<String> seenOnDefaultBranch = new HashSet<>();
 
-  static void offerAll(RepositoryEvents repository) {
-    String branch = text(repository.repository(), "/default_branch");
-    String encoded = URLEncoder.encode(branch, UTF_8);
-    List<JsonNode> pushes =
-        repository
-            .list("/activity?direction=desc&ref=" + encoded)
-            .takeWhile(push -> !time(push, "/timestamp").isBefore(repository.since()))
-            .toList();
-    if (pushes.isEmpty()) {
-      return;
-    }
-    Instant oldest = time(pushes.get(pushes.size() - 1), "/timestamp").minus(COMMIT_AGE);
-    Map<String, Commit> known = new HashMap<>();
-    repository
-        .list("/commits?sha=" + encoded + "&since=" + oldest)
+  private PushEvents(RepositoryEvents repository, PullRequestBranches requests) {
+    this.repository = repository;
+    this.requests = requests;
+    this.commits = new Commits(repository);
+  }
+
+  /** Offers the pull requests first, because they name the branches. */
+  static void offerWithPullRequests(RepositoryEvents repository) {
+    PullRequestEvents events = new PullRequestEvents(repository);
+    PullRequestBranches requests = new PullRequestBranches(repository);
+    new PullRequestPages(repository)
         .forEach(
-            commit ->
-                known.put(
-                    text(commit, "/sha"),
-                    new Commit(
-                        time(commit, "/commit/author/date"),
-                        commit
-                            .path("parents")
-                            .valueStream()
-                            .map(parent -> parent.path("sha").asText(""))
-                            .toList())));
+            node -> {
+              events.offer(node);
+              requests.add(node);
+            });
+    requests.offerPushes();
+    if (repository.wasPushed()) {
+      new PushEvents(repository, requests).offerAll();
+    }
+  }
+
+  private void offerAll() {
+    Set<String> branches = new HashSet<>(requests.bases());
+    read(repository.defaultBranch());
+    requests.bases().stream().skip(1).forEach(this::attemptRead);
+    for (JsonNode deployment : DeploymentEvents.inProduction(repository)) {
+      String ref = deployment.path("ref").asText("").replaceFirst("^refs/heads/", "");
+      String sha = deployment.path("sha").asText();
+      if (!ref.isEmpty()
+          && !ref.equals(sha)
+          && !commits.contains(sha)
+          && !requests.isHead(ref)
+          && branches.add(ref)) {
+        attemptRead(ref);
+      }
+    }
     // Oldest first: a commit belongs to the first push that brought it.
-    for (int i = pushes.size() - 1; i >= 0; i--) {
-      JsonNode push = pushes.get(i);
-      known.remove(text(push, "/before"));
-      List<JsonNode> commits = removeAncestors(text(push, "/after"), known);
-      if (!commits.isEmpty()) {
-        repository.offer(
-            "push", time(push, "/timestamp"), push.path("actor"), push(branch, commits));
+    pushes.sort(Comparator.comparing(Push::at));
+    pushes.forEach(push -> repository.attempt("push", push.activity(), () -> offer(push)));
+  }
+
+  private void attemptRead(String branch) {
+    repository.events().step().attempt("branch " + branch, () -> read(branch));
+  }
+
+  private void read(String branch) {
+    List<Push> found = new ArrayList<>();
+    repository.forEach(
+        "push",
+        repository
+            .list("/activity?direction=desc&ref=" + URLEncoder.encode(branch, UTF_8))
+            .takeWhile(push -> !RepositoryEvents.isBefore(push, "/timestamp", repository.since()))
+            .filter(push -> !isZero(push.path("after").asText())),
+        push ->
+            found.add(
+                new Push(
+                    branch,
+                    time(push, "/timestamp"),
+                    text(push, "/before"),
+                    text(push, "/after"),
+                    push)));
+    for (int i = 0; i < found.size(); i++) {
+      // Other commits that are still unknown were removed by a force push.
+      if (i == 0 || requests.filesOfMerge(found.get(i).after()).isPresent()) {
+        commits.read(found.get(i).after(), found.get(found.size() - 1).at().minus(COMMIT_AGE));
       }
+    }
+    Collections.reverse(found);
+    pushes.addAll(found);
+  }
+
+  private void offer(Push push) {
+    commits.visitNew(push.before(), seen);
+    List<ObjectNode> listed = commits.visitNew(push.after(), seen);
+    if (push.branch().equals(repository.defaultBranch())) {
+      commits.visitNew(push.before(), seenOnDefaultBranch);
+      listed = commits.visitNew(push.after(), seenOnDefaultBranch);
+    }
+    listed = listed.subList(Math.max(0, listed.size() - MAX_COMMITS), listed.size());
+    addFiles(push, listed);
+    repository.offer(
+        "push",
+        push.at(),
+        push.activity().path("actor"),
+        push("refs/heads/" + push.branch(), push.after(), push.at(), listed)
+            .put("before", push.before())
+            .put("created", isZero(push.before()))
+            .put("forced", push.activity().path("activity_type").asText().equals("force_push")));
+  }
+
+  /**
+   * The files of a direct commit cost a request, so they are read only if the catalog has paths.
+   */
+  private void addFiles(Push push, List<ObjectNode> listed) {
+    boolean read =
+        hasPaths()
+            && !isZero(push.before())
+            && push.at().isBefore(repository.events().until())
+            && !repository.isPushed(push.branch(), push.after());
+    for (int i = listed.size() - 1; i >= 0; i--) {
+      ObjectNode commit = listed.get(i);
+      String sha = text(commit, "/id");
+      Optional<List<String>> files = requests.filesOfMerge(sha);
+      read &= files.isEmpty(); // A merge brought the earlier commits.
+      if (read) {
+        JsonNode details = repository.api().get(repository.path("/commits/" + sha));
+        files = Optional.of(details.path("files").findValuesAsText("filename"));
+      }
+      files.ifPresent(paths -> commit.setAll(object("modified", paths)));
     }
   }
 
-  /** Takes a commit and its ancestors out of the known ones. Returns the newest, parents first. */
-  private static List<JsonNode> removeAncestors(String head, Map<String, Commit> known) {
-    List<JsonNode> commits = new ArrayList<>();
-    Set<String> entered = new HashSet<>();
-    Deque<String> open = new ArrayDeque<>(List.of(head));
-    while (!open.isEmpty()) {
-      String sha = open.element();
-      Commit commit = known.get(sha);
-      if (commit == null) {
-        open.pop();
-      } else if (entered.add(sha)) {
-        for (int i = commit.parents().size() - 1; i >= 0; i--) {
-          open.push(commit.parents().get(i));
-        }
-      } else {
-        known.remove(open.pop());
-        commits.add(
-            commit(sha, commit.authoredAt(), List.of())
-                .setAll(object("parents", commit.parents())));
-      }
+  private boolean hasPaths() {
+    String name = repository.name();
+    return repository.catalog().services().stream()
+        .anyMatch(
+            service ->
+                (service.repository().equalsIgnoreCase(name) && !service.paths().isEmpty())
+                    || (service.deployedFrom() != null
+                        && service.deployedFrom().repository().equalsIgnoreCase(name)));
+  }
+
+  private static boolean isZero(String sha) {
+    return sha.matches("0+");
+  }
+
+  static ObjectNode push(String ref, String after, Instant at, List<ObjectNode> commits) {
+    int maxLength = MAX_MESSAGES_LENGTH / Math.max(1, commits.size());
+    for (ObjectNode commit : commits) {
+      String message = commit.path("message").asText("");
+      commit
+          .put("distinct", true)
+          .put("message", message.substring(0, Math.min(maxLength, message.length())));
     }
-    return commits.subList(Math.max(0, commits.size() - MAX_COMMITS), commits.size());
-  }
-
-  static ObjectNode commit(String sha, Instant authoredAt, List<String> files) {
-    return object("id", sha, "distinct", true, "timestamp", authoredAt, "modified", files);
-  }
-
-  static ObjectNode push(String branch, List<JsonNode> commits) {
-    JsonNode head = commits.get(commits.size() - 1);
+    JsonNode time = commits.isEmpty() ? object("timestamp", at) : commits.get(commits.size() - 1);
     return object(
         "ref",
-        "refs/heads/" + branch,
+        ref,
         "after",
-        head.get("id"),
+        after,
         "commits",
         commits,
         "head_commit",
-        head);
+        object("id", after, "timestamp", time.get("timestamp")));
   }
 }

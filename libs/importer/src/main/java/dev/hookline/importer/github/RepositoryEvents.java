@@ -1,42 +1,125 @@
 package dev.hookline.importer.github;
 
+import static dev.hookline.importer.Payloads.object;
 import static dev.hookline.importer.api.ApiFields.text;
+import static dev.hookline.importer.api.ApiFields.time;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.importer.MissingEvents;
+import dev.hookline.importer.api.ApiException;
 import dev.hookline.importer.api.GitHubApi;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * The import of one repository.
+ * One step of the import of a repository.
  *
  * @param api the API client for its organisation
  * @param repository as the API shows it now
- * @param since objects that have not changed since then are left out
+ * @param start the time at which the history starts
  * @param events receives its events
+ * @param pullRequests a summary of those that this import has read, by number
  */
-record RepositoryEvents(GitHubApi api, JsonNode repository, Instant since, MissingEvents events) {
+record RepositoryEvents(
+    GitHubApi api,
+    JsonNode repository,
+    Instant start,
+    MissingEvents events,
+    Map<String, ObjectNode> pullRequests) {
+
+  /** GitHub's status for a page beyond the end of what it lists. */
+  private static final int TOO_MANY_PAGES = 422;
+
+  /** Objects that have not changed since then are left out. */
+  Instant since() {
+    return createdSince(Duration.ZERO);
+  }
+
+  /** The same for objects that are listed by their creation, and can change for some time. */
+  Instant createdSince(Duration changesFor) {
+    return Collections.max(List.of(start, events.step().changedSince().minus(changesFor)));
+  }
+
+  /** Whether a branch or a tag may have changed. */
+  boolean wasPushed() {
+    return !isBefore(repository, "/pushed_at", since());
+  }
+
+  String name() {
+    return text(repository, "/full_name");
+  }
+
+  String defaultBranch() {
+    return text(repository, "/default_branch");
+  }
+
+  Catalog catalog() {
+    return events.step().catalog();
+  }
 
   String path(String suffix) {
-    return api.repository(text(repository, "/full_name")) + suffix;
+    return api.repository(name()) + suffix;
   }
 
   Stream<JsonNode> list(String suffix) {
     return api.list(path(suffix));
   }
 
-  /** The parameters for a list of what has changed. In this order new items shift no page. */
-  String changedSince() {
-    return "sort=created&direction=asc&since=" + since;
+  /** Imports each item of a list. One that fails is reported, and so is a list that GitHub cuts. */
+  void forEach(String kind, Stream<JsonNode> items, Consumer<JsonNode> action) {
+    try {
+      items.forEach(item -> attempt(kind, item, () -> action.accept(item)));
+    } catch (ApiException e) {
+      if (e.status() != TOO_MANY_PAGES) {
+        throw e;
+      }
+      events.step().skip("each further " + kind, e.getMessage());
+    }
+  }
+
+  void attempt(String kind, JsonNode item, Runnable work) {
+    events
+        .step()
+        .attempt(
+            kind
+                + " "
+                + item.path("number").asText(item.path("id").asText(item.path("name").asText())),
+            work);
+  }
+
+  /** False if the item has no such time. So it ends no list, and is reported when it is read. */
+  static boolean isBefore(JsonNode item, String pointer, Instant limit) {
+    try {
+      return time(item, pointer).isBefore(limit);
+    } catch (ApiException e) {
+      return false;
+    }
   }
 
   /** The number at the end of an address such as {@code issue_url}. */
   static String number(JsonNode item, String pointer) {
     String url = text(item, pointer);
     return url.substring(url.lastIndexOf('/') + 1);
+  }
+
+  /** Whether the push of a commit to a branch is stored. */
+  boolean isPushed(String branch, String sha) {
+    return events.isStored(
+        "push",
+        object(
+            "repository",
+            object("id", repository.get("id")),
+            "ref",
+            "refs/heads/" + branch,
+            "after",
+            sha));
   }
 
   /** Adds the fields that every webhook has, and offers the event. */

@@ -3,71 +3,182 @@ package dev.hookline.importer.github;
 import static dev.hookline.importer.Payloads.object;
 import static dev.hookline.importer.api.ApiFields.copy;
 import static dev.hookline.importer.api.ApiFields.id;
+import static dev.hookline.importer.api.ApiFields.text;
 import static dev.hookline.importer.api.ApiFields.time;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.importer.api.ApiException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The newest event of each attempt of a workflow run, and of each of its jobs. */
 final class WorkflowEvents {
   /** GitHub returns at most this many runs for one filter. */
   private static final int MAX_RUNS = 1_000;
 
-  private WorkflowEvents() {}
+  /** A repeated import looks this far back for runs that have ended or were re-run. */
+  private static final Duration USUAL_DURATION = Duration.ofDays(3);
 
-  static void offerAll(RepositoryEvents repository) {
-    Instant from =
-        Collections.max(List.of(repository.since(), time(repository.repository(), "/created_at")));
-    if (from.isBefore(repository.events().until())) {
-      slice(repository, from, repository.events().until());
+  /** GitHub's limit for a job. The {@code updated_at} of a longer run has probably moved later. */
+  private static final Duration MAX_JOB_DURATION = Duration.ofHours(6);
+
+  /** For this many runs with doubtful times, a step reads the jobs although they are optional. */
+  private static final int MAX_DOUBTFUL_RUNS = 5;
+
+  private final RepositoryEvents repository;
+  private @Nullable Map<String, String> names;
+  private int doubtfulRuns;
+
+  WorkflowEvents(RepositoryEvents repository) {
+    this.repository = repository;
+  }
+
+  /** Offers the runs that the catalog makes deployments, with their jobs if a rule names one. */
+  void offerDeployingRuns() {
+    List<Catalog.Rule> rules =
+        repository.catalog().rulesFor(repository.name()).stream()
+            .filter(rule -> rule.by() == Catalog.By.WORKFLOW)
+            .toList();
+    if (rules.isEmpty()) {
+      return;
+    }
+    names()
+        .forEach(
+            (id, name) -> {
+              List<Catalog.Rule> own =
+                  rules.stream().filter(rule -> rule.name().equals(name)).toList();
+              if (!own.isEmpty()) {
+                forEach(
+                    "/actions/workflows/" + id,
+                    DeploymentEvents.MAX_DURATION,
+                    run -> run(run, own.stream().anyMatch(rule -> needsJobs(rule, run))));
+              }
+            });
+  }
+
+  private static boolean needsJobs(Catalog.Rule rule, JsonNode run) {
+    return !rule.job().isEmpty()
+        && !run.path("event").asText().startsWith("pull_request")
+        && (rule.branch().isEmpty() || rule.branch().equals(run.path("head_branch").asText()));
+  }
+
+  void offerRuns() {
+    forEach(
+        "/actions",
+        USUAL_DURATION,
+        run -> run(run, isDoubtful(run) && ++doubtfulRuns <= MAX_DOUBTFUL_RUNS));
+  }
+
+  /** Only its jobs say when such a run really ran. */
+  private static boolean isDoubtful(JsonNode run) {
+    return run.path("run_attempt").asInt() > 1
+        || RepositoryEvents.isBefore(
+            run, "/created_at", time(run, "/updated_at").minus(MAX_JOB_DURATION));
+  }
+
+  void offerJobs() {
+    forEach("/actions", USUAL_DURATION, this::jobs);
+  }
+
+  /** Reads the newest first. When a filter is exhausted, the next one ends at its oldest run. */
+  private void forEach(String owner, Duration changesFor, Consumer<JsonNode> action) {
+    Instant from = repository.createdSince(changesFor);
+    Instant to = repository.events().until();
+    Set<Long> seen = new HashSet<>();
+    while (!to.isBefore(from)) {
+      List<Instant> times = new ArrayList<>();
+      String path =
+          repository.path(owner + "/runs?exclude_pull_requests=true&created=" + from + ".." + to);
+      AtomicInteger listed = new AtomicInteger();
+      repository.forEach(
+          "run",
+          repository.api().list(path, "/workflow_runs").limit(MAX_RUNS),
+          run -> {
+            listed.incrementAndGet();
+            times.add(time(run, "/created_at"));
+            if (seen.add(id(run, "/id"))
+                && !time(run, "/updated_at").isBefore(repository.since())) {
+              action.accept(run);
+            }
+          });
+      if (listed.get() < MAX_RUNS || times.isEmpty()) {
+        return;
+      }
+      to = Collections.min(List.of(Collections.min(times), to.minusSeconds(1)));
     }
   }
 
-  /** Both ends are included. */
-  private static void slice(RepositoryEvents repository, Instant from, Instant to) {
-    String path =
-        repository.path("/actions/runs?exclude_pull_requests=true&created=" + from + ".." + to);
-    if (repository.api().get(path + "&per_page=1").path("total_count").asInt() >= MAX_RUNS
-        && from.isBefore(to)) {
-      Instant middle = from.plusSeconds(Duration.between(from, to).toSeconds() / 2);
-      slice(repository, from, middle);
-      slice(repository, middle.plusSeconds(1), to);
-    } else {
-      repository.api().list(path, "/workflow_runs").forEach(run -> run(repository, run));
+  /** The last attempt is sent last, so a later import can skip the earlier ones. */
+  private void run(JsonNode run, boolean withJobs) {
+    if (withJobs) {
+      jobs(run);
     }
-  }
-
-  /**
-   * The last attempt is sent last, so a later import can skip the earlier attempts and the jobs.
-   */
-  private static void run(RepositoryEvents repository, JsonNode run) {
-    if (!repository.events().wasImported("workflow_run", payload(run))) {
-      String path = repository.path("/actions/runs/" + id(run, "/id"));
-      try {
-        repository
-            .api()
-            .list(path + "/jobs?filter=all", "/jobs")
-            .forEach(job -> job(repository, job, run.path("actor")));
-        for (int attempt = 1; attempt < run.path("run_attempt").asInt(); attempt++) {
-          attempt(repository, repository.api().get(path + "/attempts/" + attempt));
-        }
-      } catch (ApiException e) {
-        // GitHub removes the details of old runs.
-        if (!e.isPermanent()) {
-          throw e;
-        }
+    if (run.path("run_attempt").asInt() > 1
+        && !repository.events().wasImported("workflow_run", payload(run))) {
+      for (int attempt = 1; attempt < run.path("run_attempt").asInt(); attempt++) {
+        String path = path(run) + "/attempts/" + attempt;
+        ifKept(() -> attempt(repository.api().get(path)));
       }
     }
-    attempt(repository, run);
+    attempt(run);
   }
 
-  private static void attempt(RepositoryEvents repository, JsonNode run) {
-    repository.offer("workflow_run", time(run, "/updated_at"), run.path("actor"), payload(run));
+  private void jobs(JsonNode run) {
+    ifKept(
+        () ->
+            repository.forEach(
+                "job",
+                repository.api().list(path(run) + "/jobs?filter=all", "/jobs"),
+                job -> job(job, run.path("actor"))));
+  }
+
+  /** GitHub removes the details of old runs. */
+  private static void ifKept(Runnable request) {
+    try {
+      request.run();
+    } catch (ApiException e) {
+      if (e.status() != 404 && e.status() != 410) {
+        throw e;
+      }
+    }
+  }
+
+  private String path(JsonNode run) {
+    return repository.path("/actions/runs/" + id(run, "/id"));
+  }
+
+  /** The workflows' names by id. A run can have a name of its own. */
+  private Map<String, String> names() {
+    if (names == null) {
+      Map<String, String> found = new LinkedHashMap<>();
+      repository
+          .api()
+          .list(repository.path("/actions/workflows"), "/workflows")
+          .forEach(
+              workflow -> found.put(workflow.path("id").asText(), workflow.path("name").asText()));
+      names = found;
+    }
+    return names;
+  }
+
+  private void attempt(JsonNode run) {
+    ObjectNode payload = payload(run);
+    if (run.hasNonNull("workflow_id")) {
+      payload.set("workflow", object("name", names().get(text(run, "/workflow_id"))));
+    }
+    repository.offer("workflow_run", time(run, "/updated_at"), run.path("actor"), payload);
   }
 
   private static ObjectNode payload(JsonNode run) {
@@ -78,7 +189,7 @@ final class WorkflowEvents {
         copy(run).remove(List.of("repository", "head_repository")));
   }
 
-  private static void job(RepositoryEvents repository, JsonNode job, JsonNode actor) {
+  private void job(JsonNode job, JsonNode actor) {
     repository.offer(
         "workflow_job",
         time(job, job.hasNonNull("completed_at") ? "/completed_at" : "/started_at"),

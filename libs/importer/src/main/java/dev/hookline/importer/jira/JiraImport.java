@@ -17,11 +17,15 @@ import dev.hookline.provider.jira.JiraProvider;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * The events of Jira's issues: creation, changes and comments. Each has the status and resolution
@@ -56,16 +60,25 @@ public final class JiraImport {
     api.array("/status").forEach(status -> statuses.put(text(status, "/id"), status));
     List<ImportPlan.Step> steps = new ArrayList<>();
     for (String project : projects.isEmpty() ? api.projects() : projects) {
-      String jql =
-          "project = \"%s\" AND updated >= \"%s\" ORDER BY created ASC, key ASC"
-              .formatted(project, since);
       steps.add(
           new ImportPlan.Step(
               "issues of " + project,
-              events ->
-                  api.search(jql, FIELDS).forEach(new JiraImport(api, statuses, events)::issue)));
+              events -> new JiraImport(api, statuses, events).project(project, since)));
     }
     return new ImportPlan(new EventKeys(JiraProvider.NAME), api.now(), REDELIVERY_WINDOW, steps);
+  }
+
+  private void project(String project, LocalDate since) {
+    // Jira reads a date in the user's time zone.
+    LocalDate changed =
+        LocalDate.ofInstant(events.step().changedSince(), ZoneOffset.UTC).minusDays(1);
+    String jql =
+        "project = \"%s\" AND updated >= \"%s\" ORDER BY created ASC, key ASC"
+            .formatted(project, changed.isAfter(since) ? changed : since);
+    api.search(jql, FIELDS)
+        .forEach(
+            found ->
+                events.step().attempt("issue " + found.path("key").asText(), () -> issue(found)));
   }
 
   private void issue(JsonNode found) {
@@ -82,6 +95,22 @@ public final class JiraImport {
           time(comment, "/created"),
           object("issue", issue, "comment", comment));
     }
+    ObjectNode today = fields.deepCopy();
+    replay(issue, fields, changes, today);
+    if (!state(fields).equals(state(today))) {
+      // The changelog has a gap. The current state must be the newest version of the issue.
+      Instant at =
+          Collections.max(List.of(time(today, "/updated"), time(fields, "/updated").plusMillis(1)));
+      issue.set("fields", today.put("updated", at.toString()));
+      offer(JiraKeys.UPDATED, at, object("issue_event_type_name", "issue_updated", "issue", issue));
+    }
+  }
+
+  /** Turns the fields back to the issue's creation, and then offers each change. */
+  private void replay(ObjectNode issue, ObjectNode fields, List<JsonNode> changes, JsonNode today) {
+    if (changes.stream().anyMatch(change -> sets(change, "status"))) {
+      fields.putNull("resolution").putNull("resolutiondate");
+    }
     for (int i = changes.size() - 1; i >= 0; i--) {
       apply(changes.get(i), "from", fields, fields.get("created"));
     }
@@ -96,8 +125,15 @@ public final class JiraImport {
             fields.path("creator"),
             "issue",
             issue));
+    List<JsonNode> resolutions =
+        changes.stream().filter(change -> sets(change, "resolution")).toList();
     for (JsonNode change : changes) {
-      apply(change, "to", fields, change.get("created"));
+      // The date of the last resolution may have been corrected.
+      boolean isCurrent =
+          today.hasNonNull("resolutiondate")
+              && !resolutions.isEmpty()
+              && change.equals(resolutions.get(resolutions.size() - 1));
+      apply(change, "to", fields, isCurrent ? today.get("resolutiondate") : change.get("created"));
       fields.set("updated", change.get("created"));
       offer(
           JiraKeys.UPDATED,
@@ -112,6 +148,23 @@ public final class JiraImport {
               "changelog",
               copy(change).retain("id", "items")));
     }
+  }
+
+  private static List<String> state(JsonNode fields) {
+    return Stream.of("/status/id", "/resolution/id", "/resolutiondate")
+        .map(pointer -> fields.at(pointer).asText(""))
+        .toList();
+  }
+
+  private static boolean sets(JsonNode change, String field) {
+    return change.path("items").valueStream().anyMatch(item -> field(item).equals(field));
+  }
+
+  /** A custom field can have any name, such as Status. */
+  private static String field(JsonNode item) {
+    return item.path("fieldtype").asText().equals("custom")
+        ? ""
+        : item.path("fieldId").asText(item.path("field").asText().toLowerCase(Locale.ROOT));
   }
 
   /** Reads one of an issue's lists completely, oldest first. A search truncates long lists. */
@@ -129,8 +182,7 @@ public final class JiraImport {
   /** Sets status and resolution to one side of a change: from or to. */
   private void apply(JsonNode change, String side, ObjectNode fields, JsonNode at) {
     for (JsonNode item : change.path("items")) {
-      boolean custom = item.path("fieldtype").asText().equals("custom");
-      String field = custom ? "" : item.path("fieldId").asText(item.path("field").asText());
+      String field = field(item);
       JsonNode value = object("id", item.path(side), "name", item.path(side + "String"));
       if (field.equals("status")) {
         fields.set("status", statuses.getOrDefault(item.path(side).asText(), value));
@@ -138,6 +190,14 @@ public final class JiraImport {
         fields.set("resolution", item.hasNonNull(side) ? value : null);
         fields.set("resolutiondate", item.hasNonNull(side) ? at : null);
       }
+    }
+    // Jira does not list a status of no active workflow. It is done while there is a resolution.
+    if (!statuses.containsKey(fields.at("/status/id").asText())) {
+      ObjectNode status = copy(fields.path("status")).retain("id", "name");
+      if (fields.hasNonNull("resolution")) {
+        status.set("statusCategory", object("key", "done"));
+      }
+      fields.set("status", status);
     }
   }
 

@@ -155,6 +155,6 @@ class GitHubApiTest {
     respond(
         1, request -> request.result("{\"data\": {}, \"errors\": [{\"path\": [3, \"files\"]}]}"));
 
-    assertThat(api.query(failures -> "", "/data")).isEmpty();
+    assertThat(api.query(failures -> "", "/data").get("data")).isEmpty();
   }
 }

@@ -9,6 +9,7 @@ import static dev.hookline.importer.api.ApiFields.time;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.javalin.http.HttpResponseException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -17,7 +18,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Serves the two queries for pull requests. */
+/** Serves the queries for pull requests and for the statuses of deployments. */
 public final class GitHubGraphQl {
   private static final Map<String, String> TYPES =
       Map.of(
@@ -44,6 +45,11 @@ public final class GitHubGraphQl {
         "POST /graphql",
         request -> {
           JsonNode variables = ApiStandIn.json(request.bodyAsBytes()).get("variables");
+          if (variables.has("ids")) {
+            return object(
+                "data",
+                object("nodes", variables.get("ids").valueStream().map(this::deployment).toList()));
+          }
           return server
               .github
               .node(text(variables, "/repository"))
@@ -61,6 +67,33 @@ public final class GitHubGraphQl {
                       List.of(
                           object("type", "NOT_FOUND", "message", "Could not resolve to a node"))));
         });
+  }
+
+  private JsonNode deployment(JsonNode nodeId) {
+    String[] ids = nodeId.asText().split("/", -1);
+    Stream<ObjectNode> statuses =
+        server.github.node(ids[0]).orElseThrow().newestFirst("statuses/" + ids[1]);
+    return object(
+        "__typename",
+        "Deployment",
+        "statuses",
+        connection(statuses, 20, status -> text(status, "/id"), GitHubGraphQl::status));
+  }
+
+  static JsonNode status(JsonNode status) {
+    return object(
+        "state",
+        text(status, "/state").toUpperCase(Locale.ROOT),
+        "environment",
+        status.path("environment"),
+        "logUrl",
+        status.path("target_url"),
+        "createdAt",
+        status.get("created_at"),
+        "updatedAt",
+        status.get("updated_at"),
+        "creator",
+        account(status.path("creator")));
   }
 
   private ObjectNode response(RepositoryState state, JsonNode variables) {
@@ -116,7 +149,12 @@ public final class GitHubGraphQl {
 
   private JsonNode pullRequest(RepositoryState state, JsonNode pull, JsonNode variables) {
     String number = text(pull, "/number");
-    List<ObjectNode> commits = state.all("commits/" + text(pull, "/head/ref")).toList();
+    List<ObjectNode> commits =
+        new ArrayList<>(state.all("commits/" + text(pull, "/head/ref")).toList());
+    // A lasting branch moves on after the merge.
+    int head =
+        commits.stream().map(commit -> commit.get("id")).toList().indexOf(pull.at("/head/sha"));
+    commits.subList(head + 1, commits.size()).clear();
     ObjectNode node = copy(pull).retain("number", "title", "additions", "deletions");
     Map.of(
             "url",
@@ -138,13 +176,14 @@ public final class GitHubGraphQl {
             "baseRefName",
             "/base/ref")
         .forEach((name, pointer) -> node.set(name, pull.at(pointer)));
+    node.put("body", pull.path("body").asText("")).put("headRefOid", text(pull, "/head/sha"));
     node.put("fullDatabaseId", text(pull, "/id")).put("closed", pull.hasNonNull("closed_at"));
     node.set("headRepository", object("databaseId", pull.at("/head/repo/id")));
     node.set(
         "mergeCommit",
         pull.hasNonNull("merged_at") ? object("oid", pull.get("merge_commit_sha")) : null);
     node.set("author", account(pull.get("user")));
-    node.set("mergedBy", account(pull.get("merged_by")));
+    node.set("mergedBy", account(pull.path("merged_by")));
     node.set(
         "commits",
         object(
@@ -157,6 +196,8 @@ public final class GitHubGraphQl {
                             object(
                                 "oid",
                                 commit.get("id"),
+                                "message",
+                                commit.get("message"),
                                 "authoredDate",
                                 time(commit, "/timestamp"))))
                 .toList()));

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.javalin.http.Context;
 import io.javalin.http.HttpResponseException;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -35,7 +36,7 @@ public final class GitHubRest {
   void apply(String type, Instant at, JsonNode payload) {
     if (payload.has("repository")) {
       String nodeId = "R_" + id(payload, "/repository/id");
-      idsOfAllNames.put(text(payload, "/repository/name"), nodeId);
+      idsOfAllNames.put(text(payload, "/repository/full_name").replaceFirst(".*/", ""), nodeId);
       byId.computeIfAbsent(nodeId, any -> new RepositoryState()).apply(type, at, payload);
     } else if (type.equals("membership")) {
       Set<JsonNode> members =
@@ -60,6 +61,13 @@ public final class GitHubRest {
     routes.add(
         "GET /orgs/{org}/repos",
         request -> server.page(request, byId.values().stream().map(state -> state.repository)));
+    for (String route : List.of("GET /users/{username}/repos", "GET /user/repos")) {
+      routes.add(
+          route,
+          request -> {
+            throw new HttpResponseException(404, "Not Found");
+          });
+    }
     routes.add("GET /orgs/{org}/teams", request -> server.page(request, teams.keySet().stream()));
     routes.add(
         "GET /orgs/{org}/teams/{team_slug}/members",
@@ -97,6 +105,19 @@ public final class GitHubRest {
                 of(request).newestFirst("activity/" + request.queryParam("ref")),
                 "after"));
     get.accept("/commits", this::commits);
+    get.accept(
+        "/commits/{ref}",
+        request ->
+            object(
+                "files",
+                of(request)
+                    .one("commits", request.pathParam("ref"))
+                    .path("modified")
+                    .valueStream()
+                    .map(path -> object("filename", path))
+                    .toList()));
+    get.accept("/actions/workflows", request -> object("workflows", list(request, "workflows")));
+    get.accept("/actions/workflows/{workflow_id}/runs", this::runs);
     get.accept("/actions/runs", this::runs);
     get.accept(
         "/actions/runs/{run_id}/jobs",
@@ -124,19 +145,23 @@ public final class GitHubRest {
   }
 
   private JsonNode list(Context request, String kind) {
-    return server.page(request, of(request).all(kind).filter(since(request)));
+    boolean descending = "desc".equals(request.queryParam("direction"));
+    return server.page(
+        request,
+        (descending ? of(request).newestFirst(kind) : of(request).all(kind))
+            .filter(since(request)));
   }
 
-  private static Predicate<JsonNode> since(Context request) {
+  static Predicate<JsonNode> since(Context request) {
     String since = request.queryParam("since");
-    return item -> since == null || text(item, "/updated_at").compareTo(since) >= 0;
+    return item -> since == null || item.path("updated_at").asText("~").compareTo(since) >= 0;
   }
 
   private JsonNode commits(Context request) {
     return server.page(
         request,
         of(request)
-            .newestFirst("commits/" + request.queryParam("sha"))
+            .log(request.queryParam("sha"))
             .filter(since(request))
             .map(
                 commit ->
@@ -144,9 +169,17 @@ public final class GitHubRest {
                         "sha",
                         commit.get("id"),
                         "parents",
-                        List.of(object("sha", commit.get("parent"))),
+                        of(request).parents(commit).stream()
+                            .map(sha -> object("sha", sha))
+                            .toList(),
+                        "author",
+                        object("login", commit.at("/author/username").asText("ada")),
                         "commit",
-                        object("author", object("date", time(commit, "/timestamp"))))));
+                        object(
+                            "message",
+                            commit.get("message"),
+                            "author",
+                            object("date", time(commit, "/timestamp"))))));
   }
 
   private JsonNode runs(Context request) {
@@ -154,6 +187,11 @@ public final class GitHubRest {
     List<ObjectNode> runs =
         of(request)
             .newestFirst("runs")
+            .filter(
+                run ->
+                    !request.pathParamMap().containsKey("workflow_id")
+                        || request.pathParam("workflow_id").equals(text(run, "/workflow_id")))
+            .sorted(Comparator.comparing((JsonNode run) -> text(run, "/created_at")).reversed())
             .filter(
                 run ->
                     text(run, "/created_at").compareTo(range[0]) >= 0

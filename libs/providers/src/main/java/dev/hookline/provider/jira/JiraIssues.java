@@ -26,7 +26,7 @@ final class JiraIssues {
     issue: id key self
     issue.fields: summary description created updated duedate resolutiondate labels
     issue.fields: issuetype.name issuetype.subtask priority.name resolution.name
-    issue.fields: status.name status.statusCategory.key
+    issue.fields: status.id status.name status.statusCategory.key
     issue.fields: assignee assignee.accountId assignee.key assignee.name
     """);
 
@@ -84,22 +84,45 @@ final class JiraIssues {
               deleted,
               url(issue)));
     }
+    objects.addAll(transitions(event, origin, id, updatedAt.get()));
+    return objects;
+  }
+
+  private static List<IssueTransition> transitions(
+      ParsedEvent event, Origin origin, long id, Instant at) {
+    Fields status = event.fields().at("issue").at("fields").at("status");
+    String category = status.string("statusCategory.key");
+    List<IssueTransition> transitions = new ArrayList<>();
+    if (event.type().equals(JiraKeys.CREATED) && !status.id("id").isEmpty()) {
+      transitions.add(
+          new IssueTransition(
+              origin,
+              event.repoId(),
+              id,
+              at,
+              IssueTransition.INITIAL_STATUS,
+              "",
+              status.id("id"),
+              "",
+              status.string("name"),
+              category));
+    }
     JiraChangelog.transitions(event.fields())
         .forEach(
             (field, item) ->
-                objects.add(
+                transitions.add(
                     new IssueTransition(
                         origin,
                         event.repoId(),
                         id,
-                        updatedAt.get(),
+                        at,
                         field,
                         item.id("from"),
                         item.id("to"),
                         item.string("fromString"),
                         item.string("toString"),
                         category)));
-    return objects;
+    return transitions;
   }
 
   private static String closeReason(String resolution) {

@@ -17,17 +17,36 @@ public final class JiraKeys {
   /** The event type of a new comment. */
   public static final String COMMENTED = "comment_created";
 
+  private static final String ISSUE = "issue.id";
+  private static final String UPDATED_AT = "issue.fields.updated";
   private static final Map<String, String> IDS =
-      Map.of(CREATED, "issue.id", UPDATED, "changelog.id", COMMENTED, "comment.id");
+      Map.of(CREATED, ISSUE, UPDATED, "changelog.id", COMMENTED, "comment.id");
 
   private JiraKeys() {}
 
   static List<String> paths(String eventType) {
+    if (eventType.equals(UPDATED)) {
+      return List.of(IDS.get(UPDATED), ISSUE, UPDATED_AT);
+    }
     return IDS.containsKey(eventType) ? List.of(IDS.get(eventType)) : List.of();
   }
 
   static List<EventKey> read(String eventType, Fields fields) {
     long id = IDS.containsKey(eventType) ? fields.number(IDS.get(eventType)).orElse(0) : 0;
+    if (id == 0 && eventType.equals(UPDATED)) {
+      return state(fields);
+    }
     return id == 0 ? List.of() : List.of(new EventKey(eventType + "::" + id, 0));
+  }
+
+  /** An update without a changelog only reports the issue's state at a time. */
+  private static List<EventKey> state(Fields fields) {
+    long issue = fields.number(ISSUE).orElse(0);
+    return fields
+        .time(UPDATED_AT)
+        .filter(at -> issue != 0)
+        .map(at -> new EventKey(UPDATED + ":state:" + issue + ":" + at.toEpochMilli(), 0))
+        .stream()
+        .toList();
   }
 }

@@ -1,0 +1,62 @@
+package dev.hookline.importer;
+
+import dev.hookline.facts.catalog.Catalog;
+import dev.hookline.importer.api.ApiException;
+import java.time.Instant;
+import java.util.function.Consumer;
+
+/** One execution of a step: what it has to read, and which objects it could not read. */
+public final class StepRun {
+  private static final int MAX_CONSECUTIVE_FAILURES = 3;
+
+  private final Catalog catalog;
+  private final Instant changedSince;
+  private final Consumer<String> skipped;
+  private int failures;
+  private boolean complete = true;
+
+  StepRun(Catalog catalog, Instant changedSince, Consumer<String> skipped) {
+    this.catalog = catalog;
+    this.changedSince = changedSince;
+    this.skipped = skipped;
+  }
+
+  /** The organisation's catalog. */
+  public Catalog catalog() {
+    return catalog;
+  }
+
+  /** Earlier imports have read what changed before this time. The epoch if there was none. */
+  public Instant changedSince() {
+    return changedSince;
+  }
+
+  /**
+   * Imports one object. If that fails, the object is reported and the step goes on.
+   *
+   * @param object such as {@code issue 12}
+   * @throws ApiException if several objects in a row fail, so that the provider seems to be down
+   */
+  public void attempt(String object, Runnable work) {
+    try {
+      work.run();
+      failures = 0;
+    } catch (ApiException e) {
+      complete &= e.isPermanent();
+      if (!e.isPermanent() && ++failures >= MAX_CONSECUTIVE_FAILURES) {
+        throw e;
+      }
+      skip(object, e.getMessage());
+    }
+  }
+
+  /** Reports something that cannot be read. */
+  public void skip(String object, String reason) {
+    skipped.accept(object + ": " + reason);
+  }
+
+  /** Whether the next import need not read the same time again. */
+  boolean isComplete() {
+    return complete;
+  }
+}

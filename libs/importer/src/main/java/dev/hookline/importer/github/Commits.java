@@ -1,0 +1,89 @@
+package dev.hookline.importer.github;
+
+import static dev.hookline.importer.Payloads.object;
+import static dev.hookline.importer.api.ApiFields.text;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** The commits of a repository that were read so far, with their real parents. */
+final class Commits {
+  private final RepositoryEvents repository;
+  private final Map<String, ObjectNode> bySha = new HashMap<>();
+
+  Commits(RepositoryEvents repository) {
+    this.repository = repository;
+  }
+
+  boolean contains(String sha) {
+    return bySha.containsKey(sha);
+  }
+
+  /** Reads a commit and its ancestors, until all further ones are known or too old. */
+  void read(String head, Instant since) {
+    if (contains(head)) {
+      return;
+    }
+    Set<String> open = new HashSet<>(Set.of(head));
+    repository.forEach(
+        "commit",
+        repository
+            .list("/commits?sha=" + head + "&since=" + since)
+            .takeWhile(any -> !open.isEmpty()),
+        commit -> {
+          String sha = text(commit, "/sha");
+          List<String> parents = commit.path("parents").findValuesAsText("sha");
+          open.remove(sha);
+          parents.stream().filter(parent -> !contains(parent)).forEach(open::add);
+          bySha.put(
+              sha,
+              object(
+                  "id",
+                  sha,
+                  "parents",
+                  parents,
+                  "timestamp",
+                  commit.at("/commit/author/date"),
+                  "message",
+                  commit.at("/commit/message"),
+                  "author",
+                  object(
+                      "username",
+                      commit.at("/author/login"),
+                      "name",
+                      commit.at("/commit/author/name"))));
+        });
+  }
+
+  /** Returns a commit and its ancestors that were not seen yet, parents first, and adds them. */
+  List<ObjectNode> visitNew(String head, Set<String> seen) {
+    List<ObjectNode> commits = new ArrayList<>();
+    Set<String> entered = new HashSet<>();
+    Deque<String> open = new ArrayDeque<>(List.of(head));
+    while (!open.isEmpty()) {
+      String sha = open.element();
+      ObjectNode commit = bySha.get(sha);
+      if (commit == null || seen.contains(sha)) {
+        open.pop();
+      } else if (entered.add(sha)) {
+        JsonNode parents = commit.get("parents");
+        for (int i = parents.size() - 1; i >= 0; i--) {
+          open.push(parents.get(i).asText());
+        }
+      } else {
+        seen.add(open.pop());
+        commits.add(commit);
+      }
+    }
+    return commits;
+  }
+}

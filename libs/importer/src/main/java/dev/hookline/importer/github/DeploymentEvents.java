@@ -1,0 +1,160 @@
+package dev.hookline.importer.github;
+
+import static dev.hookline.importer.Payloads.object;
+import static dev.hookline.importer.api.ApiFields.id;
+import static dev.hookline.importer.api.ApiFields.text;
+import static dev.hookline.importer.api.ApiFields.time;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.importer.api.ApiException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The deployments of a repository, and their statuses. */
+final class DeploymentEvents {
+  private static final String QUERY = GraphQl.load("/statuses.graphql");
+  private static final int BATCH_SIZE = 100;
+
+  /** A deployment may wait 30 days for its approval. */
+  static final Duration MAX_DURATION = Duration.ofDays(35);
+
+  /** The order of statuses within one second. */
+  private static final List<String> STATES =
+      List.of(
+          "waiting", "queued", "pending", "in_progress", "success", "failure", "error", "inactive");
+
+  private DeploymentEvents() {}
+
+  static void offerAll(RepositoryEvents repository) {
+    List<JsonNode> all = list(repository);
+    for (int from = 0; from < all.size(); from += BATCH_SIZE) {
+      List<JsonNode> batch = all.subList(from, Math.min(all.size(), from + BATCH_SIZE));
+      Map<String, JsonNode> statuses = statuses(repository, batch);
+      repository.forEach(
+          "deployment",
+          batch.stream(),
+          deployment ->
+              offer(repository, deployment, statuses.get(deployment.path("node_id").asText())));
+    }
+  }
+
+  /** Those that may be in production; none without the permission, which their step reports. */
+  static List<JsonNode> inProduction(RepositoryEvents repository) {
+    List<String> names = repository.catalog().production();
+    try {
+      return list(repository).stream()
+          .filter(
+              deployment -> {
+                String name = deployment.path("environment").asText().toLowerCase(Locale.ROOT);
+                return names.contains(name)
+                    || name.startsWith("prod")
+                    || name.startsWith("live")
+                    || deployment.path("production_environment").asBoolean();
+              })
+          .toList();
+    } catch (ApiException e) {
+      if (!e.isPermanent()) {
+        throw e;
+      }
+      return List.of();
+    }
+  }
+
+  private static List<JsonNode> list(RepositoryEvents repository) {
+    Instant createdSince = repository.createdSince(MAX_DURATION);
+    List<JsonNode> found = new ArrayList<>();
+    repository.forEach(
+        "deployment",
+        repository
+            .list("/deployments")
+            .takeWhile(one -> !RepositoryEvents.isBefore(one, "/created_at", createdSince))
+            .filter(one -> !RepositoryEvents.isBefore(one, "/updated_at", repository.since())),
+        found::add);
+    return found;
+  }
+
+  /** Reads by GraphQL, and returns the complete lists by the deployment's node id. */
+  private static Map<String, JsonNode> statuses(RepositoryEvents repository, List<JsonNode> batch) {
+    List<String> ids =
+        batch.stream()
+            .filter(one -> one.hasNonNull("node_id"))
+            .map(one -> text(one, "/node_id"))
+            .toList();
+    Map<String, JsonNode> found = new HashMap<>();
+    while (!ids.isEmpty()) {
+      List<String> rest = ids;
+      JsonNode nodes =
+          repository
+              .api()
+              .query(
+                  failures ->
+                      GraphQl.request(
+                          QUERY,
+                          "Statuses",
+                          object("ids", rest.subList(0, Math.max(1, rest.size() >> failures)))),
+                  "/data/nodes")
+              .at("/data/nodes");
+      int count = Math.max(1, Math.min(ids.size(), nodes.size()));
+      for (int i = 0; i < count; i++) {
+        JsonNode statuses = nodes.path(i).path("statuses");
+        if (!statuses.at("/pageInfo/hasNextPage").asBoolean(true)
+            && statuses.path("nodes").valueStream().allMatch(JsonNode::isObject)) {
+          found.put(ids.get(i), statuses.path("nodes"));
+        }
+      }
+      ids = ids.subList(count, ids.size());
+    }
+    return found;
+  }
+
+  private static void offer(
+      RepositoryEvents repository, JsonNode deployment, @Nullable JsonNode nodes) {
+    repository.offer(
+        "deployment",
+        time(deployment, "/created_at"),
+        deployment.path("creator"),
+        object("action", "created", "deployment", deployment));
+    List<JsonNode> statuses =
+        (nodes == null
+                ? repository.list("/deployments/" + id(deployment, "/id") + "/statuses")
+                : nodes.valueStream().map(DeploymentEvents::status))
+            .toList();
+    // GitHub sends no webhook for this state. But after 90 days it may be the only one left.
+    List<JsonNode> active =
+        statuses.stream().filter(status -> !text(status, "/state").equals("inactive")).toList();
+    for (JsonNode status : active.isEmpty() ? statuses : active) {
+      repository.offer(
+          "deployment_status",
+          time(status, "/created_at"),
+          status.path("creator"),
+          object("action", "created", "deployment", deployment, "deployment_status", status));
+    }
+  }
+
+  /** GraphQL has no numeric id for a status. The id only has to order those of one deployment. */
+  private static JsonNode status(JsonNode node) {
+    String state = text(node, "/state").toLowerCase(Locale.ROOT);
+    Instant at = time(node, "/createdAt");
+    return object(
+        "id",
+        at.getEpochSecond() * 10 + STATES.indexOf(state) + 1,
+        "state",
+        state,
+        "environment",
+        node.path("environment"),
+        "log_url",
+        node.path("logUrl"),
+        "created_at",
+        at,
+        "updated_at",
+        node.path("updatedAt"),
+        "creator",
+        GraphQl.account(node.path("creator")));
+  }
+}

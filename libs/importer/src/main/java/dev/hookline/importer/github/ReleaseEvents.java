@@ -1,0 +1,106 @@
+package dev.hookline.importer.github;
+
+import static dev.hookline.importer.Payloads.object;
+import static dev.hookline.importer.api.ApiFields.copy;
+import static dev.hookline.importer.api.ApiFields.text;
+import static dev.hookline.importer.api.ApiFields.time;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.facts.catalog.Catalog;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The releases and tags of a repository. */
+final class ReleaseEvents {
+  private static final String QUERY = GraphQl.load("/tags.graphql");
+  private static final String PAGE = "/data/node/refs";
+
+  /** Both are listed by the time of their commit. So a list ends after this many old ones. */
+  private static final int MAX_OLD = 50;
+
+  private ReleaseEvents() {}
+
+  static void offerReleases(RepositoryEvents repository) {
+    Predicate<JsonNode> isOld =
+        release -> RepositoryEvents.isBefore(release, "/published_at", repository.since());
+    repository.forEach(
+        "release",
+        recent(
+            repository.list("/releases").filter(release -> release.hasNonNull("published_at")),
+            isOld),
+        release ->
+            repository.offer(
+                "release",
+                time(release, "/published_at"),
+                release.path("author"),
+                object("action", "published", "release", copy(release).without("assets"))));
+  }
+
+  /** Reads them only if tags or releases are deployments. A release's commit is its tag's. */
+  static void offerTags(RepositoryEvents repository) {
+    if (repository.catalog().rulesFor(repository.name()).stream()
+        .noneMatch(rule -> rule.by() == Catalog.By.TAG || rule.by() == Catalog.By.RELEASE)) {
+      return;
+    }
+    Set<String> cursors = new HashSet<>();
+    Stream<JsonNode> tags =
+        Stream.iterate(
+                page(repository, null),
+                Objects::nonNull,
+                page ->
+                    GraphQl.hasNext(page) ? page(repository, GraphQl.next(page, cursors)) : null)
+            .flatMap(page -> page.path("nodes").valueStream())
+            .filter(tag -> commit(tag).has("committedDate"));
+    // A lightweight tag has the time of its commit, which may be older than the last import.
+    Instant since = repository.createdSince(DeploymentEvents.MAX_DURATION);
+    repository.forEach(
+        "tag",
+        recent(tags, tag -> RepositoryEvents.isBefore(tag, timeOf(tag), since)),
+        tag -> {
+          Instant at = time(tag, timeOf(tag));
+          ObjectNode push =
+              PushEvents.push(
+                  "refs/tags/" + text(tag, "/name"), text(tag, "/target/oid"), at, List.of());
+          push.withObjectProperty("head_commit").put("id", text(commit(tag), "/oid"));
+          repository.offer("push", at, MissingNode.getInstance(), push.put("created", true));
+        });
+  }
+
+  private static JsonNode commit(JsonNode tag) {
+    return tag.at(tag.path("target").has("target") ? "/target/target" : "/target");
+  }
+
+  private static String timeOf(JsonNode tag) {
+    if (tag.at("/target/tagger").hasNonNull("date")) {
+      return "/target/tagger/date";
+    }
+    return tag.path("target").has("target")
+        ? "/target/target/committedDate"
+        : "/target/committedDate";
+  }
+
+  private static JsonNode page(RepositoryEvents repository, @Nullable String cursor) {
+    String request =
+        GraphQl.request(
+            QUERY,
+            "Tags",
+            object("repository", text(repository.repository(), "/node_id"), "cursor", cursor));
+    return repository.api().query(failures -> request, PAGE).at(PAGE);
+  }
+
+  private static Stream<JsonNode> recent(Stream<JsonNode> items, Predicate<JsonNode> isOld) {
+    AtomicInteger old = new AtomicInteger();
+    return items
+        .takeWhile(item -> old.updateAndGet(count -> isOld.test(item) ? count + 1 : 0) < MAX_OLD)
+        .filter(isOld.negate());
+  }
+}
