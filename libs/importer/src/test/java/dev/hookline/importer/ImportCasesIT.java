@@ -86,7 +86,7 @@ class ImportCasesIT {
       rerun-failed-jobs           |                         | 1 360 360 2026-01-01 00:12:00.000; 2 1800 360 2026-01-01 05:36:00.000
       run-touched-later           |                         | 1 0 360 2026-01-01 00:06:00.000
       second-parent               |                         | 1 2 commit 240; 2 1 commit 4; 3 2 commit 10
-      since-old-pull-request      |                         | 1 N N N; 3 3 commit 24
+      since-old-pull-request      |                         | 1 before the first deployment; 3 24
       too-many-releases           | each further release    | 2 2 commit; 3 3 commit
       jira-history                |                         | FERN-1 Shipped done 48 [(Queue,new,48),(Retired,done,2952)]; FERN-2 Shipped done 48 [(Queue,new,48)]; FERN-3 Queue new N []; FERN-4 Shipped done 48 [(Queue,new,5)]
       """)
@@ -95,10 +95,7 @@ class ImportCasesIT {
     assertThat(SKIPPED.get(name))
         .hasSize(skipped == null ? 0 : 1)
         .allMatch(line -> line.contains(skipped + ": "));
-    String query =
-        text(given, "/query")
-            .replace("{org}", name)
-            .replace("deployment_id%", "toInt64(deployment_id)%");
+    String query = text(given, "/query").replace("{org}", name);
     assertThat(String.join("; ", tables.lines(query)).replace('\t', ' ').replaceAll("[\\\\']", ""))
         .isEqualTo(rows);
   }
