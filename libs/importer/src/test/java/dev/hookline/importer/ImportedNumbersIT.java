@@ -71,6 +71,9 @@ class ImportedNumbersIT {
         .play(
             webhook -> {
               api.apply(webhook);
+              if (home != null && webhook.eventType().equals("membership")) {
+                return;
+              }
               tables.add(EventTables.delivery("hooked", webhook), webhook.at());
               // The API has no such event, so an import cannot fill that gap.
               boolean synchronize = new String(webhook.body(), UTF_8).contains("\"synchronize\"");
@@ -79,6 +82,13 @@ class ImportedNumbersIT {
                 tables.add(EventTables.delivery("mixed", webhook), webhook.at());
               }
             });
+    if (home != null) {
+      // A membership starts at its receipt, which a gateway cannot backdate. So import the teams.
+      ImportPlan all = GitHubImport.plan(api.client(line -> {}), List.of(), Instant.EPOCH);
+      ImportPlan teams =
+          new ImportPlan(all.keys(), all.now(), all.redeliveryWindow(), all.steps().subList(0, 1));
+      tables.runImport("hooked", teams, directory, delivery -> {});
+    }
     for (String org : ORGS) {
       assertThat(importAll(org)).isPositive();
     }
