@@ -74,6 +74,7 @@ x-command: &command
     HOOKLINE_GATEWAY_CONFIG: /etc/hookline/gateway.yaml
     HOOKLINE_GITHUB_SECRET: "${HOOKLINE_GITHUB_SECRET:-}"
     HOOKLINE_JIRA_SECRET: "${HOOKLINE_JIRA_SECRET:-}"
+    HOOKLINE_GIT_SECRET: "${HOOKLINE_GIT_SECRET:-}"
   volumes:
     - "${HOOKLINE_GATEWAY_CONFIG:-./conf/demo.yaml}:/etc/hookline/gateway.yaml:ro"
     - ./conf/worker.yaml:/opt/hookline/conf/worker.yaml:ro
@@ -100,6 +101,7 @@ services:
       HOOKLINE_REDIS_PASSWORD: "${HOOKLINE_REDIS_PASSWORD:-}"
       HOOKLINE_GITHUB_SECRET: "${HOOKLINE_GITHUB_SECRET:-}"
       HOOKLINE_JIRA_SECRET: "${HOOKLINE_JIRA_SECRET:-}"
+      HOOKLINE_GIT_SECRET: "${HOOKLINE_GIT_SECRET:-}"
     volumes:
       - "${HOOKLINE_GATEWAY_CONFIG:-./conf/demo.yaml}:/etc/hookline/gateway.yaml:ro"
       - "${HOOKLINE_KAFKA_PROPERTIES:-/dev/null}:/etc/hookline/kafka.properties:ro"

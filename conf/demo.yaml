@@ -22,4 +22,5 @@ organisations:
   acme:
     secrets:
       github: ["${HOOKLINE_GITHUB_SECRET:-demo-github-secret}"]
+      git: ["${HOOKLINE_GIT_SECRET:-demo-git-secret}"]
       jira: ["${HOOKLINE_JIRA_SECRET:-demo-jira-secret}"]

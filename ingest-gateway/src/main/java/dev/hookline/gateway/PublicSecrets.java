@@ -15,7 +15,8 @@ final class PublicSecrets {
 
   private static final Logger LOG = LoggerFactory.getLogger(PublicSecrets.class);
 
-  private static final Set<String> PUBLIC = Set.of("demo-github-secret", "demo-jira-secret");
+  private static final Set<String> PUBLIC =
+      Set.of("demo-github-secret", "demo-jira-secret", "demo-git-secret");
 
   private PublicSecrets() {}
 

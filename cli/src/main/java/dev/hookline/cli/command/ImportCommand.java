@@ -45,12 +45,14 @@ import picocli.CommandLine.Parameters;
 /** {@code hookline import}. */
 @Command(
     name = "import",
-    description = "Read history from GitHub or Jira, and send the events that are missing.",
+    description =
+        "Read history from GitHub, Jira or a clone, and send the events that are missing.",
     footer = {
       "",
       "It can be killed and repeated: nothing is counted twice. See docs/guides/import.md.",
       "Exit code 1 if a step or an object was skipped."
     },
+    subcommands = ImportGitCommand.class,
     mixinStandardHelpOptions = true)
 public final class ImportCommand implements Callable<Integer> {
   private static final Duration CATCH_UP_TIMEOUT = Duration.ofMinutes(5);
@@ -60,8 +62,8 @@ public final class ImportCommand implements Callable<Integer> {
   @Mixin private InstallationOption installationOption;
   @Mixin private ApiOptions options;
 
-  @Parameters(paramLabel = "SOURCE", description = "github or jira.")
-  private String source;
+  @Parameters(paramLabel = "SOURCE", arity = "0..1", description = "github or jira.")
+  private String source = "";
 
   @Option(
       names = {"--repos", "--projects"},
@@ -146,7 +148,7 @@ public final class ImportCommand implements Callable<Integer> {
   }
 
   /** The provider still knows the names that were erased here. */
-  private static void repeatErasures(Installation installation, Terminal terminal)
+  static void repeatErasures(Installation installation, Terminal terminal)
       throws InterruptedException {
     if (installation.writer().isEmpty()) {
       terminal.log("without clickhouse.writerPassword, erasures are left to the worker");
@@ -163,7 +165,8 @@ public final class ImportCommand implements Callable<Integer> {
   }
 
   /** Waits until every accepted event is a row. Otherwise the import would send it again. */
-  static void awaitJob(Installation installation, Terminal terminal) throws InterruptedException {
+  public static void awaitJob(Installation installation, Terminal terminal)
+      throws InterruptedException {
     if (installation.outbox().url().isPresent()) {
       try (OutboxDatabase database = new OutboxDatabase(installation.outbox())) {
         if (new Outbox(database).hasEvents()) {

@@ -9,10 +9,12 @@ import dev.hookline.audit.AuditedLog;
 import dev.hookline.backup.Backup;
 import dev.hookline.cli.CommandRun;
 import dev.hookline.cli.installation.Installation;
+import dev.hookline.contract.ContentType;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.erasure.Erasures;
 import dev.hookline.importer.standin.ApiStandIn;
 import dev.hookline.provider.EventRows;
+import dev.hookline.provider.json.FieldReader;
 import dev.hookline.recovery.JobControl;
 import dev.hookline.recovery.Recovery;
 import dev.hookline.simulator.organisation.Organisation;
@@ -27,6 +29,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import org.eclipse.jgit.api.CommitCommand;
+import org.eclipse.jgit.api.Git;
+import org.eclipse.jgit.lib.PersonIdent;
+import org.eclipse.jgit.revwalk.RevCommit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -122,6 +128,34 @@ class StaysErasedIT extends AuditedLog {
         .matches(login -> login.startsWith("erased-"));
   }
 
+  @Test
+  void afterImportsOfACloneThatSendOnlyWhatIsNew() throws Exception {
+    String directory = home.resolve("shop").toString();
+    String[] command = {"import", "git", directory, "--org", "acme"};
+    PersonIdent author = new PersonIdent("Lou Abbott", "abbott.l@example.org");
+    try (Git git = Git.init().setDirectory(home.resolve("shop").toFile()).call()) {
+      CommitCommand commit = git.commit().setAuthor(author).setCommitter(author).setSign(false);
+      RevCommit first = commit.setMessage("One").call();
+      git.tag().setName("abbott/try").setAnnotated(false).call();
+      git.tag().setName("v1").setAnnotated(false).call();
+      assertThat(hookline(command)).contains("sent 1 of 1 commits, and 2 of 2 tags");
+      hookline("erase", "Lou Abbott", "--yes");
+      erase();
+      run(
+          "ALTER TABLE normalized_events UPDATE payload = NULL WHERE 1 SETTINGS mutations_sync = 2");
+      assertThat(hookline(command)).contains("sent 0 of 1 commits, and 0 of 2 tags");
+
+      git.commit().setAuthor(author).setCommitter(author).setSign(false).setMessage("Two").call();
+      git.tag().setName("v1").setAnnotated(false).setForceUpdate(true).call();
+      assertThat(hookline(command)).contains("sent 1 of 2 commits, and 1 of 2 tags");
+      git.tag().setName("v1").setAnnotated(false).setForceUpdate(true).setObjectId(first).call();
+      assertThat(hookline(command)).contains("sent 0 of 2 commits, and 1 of 2 tags");
+      assertThat(lines("SELECT argMax(sha, version) FROM tags WHERE name = 'v1'"))
+          .containsExactly(first.name());
+    }
+    assertThat(tablesWithTheName()).isEmpty();
+  }
+
   private void erase() {
     hookline("erase", "abbott", "--yes");
     assertThat(tablesWithTheName()).isEmpty();
@@ -143,12 +177,18 @@ class StaysErasedIT extends AuditedLog {
   private void store(HttpExchange exchange) throws IOException {
     try (exchange) {
       var headers = exchange.getRequestHeaders();
+      byte[] body = exchange.getRequestBody().readAllBytes();
+      boolean isGit = exchange.getRequestURI().getPath().contains("/git/");
       new EventRows()
           .add(
               EventRows.normalize(
-                  new EventIdentity("acme", "github", headers.getFirst("X-GitHub-Delivery")),
-                  headers.getFirst("X-GitHub-Event"),
-                  exchange.getRequestBody().readAllBytes(),
+                  isGit
+                      ? new EventIdentity("acme", "git", headers.getFirst("X-Request-Id"))
+                      : new EventIdentity("acme", "github", headers.getFirst("X-GitHub-Delivery")),
+                  isGit
+                      ? FieldReader.readFirst(ContentType.JSON, body, "type").orElseThrow()
+                      : headers.getFirst("X-GitHub-Event"),
+                  body,
                   Instant.now()))
           .flush(this::lines);
       exchange.sendResponseHeaders(202, -1);
@@ -159,7 +199,7 @@ class StaysErasedIT extends AuditedLog {
     return installation.requireWriter().text(sql, "TSV").lines().toList();
   }
 
-  private void hookline(String... arguments) {
+  private String hookline(String... arguments) {
     Map<String, String> environment =
         Map.of(
             "HOOKLINE_INSTALLATION", home.resolve("installation.yaml").toString(),
@@ -167,6 +207,7 @@ class StaysErasedIT extends AuditedLog {
             "HOOKLINE_GITHUB_TOKEN", ApiStandIn.TOKEN);
     CommandRun run = CommandRun.of(home, environment, arguments);
     assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
+    return run.out();
   }
 
   /** The backup has a row for every record, so the job only commits its offsets. */

@@ -1,6 +1,7 @@
 package dev.hookline.provider;
 
 import dev.hookline.provider.api.ApiProvider;
+import dev.hookline.provider.git.GitProvider;
 import dev.hookline.provider.github.GitHubProvider;
 import dev.hookline.provider.gitlab.GitLabProvider;
 import dev.hookline.provider.jira.JiraProvider;
@@ -21,7 +22,8 @@ public final class Providers {
           new JiraProvider(),
           new PagerDutyProvider(),
           new StandardWebhooksProvider(),
-          new ApiProvider());
+          new ApiProvider(),
+          new GitProvider());
 
   private Providers() {}
 

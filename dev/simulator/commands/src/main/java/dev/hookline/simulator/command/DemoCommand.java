@@ -1,12 +1,19 @@
 package dev.hookline.simulator.command;
 
 import dev.hookline.cli.CliContext;
+import dev.hookline.cli.LocalInstallation;
+import dev.hookline.cli.Terminal;
+import dev.hookline.cli.command.CloneOptions;
 import dev.hookline.cli.command.InstallationOption;
 import dev.hookline.cli.installation.Installation;
+import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
+import dev.hookline.importer.git.GitClone;
 import dev.hookline.simulator.demo.AlertsDemo;
 import dev.hookline.simulator.demo.Demo;
+import dev.hookline.simulator.demo.GitDemo;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +40,14 @@ public final class DemoCommand implements Callable<Integer> {
   private final CliContext context;
 
   @Mixin private InstallationOption installationOption;
+  @Mixin private CloneOptions cloneOptions;
+
+  @Option(
+      names = "--git",
+      paramLabel = "DIR",
+      description =
+          "Import this clone instead, and print its DORA metrics. Uses a stack that is up.")
+  private @Nullable Path clone;
 
   @Option(
       names = "--events",
@@ -63,6 +78,9 @@ public final class DemoCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
+    if (clone != null) {
+      return showClone(clone);
+    }
     if (events < 1 || rate < 0) {
       throw HooklineException.error(
           "--events must be 1 or more and --rate 0 or more; got " + events + " and " + rate);
@@ -70,6 +88,23 @@ public final class DemoCommand implements Callable<Integer> {
     Optional<Installation> remote =
         installationOption.given(context).map(file -> installationOption.load(context));
     return new Demo(context, remote, context.terminal(json), events, rate, seed, exit).run();
+  }
+
+  private int showClone(Path directory) throws IOException, InterruptedException {
+    if (json) {
+      throw HooklineException.error("--git prints only text; use 'hookline import git --json'");
+    }
+    Terminal terminal = context.terminal(false);
+    try (GitClone git = cloneOptions.open(directory, terminal)) {
+      GitDemo demo = new GitDemo(context, terminal, git);
+      if (installationOption.given(context).isPresent()
+          || LocalInstallation.find(context).isPresent()) {
+        demo.run(installationOption.load(context));
+      } else {
+        demo.runOnNewStack(exit);
+      }
+    }
+    return ExitCode.OK;
   }
 
   @Command(

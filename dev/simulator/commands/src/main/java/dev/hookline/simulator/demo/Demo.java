@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 /** Sends deliveries, kills a TaskManager in a checkpoint, and checks that each is counted once. */
 public final class Demo {
 
-  private static final String ORG = "acme";
+  static final String ORG = "acme";
   private static final int MAX_IN_FLIGHT = 16;
   private static final Duration RESPONSE_TIMEOUT = Duration.ofMinutes(5);
   private static final Duration AUDIT_TIMEOUT = Duration.ofMinutes(5);
@@ -101,13 +101,7 @@ public final class Demo {
       conclude(report);
       return report.exitCode();
     }
-    try (Supervisor stack = start()) {
-      stack
-          .jobFailure()
-          .ifPresent(
-              failure -> {
-                throw HooklineException.error("the job does not run: " + failure);
-              });
+    try (Supervisor stack = start(context, terminal)) {
       Installation installation = stack.installation();
       // The audit first waits and then uses one core, so the figures are prepared beside it.
       CompletableFuture<Void> auditing = new CompletableFuture<>();
@@ -149,12 +143,20 @@ public final class Demo {
     }
   }
 
-  private Supervisor start() {
-    // the people of the demo are simulated
-    return Supervisor.start(
-        context.withDefault("HOOKLINE_PEOPLE", "visible"),
-        context.root().resolve("conf/demo.yaml"),
-        terminal);
+  /** Starts the local stack, and fails if its job does not run. */
+  static Supervisor start(CliContext context, Terminal terminal) {
+    // The people are simulated, or those of a clone on this machine.
+    Supervisor stack =
+        Supervisor.start(
+            context.withDefault("HOOKLINE_PEOPLE", "visible"),
+            context.root().resolve("conf/demo.yaml"),
+            terminal);
+    Optional<String> failure = stack.jobFailure();
+    if (failure.isPresent()) {
+      stack.close();
+      throw HooklineException.error("the job does not run: " + failure.get());
+    }
+    return stack;
   }
 
   /** A webhook about a membership has no time, so only a catalog can give the past its teams. */

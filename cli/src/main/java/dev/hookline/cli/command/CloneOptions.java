@@ -1,0 +1,28 @@
+package dev.hookline.cli.command;
+
+import dev.hookline.cli.Terminal;
+import dev.hookline.importer.git.GitClone;
+import java.io.IOException;
+import java.nio.file.Path;
+import picocli.CommandLine.Option;
+
+/** The options of the commands that read a clone. */
+public final class CloneOptions {
+
+  @Option(
+      names = "--branch",
+      paramLabel = "NAME",
+      description = "The clone's default branch. Default: the remote's, else main or master.")
+  private String branch = "";
+
+  @Option(
+      names = "--url",
+      paramLabel = "URL",
+      description = "The URL that identifies the clone's repository. Default: that of origin.")
+  private String url = "";
+
+  /** Opens a clone for the caller to close, and prints the warnings about it. */
+  public GitClone open(Path directory, Terminal terminal) throws IOException {
+    return GitClone.open(directory, url, branch, warning -> terminal.log("warning: " + warning));
+  }
+}

@@ -1,0 +1,171 @@
+package dev.hookline.cli.command;
+
+import static dev.hookline.importer.Payloads.object;
+
+import dev.hookline.cli.CliContext;
+import dev.hookline.cli.Progress;
+import dev.hookline.cli.Terminal;
+import dev.hookline.cli.installation.Installation;
+import dev.hookline.clients.ExitCode;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.Sleeper;
+import dev.hookline.clients.gateway.WebhookClient;
+import dev.hookline.config.Secret;
+import dev.hookline.contract.EventIdentity;
+import dev.hookline.importer.GatewaySender;
+import dev.hookline.importer.git.GitClone;
+import dev.hookline.importer.git.GitImport;
+import dev.hookline.importer.git.StoredHistory;
+import dev.hookline.provider.git.GitProvider;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code hookline import git}. */
+@Command(
+    name = "git",
+    description = "Send the commits and tags of a clone, for lead time and deployment frequency.",
+    footer = {
+      "",
+      "It can be killed and repeated: nothing is counted twice. See docs/guides/import-git.md."
+    },
+    mixinStandardHelpOptions = true)
+public final class ImportGitCommand implements Callable<Integer> {
+
+  private static final String SECRET = "HOOKLINE_GIT_SECRET";
+
+  /** A body has up to 1 MiB, and the sender may be far away. */
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+  private final CliContext context;
+
+  @Mixin private InstallationOption installationOption;
+  @Mixin private CloneOptions cloneOptions;
+
+  @Parameters(paramLabel = "DIR", description = "The clone; it may be bare.")
+  private Path directory;
+
+  @Option(names = "--org", description = "The organisation. Default: $HOOKLINE_ORG.")
+  private Optional<String> org = Optional.empty();
+
+  @Option(
+      names = "--gateway",
+      paramLabel = "URL",
+      description =
+          "For a CI job: use only this gateway and $HOOKLINE_GIT_SECRET. It sends everything, and"
+              + " duplicates are dropped.")
+  private Optional<URI> gateway = Optional.empty();
+
+  @Option(names = "--json", description = "Print one JSON object.")
+  private boolean json;
+
+  ImportGitCommand(CliContext context) {
+    this.context = context;
+  }
+
+  @Override
+  public Integer call() throws IOException, InterruptedException {
+    Terminal terminal = context.terminal(json);
+    String name = org.orElse(context.environment().getOrDefault("HOOKLINE_ORG", ""));
+    if (!EventIdentity.isOrg(name)) {
+      throw HooklineException.error(
+          "--org must name an organisation of the gateway, such as acme; got '" + name + "'");
+    }
+    try (GitClone git = cloneOptions.open(directory, terminal)) {
+      GitImport.Result result;
+      if (gateway.isPresent()) {
+        result = send(git, name, gatewayUrl(), secret(), StoredHistory.unknown(), terminal);
+      } else {
+        result = importInto(installationOption.load(context), context, git, name, terminal);
+        terminal.print(
+            "the metrics follow: hookline panel dora --org %s --repo %s"
+                .formatted(name, git.remote().name()));
+      }
+      terminal.result(
+          object(
+              "repository",
+              git.remote().name(),
+              "commits",
+              result.commits(),
+              "sent_commits",
+              result.sentCommits(),
+              "tags",
+              result.tags(),
+              "sent_tags",
+              result.sentTags()));
+    }
+    return ExitCode.OK;
+  }
+
+  private URI gatewayUrl() {
+    return gateway
+        .filter(url -> url.getHost() != null && url.toString().matches("https?://.*"))
+        .orElseThrow(
+            () ->
+                HooklineException.error(
+                    "--gateway must be a URL such as https://hookline.example.org"));
+  }
+
+  private String secret() {
+    String secret = context.environment().getOrDefault(SECRET, "");
+    if (secret.isEmpty()) {
+      throw HooklineException.error(
+          "--gateway needs " + SECRET + ": set it to secrets.git of the gateway's file");
+    }
+    return secret;
+  }
+
+  /** Sends what an installation lacks of a clone, and prints how much that was. */
+  public static GitImport.Result importInto(
+      Installation installation, CliContext context, GitClone git, String org, Terminal terminal)
+      throws IOException, InterruptedException {
+    String secret = installation.webhookSecret(org, GitProvider.NAME, context.environment());
+    ImportCommand.awaitJob(installation, terminal);
+    StoredHistory stored = StoredHistory.read(installation.auditor(), org, git.remote().id());
+    GitImport.Result result = send(git, org, installation.gateway(), secret, stored, terminal);
+    ImportCommand.repeatErasures(installation, terminal);
+    return result;
+  }
+
+  private static GitImport.Result send(
+      GitClone git, String org, URI gateway, String secret, StoredHistory stored, Terminal terminal)
+      throws IOException {
+    GatewaySender sender =
+        new GatewaySender(
+            new WebhookClient(gateway, TIMEOUT), new Secret(secret), Sleeper.SYSTEM, terminal::log);
+    GitImport.Result result;
+    try (Progress progress = terminal.progress("import")) {
+      result =
+          new GitImport(git, org, sender, terminal::log, progress::setStep)
+              .run(stored, Instant.now());
+    }
+    terminal.print(
+        "%s, branch %s: sent %s of %s commits, and %s of %s tags"
+            .formatted(
+                git.remote().name(),
+                git.branch(),
+                result.sentCommits(),
+                result.commits(),
+                result.sentTags(),
+                result.tags()));
+    if (result.tags() == 0) {
+      terminal.print(
+          "The clone has no tags, and so shows no deployments. Run 'git fetch --tags', or tag each"
+              + " release (git tag -a v1.0.0 COMMIT), and run this again. Or report deployments to"
+              + " the API (docs/guides/api.md).");
+    } else if (result.lightweightTags() > 0) {
+      terminal.log(
+          "warning: lightweight tags (%s) get their commit's time; 'git tag -a' records its own"
+              .formatted(result.lightweightTags()));
+    }
+    return result;
+  }
+}

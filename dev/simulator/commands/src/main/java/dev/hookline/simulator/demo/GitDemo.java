@@ -1,0 +1,134 @@
+package dev.hookline.simulator.demo;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.cli.CliContext;
+import dev.hookline.cli.Progress;
+import dev.hookline.cli.Terminal;
+import dev.hookline.cli.TextTable;
+import dev.hookline.cli.command.ImportCommand;
+import dev.hookline.cli.command.ImportGitCommand;
+import dev.hookline.cli.installation.Installation;
+import dev.hookline.console.panel.PanelFilter;
+import dev.hookline.console.panel.PanelReader;
+import dev.hookline.console.panel.People;
+import dev.hookline.console.panel.Table;
+import dev.hookline.importer.git.GitClone;
+import dev.hookline.importer.git.GitImport;
+import dev.hookline.schema.Panel;
+import dev.hookline.schema.Panels;
+import dev.hookline.standalone.supervisor.Supervisor;
+import java.io.IOException;
+import java.net.URLEncoder;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+
+/** Imports a clone, and prints its DORA metrics. */
+public record GitDemo(CliContext context, Terminal terminal, GitClone git) {
+
+  private static final ZoneId UTC = ZoneId.of("UTC");
+  private static final LocalDate MIN_DAY = LocalDate.of(2000, 1, 1);
+
+  private static final String LAST_DEPLOYMENTS =
+      """
+      SELECT toString(toDate(succeeded_at)) AS day FROM v_deployments
+      WHERE org = {org:String} AND repo_id = {repo:UInt64} AND counted
+      ORDER BY succeeded_at DESC LIMIT 10""";
+
+  /** Starts the local stack for it. Unless it exits, it returns when the stack has stopped. */
+  public void runOnNewStack(boolean exit) throws IOException, InterruptedException {
+    try (Supervisor stack = Demo.start(context, terminal)) {
+      run(stack.installation());
+      if (exit) {
+        terminal.print("./hookline up --detach starts it again.");
+      } else {
+        terminal.log("everything stays up; Ctrl-C stops it, the data stays");
+        stack.awaitClosed();
+      }
+    }
+  }
+
+  /** Uses an installation that is up. */
+  public void run(Installation installation) throws IOException, InterruptedException {
+    long start = System.nanoTime();
+    GitImport.Result result =
+        ImportGitCommand.importInto(installation, context, git, Demo.ORG, terminal);
+    ImportCommand.awaitJob(installation, terminal);
+    try (Progress progress = terminal.progress("waiting")) {
+      progress.setStep("for the worker to link the commits to the tags");
+      DeliveryFigures.awaitFacts(installation);
+    }
+    JsonNode days =
+        installation
+            .analyst()
+            .query(
+                LAST_DEPLOYMENTS, Map.of("org", Demo.ORG, "repo", Long.toString(git.remote().id())))
+            .path("data");
+    PanelFilter filter =
+        filter(days.valueStream().map(row -> LocalDate.parse(row.get("day").asText())).toList());
+    if (!days.isEmpty()) {
+      Panel dora = Panels.all().get("dora");
+      Table table = new PanelReader(installation.analyst(), People.HIDDEN).panel(dora, filter);
+      terminal.print("");
+      terminal.print(dora.title() + " · " + filter);
+      terminal.print(TextTable.of(table));
+      terminal.print("");
+      terminal.print("Release tags count as deployments. A squash hides coding and review time.");
+      terminal.print(
+          "Git knows no incidents, so it shows few failures. See docs/guides/import-git.md.");
+    } else if (result.tags() > 0) {
+      terminal.print(
+          "No tag counts as a deployment. By default only versions such as v1.2.3 do. Name your"
+              + " release tags in the catalog, as docs/guides/import-git.md shows.");
+    }
+    terminal.log("imported and computed in " + (System.nanoTime() - start) / 1_000_000_000 + " s");
+    printNextSteps(installation, filter);
+  }
+
+  /** Covers the deployments, and at least 90 days. It ends with the last one if that is old. */
+  private PanelFilter filter(List<LocalDate> newestFirst) {
+    LocalDate to = LocalDate.now(UTC).plusDays(1);
+    if (!newestFirst.isEmpty() && newestFirst.get(0).isBefore(to.minusDays(90))) {
+      to = Collections.max(List.of(MIN_DAY, newestFirst.get(0))).plusDays(1);
+    }
+    LocalDate from = to.minusDays(90);
+    for (LocalDate day : newestFirst) {
+      from = day.isBefore(from) ? day : from;
+    }
+    from = from.isBefore(MIN_DAY) ? MIN_DAY : from;
+    String period =
+        from.plusYears(3).isBefore(to)
+            ? "year"
+            : from.plusMonths(6).isBefore(to) ? "month" : "week";
+    return new PanelFilter(
+        Demo.ORG,
+        git.remote().name(),
+        git.remote().id(),
+        "",
+        from.atStartOfDay(UTC).toInstant(),
+        to.atStartOfDay(UTC).toInstant(),
+        period,
+        UTC);
+  }
+
+  private void printNextSteps(Installation installation, PanelFilter filter) {
+    LocalDate from = LocalDate.ofInstant(filter.from(), UTC);
+    LocalDate to = LocalDate.ofInstant(filter.to(), UTC);
+    terminal.print("");
+    terminal.print(
+        "try         ./hookline explain lead-time --org %s --repo '%s' --from %s --to %s"
+            .formatted(filter.org(), filter.repo(), from, to));
+    String query =
+        "/?org=%s&repo=%s&from=%s&to=%s&period=%s"
+            .formatted(
+                filter.org(), URLEncoder.encode(filter.repo(), UTF_8), from, to, filter.period());
+    installation
+        .console()
+        .ifPresent(
+            page -> terminal.print("web page    " + page.resolve(query) + "   <- open this"));
+  }
+}

@@ -1,0 +1,160 @@
+package dev.hookline.importer.git;
+
+import dev.hookline.clients.HooklineException;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.eclipse.jgit.lib.Constants;
+import org.eclipse.jgit.lib.ObjectId;
+import org.eclipse.jgit.lib.Ref;
+import org.eclipse.jgit.lib.Repository;
+import org.eclipse.jgit.storage.file.FileRepositoryBuilder;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An open clone. Nothing is fetched.
+ *
+ * @param branch the name of the default branch
+ * @param tip its newest commit
+ */
+public record GitClone(Repository repository, Remote remote, String branch, ObjectId tip)
+    implements AutoCloseable {
+
+  private static final List<String> USUAL_BRANCHES = List.of("main", "master", "trunk");
+
+  /**
+   * Opens a working tree, a directory within one, or a bare repository.
+   *
+   * @param url replaces the remote's URL; may be empty
+   * @param branch the default branch; empty to detect it
+   * @param warnings receives what makes the numbers less exact
+   * @throws HooklineException if it is no clone, or its identity or default branch is unknown
+   */
+  public static GitClone open(Path directory, String url, String branch, Consumer<String> warnings)
+      throws IOException {
+    FileRepositoryBuilder builder = new FileRepositoryBuilder().setMustExist(true);
+    if (!Files.isDirectory(directory)
+        || builder.findGitDir(directory.toRealPath().toFile()).getGitDir() == null) {
+      throw HooklineException.error(
+          directory + " is no git repository; give the directory of a clone");
+    }
+    Repository repository = builder.build();
+    try {
+      return of(repository, url, branch, warnings);
+    } catch (IOException | RuntimeException e) {
+      repository.close();
+      throw e;
+    }
+  }
+
+  private static GitClone of(
+      Repository repository, String url, String givenBranch, Consumer<String> warnings)
+      throws IOException {
+    if ("sha256".equals(repository.getConfig().getString("extensions", null, "objectformat"))) {
+      throw HooklineException.error("the repository uses SHA-256; only SHA-1 can be read");
+    }
+    Set<String> remotes = repository.getRemoteNames();
+    String remote =
+        remotes.contains("origin")
+            ? "origin"
+            : remotes.stream().sorted().findFirst().orElse("origin");
+    String tracking = Constants.R_REMOTES + remote + "/";
+    String branch = givenBranch.isEmpty() ? defaultBranch(repository, tracking) : givenBranch;
+    ObjectId tip = find(repository, tracking, branch);
+    Ref head = repository.exactRef(Constants.HEAD);
+    if (tip == null && head != null && !head.isSymbolic()) {
+      warnings.accept("the clone has no branch " + branch + ", so the detached HEAD stands for it");
+      tip = head.getObjectId();
+    }
+    if (tip == null) {
+      throw HooklineException.error(
+          "the branch '" + branch + "' has no commit; name the default branch with --branch");
+    }
+    if (isShallow(repository)) {
+      warnings.accept(
+          "the clone is shallow, so older commits and tags are missing; run 'git fetch --unshallow"
+              + " --tags', then import again");
+    }
+    return new GitClone(repository, identify(repository, remote, url, tip, warnings), branch, tip);
+  }
+
+  private static String defaultBranch(Repository repository, String tracking) throws IOException {
+    Ref remoteHead = repository.exactRef(tracking + Constants.HEAD);
+    if (isBranch(remoteHead, tracking) && remoteHead.isSymbolic()) {
+      return remoteHead.getLeaf().getName().substring(tracking.length());
+    }
+    Ref head = repository.exactRef(Constants.HEAD);
+    boolean onBranch = isBranch(head, Constants.R_HEADS);
+    // The HEAD of a bare clone is the remote's. Any other is just what is checked out.
+    if (!(onBranch && repository.isBare())) {
+      for (String usual : USUAL_BRANCHES) {
+        if (find(repository, tracking, usual) != null) {
+          return usual;
+        }
+      }
+    }
+    if (onBranch) {
+      return Repository.shortenRefName(head.getLeaf().getName());
+    }
+    throw HooklineException.error(
+        head == null || head.getObjectId() == null
+            ? "HEAD has no commit; if another branch has, name it with --branch"
+            : "HEAD is detached and the default branch is unknown; name it with --branch");
+  }
+
+  private static boolean isBranch(@Nullable Ref ref, String prefix) {
+    return ref != null && ref.getObjectId() != null && ref.getLeaf().getName().startsWith(prefix);
+  }
+
+  /** Prefers the remote's branch: the local one may be behind, or have unpushed commits. */
+  private static @Nullable ObjectId find(Repository repository, String tracking, String branch)
+      throws IOException {
+    Ref ref =
+        repository.getRefDatabase().firstExactRef(tracking + branch, Constants.R_HEADS + branch);
+    return ref == null ? null : ref.getObjectId();
+  }
+
+  private static Remote identify(
+      Repository repository, String remote, String url, ObjectId tip, Consumer<String> warnings)
+      throws IOException {
+    String example = "--url https://git.example.org/acme/shop";
+    // No error quotes a URL, which may have a password.
+    if (!url.isEmpty()) {
+      return Remote.parse(url)
+          .orElseThrow(
+              () -> HooklineException.error("--url needs a host and a path, as in " + example));
+    }
+    String[] urls = repository.getConfig().getStringList("remote", remote, "url");
+    Optional<Remote> parsed = urls.length == 0 ? Optional.empty() : Remote.parse(urls[0]);
+    if (parsed.isPresent()) {
+      return parsed.get();
+    }
+    if (isShallow(repository)) {
+      throw HooklineException.error("a shallow clone without a remote URL needs " + example);
+    }
+    warnings.accept(
+        "the clone has no remote URL, so it is known by its first commit; if it is hosted, use "
+            + example);
+    File directory = repository.getCommonDirectory().getCanonicalFile();
+    File named =
+        directory.getName().equals(Constants.DOT_GIT) ? directory.getParentFile() : directory;
+    try (CommitReader commits = new CommitReader(repository)) {
+      return Remote.of(
+          commits.newAncestors(tip).get(0).name(), named.getName().replaceFirst("\\.git$", ""));
+    }
+  }
+
+  private static boolean isShallow(Repository repository) throws IOException {
+    return !repository.getObjectDatabase().getShallowCommits().isEmpty();
+  }
+
+  @Override
+  public void close() {
+    repository.close();
+  }
+}

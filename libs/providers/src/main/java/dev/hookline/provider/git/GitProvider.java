@@ -1,0 +1,104 @@
+package dev.hookline.provider.git;
+
+import dev.hookline.config.Secret;
+import dev.hookline.contract.ContentType;
+import dev.hookline.model.ModelObject;
+import dev.hookline.provider.Actor;
+import dev.hookline.provider.Delivery;
+import dev.hookline.provider.ExtractedEvent;
+import dev.hookline.provider.HubSignature;
+import dev.hookline.provider.Identification;
+import dev.hookline.provider.NormalizedEvent.Credit;
+import dev.hookline.provider.NormalizedEvent.Subject;
+import dev.hookline.provider.OutgoingWebhook;
+import dev.hookline.provider.ParsedEvent;
+import dev.hookline.provider.Provider;
+import dev.hookline.provider.RequestHeaders;
+import dev.hookline.provider.json.FieldReader;
+import dev.hookline.provider.json.Fields;
+import dev.hookline.provider.json.PathTree;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The events of {@code hookline import git}. The event id is a hash of type and body. */
+public final class GitProvider implements Provider {
+
+  /** The provider's name. */
+  public static final String NAME = "git";
+
+  /** The event type for a batch of commits. Its time is that of the oldest. */
+  public static final String COMMITS = "commits";
+
+  /** The event type for tags and the tip of the default branch. Its time is that of the import. */
+  public static final String REFS = "refs";
+
+  private static final String TYPE = "type";
+  private static final String DELIVERY = "X-Request-Id";
+  private static final HubSignature SIGNATURE = new HubSignature("X-Hub-Signature-256");
+
+  @Override
+  public String name() {
+    return NAME;
+  }
+
+  @Override
+  public Optional<String> validateSignatureHeaders(RequestHeaders headers, Instant receivedAt) {
+    return SIGNATURE.validateHeader(headers);
+  }
+
+  @Override
+  public boolean verifySignature(Delivery delivery, List<Secret> secrets) {
+    return SIGNATURE.matches(delivery.headers(), delivery.body(), secrets);
+  }
+
+  @Override
+  public Identification identify(Delivery delivery, ContentType contentType) {
+    return Identification.byContent(
+        delivery, DELIVERY, TYPE, FieldReader.readFirst(contentType, delivery.body(), TYPE));
+  }
+
+  @Override
+  public String eventId(OutgoingWebhook webhook) {
+    return Identification.contentId(webhook.deliveryId(), webhook.eventType(), webhook.body());
+  }
+
+  @Override
+  public Optional<String> eventTypeField() {
+    return Optional.of(TYPE);
+  }
+
+  @Override
+  public PathTree requiredFields(String eventType) {
+    return GitObjects.FIELDS;
+  }
+
+  @Override
+  public ExtractedEvent extract(String eventType, Fields fields) {
+    long repoId = fields.number("repository.id").orElse(0);
+    return new ExtractedEvent(
+        new Subject("", repoId, fields.string("repository.name"), Actor.NONE, ""),
+        fields.time("at"),
+        Credit.NOTHING);
+  }
+
+  @Override
+  public List<ModelObject> objects(ParsedEvent event) {
+    return GitObjects.read(event);
+  }
+
+  @Override
+  public String defaultBranch(Fields fields) {
+    return fields.text(GitObjects.DEFAULT_BRANCH);
+  }
+
+  @Override
+  public Map<String, String> sign(OutgoingWebhook webhook, Secret secret) {
+    return Map.of(
+        DELIVERY,
+        webhook.deliveryId(),
+        SIGNATURE.header(),
+        HubSignature.sign(webhook.body(), secret));
+  }
+}
