@@ -32,7 +32,7 @@ FROM eclipse-temurin:17.0.16_8-jre-jammy AS console
 COPY --from=dist /hookline/target/dist/lib/console /opt/hookline/lib
 USER 10001:10001
 WORKDIR /tmp
-ENTRYPOINT ["java", "-Xmx96m", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError", \
+ENTRYPOINT ["java", "-Xmx256m", "-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError", \
   "-cp", "/opt/hookline/lib/*", "dev.hookline.console.ConsoleMain", "--config", "/etc/hookline/console.yaml"]
 
 FROM eclipse-temurin:17.0.16_8-jre-jammy AS cli

@@ -24,7 +24,7 @@ spec:
           # /readyz needs no password and checks no other server.
           startupProbe: {httpGet: {path: /readyz, port: web}, periodSeconds: 2, failureThreshold: 60}
           livenessProbe: {httpGet: {path: /readyz, port: web}, timeoutSeconds: 5}
-          resources: {requests: {cpu: 100m, memory: 320Mi}, limits: {memory: 320Mi}}
+          resources: {requests: {cpu: 100m, memory: 480Mi}, limits: {memory: 480Mi}}
           securityContext: {readOnlyRootFilesystem: true, allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}
           volumeMounts: [{name: settings, mountPath: /etc/hookline}, {name: tmp, mountPath: /tmp}]
       volumes:

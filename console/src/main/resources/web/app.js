@@ -7,6 +7,7 @@ import { element, pageTitle, replace, setText } from "./dom.js";
 import { showFilters } from "./filters.js";
 import { panelCard } from "./panel.js";
 import { pipelineCard, watchPipeline } from "./pipeline.js";
+import { showFirstStep, showSetup } from "./setup.js";
 
 const REFRESH_MS = 15_000;
 const RETRY_MS = 2_000;
@@ -24,11 +25,11 @@ const rendered = new WeakMap();
 
 const showPage = poller(async (isOutdated) => {
   const page = currentPage();
-  let failure;
+  let failure, delay;
   try {
     const first = page === "alerts" ? get("alerts") : get("choices", { org: parameter("org") });
     const [response] = await Promise.all([first, showNavigation()]);
-    if (!isOutdated()) await (page === "alerts" ? showOutbox(response) : showCards(page, response, isOutdated));
+    if (!isOutdated()) delay = await (page === "alerts" ? showOutbox(response) : showCards(page, response, isOutdated));
   } catch (error) {
     failure = error;
   }
@@ -38,7 +39,7 @@ const showPage = poller(async (isOutdated) => {
     : `${failure.message} The page is not up to date, and will retry.`);
   content.classList.remove("outdated");
   main.ariaBusy = false;
-  return page === "alerts" || (failure && !failure.isPermanent) ? RETRY_MS : REFRESH_MS;
+  return page === "alerts" || (failure && !failure.isPermanent) ? RETRY_MS : delay ?? REFRESH_MS;
 });
 
 function currentPage() {
@@ -49,6 +50,7 @@ async function loadPages() {
   const loaded = new Map(Object.entries(await get("pages")));
   loaded.set("alerts", []);
   loaded.set("pipeline", PIPELINE_PANELS.map((name) => loaded.get("data").find((panel) => panel.name === name)));
+  loaded.set("setup", []);
   document.querySelector("nav").replaceChildren(
     ...[...loaded.keys()].map((page) => element("a", { "data-page": page }, pageTitle(page))));
   return loaded;
@@ -75,6 +77,7 @@ function showOutbox(response) {
   showAlerts(content, response);
 }
 
+/** Returns the delay of the next call, if it should come sooner than usual. */
 async function showCards(page, choices, isOutdated) {
   if (choices.org && !parameter("org")) {
     const url = new URL(location.href);
@@ -87,7 +90,21 @@ async function showCards(page, choices, isOutdated) {
   if (!pages.has(page)) return showMessage(page, "Choose a page above.");
   if (!choices.orgs.includes(choices.org)) {
     return showMessage(page, choices.org ? `No data: no event of the organisation “${choices.org}” has arrived.`
-      : "No data yet. Point a webhook at the gateway, or run “hookline demo”.");
+      : "No data yet. Run “hookline import git DIR”, “hookline connect github OWNER” or “hookline demo”.");
+  }
+  if (!choices.hasEvents) {
+    if (shownUrl !== `${requestedUrl} without events`) showMessage(page);
+    shownUrl = `${requestedUrl} without events`;
+    await showFirstStep(content, choices.org, isOutdated);
+    return RETRY_MS;
+  }
+  if (page === "setup") {
+    if (shownUrl !== requestedUrl) showMessage(page);
+    const { filter, delay } = await showSetup(content, choices.org, isOutdated);
+    if (isOutdated()) return;
+    shownUrl = requestedUrl;
+    setText(scope, filter);
+    return delay;
   }
   // Load and render the first screen, then the cards below it.
   const load = (panels) => Promise.all(panels.map(async (panel) =>

@@ -8,6 +8,7 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.console.panel.ParameterException;
 import dev.hookline.console.panel.People;
+import dev.hookline.console.setup.ConfiguredSources;
 import io.javalin.Javalin;
 import io.javalin.compression.CompressionStrategy;
 import io.javalin.config.JavalinConfig;
@@ -40,11 +41,15 @@ public final class ConsoleServer implements AutoCloseable {
 
   private final ClickHouseClient clickhouse;
 
+  private final ConfiguredSources configured;
+  private final SuggestionsApi suggestions;
   private final Javalin server;
 
   /** Creates a server that does not listen yet. */
   public ConsoleServer(ConsoleConfig config) {
     clickhouse = config.clickhouse().auditor();
+    configured = new ConfiguredSources(config.admin());
+    suggestions = new SuggestionsApi(config.clickhouse().analyst());
 
     server =
         Javalin.create(
@@ -88,7 +93,15 @@ public final class ConsoleServer implements AutoCloseable {
         "/api/alerts",
         request -> send(request, JSON.writeValueAsBytes(status.alerts(people(request)))));
     addCached(javalin, "pages", (panels, parameters) -> pages);
-    addCached(javalin, "choices", PanelApi::choices);
+    addCached(
+        javalin,
+        "choices",
+        (panels, parameters) -> panels.choices(parameters, configured.read().keySet()));
+    addCached(
+        javalin, "setup", (panels, parameters) -> panels.setup(parameters, configured.read()));
+    routes.get(
+        "/api/suggestions",
+        request -> send(request, JSON.writeValueAsBytes(suggestions.get(parameters(request)))));
     addCached(javalin, "panel", PanelApi::panel);
     addCached(javalin, "explain", PanelApi::explain);
     addCached(javalin, "events", PanelApi::events);
@@ -166,5 +179,6 @@ public final class ConsoleServer implements AutoCloseable {
   @Override
   public void close() {
     server.stop();
+    suggestions.close();
   }
 }

@@ -8,6 +8,7 @@ import dev.hookline.console.panel.PanelReader;
 import dev.hookline.console.panel.ParameterException;
 import dev.hookline.console.panel.People;
 import dev.hookline.console.panel.Table;
+import dev.hookline.console.setup.Setup;
 import dev.hookline.schema.Panel;
 import dev.hookline.schema.Panels;
 import io.javalin.http.ForbiddenResponse;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 
 /** The API's answers about numbers. Each takes the parameters of the request's address. */
 final class PanelApi {
@@ -55,9 +57,19 @@ final class PanelApi {
     }
   }
 
-  /** What the filters offer. Without a given organisation, org is the first one. */
+  /**
+   * What the filters offer.
+   *
+   * @param org the given organisation, or else the first one with events, or else the first one
+   * @param orgs those with events, and those that the gateway is configured for
+   */
   record Choices(
-      String org, Set<String> orgs, Set<String> teams, Set<String> repos, Set<String> services) {}
+      String org,
+      boolean hasEvents,
+      Set<String> orgs,
+      Set<String> teams,
+      Set<String> repos,
+      Set<String> services) {}
 
   /** A panel's rows, and the filter in words. */
   record PanelAnswer(String filter, Table table) {}
@@ -71,11 +83,24 @@ final class PanelApi {
     return pages;
   }
 
-  Choices choices(Map<String, String> parameters) {
-    Set<String> orgs = names.organisations();
-    String org = parameters.getOrDefault("org", orgs.stream().findFirst().orElse(""));
+  Choices choices(Map<String, String> parameters, Set<String> configured) {
+    Set<String> withEvents = names.organisations();
+    Set<String> orgs = new TreeSet<>(withEvents);
+    orgs.addAll(configured);
+    String first = (withEvents.isEmpty() ? orgs : withEvents).stream().findFirst().orElse("");
+    String org = parameters.getOrDefault("org", first);
     return new Choices(
-        org, orgs, names.teams(org), names.repositories(org).keySet(), names.services(org));
+        org,
+        withEvents.contains(org),
+        orgs,
+        names.teams(org),
+        names.repositories(org).keySet(),
+        names.services(org));
+  }
+
+  Setup setup(Map<String, String> parameters, Map<String, Set<String>> configured) {
+    String org = required(parameters, "org");
+    return Setup.read(names.clickhouse(), org, configured.getOrDefault(org, Set.of()));
   }
 
   PanelAnswer panel(Map<String, String> parameters) {

@@ -3,6 +3,7 @@ package dev.hookline.console;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.hookline.config.Settings;
 import dev.hookline.schema.Panels;
@@ -47,7 +48,7 @@ class SignOnIT {
   private static final String ISSUE =
       """
       {"action":"opened","repository":{"id":7,"full_name":"acme/tools"},"sender":{"login":"ada","id":5},
-       "issue":{"id":11,"number":1,"title":"Bug","state":"open","created_at":"2020-05-15T15:20:33Z",
+       "issue":{"id":11,"number":1,"title":"Bug","labels":[{"name":"outage"}],"state":"open","created_at":"2020-05-15T15:20:33Z",
          "updated_at":"2020-05-15T15:20:33Z","user":{"login":"ada","id":5}}}
       """;
   private static final String ALERTS =
@@ -121,6 +122,21 @@ class SignOnIT {
     }
     assertThat(withPeople)
         .contains("/api/alerts", "/api/events", "/api/panel", "/api/payload", "/api/pipeline");
+  }
+
+  @Test
+  void suggestionsQuoteNoPersonOfTheCatalog() throws IOException {
+    start(Map.of());
+    String response =
+        await()
+            .atMost(Duration.ofMinutes(2))
+            .until(
+                () ->
+                    RawHttp.getFrom(
+                        PROXY, port, "/api/suggestions?org=acme&from=2020-01-01", HOST, USER),
+                answer -> !answer.contains("\"suggestions\":null,\"problem\":\"\""));
+
+    assertThat(response).contains("labels: [incident, outage]").doesNotContain(PERSONAL, "barbara");
   }
 
   @Test

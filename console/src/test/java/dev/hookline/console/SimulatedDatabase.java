@@ -5,6 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.factstore.FactStore;
+import dev.hookline.model.DeploymentStatus;
+import dev.hookline.model.ModelObject;
+import dev.hookline.model.WorkflowRun;
 import dev.hookline.provider.EventRows;
 import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.schema.MigrationSettings;
@@ -13,6 +16,7 @@ import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import java.net.URI;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -60,6 +64,72 @@ final class SimulatedDatabase {
     rows.add(EventRows.normalize(new EventIdentity(org, "api", "1"), "deployment", body, at));
     rows.flush(sql -> writer.text(sql, "TSV"));
     FactStore.updateAll(writer);
+  }
+
+  /**
+   * Adds an organisation that deploys by workflows, which its missing catalog does not know. It
+   * labels its incidents outage, and has one event from GitLab.
+   */
+  static void addUncounted(
+      EmbeddedClickHouse server,
+      String database,
+      String org,
+      Stream<Webhook> webhooks,
+      List<String> workflows) {
+    ClickHouseClient writer =
+        new ClickHouseClient(
+            URI.create(server.httpUrl()),
+            EmbeddedClickHouse.WRITER,
+            server.writerPassword(),
+            database);
+    EventRows rows = new EventRows();
+    for (Webhook hook : webhooks.filter(one -> one.source().equals("github")).toList()) {
+      byte[] body =
+          new String(hook.body(), UTF_8).replace("\"incident\"", "\"outage\"").getBytes(UTF_8);
+      NormalizedEvent event =
+          EventRows.normalize(
+              new EventIdentity(org, "github", hook.deliveryId()),
+              hook.eventType(),
+              body,
+              hook.at());
+      if (!hook.eventType().startsWith("deployment")) {
+        rows.add(event, Map.of("late", 1));
+      }
+      for (ModelObject object : event.objects()) {
+        if (object instanceof DeploymentStatus one
+            && one.state().equals("success")
+            && one.environment().equals("production")) {
+          workflows.forEach(
+              name -> rows.addObjects(List.of(run(one, name, workflows.indexOf(name)))));
+        }
+      }
+    }
+    rows.add(
+        EventRows.normalize(
+            new EventIdentity(org, "gitlab", "1"), "push", "{}".getBytes(UTF_8), Instant.now()));
+    rows.flush(sql -> writer.text(sql, "TSV"));
+    FactStore.updateAll(writer);
+  }
+
+  private static WorkflowRun run(DeploymentStatus of, String workflow, int number) {
+    long id = Math.floorMod(of.id(), 1L << 40) * 8 + number;
+    return new WorkflowRun(
+        of.origin(),
+        of.repoId(),
+        id,
+        1,
+        workflow,
+        "",
+        "push",
+        "main",
+        of.sha(),
+        "completed",
+        "success",
+        of.at(),
+        of.at(),
+        null,
+        null,
+        "");
   }
 
   /** Adds a rejected event of acme. */

@@ -20,6 +20,7 @@ import dev.hookline.standalone.servers.npm.NpmPackage;
 import dev.hookline.standalone.servers.process.Executables;
 import dev.hookline.testsupport.browser.Browser;
 import dev.hookline.testsupport.junit.ServersExtension;
+import dev.hookline.testsupport.junit.StubServer;
 import dev.hookline.testsupport.proxy.FaultyProxy;
 import java.io.IOException;
 import java.net.URI;
@@ -71,6 +72,7 @@ class WebPageIT {
   @TempDir private static Path directory;
   private static ClickHouseClient analyst;
   private static ConsoleServer console;
+  private static StubServer gateway;
   private static int port;
   private static Browser browser;
 
@@ -86,6 +88,15 @@ class WebPageIT {
     SimulatedDatabase.create(
         SERVERS.clickHouse(), DATABASE, Stream.concat(history.webhooks(), Stream.of(hostile)));
     SimulatedDatabase.reportDeployment(SERVERS.clickHouse(), DATABASE, "calm", now);
+    SimulatedDatabase.addUncounted(
+        SERVERS.clickHouse(),
+        DATABASE,
+        "umbrella",
+        new OrganisationHistory(2, now).span(Duration.ofDays(14)).size(4, 1).webhooks(),
+        List.of("Deploy", "lint", "Release " + HTML));
+    gateway =
+        new StubServer()
+            .stub("/settings", "{\"secrets\": [{\"org\": \"a-new\", \"source\": \"gitlab\"}]}");
     ConsoleConfig config = config(SERVERS.clickHouse().httpUrl());
     analyst = config.clickhouse().analyst();
     console = new ConsoleServer(config);
@@ -103,6 +114,7 @@ class WebPageIT {
   static void stop() {
     if (console != null) {
       console.close();
+      gateway.close();
     }
     if (browser != null) {
       browser.close();
@@ -216,6 +228,43 @@ class WebPageIT {
   }
 
   @Test
+  void aConfiguredOrganisationWithoutEventsIsListedWithItsNextStep() {
+    open("org=a-new");
+
+    browser.awaitTrue("document.forms[0].org.length > 0");
+    assertThat(browser.texts("[name=org] option"))
+        .containsExactly("a-new", "acme", "calm", "umbrella");
+    assertThat(browser.texts("#setup-steps li").get(0))
+        .contains("Configured, no event yet", "hookline connect gitlab");
+    assertThat(browser.texts("#setup-steps pre").get(1))
+        .isEqualTo("hookline connect git a-new\nhookline import git DIR --org a-new");
+  }
+
+  @Test
+  void setupNamesMissingEventsAndSuggestsEntries() {
+    open("page=setup&org=umbrella");
+    browser.awaitTrue("!document.querySelector('[aria-busy=true]')");
+
+    assertThat(browser.texts("#setup-metrics li").get(0))
+        .contains("No data", "Missing from GitHub: Deployment statuses");
+    assertThat(browser.texts("#setup-github li"))
+        .anyMatch(row -> row.matches("Pushes\\d+ receivedLast at 20.*"))
+        .anyMatch(row -> row.matches("Deployment statusesNone yet.*tick.*Lead time"));
+    assertThat(browser.texts("#setup-gitlab .note").get(0)).contains("cannot be recovered");
+    List<String> titles = browser.texts(".suggestion h3");
+    assertThat(titles.get(0)).matches("Workflow Deploy succeeded \\d+ times on main");
+    assertThat(titles)
+        .anyMatch(title -> title.contains(HTML))
+        .noneMatch(title -> title.matches("Workflow (ci|lint) .*"));
+    assertThat(browser.texts("img[src=x]")).isEmpty();
+    assertThat(browser.texts(".suggestion td").subList(0, 3))
+        .containsExactly("Deployments", "0", titles.get(0).replaceAll("\\D", ""));
+    browser.click(".suggestion button");
+    assertThat(browser.evaluate("getSelection().toString()").asText())
+        .startsWith("organisation: umbrella\ndeployments:\n  - {by: workflow, name: Deploy,");
+  }
+
+  @Test
   void titlesAndLoginsAreText() {
     open("org=acme&page=pull-requests&explain=lead-time&entity=pull_request:11");
 
@@ -236,8 +285,9 @@ class WebPageIT {
   @Test
   void thePagesFitAPhoneAndFollowTheRulesOfAccessibility() throws IOException {
     String axe = Files.readString(AXE.fetch().resolve("axe.min.js"));
-    for (String page : List.of("delivery", "pipeline")) {
+    for (String page : List.of("delivery", "pipeline", "setup&org=umbrella", "ci&org=a-new")) {
       open("page=" + page);
+      browser.awaitTrue("!document.querySelector('[aria-busy=true]')");
       browser.evaluate(axe + ";0");
       for (int width : List.of(380, 1360)) {
         browser.emulate(width, width == 380 ? "dark" : "light");
@@ -310,7 +360,7 @@ class WebPageIT {
     return PanelFilter.parse(Map.of("org", org, "to", TO), new KnownNames(analyst), Instant.now());
   }
 
-  /** No gateway and no job listen, so the page Pipeline shows them as down. */
+  /** The gateway has only its settings, and no job listens. */
   private static ConsoleConfig config(String clickHouseUrl) {
     String password = SERVERS.clickHouse().analystPassword();
     return Settings.of(
@@ -321,7 +371,7 @@ class WebPageIT {
             "people",
             "visible",
             "admin",
-            "http://127.0.0.1:1",
+            gateway.base().toString(),
             "flink",
             "http://127.0.0.1:1",
             "clickhouse",

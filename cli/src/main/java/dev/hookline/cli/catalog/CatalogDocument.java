@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import dev.hookline.config.SettingException;
 import dev.hookline.config.Settings;
+import dev.hookline.console.setup.YamlText;
 import dev.hookline.facts.catalog.Catalog;
 import java.nio.file.Path;
 import java.util.ArrayList;

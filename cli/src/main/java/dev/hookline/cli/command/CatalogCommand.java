@@ -5,13 +5,23 @@ import dev.hookline.cli.Terminal;
 import dev.hookline.cli.catalog.CatalogCheck;
 import dev.hookline.cli.catalog.CatalogDocument;
 import dev.hookline.cli.catalog.CatalogTable;
+import dev.hookline.cli.catalog.SetupText;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.console.panel.KnownNames;
+import dev.hookline.console.panel.PanelFilter;
+import dev.hookline.console.panel.ParameterException;
+import dev.hookline.console.setup.ConfiguredSources;
+import dev.hookline.console.setup.Setup;
+import dev.hookline.console.setup.Suggester;
 import dev.hookline.erasure.Erasures;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -88,6 +98,52 @@ public final class CatalogCommand {
       @Parameters(paramLabel = "FILE", description = "Such as conf/catalog.yaml.") Path file) {
     CatalogDocument.load(file);
     context.terminal(false).print(file + " is valid");
+  }
+
+  @Command(
+      description = "Print which events are missing, and suggest entries with their numbers.",
+      mixinStandardHelpOptions = true)
+  void suggest(
+      @Option(
+              names = "--org",
+              paramLabel = "ORG",
+              defaultValue = "",
+              description = "The organisation. Optional if there is only one.")
+          String org,
+      @Option(
+              names = "--from",
+              paramLabel = "DATE",
+              defaultValue = "",
+              description =
+                  "First day, such as 2026-03-02, or how long ago, such as 365d. Default: 90d.")
+          String from,
+      @Mixin InstallationOption installationOption) {
+    Installation installation = installationOption.load(context);
+    ClickHouseClient analyst = installation.analyst();
+    KnownNames names = new KnownNames(analyst);
+    Map<String, Set<String>> configured = new ConfiguredSources(installation.admin()).read();
+    Set<String> known = new TreeSet<>(names.organisations());
+    // As on the page, an organisation with events goes before one that is only configured.
+    boolean takesConfigured = org.isEmpty() && known.isEmpty() && configured.size() == 1;
+    known.addAll(configured.keySet());
+    PanelFilter filter;
+    try {
+      String name = takesConfigured ? known.iterator().next() : org;
+      filter =
+          PanelFilter.parse(
+              Map.of("org", name, "from", from, "period", "year"), names, Instant.now());
+      KnownNames.validate("org", filter.org(), known);
+    } catch (ParameterException e) {
+      throw HooklineException.error("--" + e.getMessage(), e);
+    }
+    Terminal terminal = context.terminal(false);
+    Setup setup =
+        Setup.read(analyst, filter.org(), configured.getOrDefault(filter.org(), Set.of()));
+    SetupText.of(setup).forEach(terminal::print);
+    if (!setup.sources().isEmpty()) {
+      terminal.print("\nSuggestions for the catalog · " + filter);
+      SetupText.of(new Suggester(analyst).suggest(filter)).forEach(terminal::print);
+    }
   }
 
   @Command(description = "Print the applied catalog as YAML.", mixinStandardHelpOptions = true)

@@ -4,11 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hookline.config.SettingException;
+import dev.hookline.console.setup.YamlText;
 import dev.hookline.facts.catalog.Catalog;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,6 +61,25 @@ class CatalogDocumentTest {
             "+ teams.core: [\"a: b\", \"null\"]",
             "- teams.web: [bob]",
             "+ agents: [x]");
+  }
+
+  @Test
+  void anyNameSurvivesYaml() throws Exception {
+    List<String> names =
+        new ArrayList<>(
+            List.of("null", "~", "*a", "a: b", "a #b", "${HOME}", "a".repeat(200) + "!", " a "));
+    for (int c :
+        IntStream.concat(
+                IntStream.range(0, 0x100),
+                IntStream.of(0x2028, 0x202e, 0xfeff, 0xffff, 0x1f680, 0xe0001))
+            .toArray()) {
+      names.add("a" + Character.toString(c) + " b");
+      names.add("a" + Character.toString(c));
+    }
+    String list = names.stream().map(YamlText::of).collect(Collectors.joining(", ", "[", "]"));
+
+    assertThat(read("organisation: acme\nteams: {a: " + list + "}").catalog().teams().get("a"))
+        .isEqualTo(names);
   }
 
   @Test

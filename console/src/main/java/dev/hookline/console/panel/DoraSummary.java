@@ -34,7 +34,8 @@ final class DoraSummary {
         "no deployments",
         "No production deployment is known for this time and filter. If there were some, name"
             + " their workflow, tags or releases under 'deployments' in the catalog"
-            + " (docs/guides/catalog.md). Or report them to the API (docs/guides/api.md)."),
+            + " (docs/guides/catalog.md). Or report them to the API (docs/guides/api.md)."
+            + " The page Setup and 'hookline catalog suggest' propose entries."),
     CHANGES(
         "no changes",
         "The deployments delivered no change that counts, so the lead time is unknown. A deployment"

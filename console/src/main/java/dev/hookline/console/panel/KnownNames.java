@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Looks up the organisations, repositories, teams, services and accounts that occur in events.
@@ -30,10 +32,11 @@ public record KnownNames(ClickHouseClient clickhouse) {
 
   /** Organisations with an event. */
   public Set<String> organisations() {
-    // A report to the API and a clone name no account.
+    // Some events name no account and no repository, such as a ping or an incident.
     return column(
-        "SELECT DISTINCT org FROM accounts UNION DISTINCT SELECT DISTINCT org FROM deployment_reports"
-            + " UNION DISTINCT SELECT DISTINCT org FROM repositories",
+        Stream.of("events_by_hour", "accounts", "repositories", "deployment_reports")
+            .map(table -> "SELECT DISTINCT org FROM " + table)
+            .collect(Collectors.joining(" UNION DISTINCT ")),
         "");
   }
 

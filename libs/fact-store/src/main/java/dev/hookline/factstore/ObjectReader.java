@@ -14,13 +14,30 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/** Reads the newest version of an organisation's objects. */
-record ObjectReader(ClickHouseClient clickHouse, String org) {
+/**
+ * Reads the newest version of an organisation's objects.
+ *
+ * @param candidate replaces the stored catalog, for a preview
+ * @param meter gets the estimated heap of what is read, in bytes. It may throw to end the read
+ */
+record ObjectReader(
+    ClickHouseClient clickHouse, String org, @Nullable Catalog candidate, LongConsumer meter) {
+
+  /** The heap of an object without its strings, with what the rules make of it. */
+  static final int OBJECT_BYTES = 800;
+
+  private static final int STRING_BYTES = 80;
 
   private static final ObjectMapper JSON = new ObjectMapper();
+
+  ObjectReader(ClickHouseClient clickHouse, String org) {
+    this(clickHouse, org, null, bytes -> {});
+  }
 
   static ObjectType type(Class<? extends ModelObject> record) {
     return ObjectTypes.all().stream().filter(t -> t.type() == record).findFirst().orElseThrow();
@@ -47,7 +64,12 @@ record ObjectReader(ClickHouseClient clickHouse, String org) {
    */
   <T extends ModelObject> List<T> read(
       Class<T> record, String condition, Map<String, String> strings) {
-    UnaryOperator<String> intern = text -> strings.computeIfAbsent(text, first -> first);
+    UnaryOperator<String> intern =
+        text -> {
+          String known = strings.putIfAbsent(text, text);
+          meter.accept(known == null ? STRING_BYTES + 2L * text.length() : Long.BYTES);
+          return known == null ? text : known;
+        };
     String columns =
         type(record).columns().stream()
             .map(ObjectType.Column::name)
@@ -56,7 +78,10 @@ record ObjectReader(ClickHouseClient clickHouse, String org) {
     BinaryRows.forEach(
         clickHouse,
         select(columns, record, condition),
-        in -> objects.add(RowBinary.read(record, in, intern)));
+        in -> {
+          meter.accept(OBJECT_BYTES);
+          objects.add(RowBinary.read(record, in, intern));
+        });
     return objects;
   }
 
@@ -66,6 +91,9 @@ record ObjectReader(ClickHouseClient clickHouse, String org) {
    * @throws IllegalArgumentException if it is not valid
    */
   Catalog catalog() {
+    if (candidate != null) {
+      return candidate;
+    }
     String document =
         clickHouse.text(
             "SELECT document FROM catalogs FINAL WHERE org = " + Literals.of(org), "RawBLOB");

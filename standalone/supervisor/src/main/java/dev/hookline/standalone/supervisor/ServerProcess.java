@@ -19,7 +19,7 @@ public final class ServerProcess extends ProcessService {
   /** The servers, each with its main class, its heap size, and the path that reports its start. */
   public enum Program {
     GATEWAY("dev.hookline.gateway.GatewayMain", "512m", "/readyz"),
-    CONSOLE("dev.hookline.console.ConsoleMain", "96m", "/readyz"),
+    CONSOLE("dev.hookline.console.ConsoleMain", "256m", "/readyz"),
     // Not /readyz: a failing task, such as one with an expired token, must not fail the start.
     WORKER("dev.hookline.worker.WorkerMain", "1g", "/healthz");
 

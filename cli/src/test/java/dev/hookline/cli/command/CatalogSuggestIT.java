@@ -1,0 +1,258 @@
+package dev.hookline.cli.command;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.cli.CommandRun;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.console.panel.KnownNames;
+import dev.hookline.console.panel.PanelFilter;
+import dev.hookline.console.setup.Suggester;
+import dev.hookline.console.setup.Suggestion;
+import dev.hookline.contract.EventIdentity;
+import dev.hookline.factstore.FactStore;
+import dev.hookline.model.DeploymentStatus;
+import dev.hookline.model.ModelObject;
+import dev.hookline.model.Release;
+import dev.hookline.model.Tag;
+import dev.hookline.model.WorkflowJob;
+import dev.hookline.model.WorkflowRun;
+import dev.hookline.provider.EventRows;
+import dev.hookline.provider.NormalizedEvent;
+import dev.hookline.schema.MigrationSettings;
+import dev.hookline.schema.Migrator;
+import dev.hookline.schema.Panels;
+import dev.hookline.simulator.organisation.OrganisationHistory;
+import dev.hookline.simulator.organisation.Webhook;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import dev.hookline.testsupport.junit.ServersExtension;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Of two repositories, acme/shop deploys in every way that needs a catalog. */
+class CatalogSuggestIT {
+  @RegisterExtension
+  static final ServersExtension SERVERS = ServersExtension.with(ServerType.CLICKHOUSE);
+
+  private static final String DATABASE = "catalog_suggest";
+  private static final String HOSTILE = "Deploy \"it\": {a, b} #1 \\ '${HOME}'\n- x\u0085\u007f🚀";
+  private static final String PRESENT =
+      """
+      organisation: acme
+      people: {Ada: [github:ada]}
+      deployments: [{by: deployment_status}, {by: tag, repository: acme/sdk}]
+      incidents: {window: 3d}
+      """;
+
+  @TempDir private static Path home;
+  private static ClickHouseClient writer;
+  private static ClickHouseClient analyst;
+
+  @BeforeAll
+  static void insertEvents() throws IOException {
+    EmbeddedClickHouse server = SERVERS.clickHouse();
+    URI url = URI.create(server.httpUrl());
+    String user = EmbeddedClickHouse.WRITER;
+    new Migrator(
+            MigrationSettings.of(url, user, server.writerPassword(), server.analystPassword())
+                .withDatabase(DATABASE))
+        .migrate();
+    writer = new ClickHouseClient(url, user, server.writerPassword(), DATABASE);
+    analyst =
+        new ClickHouseClient(url, MigrationSettings.ANALYST, server.analystPassword(), DATABASE);
+    EventRows rows = new EventRows();
+    new OrganisationHistory(1, Instant.now().minusSeconds(60))
+        .span(Duration.ofDays(14))
+        .size(6, 2)
+        .webhooks()
+        .forEach(hook -> add(hook, rows));
+    rows.flush(sql -> writer.text(sql, "TSV"));
+    writer.text(
+        "INSERT INTO repositories (org, source, repo_id, name, default_branch, version)"
+            + " SELECT org, source, repo_id, 'acme/former', default_branch, 1 FROM repositories"
+            + " WHERE name = 'acme/shop' LIMIT 1",
+        "TSV");
+    Files.writeString(
+        home.resolve("installation.yaml"),
+        """
+        kafka: {bootstrapServers: "127.0.0.1:1"}
+        gateway: http://127.0.0.1:1
+        admin: http://127.0.0.1:1
+        flink: http://127.0.0.1:1
+        clickhouse: {url: "%s", database: %s, analystPassword: %s, writerPassword: %s}
+        """
+            .formatted(url, DATABASE, server.analystPassword(), server.writerPassword()));
+  }
+
+  private static void add(Webhook hook, EventRows rows) {
+    String body = new String(hook.body(), UTF_8).replace("\"incident\"", "\"Sev1: *down*\"");
+    if (body.contains("acme/shop")) {
+      body = body.replace("\"production\"", "\"frankfurt\"").replace("production_environment", "x");
+    }
+    EventIdentity identity = new EventIdentity("acme", hook.source(), hook.deliveryId());
+    NormalizedEvent event =
+        EventRows.normalize(identity, hook.eventType(), body.getBytes(UTF_8), hook.at());
+    rows.add(event);
+    for (ModelObject object : event.objects()) {
+      if (object instanceof DeploymentStatus one
+          && one.state().equals("success")
+          && !one.environment().equals("staging")) {
+        long id = Math.floorMod(one.id(), 1L << 40) * 8;
+        Instant at = one.at().plusSeconds(60);
+        String tag = "v1." + id;
+        rows.addObjects(
+            List.of(
+                run(one, id, HOSTILE, at),
+                run(one, id + 1, "CI", at),
+                run(one, id + 2, "lint", at),
+                new WorkflowJob(
+                    one.origin(),
+                    one.repoId(),
+                    id + 1,
+                    1,
+                    id,
+                    "to-production",
+                    "completed",
+                    "success",
+                    at,
+                    at,
+                    at),
+                new Tag(one.origin(), one.repoId(), tag, one.sha(), at),
+                new Release(one.origin(), one.repoId(), id, tag, "", "", false, at, at, "")));
+      }
+    }
+  }
+
+  private static WorkflowRun run(DeploymentStatus of, long id, String name, Instant at) {
+    return new WorkflowRun(
+        of.origin(),
+        of.repoId(),
+        id,
+        1,
+        name,
+        "",
+        "push",
+        "main",
+        of.sha(),
+        "completed",
+        "success",
+        at,
+        at,
+        null,
+        null,
+        "");
+  }
+
+  @BeforeEach
+  void applyThePresentCatalog() throws IOException {
+    apply(PRESENT);
+  }
+
+  @Test
+  void eachPrintedEntryCanBeAppliedAndGivesItsNumbers() throws IOException {
+    List<Suggestion> suggestions = new Suggester(analyst).suggest(filter(""));
+    String printed = hookline("catalog", "suggest");
+
+    assertThat(suggestions.stream().map(one -> one.title().replaceAll("\\b\\d+ (?=[a-z])", "N ")))
+        .containsExactly(
+            "Job to-production of workflow CI succeeded N times on main",
+            "Workflow " + HOSTILE + " succeeded N times on main",
+            "Environment frankfurt had N deployments, but is not production",
+            "N published releases",
+            "Label Sev1: *down* could mark N incidents",
+            "N tags match v*",
+            "Issue type Bug could mark N incidents");
+    assertThat(printed).contains("Memberships", "hookline connect gitlab", "cannot be recovered");
+    for (Suggestion one : suggestions) {
+      assertThat(printed).contains("\n" + one.yaml() + "\n");
+      assertThat(one.repositories()).isSubsetOf("acme/shop");
+      String key = one.yaml().substring(0, one.yaml().indexOf(':'));
+      apply(PRESENT.replaceFirst("(?m)^" + key + ":.*\n", "") + one.yaml());
+
+      assertThat(promised(one))
+          .as(one.title())
+          .isEqualTo(dora(String.join("", one.repositories())));
+      assertThat(dora("acme/search").get(0)).as("what counted before").isPositive();
+      // With no heap for a preview, only the evidence decides.
+      assertThat(new Suggester(analyst, 0, Duration.ofMinutes(1)).suggest(filter("")))
+          .noneMatch(next -> next.title().equals(one.title()));
+    }
+  }
+
+  @Test
+  void aHistoryOverTheLimitHasUnknownNumbers() {
+    List<Suggestion> suggestions =
+        new Suggester(analyst, 200_000, Duration.ofMinutes(1)).suggest(filter(""));
+
+    assertThat(suggestions)
+        .isNotEmpty()
+        .allMatch(one -> one.numbers() == null && one.whyUnknown().contains("MiB"));
+  }
+
+  private static List<Double> promised(Suggestion suggestion) {
+    Map<String, Double> numbers = new HashMap<>();
+    suggestion
+        .numbers()
+        .rows()
+        .forEach(row -> numbers.put(row.get(0).text(), row.get(2).value().asDouble()));
+    return Stream.of(
+            "Deployments",
+            "Changes delivered",
+            "Median lead time",
+            "Failed deployments",
+            "Median recovery time")
+        .map(title -> numbers.getOrDefault(title, 0.0))
+        .toList();
+  }
+
+  /** Returns what the page Delivery is made of. */
+  private static List<Double> dora(String repository) {
+    JsonNode total =
+        analyst
+            .query(Panels.all().get("dora").sql(), filter(repository).parameters())
+            .path("data")
+            .valueStream()
+            .filter(row -> row.get("span").asText().equals("total"))
+            .findFirst()
+            .orElseThrow();
+    return Stream.of(
+            "deployments",
+            "changes",
+            "lead_time_median_seconds",
+            "failed_deployments",
+            "recovery_median_seconds")
+        .map(column -> total.get(column).asDouble())
+        .toList();
+  }
+
+  private static PanelFilter filter(String repository) {
+    return PanelFilter.parse(Map.of("repo", repository), new KnownNames(analyst), Instant.now());
+  }
+
+  private static void apply(String yaml) throws IOException {
+    hookline("catalog", "apply", Files.writeString(home.resolve("catalog.yaml"), yaml).toString());
+    FactStore.updateAll(writer);
+  }
+
+  private static String hookline(String... arguments) {
+    String installation = home.resolve("installation.yaml").toString();
+    CommandRun run = CommandRun.of(home, Map.of("HOOKLINE_INSTALLATION", installation), arguments);
+    assertThat(run.exitCode()).as(run.err()).isZero();
+    return run.out();
+  }
+}
