@@ -50,6 +50,7 @@ class CatalogSuggestIT {
   static final ServersExtension SERVERS = ServersExtension.with(ServerType.CLICKHOUSE);
 
   private static final String DATABASE = "catalog_suggest";
+  private static final String FROM = "2025-02-01";
   private static final String HOSTILE = "Deploy \"it\": {a, b} #1 \\ '${HOME}'\n- x\u0085\u007f🚀";
   private static final String PRESENT =
       """
@@ -76,8 +77,8 @@ class CatalogSuggestIT {
     analyst =
         new ClickHouseClient(url, MigrationSettings.ANALYST, server.analystPassword(), DATABASE);
     EventRows rows = new EventRows();
-    new OrganisationHistory(1, Instant.now().minusSeconds(60))
-        .span(Duration.ofDays(14))
+    new OrganisationHistory(1, Instant.parse("2025-03-14T18:00:00Z"))
+        .span(Duration.ofDays(21))
         .size(6, 2)
         .webhooks()
         .forEach(hook -> add(hook, rows));
@@ -166,9 +167,15 @@ class CatalogSuggestIT {
   @Test
   void eachPrintedEntryCanBeAppliedAndGivesItsNumbers() throws IOException {
     List<Suggestion> suggestions = new Suggester(analyst).suggest(filter(""));
-    String printed = hookline("catalog", "suggest");
+    String printed = hookline("catalog", "suggest", "--from", FROM);
 
-    assertThat(suggestions.stream().map(one -> one.title().replaceAll("\\b\\d+ (?=[a-z])", "N ")))
+    assertThat(
+            suggestions.stream()
+                .map(
+                    one ->
+                        one.title()
+                            .replaceAll("\\b\\d+ (?=[a-z])", "N ")
+                            .replaceFirst("incident$", "incidents")))
         .containsExactly(
             "Job to-production of workflow CI succeeded N times on main",
             "Workflow " + HOSTILE + " succeeded N times on main",
@@ -197,7 +204,7 @@ class CatalogSuggestIT {
   @Test
   void aHistoryOverTheLimitHasUnknownNumbers() {
     List<Suggestion> suggestions =
-        new Suggester(analyst, 200_000, Duration.ofMinutes(1)).suggest(filter(""));
+        new Suggester(analyst, 50_000, Duration.ofMinutes(1)).suggest(filter(""));
 
     assertThat(suggestions)
         .isNotEmpty()
@@ -241,7 +248,10 @@ class CatalogSuggestIT {
   }
 
   private static PanelFilter filter(String repository) {
-    return PanelFilter.parse(Map.of("repo", repository), new KnownNames(analyst), Instant.now());
+    return PanelFilter.parse(
+        Map.of("repo", repository, "from", FROM, "period", "year"),
+        new KnownNames(analyst),
+        Instant.now());
   }
 
   private static void apply(String yaml) throws IOException {
