@@ -51,9 +51,10 @@ public record GitImport(
       for (GitTag tag : tags) {
         onlyInTags.addAll(reader.newAncestors(tag.commit()));
       }
+      long week = now.getEpochSecond() / ChronoUnit.WEEKS.getDuration().toSeconds();
       int sent =
-          sendCommits(reader, stored, onBranch, /* onDefaultBranch= */ true)
-              + sendCommits(reader, stored, onlyInTags, /* onDefaultBranch= */ false);
+          sendCommits(reader, stored, onBranch, /* onDefaultBranch= */ true, week)
+              + sendCommits(reader, stored, onlyInTags, /* onDefaultBranch= */ false, week);
       List<GitTag> newTags = tags.stream().filter(tag -> !stored.hasTag(tag)).toList();
       if (!newTags.isEmpty() || !stored.hasTip(git.tip())) {
         sendRefs(newTags, now.truncatedTo(ChronoUnit.MILLIS));
@@ -64,8 +65,16 @@ public record GitImport(
     }
   }
 
+  /**
+   * The week is part of each event, and so of its id. The job drops duplicates for 7 days, and an
+   * import that cannot ask what is stored must not repeat an id after them.
+   */
   private int sendCommits(
-      CommitReader reader, StoredHistory stored, List<ObjectId> all, boolean onDefaultBranch)
+      CommitReader reader,
+      StoredHistory stored,
+      List<ObjectId> all,
+      boolean onDefaultBranch,
+      long week)
       throws IOException {
     List<ObjectId> missing =
         all.stream().filter(commit -> !stored.hasCommit(commit, onDefaultBranch)).toList();
@@ -76,7 +85,10 @@ public record GitImport(
       for (ObjectId commit : batch) {
         commits.add(reader.read(commit, onDefaultBranch));
       }
-      send(GitProvider.COMMITS, commits, part -> object("at", oldest(part), "commits", part));
+      send(
+          GitProvider.COMMITS,
+          commits,
+          part -> object("at", oldest(part), "week", week, "commits", part));
       sent += batch.size();
     }
     return sent;

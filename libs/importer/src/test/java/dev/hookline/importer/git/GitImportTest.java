@@ -10,6 +10,7 @@ import dev.hookline.provider.NormalizedEvent.Payload;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -176,6 +177,16 @@ class GitImportTest {
     assertThat(second.subList(0, second.size() - 1))
         .hasSizeLessThan(10)
         .isEqualTo(first.commitEventIds());
+  }
+
+  @Test
+  void noIdIsRepeatedAfterTheJobMayHaveForgottenIt() throws Exception {
+    shell(SHOP);
+    Imported later = Imported.from(home.resolve("shop"), "", Imported.NOW.plus(Duration.ofDays(7)));
+
+    assertThat(later.commitEventIds())
+        .hasSize(3)
+        .doesNotContainAnyElementsOf(Imported.from(home.resolve("shop")).commitEventIds());
   }
 
   private void shell(String script) throws IOException, InterruptedException {

@@ -12,15 +12,21 @@ import java.util.List;
 /** The events of one import, and the objects that the provider makes of them. */
 record Imported(List<OutgoingDelivery> events, List<ModelObject> objects, List<String> warnings) {
 
+  static final Instant NOW = Instant.now();
+
   static Imported from(Path directory) throws IOException {
     return from(directory, "");
   }
 
   static Imported from(Path directory, String branch) throws IOException {
+    return from(directory, branch, NOW);
+  }
+
+  static Imported from(Path directory, String branch, Instant now) throws IOException {
     Imported imported = new Imported(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     try (GitClone git = GitClone.open(directory, "", branch, imported.warnings::add)) {
       new GitImport(git, "acme", imported.events::add, imported.warnings::add, step -> {})
-          .run(StoredHistory.unknown(), Instant.now());
+          .run(StoredHistory.unknown(), now);
     }
     for (OutgoingDelivery event : imported.events) {
       imported.objects.addAll(
