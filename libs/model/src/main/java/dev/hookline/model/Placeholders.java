@@ -1,5 +1,8 @@
 package dev.hookline.model;
 
+import static java.util.stream.Collectors.joining;
+
+import java.util.Arrays;
 import java.util.regex.Pattern;
 
 /** The words that stand for erased logins, names and addresses, such as erased-kqzmwhtrpx. */
@@ -27,5 +30,13 @@ public final class Placeholders {
   /** Returns whether a text contains a placeholder. */
   public static boolean occursIn(String text) {
     return text.contains(PREFIX) && ANY.matcher(text).find();
+  }
+
+  /** Returns whether a stored text is the original, or can have come from it by erasures. */
+  public static boolean standsFor(String stored, String original) {
+    return occursIn(stored)
+        ? original.matches(
+            Arrays.stream(ANY.split(stored, -1)).map(Pattern::quote).collect(joining(".+")))
+        : stored.equals(original);
   }
 }

@@ -16,13 +16,11 @@ import org.eclipse.jgit.lib.ObjectId;
  */
 public final class StoredHistory {
 
-  private static final String ERASED = "";
-
   /** Whether each commit is stored as being on the default branch. */
   private final Map<String, Boolean> commits = new HashMap<>();
 
-  /** Name, commit and epoch second. */
-  private final Set<List<String>> tags = new HashSet<>();
+  /** The names of tags, by commit and epoch second. */
+  private final Map<List<String>, Set<String>> tags = new HashMap<>();
 
   private String tip = "";
 
@@ -44,14 +42,12 @@ public final class StoredHistory {
         "SELECT name, sha, toUnixTimestamp(pushed_at) FROM tags"
             + where
             + "ORDER BY version DESC LIMIT 1 BY name",
-        row -> {
-          String name = row.get(0).asText();
-          stored.tags.add(
-              List.of(
-                  Placeholders.occursIn(name) ? ERASED : name,
-                  row.get(1).asText(),
-                  row.get(2).asText()));
-        });
+        row ->
+            stored
+                .tags
+                .computeIfAbsent(
+                    List.of(row.get(1).asText(), row.get(2).asText()), key -> new HashSet<>())
+                .add(row.get(0).asText()));
     clickHouse.rows(
         "SELECT after_sha FROM pushes" + where + "ORDER BY version DESC LIMIT 1",
         row -> stored.tip = row.get(0).asText());
@@ -66,8 +62,8 @@ public final class StoredHistory {
   boolean hasTag(GitTag tag) {
     String commit = tag.commit().name();
     String second = Long.toString(tag.at().getEpochSecond());
-    return tags.contains(List.of(Limits.id(tag.name()), commit, second))
-        || tags.contains(List.of(ERASED, commit, second));
+    return tags.getOrDefault(List.of(commit, second), Set.of()).stream()
+        .anyMatch(name -> Placeholders.standsFor(name, Limits.id(tag.name())));
   }
 
   boolean hasTip(ObjectId commit) {
