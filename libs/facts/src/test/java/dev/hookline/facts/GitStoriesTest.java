@@ -137,6 +137,45 @@ class GitStoriesTest {
     assertThat(links("")).containsExactly("Start: v1", "Amended: not deployed yet");
   }
 
+  @Test
+  void aShallowCloneThatEndsAfterTheLastImportIsNoForcePush() {
+    git.commit("a", "Start", "unknown");
+    git.commit("typo", "Typo", "a");
+    git.tip("typo");
+    git.commit("b", "Amended", "a");
+    git.tip("b");
+    git.commit("d", "First shallow", "c");
+    git.tip("d");
+    git.commit("f", "Second shallow", "e");
+    git.tag("v1", "f");
+    git.tip("f");
+
+    assertThat(rows("").all(ChangeFact.class))
+        .extracting(
+            ChangeFact::title, ChangeFact::deploymentId, row -> "time".equals(row.linkMethod()))
+        .containsExactly(
+            tuple("Start", "v1", true),
+            tuple("Amended", "v1", true),
+            tuple("First shallow", "v1", true),
+            tuple("Second shallow", "v1", false));
+  }
+
+  @Test
+  void aLateTagOfAnOldCommitIsARollbackOnlyIfThatWasDeployedBefore() {
+    git.commit("a", "Start");
+    git.commit("b", "More", "a");
+    git.commit("c", "Bad", "b");
+    git.tag("v2", "b");
+    git.tag("v1", "a");
+    git.tag("v3", "c");
+    git.tag("v4", "b");
+
+    assertThat(rows("").all(DeploymentFact.class))
+        .filteredOn(DeploymentFact::failed)
+        .extracting(DeploymentFact::deploymentId)
+        .containsExactly("v3");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"github", "gitlab"})
   void theProviderWinsFromItsFirstPushOnAndShipsWhatWasWaiting(String source) {

@@ -51,6 +51,7 @@ final class Edges {
         previous = push.after();
       }
     }
+    git.gaps().forEach(edges::guess);
     edges.continueClone(git);
     edges.gaps.sort(Comparator.comparing(CommitGraph.Gap::at));
     edges.graph.complete(edges.gaps);

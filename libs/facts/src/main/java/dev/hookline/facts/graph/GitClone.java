@@ -4,6 +4,7 @@ import dev.hookline.model.Commit;
 import dev.hookline.model.ModelObject;
 import dev.hookline.model.Push;
 import dev.hookline.model.Tag;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -13,7 +14,9 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -34,6 +37,7 @@ public final class GitClone {
 
   private final Map<String, Commit> commits = new LinkedHashMap<>();
   private final Map<String, Tag> tags = new HashMap<>();
+  private final Map<String, String> gaps = new LinkedHashMap<>();
   private final String tip;
 
   GitClone(List<ModelObject> objects) {
@@ -47,13 +51,14 @@ public final class GitClone {
                 .thenComparing(Tag::pushedAt)
                 .thenComparing(Tag::sha))
         .forEach(tag -> tags.put(tag.name(), tag));
-    tip =
-        newestTip(
-            only(Push.class, objects)
-                .sorted(Comparator.comparing(Push::pushedAt).thenComparing(Push::afterSha))
-                .map(Push::afterSha)
-                .filter(commits::containsKey)
-                .toList());
+    List<String> tips =
+        only(Push.class, objects)
+            .sorted(Comparator.comparing(Push::pushedAt).thenComparing(Push::afterSha))
+            .map(Push::afterSha)
+            .filter(commits::containsKey)
+            .toList();
+    tip = newestTip(tips);
+    findGaps(tips);
   }
 
   /** Returns whether nothing was imported. */
@@ -76,6 +81,11 @@ public final class GitClone {
     return tip;
   }
 
+  /** Maps each commit that a shallow clone lacked to the earlier tip that it probably contains. */
+  Map<String, String> gaps() {
+    return gaps;
+  }
+
   /** Returns the commits without those that a force push removed, oldest first. */
   public Stream<Commit> reachable() {
     if (tip.isEmpty()) {
@@ -83,6 +93,7 @@ public final class GitClone {
     }
     Set<String> found = new HashSet<>();
     addAncestors(tip, found);
+    gaps.values().forEach(earlierTip -> addAncestors(earlierTip, found));
     tags.values().forEach(tag -> addAncestors(tag.sha(), found));
     return commits.values().stream().filter(commit -> found.contains(commit.sha()));
   }
@@ -116,6 +127,33 @@ public final class GitClone {
       }
     }
     return newest;
+  }
+
+  /** A shallow clone that ends after an earlier tip does not show that a force push removed it. */
+  private void findGaps(List<String> tips) {
+    Set<String> seen = new HashSet<>();
+    NavigableMap<Instant, String> missing = new TreeMap<>();
+    addMissingParents(tip, seen, missing);
+    for (int i = tips.size() - 1; i >= 0; i--) {
+      Commit earlier = commits.get(tips.get(i));
+      Instant end = earlier == null ? null : missing.higherKey(earlier.pushedAt());
+      if (end != null && !seen.contains(tips.get(i))) {
+        gaps.putIfAbsent(missing.remove(end), tips.get(i));
+        addMissingParents(tips.get(i), seen, missing);
+      }
+    }
+  }
+
+  /** Adds the unknown first parents among new ancestors, each under the time of its child. */
+  private void addMissingParents(String sha, Set<String> seen, Map<Instant, String> missing) {
+    for (String ancestor : addAncestors(sha, seen)) {
+      Commit commit = commits.get(ancestor);
+      if (commit != null
+          && !commit.parents().isEmpty()
+          && !commits.containsKey(commit.parents().get(0))) {
+        missing.put(commit.pushedAt(), commit.parents().get(0));
+      }
+    }
   }
 
   private static List<String> walk(
