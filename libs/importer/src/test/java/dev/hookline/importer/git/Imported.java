@@ -12,7 +12,7 @@ import java.util.List;
 /** The events of one import, and the objects that the provider makes of them. */
 record Imported(List<OutgoingDelivery> events, List<ModelObject> objects, List<String> warnings) {
 
-  static final Instant NOW = Instant.now();
+  static final Instant NOW = Instant.parse("2026-12-01T00:00:00Z");
 
   static Imported from(Path directory) throws IOException {
     return from(directory, "");
