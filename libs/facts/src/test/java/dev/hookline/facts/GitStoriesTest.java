@@ -56,6 +56,18 @@ class GitStoriesTest {
   }
 
   @Test
+  void aShortVersionBesideTheFullOneIsNoDeployment() {
+    git.commit("a", "Start");
+    git.tag("v1.2", "a");
+    git.tag("v1.2.1-rc.1", "a");
+    git.commit("b", "More", "a");
+    git.tag("v1", "b");
+    git.tag("v1.2.1", "b");
+
+    assertThat(links("")).containsExactly("Start: v1.2", "More: v1.2.1");
+  }
+
+  @Test
   void theCatalogOrTheApiReplacesTheVersionTags() {
     git.commit("a", "Start");
     git.tag("v1.0.0", "a");

@@ -4,6 +4,7 @@ import dev.hookline.facts.graph.History;
 import dev.hookline.model.Tag;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -49,10 +50,25 @@ public final class VersionTags {
             .filter(one -> !one.createdAt().isAfter(until))
             .map(one -> one.code().sha())
             .collect(Collectors.toSet());
-    return tags.filter(tag -> tag.pushedAt().isBefore(until) && !deployed.contains(tag.sha()))
+    return withoutAliases(tags.toList())
+        .filter(tag -> tag.pushedAt().isBefore(until) && !deployed.contains(tag.sha()))
         .filter(
             tag ->
                 isVersion(tag.name())
                     || patterns.stream().anyMatch(pattern -> Glob.matches(pattern, tag.name())));
+  }
+
+  /** Leaves out v1 beside v1.2.3 on one commit. It moves on, and often has no time of its own. */
+  private static Stream<Tag> withoutAliases(List<Tag> tags) {
+    Set<List<String>> aliases = new HashSet<>();
+    for (Tag tag : tags) {
+      String name = tag.name();
+      if (isVersion(name)) {
+        for (int dot = name.indexOf('.'); dot >= 0; dot = name.indexOf('.', dot + 1)) {
+          aliases.add(List.of(tag.sha(), name.substring(0, dot)));
+        }
+      }
+    }
+    return tags.stream().filter(tag -> !aliases.contains(List.of(tag.sha(), tag.name())));
   }
 }

@@ -10,12 +10,14 @@ import dev.hookline.cli.TextTable;
 import dev.hookline.cli.command.ImportCommand;
 import dev.hookline.cli.command.ImportGitCommand;
 import dev.hookline.cli.installation.Installation;
+import dev.hookline.console.panel.KnownNames;
 import dev.hookline.console.panel.PanelFilter;
 import dev.hookline.console.panel.PanelReader;
 import dev.hookline.console.panel.People;
 import dev.hookline.console.panel.Table;
 import dev.hookline.importer.git.GitClone;
 import dev.hookline.importer.git.GitImport;
+import dev.hookline.importer.git.Remote;
 import dev.hookline.schema.Panel;
 import dev.hookline.schema.Panels;
 import dev.hookline.standalone.supervisor.Supervisor;
@@ -24,6 +26,7 @@ import java.net.URLEncoder;
 import java.time.LocalDate;
 import java.time.ZoneId;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 
@@ -62,14 +65,17 @@ public record GitDemo(CliContext context, Terminal terminal, GitClone git) {
       progress.setStep("for the worker to link the commits to the tags");
       DeliveryFigures.awaitFacts(installation);
     }
+    Remote repository = countedAs(installation);
     JsonNode days =
         installation
             .analyst()
             .query(
-                LAST_DEPLOYMENTS, Map.of("org", Demo.ORG, "repo", Long.toString(git.remote().id())))
+                LAST_DEPLOYMENTS, Map.of("org", Demo.ORG, "repo", Long.toString(repository.id())))
             .path("data");
     PanelFilter filter =
-        filter(days.valueStream().map(row -> LocalDate.parse(row.get("day").asText())).toList());
+        filter(
+            repository,
+            days.valueStream().map(row -> LocalDate.parse(row.get("day").asText())).toList());
     if (!days.isEmpty()) {
       Panel dora = Panels.all().get("dora");
       Table table = new PanelReader(installation.analyst(), People.HIDDEN).panel(dora, filter);
@@ -89,8 +95,20 @@ public record GitDemo(CliContext context, Terminal terminal, GitClone git) {
     printNextSteps(installation, filter);
   }
 
+  /**
+   * The clone counts as the provider's repository of its name, or as another clone of that name.
+   */
+  private Remote countedAs(Installation installation) {
+    return new KnownNames(installation.analyst())
+        .repositories(Demo.ORG).entrySet().stream()
+            .filter(known -> known.getKey().equalsIgnoreCase(git.remote().name()))
+            .map(known -> new Remote(known.getValue(), known.getKey()))
+            .min(Comparator.comparingLong(Remote::id))
+            .orElse(git.remote());
+  }
+
   /** Covers the deployments, and at least 90 days. It ends with the last one if that is old. */
-  private PanelFilter filter(List<LocalDate> newestFirst) {
+  private PanelFilter filter(Remote repository, List<LocalDate> newestFirst) {
     LocalDate to = LocalDate.now(UTC).plusDays(1);
     if (!newestFirst.isEmpty() && newestFirst.get(0).isBefore(to.minusDays(90))) {
       to = Collections.max(List.of(MIN_DAY, newestFirst.get(0))).plusDays(1);
@@ -106,8 +124,8 @@ public record GitDemo(CliContext context, Terminal terminal, GitClone git) {
             : from.plusMonths(6).isBefore(to) ? "month" : "week";
     return new PanelFilter(
         Demo.ORG,
-        git.remote().name(),
-        git.remote().id(),
+        repository.name(),
+        repository.id(),
         "",
         from.atStartOfDay(UTC).toInstant(),
         to.atStartOfDay(UTC).toInstant(),
