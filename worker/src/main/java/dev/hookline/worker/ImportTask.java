@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Imports a connected GitHub: everything at first, then what has changed. An import is due after
- * the interval, and after each {@code hookline connect github}.
+ * the interval, and a full one after each {@code hookline connect github}.
  */
 final class ImportTask implements Task {
 
@@ -75,6 +75,9 @@ final class ImportTask implements Task {
     job.await();
     Importer.Result result;
     try {
+      if (last.isPresent() && wasConnectedAfter(last.get())) {
+        importer.forgetLastImport(); // The new access may show objects that were skipped.
+      }
       result = importer.run(plan);
     } catch (IOException e) {
       throw HooklineException.error("cannot use the import's journal: " + e, e);
@@ -92,8 +95,11 @@ final class ImportTask implements Task {
 
   private boolean isDue(ImportCheckpoint last, boolean webhooks, Instant now) {
     Duration pause = webhooks ? INTERVAL_WITH_WEBHOOKS : interval;
-    return store.writtenAt(key).isAfter(last.startedAt())
-        || !now.isBefore(last.startedAt().plus(pause));
+    return wasConnectedAfter(last) || !now.isBefore(last.startedAt().plus(pause));
+  }
+
+  private boolean wasConnectedAfter(ImportCheckpoint last) {
+    return store.writtenAt(key).isAfter(last.startedAt());
   }
 
   private ImportPlan plan(boolean webhooks) {
@@ -102,16 +108,15 @@ final class ImportTask implements Task {
     ImportPlan plan = GitHubImport.plan(api, List.of(), Instant.EPOCH);
     return webhooks
         ? plan
-        : new ImportPlan(plan.keys(), plan.now(), WINDOW_WITHOUT_WEBHOOKS, plan.steps());
+        : new ImportPlan(
+            plan.keys(), plan.now(), WINDOW_WITHOUT_WEBHOOKS, plan.steps(), plan.ping());
   }
 
   @Override
   public String warning() {
     return ImportCheckpoint.read(store, key)
         .flatMap(ImportCheckpoint::skipped)
-        .map(
-            skipped ->
-                skipped + "; fix that, then run 'hookline import github --org " + key.org() + "'")
+        .map(skipped -> skipped + "; fix that, then run 'hookline connect github' again")
         .orElse("");
   }
 }

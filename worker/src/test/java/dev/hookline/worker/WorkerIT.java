@@ -21,6 +21,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -112,7 +113,7 @@ class WorkerIT {
               line -> {},
               line -> {});
       List<List<String>> titles = new ArrayList<>();
-      for (int minutes : List.of(1, 30, 62)) {
+      for (int minutes : List.of(1, 30, 62, 64)) {
         Clock clock = Clock.offset(Clock.systemUTC(), Duration.ofMinutes(minutes));
         new ImportTask(store, key, importer, tables::flush, Duration.ofHours(1), clock).runOnce();
         titles.add(
@@ -121,10 +122,18 @@ class WorkerIT {
         if (minutes == 1) {
           shop.issue(acme.user("ada"), api.now(), "Second");
           api.sleep(Duration.ofHours(1));
+        } else if (minutes == 62) { // A new token shows an old issue.
+          shop.issue(acme.user("ada"), api.now().minus(Duration.ofDays(5)), "Third");
+          Files.setLastModifiedTime(store.file(key, "yaml"), FileTime.from(clock.instant()));
         }
       }
+
       assertThat(titles)
-          .containsExactly(List.of("First"), List.of("First"), List.of("First", "Second"));
+          .containsExactly(
+              List.of("First"),
+              List.of("First"),
+              List.of("First", "Second"),
+              List.of("First", "Second", "Third"));
     }
   }
 

@@ -1,47 +1,66 @@
 package dev.hookline.importer;
 
+import static dev.hookline.importer.Payloads.object;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.facts.catalog.Catalog;
+import dev.hookline.provider.EventKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
+import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
- * Records the finished steps of an incomplete import. The file only saves requests: without it an
- * import reads everything again, and still sends nothing twice.
+ * Records until when each step has imported. The file only saves requests. It is ignored if events
+ * were lost or the catalog needs other ones.
  */
-record ImportJournal(Path file) {
-  private static final Pattern LINE = Pattern.compile("(\\d{1,12}) (.+) done");
+record ImportJournal(Path file, Catalog catalog) {
+  private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** The steps by name, each with the time until which it has imported. */
-  Map<String, Instant> finished() throws IOException {
+  /**
+   * Returns the time by step.
+   *
+   * @param storedKeys how many keys of events ClickHouse has now
+   */
+  Map<String, Instant> read(long storedKeys) throws IOException {
     Map<String, Instant> steps = new HashMap<>();
-    if (Files.exists(file)) {
-      Files.readAllLines(file).stream()
-          .map(LINE::matcher)
-          .filter(Matcher::matches)
-          .forEach(
-              line ->
-                  steps.put(line.group(2), Instant.ofEpochSecond(Long.parseLong(line.group(1)))));
+    try {
+      JsonNode last = Files.exists(file) ? JSON.readTree(file.toFile()) : object();
+      if (last.path("catalog").asText().equals(rules())
+          && last.path("keys").asLong() <= storedKeys) {
+        last.path("steps")
+            .forEachEntry((step, until) -> steps.put(step, Instant.ofEpochSecond(until.asLong())));
+      }
+      return steps;
+    } catch (JsonProcessingException truncated) {
+      return steps;
     }
-    return steps;
   }
 
-  void add(String step, Instant until) throws IOException {
+  void write(Map<String, Instant> steps, long minStoredKeys) throws IOException {
+    ObjectNode times = object();
+    steps.forEach((step, until) -> times.put(step, until.getEpochSecond()));
     Files.createDirectories(file.getParent());
-    // The line break comes first: a kill may have truncated the previous line.
+    Path next = file.resolveSibling(file.getFileName() + ".next");
     Files.writeString(
-        file,
-        "\n" + until.getEpochSecond() + " " + step + " done",
-        StandardOpenOption.CREATE,
-        StandardOpenOption.APPEND);
+        next, object("catalog", rules(), "keys", minStoredKeys, "steps", times).toString());
+    Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
   }
 
-  void remove() throws IOException {
-    Files.deleteIfExists(file);
+  private String rules() {
+    return EventKey.digest(
+        List.of(
+                catalog.deployments(),
+                catalog.production(),
+                catalog.incidents(),
+                catalog.services())
+            .toString());
   }
 }

@@ -12,14 +12,17 @@ import java.util.function.Consumer;
  * @param now the provider's time when the plan was made
  * @param redeliveryWindow how long after an event its webhook can be sent
  * @param steps the steps in order
+ * @param ping sends a simple request, and throws if the provider is down
  */
-public record ImportPlan(EventKeys keys, Instant now, Duration redeliveryWindow, List<Step> steps) {
+public record ImportPlan(
+    EventKeys keys, Instant now, Duration redeliveryWindow, List<Step> steps, Runnable ping) {
 
   /**
    * A unit of work that can fail independently. After a kill it restarts from its beginning.
    *
-   * @param name unique, such as {@code acme/shop: issues}
+   * @param name for people, such as {@code issues of acme/shop}
+   * @param key identifies the step between imports, even if another repository takes the name
    * @param work offers the events
    */
-  public record Step(String name, Consumer<MissingEvents> work) {}
+  public record Step(String name, String key, Consumer<MissingEvents> work) {}
 }

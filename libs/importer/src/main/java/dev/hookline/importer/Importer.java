@@ -40,7 +40,7 @@ public record Importer(
     Path journalFile,
     Consumer<String> log,
     Consumer<String> progress) {
-  private static final int MAX_CONSECUTIVE_FAILURES = 3;
+
   private static final int MAX_SKIPPED = 1_000;
 
   /** For objects that a provider lists late. */
@@ -62,28 +62,27 @@ public record Importer(
    * @throws HooklineException if the provider or the gateway stays down
    */
   public Result run(ImportPlan plan) throws IOException {
-    ImportJournal journal = new ImportJournal(journalFile);
-    Map<String, Instant> finished = journal.finished();
+    progress.accept("reading the stored events");
+    KnownEvents known = KnownEvents.all(clickHouse, org, plan.keys());
+    ImportJournal journal = new ImportJournal(journalFile, catalog());
+    Map<String, Instant> finished = journal.read(known.stored());
     List<ImportPlan.Step> steps =
-        plan.steps().stream().filter(step -> !finished.containsKey(step.name())).toList();
+        plan.steps().stream().filter(step -> !finished.containsKey(step.key())).toList();
     if (!finished.isEmpty()) {
       log.accept("continuing an import that has finished " + finished.size() + " steps");
     }
-
-    progress.accept("reading the stored events");
-    KnownEvents known = KnownEvents.all(clickHouse, org, plan.keys());
     Instant until =
         finished.values().stream()
             .findAny()
             .orElse(known.importableUntil(plan.now(), plan.redeliveryWindow()))
             .truncatedTo(ChronoUnit.SECONDS);
     MissingEvents events = new MissingEvents(org, plan.keys(), known, until, gateway);
-    LastImport last = new LastImport(lastImportFile(), catalog());
+    ImportJournal last = new ImportJournal(lastImportFile(), journal.catalog());
     Map<String, Instant> imported = last.read(known.stored());
-    imported.putAll(finished);
+
     List<String> skipped = new ArrayList<>();
     long start = System.nanoTime();
-    int failures = 0;
+
     for (int done = 0; done < steps.size(); done++) {
       ImportPlan.Step step = steps.get(done);
       String left =
@@ -92,34 +91,44 @@ public record Importer(
           "%s; step %s of %s, %s events sent%s"
               .formatted(step.name(), done + 1, steps.size(), events.sent(), left));
       Consumer<String> skip = reason -> skip(step.name() + ": " + reason, skipped);
-      Instant before = imported.get(step.name());
+      Instant before = imported.get(step.key());
       events.begin(
           new StepRun(
               last.catalog(), before == null ? Instant.EPOCH : before.minus(OVERLAP), skip));
       try {
         step.work().accept(events);
         if (events.step().isComplete()) {
-          journal.add(step.name(), until);
-          imported.put(step.name(), until);
+          finished.put(step.key(), until);
+          journal.write(finished, known.stored() + events.sent());
         }
-        failures = 0;
       } catch (ApiException e) {
-        failures = e.isPermanent() ? 0 : failures + 1;
-        if (failures == MAX_CONSECUTIVE_FAILURES) {
-          throw HooklineException.error(
-              e.getMessage() + "; run the same command later to continue", e);
+        if (!e.isPermanent()) {
+          requireProvider(plan);
         }
         skip.accept(e.getMessage());
       }
     }
+    imported.putAll(finished);
     last.write(imported, known.stored() + events.sent());
-    journal.remove();
+    Files.deleteIfExists(journalFile);
     return new Result(events.sent(), events.present(), until, skipped);
   }
 
-  /** Makes the next run read everything again. */
+  /** A repository that always fails is skipped. Only a provider that is down ends the import. */
+  private static void requireProvider(ImportPlan plan) {
+    try {
+      plan.ping().run();
+    } catch (ApiException e) {
+      throw HooklineException.error(e.getMessage() + "; run the same command later to continue", e);
+    }
+  }
+
+  /** Makes the next run read everything again. A run that was doing so when it died continues. */
   public void forgetLastImport() throws IOException {
-    Files.deleteIfExists(lastImportFile());
+    if (Files.exists(lastImportFile())) {
+      Files.deleteIfExists(journalFile);
+      Files.delete(lastImportFile());
+    }
   }
 
   private Path lastImportFile() {

@@ -55,6 +55,11 @@ public final class StepRun {
     skipped.accept(object + ": " + reason);
   }
 
+  /** Makes the next import read the same time again, because a failure may be transient. */
+  public void readAgain() {
+    complete = false;
+  }
+
   /** Whether the next import need not read the same time again. */
   boolean isComplete() {
     return complete;

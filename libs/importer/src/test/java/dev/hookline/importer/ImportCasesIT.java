@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.hookline.clients.HooklineException;
 import dev.hookline.config.Settings;
 import dev.hookline.importer.api.ApiConfig;
 import dev.hookline.importer.api.GitHubApi;
@@ -45,6 +46,7 @@ class ImportCasesIT {
 
   private static final Instant NOW = Instant.parse("2026-09-01T00:00:00Z");
 
+  private static final Duration WEEK = Duration.ofDays(7);
   private static final Path CASES = Path.of("src/test/resources/cases");
   private static final Map<String, List<String>> SKIPPED = new HashMap<>();
 
@@ -88,13 +90,30 @@ class ImportCasesIT {
       second-parent               |                         | 1 2 commit 240; 2 1 commit 4; 3 2 commit 10
       since-old-pull-request      |                         | 1 before the first deployment; 3 24
       too-many-releases           | each further release    | 2 2 commit; 3 3 commit
+      late-tag                    |                         | 1
+      late-merge-and-status       |                         | 1 1
+      late-deployed-branch        |                         | 2 commit
+      comments-failed-before      |                         | 1
+      field-failed-before         |                         | 1
+      name-taken-over             |                         | 2
+      vanished-commit             | commit m1               | 3
+      closed-again-without-event  |                         | 2026-01-04 00:00:00.000
+      null-objects                | *                       | deployment 1; deployment_status 1; pull_request 1; push 1; release 1
+      one-broken-repository       | *                       | 1
+      jira-corrected-later        |                         | 48
       jira-history                |                         | FERN-1 Shipped done 48 [(Queue,new,48),(Retired,done,2952)]; FERN-2 Shipped done 48 [(Queue,new,48)]; FERN-3 Queue new N []; FERN-4 Shipped done 48 [(Queue,new,5)]
       """)
   void aCaseGivesItsRows(String name, String skipped, String rows) throws IOException {
     JsonNode given = read(name);
-    assertThat(SKIPPED.get(name))
-        .hasSize(skipped == null ? 0 : 1)
-        .allMatch(line -> line.contains(skipped + ": "));
+    if ("*".equals(skipped)) {
+      assertThat(SKIPPED.get(name))
+          .hasSizeGreaterThan(1)
+          .noneMatch(line -> line.contains("fern/empty"));
+    } else {
+      assertThat(SKIPPED.get(name))
+          .hasSize(skipped == null ? 0 : 1)
+          .allMatch(line -> line.contains(skipped + ": "));
+    }
     String query = text(given, "/query").replace("{org}", name);
     assertThat(String.join("; ", tables.lines(query)).replace('\t', ' ').replaceAll("[\\\\']", ""))
         .isEqualTo(rows);
@@ -104,13 +123,21 @@ class ImportCasesIT {
     return new ObjectMapper().readTree(CASES.resolve(name + ".json").toFile());
   }
 
+  /** A case with an {@code earlier} world was also imported a week before. */
   private static void importCase(String name) throws IOException {
     JsonNode given = read(name);
     applyCatalog(name, given.path("catalog"));
-    try (ApiStandIn api = new ApiStandIn(NOW)) {
+    try (ApiStandIn api = new ApiStandIn(NOW.minus(WEEK))) {
       api.pageSize = 2;
+      if (given.has("earlier")) {
+        api.fault = new RecordedApi(api, given.get("earlier"));
+        tables.runImport(name, plan(api, given), directory, any -> {});
+      }
+      api.sleep(WEEK);
       api.fault = new RecordedApi(api, given.get("world"));
       SKIPPED.put(name, tables.runImport(name, plan(api, given), directory, any -> {}).skipped());
+    } catch (HooklineException e) {
+      SKIPPED.put(name, List.of("the import ended: " + e.getMessage()));
     }
   }
 

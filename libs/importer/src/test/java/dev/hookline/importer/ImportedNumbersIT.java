@@ -86,7 +86,8 @@ class ImportedNumbersIT {
       // A membership starts at its receipt, which a gateway cannot backdate. So import the teams.
       ImportPlan all = GitHubImport.plan(api.client(line -> {}), List.of(), Instant.EPOCH);
       ImportPlan teams =
-          new ImportPlan(all.keys(), all.now(), all.redeliveryWindow(), all.steps().subList(0, 1));
+          new ImportPlan(
+              all.keys(), all.now(), all.redeliveryWindow(), all.steps().subList(0, 1), all.ping());
       tables.runImport("hooked", teams, directory, delivery -> {});
     }
     for (String org : ORGS) {

@@ -17,8 +17,10 @@ import dev.hookline.testsupport.junit.RecordingGateway;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 class ImporterIT extends SmallOrganisation {
@@ -72,6 +74,44 @@ class ImporterIT extends SmallOrganisation {
             .formatted(org));
 
     assertThat(run(plan()).sent()).isOne();
+  }
+
+  @Test
+  void aKilledImportStartsAnewAfterEventsWereLost() throws IOException {
+    pullRequest(9);
+    shop.issue(ada, daysAgo(9), "Bug");
+    dieAtAnIssue();
+    tables.lines(
+        "ALTER TABLE normalized_events DELETE WHERE org = '%s' SETTINGS mutations_sync = 2"
+            .formatted(org));
+
+    run(plan());
+
+    assertThat(kinds()).containsExactly("pull_request:opened", "push", "issues:opened");
+  }
+
+  @Test
+  void aFullImportDoesNotContinueAKilledOneThatReadOnlyChanges() throws IOException {
+    pullRequest(9);
+    run(plan());
+    shop.issue(ada, api.now(), "Bug");
+    api.sleep(Duration.ofHours(1));
+    dieAtAnIssue();
+
+    new Importer(org, tables.writer, any -> {}, directory.resolve(org), any -> {}, any -> {})
+        .forgetLastImport();
+
+    assertThat(run(plan()).present()).as("the pull request and the issue").isEqualTo(2);
+  }
+
+  private void dieAtAnIssue() {
+    Consumer<OutgoingDelivery> killer =
+        delivery -> {
+          if (delivery.eventType().equals("issues")) {
+            throw new IllegalStateException("killed");
+          }
+        };
+    assertThatThrownBy(() -> tables.runImport(org, plan(), directory, killer)).hasMessage("killed");
   }
 
   @Test

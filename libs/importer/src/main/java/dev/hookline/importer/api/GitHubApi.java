@@ -221,9 +221,12 @@ public final class GitHubApi {
 
   private static boolean isFinal(JsonNode error, int failures) {
     return !error.path("path").isEmpty()
-        && (failures >= MAX_FIELD_FAILURES
-            || isAboutFiles(error)
-            || Set.of("FORBIDDEN", "NOT_FOUND").contains(error.path("type").asText()));
+        && (failures >= MAX_FIELD_FAILURES || isAboutFiles(error) || isPermanent(error));
+  }
+
+  /** Whether an error in a GraphQL response would occur again. */
+  public static boolean isPermanent(JsonNode error) {
+    return Set.of("FORBIDDEN", "NOT_FOUND").contains(error.path("type").asText());
   }
 
   /** The files of a huge pull request may never be listed. They only determine its service. */

@@ -5,6 +5,7 @@ import static dev.hookline.importer.api.ApiFields.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.importer.api.ApiException;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -30,9 +31,20 @@ final class Commits {
 
   /** Reads a commit and its ancestors, until all further ones are known or too old. */
   void read(String head, Instant since) {
-    if (contains(head)) {
-      return;
+    try {
+      if (!contains(head)) {
+        readPages(head, since);
+      }
+    } catch (ApiException e) {
+      // GitHub deletes a commit some time after a force push has removed it.
+      if (e.status() != 404 && e.status() != 422) {
+        throw e;
+      }
+      repository.events().step().skip("commit " + head, e.getMessage());
     }
+  }
+
+  private void readPages(String head, Instant since) {
     Set<String> open = new HashSet<>(Set.of(head));
     repository.forEach(
         "commit",

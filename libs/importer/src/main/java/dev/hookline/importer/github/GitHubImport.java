@@ -64,7 +64,7 @@ public final class GitHubImport {
       GitHubApi api, List<String> repositories, Instant since, boolean jobs) {
     List<ImportPlan.Step> steps = new ArrayList<>();
     if (isOrganisation(api)) {
-      steps.add(new ImportPlan.Step("teams", events -> teams(api, events)));
+      steps.add(new ImportPlan.Step("teams", "teams", events -> teams(api, events)));
     }
     Map<String, JsonNode> listed = new LinkedHashMap<>();
     if (repositories.isEmpty()) {
@@ -85,15 +85,22 @@ public final class GitHubImport {
                     since,
                     events,
                     pullRequests.computeIfAbsent(name, any -> new HashMap<>()));
+        String id = listed.containsKey(name) ? listed.get(name).path("id").asText(name) : name;
         for (Kind kind : phase) {
           steps.add(
               new ImportPlan.Step(
-                  kind.name() + " of " + name, events -> kind.work().accept(open.apply(events))));
+                  kind.name() + " of " + name,
+                  kind.name() + " of " + id,
+                  events -> kind.work().accept(open.apply(events))));
         }
       }
     }
     return new ImportPlan(
-        new EventKeys(GitHubProvider.NAME), api.now(), api.deliveryRetention(), steps);
+        new EventKeys(GitHubProvider.NAME),
+        api.now(),
+        api.deliveryRetention(),
+        steps,
+        () -> isOrganisation(api));
   }
 
   /** Also verifies the credentials, and sets the clock. */

@@ -29,6 +29,10 @@ final class GraphQl {
     return object("query", query, "operationName", operation, "variables", variables).toString();
   }
 
+  static String message(JsonNode error) {
+    return error.path("message").asText().replaceAll("\\p{Cntrl}", " ");
+  }
+
   static boolean hasNext(JsonNode page) {
     return text(page, "/pageInfo/hasNextPage").equals("true");
   }

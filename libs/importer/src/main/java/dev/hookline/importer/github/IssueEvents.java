@@ -97,9 +97,15 @@ final class IssueEvents {
             "actor",
             issue.path("user")));
     changes.forEach(change -> change(repository, state, change));
-    // An issue from another tracker may be closed without an event.
+    // An issue from another tracker may be closed without an event. One that was reopened after it
+    // was listed stays open.
     if (text(issue, "/state").equals("closed")
-        && changes.stream().noneMatch(change -> text(change, "/event").equals("closed"))) {
+        && !state.hasNonNull("closed_at")
+        && changes.stream()
+            .filter(change -> text(change, "/event").equals("reopened"))
+            .allMatch(
+                change ->
+                    RepositoryEvents.isBefore(change, "/created_at", time(issue, "/closed_at")))) {
       change(
           repository,
           state,

@@ -32,25 +32,35 @@ final class PullRequestEvents {
           "reopened");
 
   private final RepositoryEvents repository;
+  private boolean hasAllSummaries;
 
   PullRequestEvents(RepositoryEvents repository) {
     this.repository = repository;
   }
 
   static void offerReviewComments(RepositoryEvents repository) {
-    Map<String, ObjectNode> byNumber = repository.pullRequests();
-    if (byNumber.isEmpty()) { // An earlier process may have read them.
-      new PullRequestPages(repository)
-          .forEach(node -> byNumber.put(text(node, "/number"), summary(node)));
+    PullRequestEvents events = new PullRequestEvents(repository);
+    if (repository.pullRequests().isEmpty()) {
+      events.readSummaries();
     }
-    if (!byNumber.isEmpty()) {
+    if (!repository.pullRequests().isEmpty()) {
       repository.forEach(
           "comment",
           repository.list(
               "/pulls/comments?sort=created&direction=desc&since=" + repository.since()),
-          new PullRequestEvents(repository)::reviewComment);
+          events::reviewComment);
     }
-    byNumber.clear();
+    repository.pullRequests().clear();
+  }
+
+  /**
+   * The step that reads pull requests may have failed, covered less time, or run in another
+   * process.
+   */
+  private void readSummaries() {
+    new PullRequestPages(repository)
+        .forEach(node -> repository.pullRequests().put(text(node, "/number"), summary(node)));
+    hasAllSummaries = true;
   }
 
   private static ObjectNode summary(JsonNode node) {
@@ -176,8 +186,11 @@ final class PullRequestEvents {
   }
 
   private void reviewComment(JsonNode comment) {
-    JsonNode pullRequest =
-        repository.pullRequests().get(RepositoryEvents.number(comment, "/pull_request_url"));
+    String number = RepositoryEvents.number(comment, "/pull_request_url");
+    if (!hasAllSummaries && !repository.pullRequests().containsKey(number)) {
+      readSummaries();
+    }
+    JsonNode pullRequest = repository.pullRequests().get(number);
     if (pullRequest != null) {
       repository.offer(
           "pull_request_review_comment",

@@ -9,6 +9,7 @@ import static dev.hookline.importer.github.GraphQl.next;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.importer.api.ApiException;
+import dev.hookline.importer.api.GitHubApi;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.Set;
@@ -23,6 +24,9 @@ final class PullRequestPages {
   private static final String PAGE = "/data/node/pullRequests";
   private static final int PAGE_SIZE = 25;
   private static final int MAX_PASSES = 10;
+
+  /** Events are missing if one of these fields has failed. */
+  private static final Set<String> LISTS = Set.of("commits", "reviews", "timelineItems");
 
   private final RepositoryEvents repository;
   private int pageSize = PAGE_SIZE;
@@ -99,6 +103,10 @@ final class PullRequestPages {
   /** The path of an error is such as {@code node, pullRequests, nodes, 3, headRepository}. */
   private void report(JsonNode page, JsonNode error) {
     JsonNode number = page.path("nodes").path(error.at("/path/3").asInt(-1)).path("number");
+    if (!GitHubApi.isPermanent(error)
+        && (number.isMissingNode() || LISTS.contains(error.at("/path/4").asText()))) {
+      repository.events().step().readAgain();
+    }
     repository
         .events()
         .step()
@@ -106,7 +114,7 @@ final class PullRequestPages {
             number.isMissingNode()
                 ? "a pull request"
                 : error.at("/path/4").asText() + " of pull request " + number,
-            error.path("message").asText().replaceAll("\\p{Cntrl}", " "));
+            GraphQl.message(error));
   }
 
   private void readRest(JsonNode pullRequest, String list) {

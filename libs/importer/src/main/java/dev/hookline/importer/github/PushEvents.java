@@ -36,13 +36,15 @@ final class PushEvents {
 
   private final RepositoryEvents repository;
   private final PullRequestBranches requests;
+  private final Instant since;
   private final Commits commits;
   private final List<Push> pushes = new ArrayList<>();
   private final Set<String> seen = new HashSet<>();
   private final Set<String> seenOnDefaultBranch = new HashSet<>();
 
-  private PushEvents(RepositoryEvents repository, PullRequestBranches requests) {
+  private PushEvents(RepositoryEvents repository, PullRequestBranches requests, Instant since) {
     this.repository = repository;
+    this.since = since;
     this.requests = requests;
     this.commits = new Commits(repository);
   }
@@ -58,23 +60,41 @@ final class PushEvents {
               requests.add(node);
             });
     requests.offerPushes();
-    if (repository.wasPushed()) {
-      new PushEvents(repository, requests).offerAll();
+    List<JsonNode> deployments = DeploymentEvents.inProduction(repository);
+    // A branch becomes relevant when it is deployed. Its pushes may be older than the last import.
+    if (deployments.stream().anyMatch(deployment -> isOfNewBranch(repository, deployment))) {
+      new PushEvents(repository, requests, repository.createdSince(COMMIT_AGE))
+          .offerAll(deployments);
+    } else if (repository.wasPushed()) {
+      new PushEvents(repository, requests, repository.since()).offerAll(deployments);
     }
   }
 
-  private void offerAll() {
+  private static boolean isOfNewBranch(RepositoryEvents repository, JsonNode deployment) {
+    String branch = branchOf(deployment);
+    String sha = deployment.path("sha").asText("");
+    return !branch.isEmpty()
+        && !sha.isEmpty()
+        && !branch.equals(repository.defaultBranch())
+        && !repository.isPushed(branch, sha)
+        && !repository.isPushed(repository.defaultBranch(), sha);
+  }
+
+  /** The branch or tag that is deployed; empty for a bare commit. */
+  private static String branchOf(JsonNode deployment) {
+    String ref = deployment.path("ref").asText("").replaceFirst("^refs/heads/", "");
+    return ref.equals(deployment.path("sha").asText()) ? "" : ref;
+  }
+
+  private void offerAll(List<JsonNode> deployments) {
     Set<String> branches = new HashSet<>(requests.bases());
     read(repository.defaultBranch());
     requests.bases().stream().skip(1).forEach(this::attemptRead);
-    for (JsonNode deployment : DeploymentEvents.inProduction(repository)) {
-      String ref = deployment.path("ref").asText("").replaceFirst("^refs/heads/", "");
+    for (JsonNode deployment : deployments) {
+      String ref = branchOf(deployment);
       String sha = deployment.path("sha").asText();
-      if (!ref.isEmpty()
-          && !ref.equals(sha)
-          && !commits.contains(sha)
-          && !requests.isHead(ref)
-          && branches.add(ref)) {
+      if (!ref.isEmpty() && !commits.contains(sha) && !requests.isHead(ref) && branches.add(ref)) {
+
         attemptRead(ref);
       }
     }
@@ -93,7 +113,7 @@ final class PushEvents {
         "push",
         repository
             .list("/activity?direction=desc&ref=" + URLEncoder.encode(branch, UTF_8))
-            .takeWhile(push -> !RepositoryEvents.isBefore(push, "/timestamp", repository.since()))
+            .takeWhile(push -> !RepositoryEvents.isBefore(push, "/timestamp", since))
             .filter(push -> !isZero(push.path("after").asText())),
         push ->
             found.add(

@@ -35,8 +35,9 @@ final class ReleaseEvents {
     repository.forEach(
         "release",
         recent(
-            repository.list("/releases").filter(release -> release.hasNonNull("published_at")),
-            isOld),
+                repository.list("/releases").filter(release -> release.hasNonNull("published_at")),
+                isOld)
+            .filter(isOld.negate()),
         release ->
             repository.offer(
                 "release",
@@ -60,11 +61,13 @@ final class ReleaseEvents {
                     GraphQl.hasNext(page) ? page(repository, GraphQl.next(page, cursors)) : null)
             .flatMap(page -> page.path("nodes").valueStream())
             .filter(tag -> commit(tag).has("committedDate"));
-    // A lightweight tag has the time of its commit, which may be older than the last import.
+    // A lightweight tag has the time of its commit, which may be older than the last import. So
+    // every tag that is read is offered.
     Instant since = repository.createdSince(DeploymentEvents.MAX_DURATION);
     repository.forEach(
         "tag",
-        recent(tags, tag -> RepositoryEvents.isBefore(tag, timeOf(tag), since)),
+        recent(tags, tag -> RepositoryEvents.isBefore(tag, timeOf(tag), since))
+            .filter(tag -> !RepositoryEvents.isBefore(tag, timeOf(tag), repository.start())),
         tag -> {
           Instant at = time(tag, timeOf(tag));
           ObjectNode push =
@@ -94,13 +97,16 @@ final class ReleaseEvents {
             QUERY,
             "Tags",
             object("repository", text(repository.repository(), "/node_id"), "cursor", cursor));
-    return repository.api().query(failures -> request, PAGE).at(PAGE);
+    JsonNode response = repository.api().query(failures -> request, PAGE);
+    response
+        .path("errors")
+        .forEach(error -> repository.events().step().skip("a tag", GraphQl.message(error)));
+    return response.at(PAGE);
   }
 
   private static Stream<JsonNode> recent(Stream<JsonNode> items, Predicate<JsonNode> isOld) {
     AtomicInteger old = new AtomicInteger();
-    return items
-        .takeWhile(item -> old.updateAndGet(count -> isOld.test(item) ? count + 1 : 0) < MAX_OLD)
-        .filter(isOld.negate());
+    return items.takeWhile(
+        item -> old.updateAndGet(count -> isOld.test(item) ? count + 1 : 0) < MAX_OLD);
   }
 }

@@ -63,9 +63,17 @@ public final class JiraImport {
       steps.add(
           new ImportPlan.Step(
               "issues of " + project,
+              project,
               events -> new JiraImport(api, statuses, events).project(project, since)));
     }
-    return new ImportPlan(new EventKeys(JiraProvider.NAME), api.now(), REDELIVERY_WINDOW, steps);
+    return new ImportPlan(
+        new EventKeys(JiraProvider.NAME),
+        api.now(),
+        REDELIVERY_WINDOW,
+        steps,
+        () -> {
+          var unused = api.array("/status");
+        });
   }
 
   private void project(String project, LocalDate since) {
@@ -97,13 +105,27 @@ public final class JiraImport {
     }
     ObjectNode today = fields.deepCopy();
     replay(issue, fields, changes, today);
-    if (!state(fields).equals(state(today))) {
-      // The changelog has a gap. The current state must be the newest version of the issue.
+    if (!state(fields).equals(state(today)) || hasCorrectedDate(today, changes)) {
+      // The changelog has a gap, or an earlier import sent another date. The current state must be
+      // the newest version of the issue.
       Instant at =
           Collections.max(List.of(time(today, "/updated"), time(fields, "/updated").plusMillis(1)));
       issue.set("fields", today.put("updated", at.toString()));
       offer(JiraKeys.UPDATED, at, object("issue_event_type_name", "issue_updated", "issue", issue));
     }
+  }
+
+  private static boolean hasCorrectedDate(JsonNode today, List<JsonNode> changes) {
+    return today.hasNonNull("resolutiondate")
+        && changes.stream()
+            .filter(change -> sets(change, "resolution"))
+            .reduce((earlier, later) -> later)
+            .filter(
+                last ->
+                    Duration.between(time(last, "/created"), time(today, "/resolutiondate"))
+                            .toMinutes()
+                        != 0)
+            .isPresent();
   }
 
   /** Turns the fields back to the issue's creation, and then offers each change. */

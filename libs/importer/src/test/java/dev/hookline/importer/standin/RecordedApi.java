@@ -91,24 +91,25 @@ public final class RecordedApi implements Predicate<Context> {
 
   private JsonNode repository(Context request, String name, String path) {
     JsonNode lists = repositories.apply(name);
-    JsonNode refusal =
-        lists
-            .path("refuse")
-            .path(
-                path
-                    + (request.queryParam("page") == null
-                        ? ""
-                        : "?page=" + request.queryParam("page")));
-    if (refusal.isArray()) {
-      throw new HttpResponseException(refusal.get(0).asInt(), refusal.get(1).asText());
-    }
+    String sha = String.valueOf(request.queryParam("sha"));
+    String ref = String.valueOf(request.queryParam("ref"));
+    refuse(
+        lists,
+        path + (request.queryParam("page") == null ? "" : "?page=" + request.queryParam("page")));
+    refuse(lists, path + "?sha=" + sha);
     String[] parts = path.split("/", -1);
     Function<JsonNode, JsonNode> page =
         list -> server.page(request, list.valueStream().filter(GitHubRest.since(request)));
     return switch (path.replaceAll("\\d+", "N")) {
       case "" -> about(name);
       case "/activity" ->
-          page.apply(lists.path("main".equals(request.queryParam("ref")) ? "activity" : "none"));
+          page.apply(
+              ref.equals("main") ? lists.path("activity") : lists.path("branches").path(ref));
+      case "/commits" ->
+          page.apply(
+              lists.path("commits_of").has(sha)
+                  ? lists.get("commits_of").get(sha)
+                  : lists.path("commits"));
       case "/issues/comments" -> page.apply(lists.path("comments"));
       case "/pulls/comments" -> page.apply(lists.path("review_comments"));
       case "/issues/N/events" -> page.apply(lists.path("events").path(parts[2]));
@@ -126,6 +127,13 @@ public final class RecordedApi implements Predicate<Context> {
       case "/actions/runs/N/attempts/N" -> lists.path("attempts").path(parts[3] + "/" + parts[5]);
       default -> page.apply(lists.path(parts[1]));
     };
+  }
+
+  private static void refuse(JsonNode lists, String request) {
+    JsonNode refusal = lists.path("refuse").path(request);
+    if (refusal.isArray()) {
+      throw new HttpResponseException(refusal.get(0).asInt(), refusal.get(1).asText());
+    }
   }
 
   private JsonNode runs(Context request, Stream<JsonNode> runs) {
@@ -149,6 +157,7 @@ public final class RecordedApi implements Predicate<Context> {
           "data", object("nodes", variables.get("ids").valueStream().map(this::statuses).toList()));
     }
     JsonNode lists = repositories.apply(text(variables, "/repository"));
+    refuse(lists, "/graphql");
     if (text(request, "/operationName").equals("Tags")) {
       charge(1);
       return object(
