@@ -55,7 +55,7 @@ function sourceCard({ name, title, note, kinds }) {
 
 function stepsCard(title, about, steps) {
   return card("setup-steps", title, about, element("ul", { class: "steps" }, steps.map((step) => element("li", {},
-    element("div", { class: "title" }, element("h3", {}, step.title), step.isConfigured && state("warning", "Configured, no event yet")),
+    element("div", { class: "title" }, element("h3", {}, step.title), step.isConfigured && state("warning", "Has a secret, no event yet")),
     element("p", {}, step.about), snippet(step.command, `the command for ${step.title}`)))));
 }
 

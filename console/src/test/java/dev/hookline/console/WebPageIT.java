@@ -235,7 +235,7 @@ class WebPageIT {
     assertThat(browser.texts("[name=org] option"))
         .containsExactly("a-new", "acme", "calm", "umbrella");
     assertThat(browser.texts("#setup-steps li").get(0))
-        .contains("Configured, no event yet", "hookline connect gitlab");
+        .contains("Has a secret, no event yet", "hookline connect gitlab");
     assertThat(browser.texts("#setup-steps pre").get(1))
         .isEqualTo("hookline connect git a-new\nhookline import git DIR --org a-new");
   }
@@ -249,7 +249,10 @@ class WebPageIT {
         .contains("No data", "Missing from GitHub: Deployment statuses");
     assertThat(browser.texts("#setup-github li"))
         .anyMatch(row -> row.matches("Pushes\\d+ receivedLast at 20.*"))
-        .anyMatch(row -> row.matches("Deployment statusesNone yet.*tick.*Lead time"));
+        .anyMatch(
+            row ->
+                row.matches(
+                    "Deployment statusesNone yet.*Without the GitHub App, tick.*Lead time"));
     assertThat(browser.texts("#setup-gitlab .note").get(0)).contains("cannot be recovered");
     List<String> titles = browser.texts(".suggestion h3");
     assertThat(titles.get(0)).matches("Workflow Deploy succeeded \\d+ times on main");

@@ -31,7 +31,7 @@ public final class SetupText {
         String state =
             kind.advice().isEmpty()
                 ? "last at " + kind.last() + " UTC"
-                : "missing for " + kind.neededFor() + ". " + kind.advice();
+                : "none yet, for " + kind.neededFor() + ". " + kind.advice();
         lines.add("  %-29s %9s  %s".formatted(kind.title(), kind.events(), state));
       }
     }
@@ -40,7 +40,8 @@ public final class SetupText {
     }
     for (Setup.Step step : setup.steps()) {
       step.command().lines().forEach(line -> lines.add("  " + line));
-      lines.add("    " + (step.isConfigured() ? "Configured, no event yet. " : "") + step.about());
+      lines.add(
+          "    " + (step.isConfigured() ? "Has a secret, no event yet. " : "") + step.about());
     }
     return lines;
   }

@@ -139,11 +139,12 @@ public final class CatalogCommand {
     Terminal terminal = context.terminal(false);
     Setup setup =
         Setup.read(analyst, filter.org(), configured.getOrDefault(filter.org(), Set.of()));
-    SetupText.of(setup).forEach(terminal::print);
     if (!setup.sources().isEmpty()) {
-      terminal.print("\nSuggestions for the catalog · " + filter);
+      terminal.print("Suggestions for the catalog · " + filter);
       SetupText.of(new Suggester(analyst).suggest(filter)).forEach(terminal::print);
+      terminal.print("");
     }
+    SetupText.of(setup).forEach(terminal::print);
   }
 
   @Command(description = "Print the applied catalog as YAML.", mixinStandardHelpOptions = true)

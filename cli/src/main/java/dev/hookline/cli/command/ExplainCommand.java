@@ -4,9 +4,9 @@ import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.TextTable;
+import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
-import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.console.panel.ExplanationResult;
 import dev.hookline.console.panel.KnownNames;
 import dev.hookline.console.panel.PanelFilter;
@@ -69,12 +69,13 @@ public final class ExplainCommand implements Callable<Integer> {
     Explanation explanation =
         Panels.explanations()
             .get(KnownNames.validate("metric", metric, Panels.explanations().keySet()));
-    ClickHouseClient analyst = installationOption.load(context).analyst();
+    Installation installation = installationOption.load(context);
     try (Progress progress = terminal.progress("querying")) {
       progress.setStep("ClickHouse");
-      PanelFilter panelFilter = filter.load(analyst, "week", explanation.parameters());
+      PanelFilter panelFilter = filter.load(installation, "week", explanation.parameters());
       ExplanationResult result =
-          new PanelReader(analyst, People.VISIBLE).explain(explanation, panelFilter, series, limit);
+          new PanelReader(installation.analyst(), People.VISIBLE)
+              .explain(explanation, panelFilter, series, limit);
       terminal.print(result.title() + ": " + result.total());
       result.table().notes().forEach(terminal::print);
       if (!result.notCounted().isEmpty()) {

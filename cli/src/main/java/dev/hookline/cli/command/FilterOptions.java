@@ -1,10 +1,11 @@
 package dev.hookline.cli.command;
 
+import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.HooklineException;
-import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.console.panel.KnownNames;
 import dev.hookline.console.panel.PanelFilter;
 import dev.hookline.console.panel.ParameterException;
+import dev.hookline.console.setup.ConfiguredSources;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
@@ -60,17 +61,17 @@ final class FilterOptions {
    *     service
    * @throws HooklineException if an option is invalid
    */
-  PanelFilter load(ClickHouseClient analyst, String period, Set<String> parameters) {
+  PanelFilter load(Installation installation, String period, Set<String> parameters) {
     requireSupported("--repo", repo, parameters.contains("repo_id"));
     requireSupported("--team", team, parameters.contains("team"));
     if (!service.isEmpty() && !parameters.contains("service")) {
       throw HooklineException.error(
           "--service: only the metrics of delivery have a service; use --repo or leave it out");
     }
-    KnownNames names = new KnownNames(analyst);
+    KnownNames names = new KnownNames(installation.analyst());
     try {
       if (!org.isEmpty()) {
-        KnownNames.validate("org", org, names.organisations());
+        validateOrg(names.organisations(), installation);
       }
       return PanelFilter.parse(
           Map.of(
@@ -81,6 +82,17 @@ final class FilterOptions {
     } catch (ParameterException e) {
       throw HooklineException.error("--" + e.getMessage(), e);
     }
+  }
+
+  private void validateOrg(Set<String> withEvents, Installation installation) {
+    if (!withEvents.contains(org)
+        && new ConfiguredSources(installation.admin()).read().containsKey(org)) {
+      throw HooklineException.error(
+          "no event of '%s' has arrived yet; 'hookline catalog suggest --org %s'"
+                  .formatted(org, org)
+              + " shows how to send one");
+    }
+    KnownNames.validate("org", org, withEvents);
   }
 
   private static void requireSupported(String option, String value, boolean supported) {

@@ -4,8 +4,8 @@ import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.TextTable;
+import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ExitCode;
-import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.console.panel.KnownNames;
 import dev.hookline.console.panel.PanelFilter;
 import dev.hookline.console.panel.PanelReader;
@@ -54,11 +54,11 @@ public final class PanelCommand implements Callable<Integer> {
       return ExitCode.OK;
     }
     Panel panel = Panels.all().get(KnownNames.validate("panel", name, Panels.all().keySet()));
-    ClickHouseClient analyst = installationOption.load(context).analyst();
+    Installation installation = installationOption.load(context);
     try (Progress progress = terminal.progress("querying")) {
       progress.setStep("ClickHouse");
-      PanelFilter panelFilter = filter.load(analyst, period, panel.parameters());
-      PanelReader reader = new PanelReader(analyst, People.VISIBLE);
+      PanelFilter panelFilter = filter.load(installation, period, panel.parameters());
+      PanelReader reader = new PanelReader(installation.analyst(), People.VISIBLE);
       Table table = reader.panel(panel, panelFilter);
       terminal.print(panel.title() + " · " + panelFilter);
       terminal.print(panel.about());

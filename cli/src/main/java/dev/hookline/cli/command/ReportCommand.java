@@ -1,9 +1,9 @@
 package dev.hookline.cli.command;
 
 import dev.hookline.cli.CliContext;
+import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
-import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.console.HtmlReport;
 import dev.hookline.console.panel.PanelFilter;
 import dev.hookline.console.panel.PanelReader;
@@ -45,10 +45,12 @@ public final class ReportCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    ClickHouseClient analyst = installationOption.load(context).analyst();
+    Installation installation = installationOption.load(context);
     try {
-      PanelFilter panelFilter = filter.load(analyst, period, Set.of("repo_id", "team", "service"));
-      Files.writeString(out, HtmlReport.of(new PanelReader(analyst, People.HIDDEN), panelFilter));
+      PanelFilter panelFilter =
+          filter.load(installation, period, Set.of("repo_id", "team", "service"));
+      Files.writeString(
+          out, HtmlReport.of(new PanelReader(installation.analyst(), People.HIDDEN), panelFilter));
       context.terminal(false).log("wrote " + out + ": " + panelFilter);
       return ExitCode.OK;
     } catch (IOException e) {

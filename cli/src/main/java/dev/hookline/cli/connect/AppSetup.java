@@ -130,7 +130,7 @@ record AppSetup(
       print(
           "The worker imports the history, and requests missed deliveries: './hookline logs worker'.");
     }
-    connection.installation().console().ifPresent(console -> print("Your numbers: " + console));
+    connection.printPage();
     return ExitCode.OK;
   }
 

@@ -55,6 +55,10 @@ abstract class ConnectSecretCommand implements Callable<Integer> {
     return stored.isEmpty() ? List.of(newSecret()) : stored;
   }
 
+  String instructions() {
+    return instructions;
+  }
+
   Secret newSecret() {
     return ConnectionStore.newSecret();
   }
@@ -71,7 +75,7 @@ abstract class ConnectSecretCommand implements Callable<Integer> {
         connection.activate();
       }
       String gateway = connection.installation().gateway().toString();
-      instructions
+      instructions()
           .replace("{url}", address.orElse(gateway))
           .replace("{org}", org)
           .replace("{secret}", secrets.isEmpty() ? "" : secrets.get(0).reveal())
@@ -92,7 +96,7 @@ abstract class ConnectSecretCommand implements Callable<Integer> {
                   ? "Not connected yet: the secret is missing."
                   : "Secrets stored: "
                       + secrets.size()
-                      + ". 'hookline status' shows when each last matched.");
+                      + ". 'hookline status --all' shows when each last matched.");
       return secrets.isEmpty() ? ExitCode.CHECK_FAILED : ExitCode.OK;
     }
   }
@@ -175,10 +179,21 @@ abstract class ConnectSecretCommand implements Callable<Integer> {
           """);
     }
 
+    private boolean hasSecret() {
+      return secret != null && !secret.isBlank();
+    }
+
+    @Override
+    String instructions() {
+      return hasSecret()
+          ? "The subscription must send to {url}/webhooks/pagerduty/{org}"
+          : super.instructions();
+    }
+
     /** Each subscription has a secret of its own. */
     @Override
     List<Secret> secrets(List<Secret> stored) {
-      return secret == null || secret.isBlank()
+      return !hasSecret()
           ? stored
           : Stream.concat(stored.stream(), Stream.of(new Secret(secret.strip())))
               .distinct()

@@ -153,6 +153,17 @@ record Connection(
         .containsAll(names);
   }
 
+  /** Prints the address of the organisation's web page, if the installation has one. */
+  void printPage() {
+    installation
+        .console()
+        .ifPresent(page -> terminal.print("Your numbers: " + pageOf(page, key.org())));
+  }
+
+  static String pageOf(URI console, String org) {
+    return console.toString().replaceFirst("/*$", "/?org=" + org);
+  }
+
   /** Reads JSON from one of the installation's servers; a missing node if that fails. */
   static JsonNode get(URI server, String path) {
     try {

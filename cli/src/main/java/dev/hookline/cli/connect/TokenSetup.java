@@ -53,7 +53,7 @@ record TokenSetup(Connection connection, URI api, String owner) {
   private int follow(Duration timeout) throws InterruptedException {
     Terminal terminal = connection.terminal();
     terminal.print("The worker imports now, and then every hour. Ctrl-C does not stop it.");
-    connection.installation().console().ifPresent(page -> terminal.print("Your numbers: " + page));
+    connection.printPage();
     try (Progress progress = terminal.progress("import")) {
       Sleeper.SYSTEM.pollUntil(
           System.nanoTime() + timeout.toNanos(),

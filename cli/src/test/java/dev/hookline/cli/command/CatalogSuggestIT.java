@@ -184,7 +184,9 @@ class CatalogSuggestIT {
             "Label Sev1: *down* could mark N incidents",
             "N tags match v*",
             "Issue type Bug could mark N incidents");
-    assertThat(printed).contains("Memberships", "hookline connect gitlab", "cannot be recovered");
+    assertThat(printed)
+        .startsWith("Suggestions for the catalog")
+        .contains("Memberships", "hookline connect gitlab", "cannot be recovered");
     for (Suggestion one : suggestions) {
       assertThat(printed).contains("\n" + one.yaml() + "\n");
       assertThat(one.repositories()).isSubsetOf("acme/shop");

@@ -3,6 +3,7 @@ package dev.hookline.cli.command;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
 import dev.hookline.cli.CommandRun;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.contract.EventIdentity;
@@ -13,6 +14,8 @@ import dev.hookline.schema.Migrator;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.testsupport.junit.ServersExtension;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -156,6 +159,7 @@ class NumbersCommandsIT {
         List.of("panel dora", "panel deployments", "explain deployment-frequency")) {
       assertThat(lastWeek(command + " --org=acme"))
           .contains("No production deployment is known", "'deployments' in the catalog", "api.md")
+          .contains("An import may still be running")
           .doesNotContain(" low ", "a week");
     }
   }
@@ -191,6 +195,36 @@ class NumbersCommandsIT {
         .containsPattern("Change failure rate +0 % +0 of 1 deployment .* elite ");
     assertFails("did you mean orders?", "panel", "dora", "--org=wayne", "--service=order");
     assertFails("--service: only the metrics of delivery", "panel", "runs", "--service=orders");
+  }
+
+  @Test
+  void aConnectedOrganisationWithoutEventsIsNoTypo() throws Exception {
+    byte[] settings = "{\"secrets\": [{\"org\": \"empty\", \"source\": \"api\"}]}".getBytes(UTF_8);
+    HttpServer admin =
+        HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    admin.createContext(
+        "/settings",
+        exchange -> {
+          exchange.sendResponseHeaders(200, settings.length);
+          exchange.getResponseBody().write(settings);
+          exchange.close();
+        });
+    admin.start();
+    try {
+      String yaml =
+          Files.readString(home.resolve("installation.yaml"))
+              .replace(
+                  "admin: http://127.0.0.1:1",
+                  "admin: http://127.0.0.1:" + admin.getAddress().getPort());
+      Path file = Files.writeString(home.resolve("with-gateway.yaml"), yaml);
+      Map<String, String> environment = Map.of("HOOKLINE_INSTALLATION", file.toString());
+      assertThat(CommandRun.of(home, environment, "panel", "dora", "--org=empty").err())
+          .contains("no event of 'empty' has arrived yet", "catalog suggest --org empty");
+      assertThat(CommandRun.of(home, environment, "panel", "dora", "--org=acm").err())
+          .contains("did you mean acme?");
+    } finally {
+      admin.stop(0);
+    }
   }
 
   @Test

@@ -128,9 +128,17 @@ class ConnectCommandTest {
     for (String source : List.of("gitlab", "jira", "api")) {
       CommandRun first = connect(source, "acme", "--url", "https://hooks.example.org/");
       assertThat(first.out()).as(first.err()).contains("https://hooks.example.org/", "connect-");
+      assertThat(first.out()).contains("status --all");
       assertThat(connect(source, "acme")).isEqualTo(first);
     }
     assertThat(connect("pagerduty", "acme").exitCode()).isEqualTo(ExitCode.CHECK_FAILED);
+  }
+
+  @Test
+  void theLinkToTheNumbersNamesTheOrganisation() {
+    for (String console : List.of(NOWHERE, NOWHERE + "/")) {
+      assertThat(Connection.pageOf(URI.create(console), "new")).isEqualTo(NOWHERE + "/?org=new");
+    }
   }
 
   @Test

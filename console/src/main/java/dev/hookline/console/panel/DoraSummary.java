@@ -20,20 +20,22 @@ import java.util.stream.Stream;
 /** Puts the DORA metrics into words: each with its counts, and none without data. */
 final class DoraSummary {
 
-  private static final double WEEK = 7 * 86_400;
+  private static final double DAY = 86_400;
+  private static final double WEEK = 7 * DAY;
   private static final double WEEKS_A_YEAR = 365.25 / 7;
 
   private static final String GIT_NOTE =
       "Changes imported from git count from each commit's author date. A squash hides coding and"
           + " review time, so the real lead time may be longer. Its parts are not known. Connect"
-          + " GitHub or GitLab to measure them (docs/guides/webhooks.md).";
+          + " GitHub or GitLab to measure them (docs/guides/connect.md).";
 
   /** Data without which a metric has no value. */
   private enum Missing {
     DEPLOYMENTS(
         "no deployments",
-        "No production deployment is known for this time and filter. If there were some, name"
-            + " their workflow, tags or releases under 'deployments' in the catalog"
+        "No production deployment is known for this time and filter. An import may still be"
+            + " running: 'hookline logs worker' shows its progress. If there were"
+            + " deployments, name their workflow, tags or releases under 'deployments' in the catalog"
             + " (docs/guides/catalog.md). Or report them to the API (docs/guides/api.md)."
             + " The page Setup and 'hookline catalog suggest' propose entries."),
     CHANGES(
@@ -64,6 +66,9 @@ final class DoraSummary {
   private final boolean isFirstWeek;
   private final double weeks;
 
+  /** Such as " in 26 days"; empty if the frequency is about the whole time of the filter. */
+  private final String divisor;
+
   /** Zero if the time before begins earlier than the organisation's events. */
   private final double weeksBefore;
 
@@ -80,7 +85,11 @@ final class DoraSummary {
     // The time before the first event, and the future, say nothing about how often it deploys.
     long observed = Math.min(to, now.getEpochSecond()) - Math.max(from, firstEvent);
     this.isFirstWeek = Math.min(to, now.getEpochSecond()) - firstEvent < WEEK;
-    this.weeks = Math.min(Math.max(to - from, 1) / WEEK, Math.max(1, observed / WEEK));
+    double seconds = Math.min((double) Math.max(to - from, 1), Math.max(WEEK, (double) observed));
+    long days = (long) Math.ceil(seconds / DAY);
+    this.weeks = seconds / WEEK;
+    this.divisor =
+        days < Math.round((to - from) / DAY) ? " in " + Numbers.count((double) days) + " days" : "";
     this.weeksBefore = firstEvent > from - (to - from) ? 0 : (to - from) / WEEK;
   }
 
@@ -125,8 +134,7 @@ final class DoraSummary {
           return result.with(result.total(), gitNotes());
         }
         if (metric == DEPLOYMENT_FREQUENCY) {
-          return result.with(
-              value(metric, total, weeks).text() + ", " + metric.counts(total), List.of());
+          return result.with(value(metric, total, weeks).text() + ", " + counts(metric), List.of());
         }
       }
     }
@@ -150,7 +158,7 @@ final class DoraSummary {
   private List<Cell> row(DoraMetric metric) {
     Cell value = value(metric, total, weeks);
     Cell previous = value(metric, before, weeksBefore);
-    String counts = missing(metric).map(missing -> missing.label).orElse(metric.counts(total));
+    String counts = missing(metric).map(missing -> missing.label).orElse(counts(metric));
     double rated =
         metric == DEPLOYMENT_FREQUENCY
             ? total.path("deployment_days").asDouble() / weeks
@@ -171,6 +179,10 @@ final class DoraSummary {
         Cell.change(value.value(), previous.value()),
         Cell.of(TextNode.valueOf(band), Unit.NUMBER),
         Cell.trend(trend));
+  }
+
+  private String counts(DoraMetric metric) {
+    return metric.counts(total) + (metric == DEPLOYMENT_FREQUENCY ? divisor : "");
   }
 
   private Cell value(DoraMetric metric, JsonNode row, double weeksOfRow) {

@@ -39,26 +39,27 @@ record Source(
               "A clone has only commits and tags: no reviews, CI or incidents. A squash hides"
                   + " coding and review time. Import again to add what is new.",
               List.of(
-                  kind("Commits", "commits", "Run the import.", LEAD_TIME),
-                  kind("Branch and tags", "refs", "Run the import to its end.", FREQUENCY))),
+                  kind("Batches of commits", "commits", "Run the import.", LEAD_TIME),
+                  kind("Batches of tags", "refs", "Run the import to its end.", FREQUENCY))),
           new Source(
               "github",
               "GitHub",
               "hookline connect github OWNER --org %s",
               "Pull requests, reviews, deployments, CI, issues and teams, with their history.",
-              "GitHub does not retry. 'hookline reconcile' requests missed deliveries again.",
+              "GitHub does not retry. With the GitHub App, the worker requests missed deliveries"
+                  + " again. For a webhook of your own, see docs/guides/reconcile.md.",
               List.of(
-                  tick("Pushes", "push", LEAD_TIME),
-                  tick("Pull requests", "pull_request", LEAD_TIME, REVIEWS),
-                  tick("Pull request reviews", "pull_request_review", REVIEWS),
-                  tick("Pull request review comments", "pull_request_review_comment", REVIEWS),
-                  tick("Issue comments", "issue_comment", REVIEWS),
-                  tick("Deployment statuses", "deployment_status", FREQUENCY, LEAD_TIME),
-                  tick("Releases", "release", FREQUENCY),
-                  tick("Workflow runs", "workflow_run", CI, FREQUENCY),
-                  tick("Workflow jobs", "workflow_job", CI),
-                  tick("Issues", "issues", ISSUES, FAILURES),
-                  tick("Memberships", "membership", TEAMS))),
+                  gitHub("Pushes", "push", LEAD_TIME),
+                  gitHub("Pull requests", "pull_request", LEAD_TIME, REVIEWS),
+                  gitHub("Pull request reviews", "pull_request_review", REVIEWS),
+                  gitHub("Pull request review comments", "pull_request_review_comment", REVIEWS),
+                  gitHub("Issue comments", "issue_comment", REVIEWS),
+                  gitHub("Deployment statuses", "deployment_status", FREQUENCY, LEAD_TIME),
+                  gitHub("Releases", "release", FREQUENCY),
+                  gitHub("Workflow runs", "workflow_run", CI, FREQUENCY),
+                  gitHub("Workflow jobs", "workflow_job", CI),
+                  gitHub("Issues", "issues", ISSUES, FAILURES),
+                  gitHub("Memberships", "membership", TEAMS))),
           new Source(
               "gitlab",
               "GitLab",
@@ -119,6 +120,15 @@ record Source(
 
   private static Kind kind(String title, String types, String advice, Metric... neededFor) {
     return new Kind(title, types, advice, List.of(neededFor));
+  }
+
+  /** The App of {@code hookline connect} has all events already. */
+  private static Kind gitHub(String title, String types, Metric... neededFor) {
+    return kind(
+        title,
+        types,
+        "You may have none. Without the GitHub App, tick “" + title + "” in the webhook.",
+        neededFor);
   }
 
   /** The title is that of the checkbox at the provider. */

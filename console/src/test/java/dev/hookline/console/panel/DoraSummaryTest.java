@@ -27,16 +27,18 @@ class DoraSummaryTest {
 
   @ParameterizedTest
   @CsvSource({
-    "2025-01-01, 2026-03-30, 2 a week, 1 a week",
-    "2026-02-16, 2026-03-30, 2 a week, –",
-    "2026-03-16, 2026-03-30, 4 a week, –",
-    "2025-01-01, 2026-03-16, 4 a week, 1 a week",
-    "2026-03-29, 2026-03-30, 8 a week, –"
+    "2025-01-01, 2026-03-30, 2 a week, 1 a week, 8 deployments",
+    "2026-02-16, 2026-03-30, 2 a week, –, 8 deployments",
+    "2026-03-16, 2026-03-30, 4 a week, –, 8 deployments in 14 days",
+    "2025-01-01, 2026-03-16, 4 a week, 1 a week, 8 deployments in 14 days",
+    "2026-03-29, 2026-03-30, 8 a week, –, 8 deployments in 7 days"
   })
   void theTimeBeforeTheFirstEventAndTheFutureDoNotLowerTheFrequency(
-      String firstEvent, String now, String value, String before) throws IOException {
+      String firstEvent, String now, String value, String before, String counts)
+      throws IOException {
     List<Cell> frequency = frequency(firstEvent, now, "");
     assertThat(frequency.get(1).text()).isEqualTo(value);
+    assertThat(frequency.get(2).text()).isEqualTo(counts);
     assertThat(frequency.get(3).text()).isEqualTo(before);
   }
 
