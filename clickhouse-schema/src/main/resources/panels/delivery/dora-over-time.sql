@@ -3,7 +3,7 @@
 -- chart: table
 -- about: Deployments to production, the changes in them, their median lead time, and what failed.
 -- explains: lead-time
-WITH (SELECT count() FROM (SELECT 1 FROM v_failure_signs WHERE org = {org:String} LIMIT 1)) > 0 AS knows_failures
+WITH (SELECT known FROM v_knows_failures(org = {org:String}, repo_id = {repo_id:UInt64}, service = {service:String})) > 0 AS knows_failures
 SELECT
     period_start,
     deployments,

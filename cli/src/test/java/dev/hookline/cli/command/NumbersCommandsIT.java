@@ -73,6 +73,15 @@ class NumbersCommandsIT {
       report(rows, "wayne", "deployment", "d" + i, service, "at", 20 * i);
     }
     report(rows, "wayne", "incident", "i1", "orders", "opened_at", 19);
+    byte[] tag =
+        """
+        {"repository": {"id": 9, "name": "wayne/lib", "default_branch": "main"}, "at": "%s",
+         "tip": "%2$s", "tags": [{"name": "v1.0.0", "sha": "%2$s", "at": "%3$s"}]}
+        """
+            .formatted(Instant.now(), "a".repeat(40), Instant.now().minusSeconds(40 * 86_400L))
+            .getBytes(UTF_8);
+    rows.add(
+        EventRows.normalize(new EventIdentity("wayne", "git", "1"), "refs", tag, Instant.now()));
     rows.flush(sql -> writer.text(sql, "TSV"));
     FactStore.updateAll(writer);
     Files.writeString(
@@ -172,6 +181,13 @@ class NumbersCommandsIT {
           .contains("Failures are unknown", "'incidents' in the catalog", "api.md")
           .doesNotContain("0 %", "elite");
     }
+  }
+
+  @Test
+  void theIncidentsOfOtherRepositoriesSayNothingAboutAClone() {
+    assertThat(run("panel", "dora", "--org=wayne", "--repo=wayne/lib", "--from=60d").out())
+        .contains("1 deployment", "Failures are unknown")
+        .doesNotContain("0 %");
   }
 
   @Test

@@ -45,8 +45,8 @@ final class DoraSummary {
             + " its pushes and pull requests. The column why_not of v_changes has each reason."),
     FAILURES(
         "no source of failures",
-        "Failures are unknown: no incident, rollback or revert has ever been seen in this"
-            + " organisation. Name your incidents' labels or types under 'incidents' in the"
+        "Failures are unknown: no incident, rollback or revert has ever been seen here."
+            + " Name your incidents' labels or types under 'incidents' in the"
             + " catalog (docs/guides/catalog.md). Or connect PagerDuty, or report incidents to"
             + " the API (docs/guides/api.md).");
 
