@@ -292,16 +292,18 @@ class TablesReaderIT {
     String copy =
         "INSERT INTO repositories SELECT * REPLACE (%s) FROM (SELECT * FROM repositories WHERE repo_id = 2)";
     run(copy.formatted("4 AS repo_id"));
-    run(copy.formatted("'other' AS name"));
+    run(copy.formatted("'other' AS default_branch"));
 
     assertThat(new ObjectsAgree().check(withObjects()))
         .extracting(Violation::text)
         .satisfiesExactly(
-            text -> assertThat(text).contains("1) lacks version"),
+            text -> assertThat(text).contains("1, 'acme/shop') lacks version"),
             text ->
-                assertThat(text).contains("2) has a row that event acme:github:e2 does not give"),
+                assertThat(text)
+                    .contains("2, 'acme/shop') has a row that event acme:github:e2 does not give"),
             text ->
-                assertThat(text).contains("4) has a row that event acme:github:e2 does not give"));
+                assertThat(text)
+                    .contains("4, 'acme/shop') has a row that event acme:github:e2 does not give"));
   }
 
   private Observations withObjects() {
