@@ -63,13 +63,15 @@ gateway:
   service:
     type: ClusterIP
     annotations: {}
-  # The heap has 512 MiB.
+  # null: the image's 512. Raise the memory in `resources` with it.
+  heapMiB: null
   resources:
     requests: {cpu: 500m, memory: 1Gi}
     limits: {memory: 1Gi}
 
 job:
   parallelism: 2
+  # Quote "on" and "off", or Helm reads them as booleans: {windows: {hourlyActivity: "off"}}
   settings: {}
   # Flink's options, over those of the image (deploy/docker/flink/config.yaml).
   flink:
@@ -95,6 +97,7 @@ job:
 
 worker:
   # A Secret with tokens and URLs. "${file:KEY}" in `settings` and `apis` refers to one of its keys.
+  # They must differ from the keys of gateway.secret: the pod of the commands has both in one directory.
   secret: ""
   # The shipped rules send to the destination `team`: {destinations: {team: {url: "${file:slack-url}"}}}
   settings: {}
@@ -102,7 +105,8 @@ worker:
   apis: {}
   # Rules in place of the shipped ones, by file name: --set-file 'worker.rules.mine\.sql=mine.sql'
   rules: {}
-  # The heap has 1 GiB.
+  # null: the image's 1024. A very large repository needs more. Raise the memory in `resources` with it.
+  heapMiB: null
   resources:
     requests: {cpu: 500m, memory: 1400Mi}
     limits: {memory: 1400Mi}
@@ -110,7 +114,7 @@ worker:
 console:
   # Behind an Ingress: {allowedHosts: [hookline.example.org]}
   settings: {}
-  # further containers of the pod, such as the proxy for sign-on (docs/guides/sign-on.md)
+  # further containers of the pod, such as the proxy for sign-on (docs/guides/sign-on.md). The Service gets their `ports`.
   sidecars: []
   # The heap has 256 MiB.
   resources:

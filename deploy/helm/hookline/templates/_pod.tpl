@@ -20,7 +20,7 @@ labels:
 labels:
   {{- include "hookline.selector" (initial .) | nindent 2 }}
 annotations:
-  {{- merge (dict "checksum/settings" (sha256sum (last .))) (first .).Values.podAnnotations | toYaml | nindent 2 }}
+  {{- merge (dict "checksum/settings" (sha256sum (last .))) ((first .).Values.podAnnotations | default dict) | toYaml | nindent 2 }}
 {{- end }}
 
 {{- define "hookline.pod" -}}
@@ -37,7 +37,7 @@ securityContext:
   {{- end }}
 imagePullSecrets:
   {{- range $.Values.image.pullSecrets }}
-  - name: {{ . }}
+  - name: {{ quote . }}
   {{- end }}
 nodeSelector: {{ toJson $.Values.nodeSelector }}
 tolerations: {{ toJson $.Values.tolerations }}
@@ -67,6 +67,11 @@ securityContext:
 {{- range $.Values.env }}
 - {{ toJson . }}
 {{- end }}
+{{- end }}
+
+{{/* MIB. Unlike JAVA_TOOL_OPTIONS, this variable overrides the -Xmx of the image's entry point. */}}
+{{- define "hookline.heap" -}}
+- {name: _JAVA_OPTIONS, value: -Xmx{{ int . }}m}
 {{- end }}
 
 {{/* $ */}}

@@ -4,13 +4,21 @@
 {{- define "hookline.merge" -}}
 {{- $defaults := include (index . 1) (first .) | fromYaml -}}
 {{- with $defaults.Error }}{{ fail . }}{{ end -}}
-{{- mergeOverwrite $defaults (deepCopy (last .)) | toYaml -}}
+{{- mergeOverwrite $defaults (deepCopy (last . | default dict)) | toYaml -}}
 {{- end }}
 
 {{- define "hookline.kafka" -}}
 kafka:
   bootstrapServers: {{ required "kafka.bootstrapServers is missing: set it to your brokers, such as kafka-1:9092,kafka-2:9092" .Values.kafka.bootstrapServers | quote }}
   clientProperties: {{ empty .Values.kafka.secret | ternary "" "kafka.properties" | quote }}
+{{- end }}
+
+{{/* For the processes that read the job's progress from its consumer group. */}}
+{{- define "hookline.kafkaWithJobGroup" -}}
+{{ include "hookline.kafka" . }}
+  {{- with ((.Values.job.settings).kafka).groupId }}
+  jobGroupId: {{ toJson . }}
+  {{- end }}
 {{- end }}
 
 {{- define "hookline.outbox" -}}
@@ -87,7 +95,7 @@ destinations:
   team: {template: slack}
 erasure:
   key: "${HOOKLINE_ERASURE_KEY:-}"
-{{ include "hookline.kafka" . }}
+{{ include "hookline.kafkaWithJobGroup" . }}
 {{ include "hookline.outbox" . }}
 {{ include "hookline.backup" . }}
 {{ include "hookline.clickhouse" . }}
@@ -118,7 +126,7 @@ erasure:
   {{- if .Values.cli.erasuresClaim }}
   directory: /var/lib/hookline/erasures
   {{- end }}
-{{ include "hookline.kafka" . }}
+{{ include "hookline.kafkaWithJobGroup" . }}
 {{ include "hookline.outbox" . }}
 {{ include "hookline.backup" . }}
 {{ include "hookline.clickhouse" . }}

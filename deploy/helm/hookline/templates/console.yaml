@@ -48,3 +48,8 @@ spec:
     {{- include "hookline.selector" $this | nindent 4 }}
   ports:
     - {name: web, port: 8083, targetPort: web}
+    {{- range .Values.console.sidecars }}
+    {{- range .ports }}
+    - {name: sidecar-{{ int .containerPort }}, port: {{ int .containerPort }}}
+    {{- end }}
+    {{- end }}

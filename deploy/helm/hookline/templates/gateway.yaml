@@ -40,6 +40,9 @@ spec:
           {{- include "hookline.container" (list $ "gateway" .Values.gateway.resources) | nindent 10 }}
           env:
             {{- include "hookline.env" (list $ "HOOKLINE_REDIS_PASSWORD?" "HOOKLINE_OUTBOX_PASSWORD?") | indent 12 }}
+            {{- with .Values.gateway.heapMiB }}
+            {{- include "hookline.heap" . | nindent 12 }}
+            {{- end }}
           ports:
             - {name: webhooks, containerPort: 8080}
             - {name: admin, containerPort: 8081}

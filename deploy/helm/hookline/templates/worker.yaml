@@ -39,6 +39,9 @@ spec:
             {{- include "hookline.env" (list $
                   "HOOKLINE_ANALYST_PASSWORD" "HOOKLINE_AUDITOR_PASSWORD" "HOOKLINE_WRITER_PASSWORD" "HOOKLINE_OUTBOX_PASSWORD?"
                   "HOOKLINE_ERASURE_KEY?" "HOOKLINE_BACKUP_ACCESS_KEY_ID?" "HOOKLINE_BACKUP_SECRET_ACCESS_KEY?") | indent 12 }}
+            {{- with .Values.worker.heapMiB }}
+            {{- include "hookline.heap" . | nindent 12 }}
+            {{- end }}
           ports:
             - {name: web, containerPort: 8084}
           # Not /readyz: it fails with any task, and the console must still ask which.

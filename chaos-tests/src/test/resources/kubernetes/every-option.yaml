@@ -16,16 +16,18 @@ gateway:
   settings: {limits: {requestTimeout: 9s}}
   service: {type: LoadBalancer, annotations: {owner: platform}}
 job:
-  settings: {windows: {hourlyActivity: "off"}}
+  settings: {windows: {hourlyActivity: "off"}, kafka: {groupId: metrics}}
+  flink: {restart-strategy.exponential-delay.jitter-factor: 0.2}
   serviceAccountAnnotations: {owner: platform}
 worker:
   secret: tokens
   settings: {payloadRetention: 90d, destinations: {team: {url: "${file:slack}"}}}
   apis: {org: my-company, github: {token: "${file:github}"}}
+  heapMiB: 2048
   rules: {mine.sql: SELECT 1}
 console:
   settings: {allowedHosts: [hookline.example.org]}
-  sidecars: [{name: proxy, image: oauth2-proxy}]
+  sidecars: [{name: proxy, image: oauth2-proxy, ports: [{containerPort: 4180}]}]
 cli: {erasuresClaim: erasures}
 env: [{name: JAVA_TOOL_OPTIONS, value: -Djavax.net.ssl.trustStore=/etc/trust/trust.p12}]
 volumes: [{name: trust, secret: {secretName: trust}}]

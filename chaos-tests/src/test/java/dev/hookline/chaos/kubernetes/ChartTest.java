@@ -70,6 +70,12 @@ class ChartTest {
           s3.path=/var/lib/flink                         | s3.path.*match pattern
           redis.url=redis://me:password@redis:6379       | redis.url.*match pattern
           job.parallelism=129                            | job.parallelism.*128
+          job.parallelism=null                           | parallelism
+          job.settings.windows.hourlyActivity=false      | hourlyActivity.*string
+          image.repository=images.example.org/hookline/  | image.repository.*match pattern
+          clickhouse.database=my-metrics                 | clickhouse.database.*match pattern
+          outbox.url=postgresql://postgres:5432          | outbox.url.*match pattern
+          gateway.organisations.Acme.secrets.git[0]=${A} | Acme
           job.paralelism=2                               | paralelism.*not allowed
           """)
   void rejects(String value, String error) {
@@ -92,12 +98,26 @@ class ChartTest {
     assertThat(gateway.kafka().clientProperties().properties()).containsKey("security.protocol");
   }
 
+  @Test
+  void aSectionWithoutEntriesCountsAsEmpty() throws IOException {
+    loadAll(render("--set=job.settings=null,worker.settings=null,podAnnotations=null"));
+  }
+
+  @Test
+  void theConsolesServiceLeadsToItsSidecar() {
+    JsonNode service = render(EVERY_OPTION).get("Service/hookline-console");
+    assertThat(service.findValuesAsText("port")).containsExactly("8083", "4180");
+  }
+
   @ParameterizedTest
   @CsvSource({
     "gateway.settings.limits.requestTimeout=9s, gateway",
     "console.settings.people=visible, console",
     "worker.apis.org=acme, worker cli",
     "job.settings.dedup.horizon=8d, jobmanager taskmanager",
+    "job.settings.kafka.groupId=mine, jobmanager taskmanager worker cli",
+    "worker.heapMiB=3072, worker cli",
+    "gateway.heapMiB=1024, gateway",
     "job.parallelism=1, jobmanager taskmanager"
   })
   void aChangeReplacesThePodsThatReadIt(String value, String components) {
