@@ -61,8 +61,9 @@ class ScriptTest {
         """
         if [ "$1" = -XshowSettings:properties ]; then
           echo "    java.specification.version = ${FAKE_JAVA:-17}" >&2
+          echo "    sun.jnu.encoding = ${FAKE_ENCODING:-UTF-8}" >&2
         else
-          echo "java home=$HOOKLINE_HOME servers=$HOOKLINE_JVM_OPTIONS $*" >>CALLS
+          echo "java locale=$LC_ALL home=$HOOKLINE_HOME servers=$HOOKLINE_JVM_OPTIONS $*" >>CALLS
           exit ${FAKE_EXIT:-0}
         fi
         """);
@@ -325,8 +326,17 @@ class ScriptTest {
     for (String version : List.of("1.8", "11", "16")) {
       ProcessBuilder builder = script("status");
       builder.environment().put("FAKE_JAVA", version);
-      assertMissing(run(builder), "'java' is version " + version);
+      assertMissing(run(builder), bin.resolve("java") + " is version " + version);
     }
+  }
+
+  @Test
+  void onlyAnAsciiLocaleIsReplaced() throws Exception {
+    assertThat(callOfJava("status")).contains("locale= ");
+    ProcessBuilder builder = script("status");
+    builder.environment().put("FAKE_ENCODING", "ANSI_X3.4-1968");
+    run(builder);
+    assertThat(calls).content().contains("locale=C.UTF-8 ");
   }
 
   @Test
