@@ -23,13 +23,14 @@ public record BackupConfig(
     @Setting(value = "7d", min = "1min", max = "90d") Duration fullInterval) {
 
   /** No quote, which would end a literal, no glob, and no credentials in a URL. */
-  private static final String LOCATION = "(/|https?://)[^'\\\\*?{}@\\p{Cntrl}]+";
+  private static final String LOCATION = "(/|https?://(?!.*@))[^'\\\\*?{}\\p{Cntrl}]+";
 
   /** Validates the location, and that the settings fit together. */
   public BackupConfig {
     if (to.isPresent() && !to.get().matches(LOCATION)) {
       throw new SettingException(
-          "to", "must be an absolute folder or an http(s) URL of S3, with none of ' \\ * ? { } @");
+          "to",
+          "must be an absolute folder or an http(s) URL of S3 without @, with none of ' \\ * ? { }");
     }
     if (accessKeyId.isPresent() != secretAccessKey.isPresent()) {
       throw new SettingException("accessKeyId", "needs secretAccessKey: set both or neither");

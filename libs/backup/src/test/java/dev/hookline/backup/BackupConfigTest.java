@@ -1,5 +1,6 @@
 package dev.hookline.backup;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hookline.config.Settings;
@@ -18,6 +19,12 @@ class BackupConfigTest {
     assertThatThrownBy(() -> Settings.of(BackupConfig.class, Map.of("to", to)))
         .hasMessageContaining("must be an absolute folder")
         .hasMessageNotContaining(to);
+  }
+
+  @Test
+  void aFolderMayBeInTheHomeOfADomainUser() {
+    String to = "/home/jane@example.com/backups";
+    assertThat(Settings.of(BackupConfig.class, Map.of("to", to)).to()).contains(to);
   }
 
   @Test
