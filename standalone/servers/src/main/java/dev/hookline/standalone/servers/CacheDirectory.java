@@ -16,7 +16,7 @@ public final class CacheDirectory {
     Path home = Path.of(environment.getOrDefault("HOME", System.getProperty("user.home")));
     String chosen = environment.getOrDefault(VARIABLE, "");
     return chosen.isBlank()
-        ? home.resolve(".cache").resolve("hookline")
+        ? home.resolve(".cache").resolve("hookline").toAbsolutePath()
         : Path.of(chosen).toAbsolutePath();
   }
 }

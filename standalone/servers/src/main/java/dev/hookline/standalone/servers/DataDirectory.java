@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Properties;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The directory of a stack: {@code logs/<component>.log}, {@code pids/<component>.pid}, {@code
@@ -19,6 +21,11 @@ public record DataDirectory(Path root) {
   private static final Object PORTS_FILE = new Object();
   private static final int STICKY_BIT = 1 << 9;
 
+  /**
+   * Separators, quotes and patterns in the settings of Kafka, Flink, Redis, ClickHouse and Log4j.
+   */
+  private static final Pattern UNUSABLE = Pattern.compile("[,:|'\"\\\\%*?{}\\p{Cntrl}]");
+
   public DataDirectory {
     root = root.toAbsolutePath().normalize();
   }
@@ -26,9 +33,16 @@ public record DataDirectory(Path root) {
   /**
    * Creates the directory, and closes it to other users of the machine.
    *
-   * @throws StandaloneException if it is a shared directory such as {@code /tmp}, or not ours
+   * @throws StandaloneException if it is a shared directory such as {@code /tmp}, or not ours, or
+   *     if the servers cannot use its path
    */
   public void makePrivate() {
+    Matcher unusable = UNUSABLE.matcher(root.toString());
+    if (unusable.find()) {
+      throw new StandaloneException(
+          "the servers cannot use the '%s' in %s: set HOOKLINE_HOME to a path without it"
+              .formatted(unusable.group(), root));
+    }
     try {
       Files.createDirectories(root);
       if (((int) Files.getAttribute(root, "unix:mode") & STICKY_BIT) != 0) {
@@ -37,7 +51,9 @@ public record DataDirectory(Path root) {
       }
       Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwx------"));
     } catch (IOException e) {
-      throw new StandaloneException("cannot make " + root + " private: " + e, e);
+      throw new StandaloneException(
+          "cannot use %s (%s): set HOOKLINE_HOME to a directory that you own".formatted(root, e),
+          e);
     }
   }
 
@@ -81,13 +97,7 @@ public record DataDirectory(Path root) {
     }
     synchronized (PORTS_FILE) {
       try {
-        Path file = root.resolve("ports.properties");
-        Properties ports = new Properties();
-        if (Files.exists(file)) {
-          try (Reader in = Files.newBufferedReader(file)) {
-            ports.load(in);
-          }
-        }
+        Properties ports = readPorts();
         int remembered = Integer.parseInt(ports.getProperty(key, "0"));
         if (remembered != 0 && LoopbackPort.reclaim(remembered)) {
           return remembered;
@@ -95,7 +105,7 @@ public record DataDirectory(Path root) {
         int chosen = LoopbackPort.free();
         ports.setProperty(key, Integer.toString(chosen));
         Files.createDirectories(root);
-        try (Writer out = Files.newBufferedWriter(file)) {
+        try (Writer out = Files.newBufferedWriter(portsFile())) {
           ports.store(out, "Ports chosen at the first start in this directory");
         }
         return chosen;
@@ -103,5 +113,37 @@ public record DataDirectory(Path root) {
         throw new UncheckedIOException("cannot read or write the ports in " + root, e);
       }
     }
+  }
+
+  /**
+   * Checks that {@link #choosePort} will not replace a stored port, for one that others depend on.
+   *
+   * @throws StandaloneException if it is in use
+   */
+  public void requireStoredPortFree(String key, String setting) {
+    synchronized (PORTS_FILE) {
+      try {
+        String stored = readPorts().getProperty(key);
+        if (stored != null) {
+          LoopbackPort.requireFree(Integer.parseInt(stored), key, setting);
+        }
+      } catch (IOException e) {
+        throw new UncheckedIOException("cannot read " + portsFile(), e);
+      }
+    }
+  }
+
+  private Properties readPorts() throws IOException {
+    Properties ports = new Properties();
+    if (Files.exists(portsFile())) {
+      try (Reader in = Files.newBufferedReader(portsFile())) {
+        ports.load(in);
+      }
+    }
+    return ports;
+  }
+
+  private Path portsFile() {
+    return root.resolve("ports.properties");
   }
 }

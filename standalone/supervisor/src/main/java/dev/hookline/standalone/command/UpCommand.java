@@ -76,6 +76,11 @@ public final class UpCommand implements Callable<Integer> {
     if (running.isPresent()) {
       requireData(running.get());
       requireSameConfig(running.get());
+      if (!context.dist().toString().equals(running.get().dist())) {
+        terminal.log(
+            "the stack still runs from %s: to switch to %s, run 'hookline down' first"
+                .formatted(running.get().dist(), context.dist()));
+      }
       ProcessHandle supervisor =
           ProcessHandle.of(running.get().supervisor().pid())
               .orElseThrow(

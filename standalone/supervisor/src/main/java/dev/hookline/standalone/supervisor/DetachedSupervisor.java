@@ -5,6 +5,8 @@ import dev.hookline.cli.HooklineMain;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
 import dev.hookline.clients.HooklineException;
+import dev.hookline.standalone.servers.DirectoryLock;
+import dev.hookline.standalone.servers.StandaloneException;
 import dev.hookline.standalone.supervisor.StackState.Phase;
 import java.io.File;
 import java.io.IOException;
@@ -34,6 +36,7 @@ public final class DetachedSupervisor {
    * @return the state of the stack, ready
    * @throws HooklineException when the stack did not start, with the reason
    */
+  @SuppressWarnings("try") // the lock is only held
   public static StackState start(CliContext context, Path gatewayConfig, Terminal terminal) {
     Home home = new Home(context.home());
     StackSettings settings = StackSettings.of(context, gatewayConfig);
@@ -52,8 +55,7 @@ public final class DetachedSupervisor {
             "up",
             "--config",
             settings.gatewayConfig().toString());
-    try {
-      Files.createDirectories(home.logs());
+    try (DirectoryLock oneAtATime = lockLog(home)) {
       ProcessBuilder builder =
           new ProcessBuilder(command)
               .redirectInput(new File("/dev/null"))
@@ -64,6 +66,22 @@ public final class DetachedSupervisor {
       return await(home, builder.start().toHandle(), terminal);
     } catch (IOException e) {
       throw HooklineException.error("cannot start the supervisor: " + e.getMessage(), e);
+    }
+  }
+
+  /** Two supervisors would overwrite each other's log, and with it the reason of a failure. */
+  private static DirectoryLock lockLog(Home home) throws IOException {
+    Files.createDirectories(home.logs());
+    try {
+      return DirectoryLock.take(home.directory().resolve("supervisor/starter"));
+    } catch (StandaloneException e) {
+      throw e.getCause() != null
+          ? e
+          : HooklineException.error(
+              "another 'up' is starting the stack in "
+                  + home.directory()
+                  + ": run this again to wait for it",
+              e);
     }
   }
 
@@ -84,8 +102,11 @@ public final class DetachedSupervisor {
         if (!alive) {
           throw HooklineException.error(
               state
-                  .filter(now -> now.phase() == Phase.FAILED)
-                  .map(StackState::message)
+                  .map(
+                      now ->
+                          now.phase() == Phase.FAILED
+                              ? now.message()
+                              : "the supervisor was stopped or killed before the stack was up: start it again")
                   .orElseGet(() -> lastLine(home.supervisorLog())));
         }
         if (state.isPresent() && state.get().phase() == Phase.READY) {

@@ -66,7 +66,7 @@ public final class StackSettings {
   }
 
   /**
-   * Checks that all files are there.
+   * Checks that all files are there, and creates the home.
    *
    * @param gatewayConfig the gateway's configuration file
    * @throws HooklineException naming the file that is missing
@@ -92,7 +92,7 @@ public final class StackSettings {
                     : ""));
       }
     }
-
+    new DataDirectory(context.home()).makePrivate();
     return settings;
   }
 
@@ -147,6 +147,10 @@ public final class StackSettings {
   void prepare(Consumer<String> progress) {
     DataDirectory directory = new DataDirectory(context.home());
     Password.prepareAll(directory, context.environment());
+    if (context.environment().getOrDefault(portVariable("gateway"), "").isBlank()) {
+      // A proxy or a tunnel forwards to it, so deliveries would fail on another one.
+      directory.requireStoredPortFree("gateway", portVariable("gateway"));
+    }
     for (String component : PORTS) {
       String variable = portVariable(component);
       ports.put(component, directory.choosePort(component, fixedPort(variable), variable));

@@ -11,6 +11,7 @@ import java.util.Locale;
  * @param phase how far the stack is
  * @param message the current step, or why it failed; may be empty
  * @param supervisor the process that owns the stack; when it ends, the kernel kills all others
+ * @param dist the distribution that it runs from
  * @param gatewayConfig the gateway's configuration file
  * @param processes in the order of their start; empty when the stack is down
  */
@@ -19,6 +20,7 @@ public record StackState(
     Phase phase,
     String message,
     ProcessRef supervisor,
+    String dist,
     String gatewayConfig,
     List<LocalProcess> processes) {
 
@@ -49,10 +51,10 @@ public record StackState(
   }
 
   StackState with(Phase newPhase, String newMessage) {
-    return new StackState(newPhase, newMessage, supervisor, gatewayConfig, processes);
+    return new StackState(newPhase, newMessage, supervisor, dist, gatewayConfig, processes);
   }
 
   StackState with(List<LocalProcess> newProcesses) {
-    return new StackState(phase, message, supervisor, gatewayConfig, newProcesses);
+    return new StackState(phase, message, supervisor, dist, gatewayConfig, newProcesses);
   }
 }

@@ -68,7 +68,12 @@ public final class Supervisor implements AutoCloseable {
     this.flinkRest = new FlinkClient(installation.flink());
     this.state =
         new StackState(
-            Phase.STARTING, "", ProcessRef.self(), settings.gatewayConfig().toString(), List.of());
+            Phase.STARTING,
+            "",
+            ProcessRef.self(),
+            context.dist().toString(),
+            settings.gatewayConfig().toString(),
+            List.of());
   }
 
   /**
@@ -128,6 +133,9 @@ public final class Supervisor implements AutoCloseable {
     try {
       return DirectoryLock.take(home.directory().resolve("supervisor"));
     } catch (StandaloneException e) {
+      if (e.getCause() != null) {
+        throw e; // such as a full disk
+      }
       throw HooklineException.error(
           "a stack is up in "
               + home.directory()

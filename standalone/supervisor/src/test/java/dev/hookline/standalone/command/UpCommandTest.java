@@ -34,6 +34,7 @@ class UpCommandTest {
             Phase.READY,
             "",
             ProcessRef.self(),
+            "/opt/former",
             home.resolve("gateway.yaml").toString(),
             List.of(new LocalProcess("clickhouse", "up", 1)));
     Files.write(home.resolve("state.json"), new ObjectMapper().writeValueAsBytes(state));
@@ -48,6 +49,11 @@ class UpCommandTest {
     assertThat(run.out())
         .contains("http://127.0.0.1:8080", "hookline query", "redis      not installed")
         .doesNotContain("password");
+  }
+
+  @Test
+  void aStackOfAnotherReleaseIsNotTakenForAnUpgrade() {
+    assertThat(CommandRun.of(home, "up").err()).contains("still runs from /opt/former", "down");
   }
 
   @Test

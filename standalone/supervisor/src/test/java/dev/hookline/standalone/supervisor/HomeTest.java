@@ -19,6 +19,7 @@ class HomeTest {
         Phase.READY,
         "",
         supervisor,
+        "/dist",
         "/conf/demo.yaml",
         List.of(new LocalProcess("kafka", "up", 1234)));
   }

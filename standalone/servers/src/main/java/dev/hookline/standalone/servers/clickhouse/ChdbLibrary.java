@@ -1,12 +1,16 @@
 package dev.hookline.standalone.servers.clickhouse;
 
 import dev.hookline.standalone.servers.MissingPrerequisiteException;
+import dev.hookline.standalone.servers.StandaloneException;
 import dev.hookline.standalone.servers.npm.NpmPackage;
 import java.nio.file.Path;
 import java.util.Locale;
 
 /** The file {@code libchdb.so}, ClickHouse's engine as a library. */
 public final class ChdbLibrary {
+  /** Its size in {@link NpmPackage#CHDB_LINUX_X64}. */
+  private static final long BYTES = 566_330_096;
+
   private ChdbLibrary() {}
 
   /**
@@ -16,7 +20,17 @@ public final class ChdbLibrary {
    */
   public static Path fetch() {
     requirePlatform(System.getProperty("os.name"), System.getProperty("os.arch"));
-    return NpmPackage.CHDB_LINUX_X64.fetch().resolve("libchdb.so");
+    return requireWhole(NpmPackage.CHDB_LINUX_X64.fetch().resolve("libchdb.so"));
+  }
+
+  /** A cache may have been copied only in part. Loading half a library crashes the JVM. */
+  static Path requireWhole(Path library) {
+    if (library.toFile().length() != BYTES) {
+      throw new StandaloneException(
+          "the ClickHouse engine is incomplete: remove %s, and start again to download it"
+              .formatted(library.getParent()));
+    }
+    return library;
   }
 
   static void requirePlatform(String os, String architecture) {

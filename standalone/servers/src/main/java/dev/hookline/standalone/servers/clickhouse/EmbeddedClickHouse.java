@@ -21,6 +21,8 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Runs ClickHouse's engine in a child process, on this JVM's class path. It has the users of the
@@ -190,7 +192,12 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
   @Override
   protected ChildProcess launch() {
     writeConfiguration();
-    return ChildProcess.builder(NAME, command()).log(log).pidFile(pidFile).start();
+    // A backup fails if the working directory was deleted.
+    return ChildProcess.builder(NAME, command())
+        .workingDirectory(Path.of("/"))
+        .log(log)
+        .pidFile(pidFile)
+        .start();
   }
 
   @Override
@@ -230,7 +237,9 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
         "-XX:-CreateCoredumpOnCrash",
         "-XX:ErrorFile=" + directory.resolve("crash-%p.log"),
         "-cp",
-        System.getProperty("java.class.path"),
+        Stream.of(System.getProperty("java.class.path").split(":", -1))
+            .map(entry -> Path.of(entry).toAbsolutePath().toString())
+            .collect(Collectors.joining(":")),
         EmbeddedClickHouseMain.class.getName(),
         library.toString(),
         directory.toString(),

@@ -52,15 +52,20 @@ public final class KafkaBroker extends ProcessService {
     values.put("listeners", options.listeners(port, "127.0.0.1", options.proxiedPort));
     values.put(
         "advertised", options.listeners(port, options.advertisedHost, options.advertisedPort));
-    values.put("dataDir", escaped(logDirs));
+    values.put("dataDir", escaped(logDirs.toString()));
     this.config =
         Template.write(
             "kafka/server.properties", values, directory.data(name()).resolve("server.properties"));
   }
 
-  /** Escapes a value for a properties file. */
-  private static String escaped(Path path) {
-    return path.toString().replace("\\", "\\\\");
+  /** Escapes a value for a properties file, which Kafka reads as ISO 8859-1. */
+  static String escaped(String path) {
+    StringBuilder text = new StringBuilder();
+    path.chars()
+        .forEach(
+            c ->
+                text.append(c > '~' || c == '\\' ? "\\u%04x".formatted(c) : Character.toString(c)));
+    return text.toString();
   }
 
   /**

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -75,6 +76,13 @@ public final class CachedDirectory {
   }
 
   private static void create(Path directory, Download download) throws IOException {
+    // Left by downloads that were killed. This one has the lock, so no other runs.
+    try (DirectoryStream<Path> left =
+        Files.newDirectoryStream(directory.getParent(), ".download-*")) {
+      for (Path unfinished : left) {
+        FileTree.delete(unfinished);
+      }
+    }
     Path work = Files.createTempDirectory(directory.getParent(), ".download-");
     try {
       Files.move(download.into(work), directory, StandardCopyOption.ATOMIC_MOVE);

@@ -109,7 +109,14 @@ public record NpmPackage(String name, String version, String integrity, String p
       run(work, DOWNLOAD_TIMEOUT, pack);
     } catch (StandaloneException e) {
       progress.accept("npm could not download " + id() + "; trying again ...");
-      run(work, DOWNLOAD_TIMEOUT, pack);
+      try {
+        run(work, DOWNLOAD_TIMEOUT, pack);
+      } catch (StandaloneException again) {
+        throw new StandaloneException(
+            "cannot download %s: check the network and npm's settings, or copy the cache of another machine. %s"
+                .formatted(id(), again.getMessage()),
+            again);
+      }
     }
     try (Stream<Path> files = Files.list(work)) {
       return files

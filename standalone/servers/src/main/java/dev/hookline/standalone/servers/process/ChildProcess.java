@@ -273,6 +273,11 @@ public final class ChildProcess implements AutoCloseable {
         if (workingDirectory != null) {
           Files.createDirectories(workingDirectory);
           builder.directory(workingDirectory.toFile());
+        } else {
+          // No JVM starts in a deleted directory, and a stack outlives the one that `up` ran in.
+          File current = new File(System.getProperty("user.dir"));
+          builder.directory(
+              current.isDirectory() && current.canExecute() ? current : new File("/"));
         }
         long logStart = Files.exists(log) ? Files.size(log) : 0;
         ChildProcess child = new ChildProcess(this, logStart, ProcessStarter.start(builder));

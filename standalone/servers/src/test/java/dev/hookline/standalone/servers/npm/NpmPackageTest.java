@@ -70,6 +70,15 @@ class NpmPackageTest {
   }
 
   @Test
+  void removesWhatAKilledDownloadLeft() throws IOException {
+    Files.createFile(Files.createDirectories(cache.resolve("npm/.download-1")).resolve("half.tgz"));
+
+    Path directory = small.fetch(cache, client(copy), line -> {});
+
+    assertThat(directories()).containsExactly(directory);
+  }
+
+  @Test
   void severalThreadsShareOneDownload() throws Exception {
     Path npm = client(copy);
     Queue<String> progress = new ConcurrentLinkedQueue<>();

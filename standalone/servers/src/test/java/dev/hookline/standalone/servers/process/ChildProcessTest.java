@@ -120,6 +120,40 @@ class ChildProcessTest {
     assertThat(Executables.find("sh", directory.toString())).isEmpty();
   }
 
+  @Test
+  void startsAfterTheStartersDirectoryWasDeleted() {
+    Path gone = directory.resolve("gone");
+    List<String> command =
+        List.of(
+            Jvm.JAVA.toString(),
+            "-Xmx32m",
+            "-cp",
+            System.getProperty("java.class.path"),
+            HomelessMain.class.getName(),
+            directory.toString());
+    try (ChildProcess starter =
+        ChildProcess.builder("starter", command)
+            .workingDirectory(gone)
+            .log(directory.resolve("starter.log"))
+            .start()) {
+      assertThat(starter.awaitExit(TIMEOUT)).isTrue();
+    }
+    assertThat(directory.resolve("pwd.log")).hasContent("/");
+  }
+
+  /** Deletes its working directory, and starts a child that prints its own. */
+  static final class HomelessMain {
+    private HomelessMain() {}
+
+    public static void main(String[] args) throws IOException {
+      Files.delete(Path.of(args[0], "gone"));
+      ChildProcess.builder("pwd", List.of("pwd"))
+          .log(Path.of(args[0], "pwd.log"))
+          .start()
+          .awaitExit(TIMEOUT);
+    }
+  }
+
   private ChildProcess shell(String script) {
     return ChildProcess.builder("child", List.of("/bin/sh", "-c", script))
         .log(directory.resolve("child.log"))
