@@ -15,6 +15,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The servers that the tests of this JVM share. Each is started once. */
@@ -70,6 +71,10 @@ final class SharedServers {
 
   /** Stops the servers and deletes their data, but not their logs. */
   private synchronized void end() {
+    // A clean stop of either takes up to 5 s, and only saves data that is deleted next.
+    Stream.of(ServerType.CLICKHOUSE, ServerType.KAFKA)
+        .filter(running::containsKey)
+        .forEach(type -> running.get(type).kill());
     CloseInReverse.all(running.values());
     running.keySet().forEach(this::deleteData);
     running.clear();
