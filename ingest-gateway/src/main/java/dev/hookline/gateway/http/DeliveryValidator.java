@@ -39,15 +39,22 @@ final class DeliveryValidator {
       return Optional.of(
           WebhookResponse.problem(
               Problem.NOT_FOUND,
-              "the organisation has no token; check the URL, or add one to its secrets.api"));
+              "the organisation has no token; check the URL, run 'hookline connect api',"
+                  + " or add one to its secrets.api"));
     }
-    if (provider.isEmpty() || !organisations.accepts(org, source)) {
+    if (provider.isEmpty()) {
       return Optional.of(
           WebhookResponse.problem(
               Problem.NOT_FOUND,
-              "the organisation is not configured for this source; send to"
-                  + " /webhooks/{source}/{organisation}, where source is one of "
+              "unknown source; send to /webhooks/{source}/{organisation}, where source is one of "
                   + Providers.names()));
+    }
+    if (!organisations.accepts(org, source)) {
+      return Optional.of(
+          WebhookResponse.problem(
+              Problem.NOT_FOUND,
+              "the organisation has no secret for this source; check the URL, or add one with"
+                  + " 'hookline connect' or in the gateway's file"));
     }
     return provider
         .get()

@@ -56,11 +56,11 @@ class InvalidDeliveryIT extends RunningGateway {
   @Test
   void returns404ForAnUnknownOrganisationSourceOrPath() {
     assertProblem(
-        sender.github("push", BODY).to("/webhooks/github/nobody").send(), 404, "organisation");
+        sender.github("push", BODY).to("/webhooks/github/nobody").send(), 404, "hookline connect");
     assertProblem(
-        sender.github("push", BODY).to("/webhooks/gopher/acme").send(), 404, "organisation");
+        sender.github("push", BODY).to("/webhooks/gopher/acme").send(), 404, "unknown source");
     assertProblem(
-        sender.github("push", BODY).to("/webhooks/jira/hub-only").send(), 404, "organisation");
+        sender.github("push", BODY).to("/webhooks/jira/hub-only").send(), 404, "no secret");
     assertProblem(sender.github("push", BODY).to("/elsewhere").send(), 404, "/webhooks/");
   }
 
