@@ -113,12 +113,27 @@ public final class ClickHouseClient {
    *
    * @param format applies unless the statement names one
    */
-  public InputStream run(String sql, String format) {
+  public InputStream run(Sql sql, String format) {
     return post(sql, format, Map.of());
   }
 
-  /** Runs one statement whose result fits into memory. */
+  /** Like {@link #run(Sql, String)}, for a statement without values. */
+  public InputStream run(String sql, String format) {
+    return run(Sql.of(sql), format);
+  }
+
+  /** Runs one statement that has no result. */
+  public void execute(Sql sql) {
+    text(sql, "TSV");
+  }
+
+  /** Like {@link #text(Sql, String)}, for a statement without values. */
   public String text(String sql, String format) {
+    return text(Sql.of(sql), format);
+  }
+
+  /** Runs one statement whose result fits into memory. */
+  public String text(Sql sql, String format) {
     try (InputStream result = run(sql, format)) {
       return new String(result.readAllBytes(), UTF_8);
     } catch (IOException e) {
@@ -138,19 +153,28 @@ public final class ClickHouseClient {
   }
 
   /** Runs a SELECT of any size, and passes each row as a JSON array. */
-  public void rows(String sql, Consumer<JsonNode> reader) {
+  public void rows(Sql sql, Consumer<JsonNode> reader) {
     stream(run(sql, "JSONCompactEachRow"), reader);
+  }
+
+  /** Like {@link #rows(Sql, Consumer)}, for a statement without values. */
+  public void rows(String sql, Consumer<JsonNode> reader) {
+    rows(Sql.of(sql), reader);
+  }
+
+  /** Like {@link #query(Sql)}, with values for placeholders such as <code>{org:String}</code>. */
+  public JsonNode query(String sql, Map<String, String> parameters) {
+    return query(Sql.of(sql).bindAll(parameters));
   }
 
   /**
    * Runs a SELECT for an interactive user. The server enforces the timeout. The result may have
    * {@link #MAX_ROWS} rows and 4 MiB. Four such queries run at a time, and others wait.
    *
-   * @param parameters values for placeholders such as <code>{org:String}</code>
    * @return an object with {@code meta} (the columns) and {@code data} (an object for each row)
    */
-  public JsonNode query(String sql, Map<String, String> parameters) {
-    Map<String, String> settings = querySettings(parameters);
+  public JsonNode query(Sql sql) {
+    Map<String, String> settings = querySettings();
     settings.put("max_result_rows", Integer.toString(MAX_ROWS));
     acquireSlot();
     try (InputStream result = post(sql, "JSON", settings)) {
@@ -167,24 +191,23 @@ public final class ClickHouseClient {
     }
   }
 
-  /** Runs a SELECT of any size with parameters, and passes each row as a JSON object. */
+  /** Like {@link #forEachRow(Sql, Consumer)}, with values for the placeholders. */
   public void forEachRow(String sql, Map<String, String> parameters, Consumer<ObjectNode> reader) {
-    Map<String, String> settings = querySettings(parameters);
+    forEachRow(Sql.of(sql).bindAll(parameters), reader);
+  }
+
+  /** Runs a SELECT of any size, and passes each row as a JSON object. */
+  public void forEachRow(Sql sql, Consumer<ObjectNode> reader) {
+    Map<String, String> settings = querySettings();
     settings.put("output_format_json_validate_utf8", "1");
     settings.put("date_time_output_format", "iso");
     stream(post(sql, "JSONEachRow", settings), row -> reader.accept((ObjectNode) row));
   }
 
-  private Map<String, String> querySettings(Map<String, String> parameters) {
+  private Map<String, String> querySettings() {
     Map<String, String> settings = new HashMap<>();
     settings.put("max_execution_time", Long.toString(timeout.toSeconds()));
     settings.put("output_format_json_quote_64bit_integers", "0");
-    // ClickHouse parses a parameter as a field of the format TabSeparated.
-    parameters.forEach(
-        (name, value) ->
-            settings.put(
-                "param_" + name,
-                value.replace("\\", "\\\\").replace("\t", "\\t").replace("\n", "\\n")));
     return settings;
   }
 
@@ -212,8 +235,10 @@ public final class ClickHouseClient {
     }
   }
 
-  private InputStream post(String sql, String format, Map<String, String> settings) {
-    return post(new StringEntity(sql, UTF_8), format, settings);
+  private InputStream post(Sql sql, String format, Map<String, String> settings) {
+    Map<String, String> arguments = new HashMap<>(settings);
+    sql.parameters().forEach((name, value) -> arguments.put("param_" + name, value));
+    return post(new StringEntity(sql.text(), UTF_8), format, arguments);
   }
 
   private InputStream post(HttpEntity entity, String format, Map<String, String> settings) {

@@ -1,13 +1,19 @@
 package dev.hookline.clients.clickhouse;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.net.URI;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -15,6 +21,33 @@ class ClickHouseClientIT {
 
   @RegisterExtension
   static final ServersExtension SERVERS = ServersExtension.with(ServerType.CLICKHOUSE);
+
+  @Test
+  void boundValuesArriveUnchanged() {
+    EmbeddedClickHouse server = SERVERS.clickHouse();
+    ClickHouseClient client =
+        new ClickHouseClient(
+            URI.create(server.httpUrl()), server.user(), server.password(), "default");
+    List<String> texts = List.of("", "\\N", "it's \\'", "a\tb\nc\rd\0", "'] OR 1 --", "请+&%{x}");
+    Instant time = Instant.parse("2026-03-29T01:30:00.123Z");
+    Sql select =
+        Sql.of(
+                """
+                SELECT {text:String}, {texts:Array(String)}, toInt32({number:Int64}),
+                    toString(toUnixTimestamp64Milli({time:DateTime64(3, 'UTC')}))
+                """)
+            .bind("texts", texts)
+            .bind("number", -7L)
+            .bind("time", time);
+
+    for (String text : texts) {
+      List<JsonNode> rows = new ArrayList<>();
+      client.rows(select.bind("text", text), rows::add);
+
+      List<Object> expected = List.of(text, texts, -7, Long.toString(time.toEpochMilli()));
+      assertThat(rows).containsExactly(new ObjectMapper().<JsonNode>valueToTree(expected));
+    }
+  }
 
   @Test
   void theServerCancelsAQueryThatTheAnalystAbandons() {

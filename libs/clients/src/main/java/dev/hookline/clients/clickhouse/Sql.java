@@ -1,0 +1,91 @@
+package dev.hookline.clients.clickhouse;
+
+import static java.util.stream.Collectors.joining;
+
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.UUID;
+
+/**
+ * One whole statement, and the values of its query parameters. Immutable.
+ *
+ * <pre>{@code
+ * Sql.of("SELECT count() FROM v_events WHERE org = {org:String} AND source IN {sources:Array(String)}")
+ *     .bind("org", "acme")
+ *     .bind("sources", List.of("github", "jira"))
+ * }</pre>
+ *
+ * <p>ClickHouse rejects a value over 128 KiB ({@code http_max_field_value_size}), so bind a long
+ * list in batches.
+ *
+ * @param parameters each value as a field of the format TabSeparated, which is how ClickHouse
+ *     parses a parameter
+ */
+public record Sql(String text, Map<String, String> parameters) {
+  private static final DateTimeFormatter MILLISECONDS =
+      DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS").withZone(ZoneOffset.UTC);
+
+  public Sql {
+    parameters = Map.copyOf(parameters);
+  }
+
+  /** Returns a statement that has no values yet. */
+  public static Sql of(String text) {
+    return new Sql(text, Map.of());
+  }
+
+  /**
+   * Returns this statement with a value for the placeholder <code>{name:Type}</code>.
+   *
+   * @param value a String, Number, Boolean, UUID or LocalDate; an Instant for {@code DateTime64(3,
+   *     'UTC')}; or a Collection of such values for an {@code Array}
+   * @throws IllegalArgumentException if the value has another type
+   */
+  public Sql bind(String name, Object value) {
+    Map<String, String> bound = new HashMap<>(parameters);
+    bound.put(name, value instanceof Collection<?> values ? array(values) : escaped(value));
+    return new Sql(text, bound);
+  }
+
+  /** Returns this statement with all these values, each as in {@link #bind(String, Object)}. */
+  public Sql bindAll(Map<String, ?> values) {
+    Sql bound = this;
+    for (Map.Entry<String, ?> value : values.entrySet()) {
+      bound = bound.bind(value.getKey(), value.getValue());
+    }
+    return bound;
+  }
+
+  private static String array(Collection<?> values) {
+    return values.stream().map(Sql::element).collect(joining(",", "[", "]"));
+  }
+
+  private static String element(Object value) {
+    if (value instanceof Collection<?> values) {
+      return array(values);
+    }
+    boolean unquoted = value instanceof Number || value instanceof Boolean;
+    return unquoted ? value.toString() : "'" + escaped(value).replace("'", "\\'") + "'";
+  }
+
+  private static String escaped(Object value) {
+    if (value instanceof String text) {
+      return text.replace("\\", "\\\\").replace("\t", "\\t").replace("\n", "\\n");
+    }
+    if (value instanceof Instant time) {
+      return MILLISECONDS.format(time);
+    }
+    if (value instanceof Number
+        || value instanceof Boolean
+        || value instanceof UUID
+        || value instanceof LocalDate) {
+      return value.toString();
+    }
+    throw new IllegalArgumentException("cannot bind a value of " + value.getClass());
+  }
+}
