@@ -21,7 +21,6 @@
     <module>standalone/flink-jars</module>
     <module>libs/config</module>
     <module>libs/model</module>
-    <module>libs/event-contract</module>
     <module>standalone/servers</module>
     <module>dev/test-support</module>
     <module>dev/simulator/organisation</module>
@@ -33,13 +32,11 @@
     <module>ingest-gateway</module>
     <module>flink-jobs</module>
     <module>libs/audit</module>
-    <module>libs/backup</module>
-    <module>libs/rebuild</module>
-    <module>libs/erasure</module>
-    <module>libs/recovery</module>
     <module>libs/facts</module>
     <module>libs/fact-store</module>
+    <module>libs/maintenance</module>
     <module>libs/importer</module>
+    <module>libs/reports</module>
     <module>worker</module>
     <module>console</module>
     <module>cli</module>
@@ -61,6 +58,8 @@
     <hookline.standalone>false</hookline.standalone>
     <!-- A failed test runs once more, and is listed as a flake if it then passes. Modules that test exactness set 0. -->
     <test.reruns>1</test.reruns>
+    <!-- Which integration tests run, as a tag expression of JUnit. `./hookline test` sets it to "long" for its long run. -->
+    <it.tags>!long</it.tags>
     <test.heap>-Xmx512m</test.heap>
     <!-- The tests start some hundred JVMs. Verifying the same classes again takes a sixth of each start.
          Huge pages save about 4 % of CPU; a system without them ignores the option silently. -->
@@ -115,11 +114,10 @@
 
       <dependency><groupId>dev.hookline</groupId><artifactId>config</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>model</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hookline</groupId><artifactId>event-contract</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hookline</groupId><artifactId>providers</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>standalone-servers</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>test-support</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>simulator-organisation</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hookline</groupId><artifactId>providers</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>outbox</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>clients</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>clickhouse-schema</artifactId><version>${project.version}</version></dependency>
@@ -127,13 +125,11 @@
       <dependency><groupId>dev.hookline</groupId><artifactId>ingest-gateway</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>flink-jobs</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>audit</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hookline</groupId><artifactId>backup</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hookline</groupId><artifactId>rebuild</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hookline</groupId><artifactId>erasure</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.hookline</groupId><artifactId>recovery</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hookline</groupId><artifactId>maintenance</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>facts</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>fact-store</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>importer</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hookline</groupId><artifactId>reports</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>worker</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>console</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>cli</artifactId><version>${project.version}</version></dependency>
@@ -326,6 +322,7 @@
             <trimStackTrace>false</trimStackTrace>
             <rerunFailingTestsCount>${test.reruns}</rerunFailingTestsCount>
             <forkCount>${it.forks}</forkCount>
+            <groups>${it.tags}</groups>
             <!-- as in unit tests, instead of the module's jar -->
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>
             <!-- The test of the whole system starts first. The others use the time in which it waits. -->
@@ -492,7 +489,7 @@
                     <RestrictImports>
                       <includeTestCode>false</includeTestCode>
                       <reason>Use libs/clients to reach Flink and ClickHouse. Other modules' internals are private.</reason>
-                      <basePackages><basePackage>dev.hookline.backup.**</basePackage><basePackage>dev.hookline.audit.**</basePackage><basePackage>dev.hookline.rebuild.**</basePackage><basePackage>dev.hookline.erasure.**</basePackage><basePackage>dev.hookline.recovery.**</basePackage><basePackage>dev.hookline.factstore.**</basePackage><basePackage>dev.hookline.importer.**</basePackage><basePackage>dev.hookline.worker.**</basePackage><basePackage>dev.hookline.console.**</basePackage><basePackage>dev.hookline.cli.**</basePackage><basePackage>dev.hookline.standalone.supervisor.**</basePackage><basePackage>dev.hookline.simulator.**</basePackage></basePackages>
+                      <basePackages><basePackage>dev.hookline.maintenance.**</basePackage><basePackage>dev.hookline.reports.**</basePackage><basePackage>dev.hookline.audit.**</basePackage><basePackage>dev.hookline.factstore.**</basePackage><basePackage>dev.hookline.importer.**</basePackage><basePackage>dev.hookline.worker.**</basePackage><basePackage>dev.hookline.console.**</basePackage><basePackage>dev.hookline.cli.**</basePackage><basePackage>dev.hookline.standalone.supervisor.**</basePackage><basePackage>dev.hookline.simulator.**</basePackage></basePackages>
                       <bannedImports><bannedImport>org.apache.flink.**</bannedImport><bannedImport>com.clickhouse.**</bannedImport><bannedImport>redis.clients.**</bannedImport><bannedImport>dev.hookline.jobs.**</bannedImport><bannedImport>dev.hookline.sink.**</bannedImport><bannedImport>dev.hookline.schema.internal.**</bannedImport></bannedImports>
                     </RestrictImports>
                     <RestrictImports>

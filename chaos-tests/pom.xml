@@ -23,8 +23,7 @@
   <dependencies>
     <dependency><groupId>dev.hookline</groupId><artifactId>simulator-commands</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>test-support</artifactId></dependency>
-    <dependency><groupId>dev.hookline</groupId><artifactId>backup</artifactId></dependency>
-    <dependency><groupId>dev.hookline</groupId><artifactId>recovery</artifactId></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>maintenance</artifactId></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>compile</scope></dependency>
     <dependency><groupId>redis.clients</groupId><artifactId>jedis</artifactId></dependency>
     <dependency><groupId>org.apache.logging.log4j</groupId><artifactId>log4j-slf4j2-impl</artifactId></dependency>

@@ -21,11 +21,9 @@
     <dependency><groupId>dev.hookline</groupId><artifactId>clickhouse-schema</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>facts</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>audit</artifactId></dependency>
-    <dependency><groupId>dev.hookline</groupId><artifactId>backup</artifactId></dependency>
-    <dependency><groupId>dev.hookline</groupId><artifactId>rebuild</artifactId></dependency>
-    <dependency><groupId>dev.hookline</groupId><artifactId>erasure</artifactId></dependency>
-    <dependency><groupId>dev.hookline</groupId><artifactId>recovery</artifactId></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>maintenance</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>importer</artifactId></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>reports</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>outbox</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>ingest-gateway</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>console</artifactId></dependency>

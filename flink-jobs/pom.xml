@@ -16,9 +16,8 @@
   </properties>
 
   <dependencies>
-    <dependency><groupId>dev.hookline</groupId><artifactId>event-contract</artifactId></dependency>
-    <dependency><groupId>dev.hookline</groupId><artifactId>config</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>providers</artifactId></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>config</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>sink-clickhouse</artifactId></dependency>
     <dependency><groupId>org.apache.flink</groupId><artifactId>flink-streaming-java</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.apache.flink</groupId><artifactId>flink-clients</artifactId><scope>provided</scope></dependency>

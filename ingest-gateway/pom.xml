@@ -16,9 +16,8 @@
   </properties>
 
   <dependencies>
-    <dependency><groupId>dev.hookline</groupId><artifactId>event-contract</artifactId></dependency>
-    <dependency><groupId>dev.hookline</groupId><artifactId>config</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>providers</artifactId></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>config</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>outbox</artifactId></dependency>
     <dependency><groupId>io.javalin</groupId><artifactId>javalin</artifactId></dependency>
     <dependency><groupId>redis.clients</groupId><artifactId>jedis</artifactId></dependency>

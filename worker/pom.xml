@@ -19,8 +19,7 @@
     <dependency><groupId>dev.hookline</groupId><artifactId>clickhouse-schema</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>audit</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>fact-store</artifactId></dependency>
-    <dependency><groupId>dev.hookline</groupId><artifactId>backup</artifactId></dependency>
-    <dependency><groupId>dev.hookline</groupId><artifactId>erasure</artifactId></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>maintenance</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>outbox</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>importer</artifactId></dependency>
     <dependency><groupId>io.javalin</groupId><artifactId>javalin</artifactId></dependency>

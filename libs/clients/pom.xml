@@ -12,9 +12,8 @@
   <description>One client each for ClickHouse, Flink, Kafka and the gateway, and the status that they report.</description>
 
   <dependencies>
-    <dependency><groupId>dev.hookline</groupId><artifactId>event-contract</artifactId></dependency>
-    <dependency><groupId>dev.hookline</groupId><artifactId>config</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>providers</artifactId></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>config</artifactId></dependency>
     <dependency><groupId>org.apache.httpcomponents.client5</groupId><artifactId>httpclient5</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>

@@ -12,7 +12,7 @@
   <description>The outbox table in PostgreSQL.</description>
 
   <dependencies>
-    <dependency><groupId>dev.hookline</groupId><artifactId>event-contract</artifactId></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>providers</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>config</artifactId></dependency>
     <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId></dependency>
     <dependency><groupId>com.zaxxer</groupId><artifactId>HikariCP</artifactId></dependency>

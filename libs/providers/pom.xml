@@ -9,10 +9,9 @@
   </parent>
 
   <artifactId>providers</artifactId>
-  <description>Signature, identity and payload of each webhook provider.</description>
+  <description>The record in Kafka, and the signature, identity and payload of each webhook provider.</description>
 
   <dependencies>
-    <dependency><groupId>dev.hookline</groupId><artifactId>event-contract</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>config</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>model</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId></dependency>

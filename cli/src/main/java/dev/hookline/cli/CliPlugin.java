@@ -1,6 +1,6 @@
 package dev.hookline.cli;
 
-import dev.hookline.recovery.JobControl;
+import dev.hookline.maintenance.recovery.JobControl;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;

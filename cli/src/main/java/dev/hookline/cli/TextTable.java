@@ -1,7 +1,7 @@
 package dev.hookline.cli;
 
-import dev.hookline.console.panel.Cell;
-import dev.hookline.console.panel.Table;
+import dev.hookline.reports.panel.Cell;
+import dev.hookline.reports.panel.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -2,8 +2,8 @@ package dev.hookline.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.console.panel.Cell;
-import dev.hookline.console.panel.Table;
+import dev.hookline.reports.panel.Cell;
+import dev.hookline.reports.panel.Table;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

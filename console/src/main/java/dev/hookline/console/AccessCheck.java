@@ -1,7 +1,7 @@
 package dev.hookline.console;
 
 import dev.hookline.config.HostCheck;
-import dev.hookline.console.panel.People;
+import dev.hookline.reports.panel.People;
 import io.javalin.http.Context;
 import io.javalin.http.ForbiddenResponse;
 import java.net.InetAddress;

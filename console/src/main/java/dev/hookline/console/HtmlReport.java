@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.hookline.console.panel.PanelFilter;
-import dev.hookline.console.panel.PanelReader;
-import dev.hookline.console.panel.Table;
+import dev.hookline.reports.panel.PanelFilter;
+import dev.hookline.reports.panel.PanelReader;
+import dev.hookline.reports.panel.Table;
 import dev.hookline.schema.Panel;
 import dev.hookline.schema.Panels;
 import java.io.IOException;

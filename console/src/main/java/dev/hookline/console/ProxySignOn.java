@@ -1,6 +1,6 @@
 package dev.hookline.console;
 
-import dev.hookline.console.panel.People;
+import dev.hookline.reports.panel.People;
 import io.javalin.http.Context;
 import io.javalin.http.ForbiddenResponse;
 import java.net.InetAddress;

@@ -6,7 +6,7 @@ import dev.hookline.clients.status.Completeness;
 import dev.hookline.clients.status.Status;
 import dev.hookline.clients.status.StatusReader;
 import dev.hookline.clients.status.WorkerProbe;
-import dev.hookline.console.panel.People;
+import dev.hookline.reports.panel.People;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

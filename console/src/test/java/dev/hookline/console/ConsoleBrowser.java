@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.config.Settings;
-import dev.hookline.console.panel.People;
+import dev.hookline.reports.panel.People;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.standalone.servers.npm.NpmPackage;
 import dev.hookline.standalone.servers.process.Executables;

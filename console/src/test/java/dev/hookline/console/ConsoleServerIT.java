@@ -8,7 +8,7 @@ import com.clickhouse.client.api.Client;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.config.Settings;
-import dev.hookline.console.panel.KnownNames;
+import dev.hookline.reports.panel.KnownNames;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
 import dev.hookline.standalone.servers.ServerType;

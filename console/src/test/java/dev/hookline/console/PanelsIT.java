@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.console.panel.Cell;
-import dev.hookline.console.panel.KnownNames;
-import dev.hookline.console.panel.PanelFilter;
-import dev.hookline.console.panel.PanelReader;
-import dev.hookline.console.panel.People;
-import dev.hookline.console.panel.Table;
+import dev.hookline.reports.panel.Cell;
+import dev.hookline.reports.panel.KnownNames;
+import dev.hookline.reports.panel.PanelFilter;
+import dev.hookline.reports.panel.PanelReader;
+import dev.hookline.reports.panel.People;
+import dev.hookline.reports.panel.Table;
 import dev.hookline.schema.Explanation;
 import dev.hookline.schema.Panel;
 import dev.hookline.schema.Panels;

@@ -3,7 +3,7 @@ package dev.hookline.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.hookline.console.panel.People;
+import dev.hookline.reports.panel.People;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.browser.Browser;
 import dev.hookline.testsupport.junit.ServersExtension;

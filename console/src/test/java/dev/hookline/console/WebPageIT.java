@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.console.panel.People;
+import dev.hookline.reports.panel.People;
 import dev.hookline.simulator.organisation.OrganisationHistory;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.standalone.servers.ServerType;

@@ -1,7 +1,7 @@
 package dev.hookline.worker;
 
-import dev.hookline.backup.Backup;
-import dev.hookline.backup.Backups;
+import dev.hookline.maintenance.backup.Backup;
+import dev.hookline.maintenance.backup.Backups;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;

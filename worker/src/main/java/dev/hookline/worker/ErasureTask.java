@@ -1,6 +1,6 @@
 package dev.hookline.worker;
 
-import dev.hookline.erasure.Erasures;
+import dev.hookline.maintenance.erasure.Erasures;
 import java.time.Duration;
 
 /** Repeats all erasures on new rows, because the job knows nothing of them. */

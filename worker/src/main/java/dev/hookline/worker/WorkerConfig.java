@@ -1,6 +1,5 @@
 package dev.hookline.worker;
 
-import dev.hookline.backup.BackupConfig;
 import dev.hookline.clients.clickhouse.ClickHouseConfig;
 import dev.hookline.clients.kafka.KafkaConfig;
 import dev.hookline.config.HostCheck;
@@ -8,8 +7,9 @@ import dev.hookline.config.Setting;
 import dev.hookline.config.SettingException;
 import dev.hookline.config.Settings;
 import dev.hookline.contract.Topics;
-import dev.hookline.erasure.ErasureConfig;
 import dev.hookline.importer.api.ApiConfig;
+import dev.hookline.maintenance.backup.BackupConfig;
+import dev.hookline.maintenance.erasure.ErasureConfig;
 import dev.hookline.outbox.Message;
 import dev.hookline.outbox.OutboxConfig;
 import dev.hookline.worker.rule.BodyTemplate;

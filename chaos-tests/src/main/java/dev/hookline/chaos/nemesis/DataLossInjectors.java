@@ -1,14 +1,14 @@
 package dev.hookline.chaos.nemesis;
 
-import dev.hookline.backup.Backup;
-import dev.hookline.backup.BackupConfig;
-import dev.hookline.backup.Backups;
 import dev.hookline.chaos.checker.DataLoss;
 import dev.hookline.chaos.stack.BreakableView;
 import dev.hookline.chaos.stack.ChaosStack;
 import dev.hookline.chaos.tables.Ledger;
 import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.config.Settings;
+import dev.hookline.maintenance.backup.Backup;
+import dev.hookline.maintenance.backup.BackupConfig;
+import dev.hookline.maintenance.backup.Backups;
 import java.io.IOException;
 import java.util.Map;
 import java.util.function.Consumer;

@@ -1,6 +1,6 @@
 package dev.hookline.chaos.stack;
 
-import dev.hookline.recovery.JobControl;
+import dev.hookline.maintenance.recovery.JobControl;
 import dev.hookline.standalone.flink.FlinkCluster;
 import dev.hookline.standalone.flink.FlinkJob;
 import dev.hookline.standalone.servers.DataDirectory;

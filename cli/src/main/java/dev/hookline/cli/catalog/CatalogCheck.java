@@ -1,8 +1,8 @@
 package dev.hookline.cli.catalog;
 
 import dev.hookline.config.NearestName;
-import dev.hookline.console.panel.KnownNames;
 import dev.hookline.facts.catalog.Catalog;
+import dev.hookline.reports.panel.KnownNames;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.hookline.cli.catalog;
 
 import dev.hookline.cli.TextTable;
 import dev.hookline.clients.ControlCharacters;
-import dev.hookline.console.setup.Setup;
-import dev.hookline.console.setup.Suggestion;
+import dev.hookline.reports.setup.Setup;
+import dev.hookline.reports.setup.Suggestion;
 import java.util.ArrayList;
 import java.util.List;
 

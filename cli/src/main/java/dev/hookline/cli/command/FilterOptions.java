@@ -2,10 +2,10 @@ package dev.hookline.cli.command;
 
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.HooklineException;
-import dev.hookline.console.panel.KnownNames;
-import dev.hookline.console.panel.PanelFilter;
-import dev.hookline.console.panel.ParameterException;
-import dev.hookline.console.setup.ConfiguredSources;
+import dev.hookline.reports.panel.KnownNames;
+import dev.hookline.reports.panel.PanelFilter;
+import dev.hookline.reports.panel.ParameterException;
+import dev.hookline.reports.setup.ConfiguredSources;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Set;

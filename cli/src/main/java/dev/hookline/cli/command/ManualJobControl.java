@@ -3,7 +3,7 @@ package dev.hookline.cli.command;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.flink.FlinkClient;
-import dev.hookline.recovery.JobControl;
+import dev.hookline.maintenance.recovery.JobControl;
 import java.time.Duration;
 import java.util.Set;
 import java.util.function.BooleanSupplier;

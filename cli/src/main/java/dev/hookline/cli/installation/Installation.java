@@ -1,7 +1,5 @@
 package dev.hookline.cli.installation;
 
-import dev.hookline.backup.BackupConfig;
-import dev.hookline.backup.Backups;
 import dev.hookline.clients.Connections;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
@@ -16,10 +14,12 @@ import dev.hookline.config.Secret;
 import dev.hookline.config.Setting;
 import dev.hookline.config.SettingException;
 import dev.hookline.config.Settings;
-import dev.hookline.erasure.ErasureConfig;
-import dev.hookline.erasure.Erasures;
 import dev.hookline.gateway.ConnectedSecrets;
 import dev.hookline.gateway.GatewayConfig;
+import dev.hookline.maintenance.backup.BackupConfig;
+import dev.hookline.maintenance.backup.Backups;
+import dev.hookline.maintenance.erasure.ErasureConfig;
+import dev.hookline.maintenance.erasure.Erasures;
 import dev.hookline.outbox.OutboxConfig;
 import dev.hookline.schema.MigrationSettings;
 import java.net.URI;

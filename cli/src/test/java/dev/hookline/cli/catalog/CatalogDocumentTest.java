@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hookline.config.SettingException;
-import dev.hookline.console.setup.YamlText;
 import dev.hookline.facts.catalog.Catalog;
+import dev.hookline.reports.setup.YamlText;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

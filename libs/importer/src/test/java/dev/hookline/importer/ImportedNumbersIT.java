@@ -3,14 +3,14 @@ package dev.hookline.importer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.console.panel.Cell;
-import dev.hookline.console.panel.PanelFilter;
-import dev.hookline.console.panel.PanelReader;
-import dev.hookline.console.panel.People;
 import dev.hookline.importer.github.GitHubImport;
 import dev.hookline.importer.jira.JiraImport;
 import dev.hookline.importer.standin.ApiDescriptions;
 import dev.hookline.importer.standin.ApiStandIn;
+import dev.hookline.reports.panel.Cell;
+import dev.hookline.reports.panel.PanelFilter;
+import dev.hookline.reports.panel.PanelReader;
+import dev.hookline.reports.panel.People;
 import dev.hookline.schema.Panel;
 import dev.hookline.schema.Panels;
 import dev.hookline.simulator.organisation.OrganisationHistory;

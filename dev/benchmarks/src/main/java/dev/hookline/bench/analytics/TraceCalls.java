@@ -4,9 +4,9 @@ import static dev.hookline.bench.analytics.GeneratedHistory.ORG;
 
 import dev.hookline.bench.BenchException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.console.panel.People;
-import dev.hookline.console.trace.TracePage;
-import dev.hookline.console.trace.TraceReader;
+import dev.hookline.reports.panel.People;
+import dev.hookline.reports.trace.TracePage;
+import dev.hookline.reports.trace.TraceReader;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.LinkedHashMap;

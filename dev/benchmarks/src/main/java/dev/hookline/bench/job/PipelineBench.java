@@ -1,6 +1,5 @@
 package dev.hookline.bench.job;
 
-import dev.hookline.backup.BackupConfig;
 import dev.hookline.bench.BenchException;
 import dev.hookline.bench.Benchmark;
 import dev.hookline.bench.CpuTimes;
@@ -14,10 +13,11 @@ import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.clients.progress.JobBarrier;
 import dev.hookline.config.KafkaAccess;
 import dev.hookline.config.Settings;
-import dev.hookline.erasure.ErasureConfig;
+import dev.hookline.maintenance.backup.BackupConfig;
+import dev.hookline.maintenance.erasure.ErasureConfig;
+import dev.hookline.maintenance.rebuild.Rebuild;
+import dev.hookline.maintenance.rebuild.RebuildResult;
 import dev.hookline.outbox.OutboxConfig;
-import dev.hookline.rebuild.Rebuild;
-import dev.hookline.rebuild.RebuildResult;
 import dev.hookline.standalone.flink.FlinkCluster;
 import dev.hookline.standalone.flink.FlinkJob;
 import dev.hookline.standalone.servers.DataDirectory;

@@ -3,7 +3,7 @@ package dev.hookline.standalone.command;
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.CliPlugin;
 import dev.hookline.cli.LocalInstallation;
-import dev.hookline.recovery.JobControl;
+import dev.hookline.maintenance.recovery.JobControl;
 import dev.hookline.standalone.supervisor.Home;
 import dev.hookline.standalone.supervisor.LocalJob;
 import dev.hookline.standalone.supervisor.StackState;

@@ -3,7 +3,7 @@ package dev.hookline.standalone.supervisor;
 import dev.hookline.cli.LocalInstallation.LocalProcess;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
-import dev.hookline.recovery.JobControl;
+import dev.hookline.maintenance.recovery.JobControl;
 import dev.hookline.standalone.servers.FileTree;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,5 +1,0 @@
-/** Queries panels and explanations, for the web page, the report and the commands. */
-@NullMarked
-package dev.hookline.console.panel;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Finds issues, changes, deployments and incidents, for the page and {@code hookline where}. */
-@NullMarked
-package dev.hookline.console.search;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Finds what an organisation's numbers lack, for the page Setup and {@code catalog suggest}. */
-@NullMarked
-package dev.hookline.console.setup;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Creates, lists and restores backups with ClickHouse's own BACKUP and RESTORE. */
-@NullMarked
-package dev.hookline.backup;
-
-import org.jspecify.annotations.NullMarked;

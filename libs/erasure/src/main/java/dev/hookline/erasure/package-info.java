@@ -1,9 +1,0 @@
-/**
- * Replaces a person's logins, names and e-mail addresses by placeholders. {@link
- * dev.hookline.erasure.Erasures} is the entry point, and docs/guides/personal-data.md has the
- * rules.
- */
-@NullMarked
-package dev.hookline.erasure;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,43 @@
+package dev.hookline.maintenance.backup;
+
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+
+/**
+ * A complete backup.
+ *
+ * @param name its time in UTC, such as {@code 20260301T020000.123Z}
+ * @param base the name of the full backup that it builds on; its own name if it is a full one
+ */
+public record Backup(String name, String base) {
+
+  static final String NAME_PATTERN = "\\d{8}T\\d{6}\\.\\d{3}Z";
+
+  private static final DateTimeFormatter NAME =
+      DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss.SSS'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+  static String nameAt(Instant time) {
+    return NAME.format(time);
+  }
+
+  /** Returns its start, by ClickHouse's clock. It has every row that was stored before. */
+  public Instant time() {
+    return NAME.parse(name, Instant::from);
+  }
+
+  /** Returns true if it needs no other backup. */
+  public boolean isFull() {
+    return name.equals(base);
+  }
+
+  Backup full() {
+    return new Backup(base, base);
+  }
+
+  /** Backups that need each other share a folder, so that they are removed together. */
+  String path() {
+    return base + "/" + name;
+  }
+}

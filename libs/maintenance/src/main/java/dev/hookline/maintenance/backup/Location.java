@@ -1,0 +1,102 @@
+package dev.hookline.maintenance.backup;
+
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.ClickHouseException;
+import dev.hookline.config.Secret;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The folder or bucket with the backups. Only ClickHouse reads and writes it. */
+final class Location {
+
+  /** For a statement that copies data. */
+  static final Duration COPY_TIMEOUT = Duration.ofHours(12);
+
+  private final ClickHouseClient writer;
+  private final String root;
+  private final List<String> credentials;
+
+  Location(ClickHouseClient writer, BackupConfig config) {
+    this.writer = writer;
+    this.root =
+        config
+            .to()
+            .orElseThrow(
+                () ->
+                    HooklineException.error(
+                        "backup.to is not set: name a folder or an S3 URL in HOOKLINE_BACKUP_TO"))
+            .replaceAll("/+$", "");
+    this.credentials =
+        Stream.concat(config.accessKeyId().stream(), config.secretAccessKey().stream())
+            .map(Secret::reveal)
+            .toList();
+  }
+
+  String root() {
+    return root;
+  }
+
+  /** Returns what follows TO or FROM: the backup, and the start of a SETTINGS clause. */
+  String clause(Backup backup) {
+    String clause = engine(backup) + " SETTINGS async = 0";
+    if (backup.isFull()) {
+      return clause;
+    }
+    // Without credentials, because ClickHouse writes this argument into the backup.
+    return isFolder() || credentials.isEmpty()
+        ? clause + ", base_backup = " + engine(backup.full())
+        : clause
+            + ", base_backup = S3('%s/%s'), use_same_s3_credentials_for_base_backup = 1"
+                .formatted(root, backup.full().path());
+  }
+
+  /** Returns a table function that reads the files that match a glob. */
+  String files(String glob, String format) {
+    return "%s(%s, '%s')".formatted(isFolder() ? "file" : "s3", arguments(glob), format);
+  }
+
+  /** Runs a statement that may hold the credentials, and returns the lines of its result. */
+  List<String> read(String sql) {
+    return run(writer, sql);
+  }
+
+  /** Runs a BACKUP or a RESTORE. */
+  void copy(String sql) {
+    run(writer.withTimeout(COPY_TIMEOUT), sql);
+  }
+
+  private List<String> run(ClickHouseClient client, String sql) {
+    try {
+      return client.text(sql, "TSVRaw").lines().toList();
+    } catch (ClickHouseException e) {
+      // An error may quote the statement. So the cause is dropped, too.
+      String message = String.valueOf(e.getMessage());
+      for (String secret : credentials) {
+        message = message.replace(escape(secret), "****").replace(secret, "****");
+      }
+      throw HooklineException.error("backups in " + root + ": " + message);
+    }
+  }
+
+  private String engine(Backup backup) {
+    return (isFolder() ? "File(" : "S3(") + arguments(backup.path()) + ")";
+  }
+
+  private String arguments(String path) {
+    return Stream.concat(Stream.of(root + "/" + path), credentials.stream())
+        .limit(isFolder() ? 1 : 3)
+        .map(value -> "'" + escape(value) + "'")
+        .collect(Collectors.joining(", "));
+  }
+
+  private boolean isFolder() {
+    return root.startsWith("/");
+  }
+
+  static String escape(String text) {
+    return text.replace("\\", "\\\\").replace("'", "\\'");
+  }
+}

@@ -1,0 +1,107 @@
+package dev.hookline.maintenance.erasure;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.text.Normalizer.Form.NFC;
+
+import java.net.URLDecoder;
+import java.text.Normalizer;
+import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A text without the escapes of JSON, URLs and forms, in Unicode's composed form (NFC), and the way
+ * back to the original.
+ */
+final class Decoded {
+
+  private static final Pattern LOOKS_LIKE_JSON = Pattern.compile("[\\s\\uFEFF]*+[{\\[]");
+  private static final Pattern JSON_ESCAPE =
+      Pattern.compile("\\\\(u\\p{XDigit}{4}|[\"\\\\/bfnrt])");
+
+  /** One character in UTF-8. */
+  private static final String PERCENT =
+      "%[0-7]\\p{XDigit}|%[cdCD]\\p{XDigit}%[89abAB]\\p{XDigit}|%[eE]\\p{XDigit}(%[89abAB]\\p{XDigit}){2}";
+
+  private static final Pattern URL_ESCAPE = Pattern.compile(PERCENT);
+  private static final Pattern FORM_ESCAPE = Pattern.compile(PERCENT + "|\\+");
+  private static final Pattern GRAPHEME = Pattern.compile("\\X");
+
+  private final String text;
+
+  /** For each character and for the end, the offset in the original. Null if they are equal. */
+  private final int @Nullable [] offsets;
+
+  private Decoded(String text, int @Nullable [] offsets) {
+    this.text = text;
+    this.offsets = offsets;
+  }
+
+  static Decoded of(String original) {
+    Decoded decoded = new Decoded(original, null);
+    // A rejected record keeps its form as it was received.
+    boolean isForm = original.startsWith("payload=");
+    if (isForm) {
+      decoded = decoded.replace(FORM_ESCAPE, escape -> URLDecoder.decode(escape, UTF_8));
+    }
+    if ((isForm || looksLikeJson(original)) && decoded.text.contains("\\")) {
+      decoded = decoded.replace(JSON_ESCAPE, Decoded::unescape);
+    }
+    if (decoded.text.contains("%")) {
+      decoded = decoded.replace(URL_ESCAPE, escape -> URLDecoder.decode(escape, UTF_8));
+    }
+    return Normalizer.isNormalized(decoded.text, NFC)
+        ? decoded
+        : decoded.replace(GRAPHEME, letter -> Normalizer.normalize(letter, NFC));
+  }
+
+  static boolean looksLikeJson(String text) {
+    return LOOKS_LIKE_JSON.matcher(text).lookingAt();
+  }
+
+  String text() {
+    return text;
+  }
+
+  int originalOffset(int index) {
+    return offsets == null ? index : offsets[index];
+  }
+
+  private static String unescape(String escape) {
+    return switch (escape.charAt(1)) {
+      case 'u' -> String.valueOf((char) Integer.parseInt(escape.substring(2), 16));
+      case 'b' -> "\b";
+      case 'f' -> "\f";
+      case 'n' -> "\n";
+      case 'r' -> "\r";
+      case 't' -> "\t";
+      default -> escape.substring(1);
+    };
+  }
+
+  /** Replaces each escape by its meaning. */
+  private Decoded replace(Pattern escapes, UnaryOperator<String> meaning) {
+    StringBuilder result = new StringBuilder(text.length());
+    IntStream.Builder origins = IntStream.builder();
+    Matcher escape = escapes.matcher(text);
+    int next = escape.find() ? escape.start() : -1;
+    int index = 0;
+    while (index < text.length()) {
+      if (index == next) {
+        String meant = meaning.apply(escape.group());
+        for (int i = 0; i < meant.length(); i++) {
+          origins.add(originalOffset(Math.min(index + i, escape.end() - 1)));
+        }
+        result.append(meant);
+        index = escape.end();
+        next = escape.find() ? escape.start() : -1;
+      } else {
+        origins.add(originalOffset(index));
+        result.append(text.charAt(index++));
+      }
+    }
+    return new Decoded(result.toString(), origins.add(originalOffset(index)).build().toArray());
+  }
+}

@@ -1,0 +1,30 @@
+package dev.hookline.maintenance.erasure;
+
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** What is kept of an erased {@link Term}: a row of the table {@code erasures}. */
+record Erasure(String keyId, String hash, int length, boolean isWord) {
+
+  private static final Pattern LINE =
+      Pattern.compile("([0-9a-f]{16})\t([0-9a-f]{64})\t([0-9]{1,3})\t(true|false)");
+
+  /** Reads a {@link #line}; empty if it is none. */
+  static Optional<Erasure> parse(String line) {
+    Matcher fields = LINE.matcher(line);
+    return fields.matches()
+        ? Optional.of(
+            new Erasure(
+                fields.group(1),
+                fields.group(2),
+                Integer.parseInt(fields.group(3)),
+                Boolean.parseBoolean(fields.group(4))))
+        : Optional.empty();
+  }
+
+  /** Returns the row in the format TabSeparated. */
+  String line() {
+    return keyId + "\t" + hash + "\t" + length + "\t" + isWord;
+  }
+}

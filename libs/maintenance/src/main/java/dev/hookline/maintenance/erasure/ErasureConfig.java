@@ -1,0 +1,41 @@
+package dev.hookline.maintenance.erasure;
+
+import dev.hookline.config.Secret;
+import dev.hookline.config.SettingException;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * Where erasures are kept outside ClickHouse.
+ *
+ * @param directory holds the key and the list of erasures; the first erasure creates both
+ * @param key replaces the key in the directory, for processes that share no disk
+ */
+public record ErasureConfig(Optional<String> directory, Optional<Secret> key) {
+
+  /** Enough while nothing has been erased. */
+  public static final ErasureConfig NONE = new ErasureConfig(Optional.empty(), Optional.empty());
+
+  private static final int MIN_KEY_LENGTH = 32;
+
+  /** Validates the key's length. */
+  public ErasureConfig {
+    if (key.isPresent() && key.get().reveal().length() < MIN_KEY_LENGTH) {
+      throw new SettingException(
+          "key",
+          "must have at least " + MIN_KEY_LENGTH + " characters; use 'openssl rand -hex 32'");
+    }
+  }
+
+  /** Keeps the key and the erasures in a directory. */
+  public static ErasureConfig in(Path directory) {
+    return new ErasureConfig(Optional.of(directory.toString()), Optional.empty());
+  }
+
+  /** Resolves a relative directory against the settings file that names it. */
+  public ErasureConfig relativeTo(Path file) {
+    return new ErasureConfig(
+        directory.map(path -> file.toAbsolutePath().resolveSibling(path).normalize().toString()),
+        key);
+  }
+}

@@ -1,0 +1,183 @@
+package dev.hookline.maintenance.erasure;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.config.Secret;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.SecureRandom;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Keeps the erasures twice: in ClickHouse, for all processes, and in a file, which a restored
+ * backup cannot set back. Erasures are only ever added, so the union of both is right.
+ */
+final class ErasureStore {
+
+  private static final String KEY_FILE = "key";
+  private static final String LIST_FILE = "erasures.tsv";
+
+  private final ClickHouseClient writer;
+  private final Optional<Path> directory;
+  private final Optional<Secret> givenKey;
+
+  ErasureStore(ClickHouseClient writer, ErasureConfig config) {
+    this.writer = writer;
+    this.directory = config.directory().map(Path::of);
+    this.givenKey = config.key();
+  }
+
+  void requireDirectory() {
+    if (directory.isEmpty()) {
+      throw HooklineException.error(
+          "the installation file has no erasure.directory, so a restored backup would forget this"
+              + " erasure: set it; see docs/guides/personal-data.md");
+    }
+  }
+
+  /** Copies to each place what it lacks, and returns all erasures. */
+  Set<Erasure> synchronize(Collection<Erasure> added) {
+    Set<Erasure> inTable = readTable();
+    Set<Erasure> inFile = parse(read(LIST_FILE).orElse("").lines());
+    Set<Erasure> all = new HashSet<>(added);
+    all.addAll(inTable);
+    all.addAll(inFile);
+    if (all.isEmpty()) {
+      return all;
+    }
+    // Before any copy, so that erasures of two keys are never mixed.
+    key(all);
+    if (directory.isPresent() && !inFile.containsAll(all)) {
+      // The first line break ends a line that a killed process has left.
+      write(LIST_FILE, "\n" + lines(all, inFile));
+    }
+    if (!inTable.containsAll(all)) {
+      writer.insert("erasures", "TabSeparated", lines(all, inTable).getBytes(UTF_8));
+    }
+    return all;
+  }
+
+  /** Returns the key of these erasures. If there are none, it creates a missing key. */
+  Key key(Set<Erasure> erasures) {
+    if (erasures.isEmpty() && secret().isEmpty() && directory.isPresent()) {
+      createKey(directory.get());
+    }
+    Optional<Key> key = secret().map(Key::new);
+    String advice =
+        "set erasure.directory to the directory of the first 'hookline erase', or erasure.key to"
+            + " the content of its file 'key'; see docs/guides/personal-data.md";
+    if (key.isEmpty()) {
+      throw HooklineException.error(
+          "the key of the erasures is missing"
+              + directory.map(path -> " in " + path).orElse("")
+              + ": "
+              + advice);
+    }
+    String id = key.get().id();
+    if (!erasures.stream().allMatch(erasure -> erasure.keyId().equals(id))) {
+      throw HooklineException.error("the erasures were made with another key: " + advice);
+    }
+    return key.get();
+  }
+
+  private Optional<String> secret() {
+    return givenKey.map(Secret::reveal).or(() -> read(KEY_FILE).map(String::strip));
+  }
+
+  private Set<Erasure> readTable() {
+    return parse(writer.text("SELECT key_id, hash, length, is_word FROM erasures", "TSV").lines());
+  }
+
+  private static Set<Erasure> parse(Stream<String> lines) {
+    return lines.flatMap(line -> Erasure.parse(line).stream()).collect(Collectors.toSet());
+  }
+
+  private static String lines(Set<Erasure> all, Set<Erasure> known) {
+    return all.stream()
+        .filter(erasure -> !known.contains(erasure))
+        .map(erasure -> erasure.line() + "\n")
+        .sorted()
+        .collect(Collectors.joining());
+  }
+
+  /** A link appears whole or not at all, and never replaces the key of another process. */
+  private void createKey(Path in) {
+    byte[] random = new byte[32];
+    new SecureRandom().nextBytes(random);
+    String draft = KEY_FILE + "." + ProcessHandle.current().pid() + "." + System.nanoTime();
+    write(draft, HexFormat.of().formatHex(random) + "\n");
+    try {
+      try {
+        Files.createLink(in.resolve(KEY_FILE), in.resolve(draft));
+      } finally {
+        Files.delete(in.resolve(draft));
+      }
+      force(in);
+    } catch (FileAlreadyExistsException e) {
+      // Another process was first, and its key applies.
+    } catch (IOException e) {
+      throw failure("write", e);
+    }
+  }
+
+  private Optional<String> read(String name) {
+    // An unreadable directory must fail, not look empty.
+    Optional<Path> file =
+        directory.map(path -> path.resolve(name)).filter(f -> !Files.notExists(f));
+    try {
+      return file.isPresent() ? Optional.of(Files.readString(file.get())) : Optional.empty();
+    } catch (IOException e) {
+      throw failure("read", e);
+    }
+  }
+
+  /** Appends to a file that only its owner can read, and returns once the text is on disk. */
+  private void write(String name, String text) {
+    Path in = directory.orElseThrow();
+    try {
+      Files.createDirectories(
+          in, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+      try (FileChannel file =
+          FileChannel.open(
+              in.resolve(name),
+              Set.of(StandardOpenOption.CREATE, StandardOpenOption.APPEND),
+              PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))) {
+        ByteBuffer bytes = ByteBuffer.wrap(text.getBytes(UTF_8));
+        while (bytes.hasRemaining()) {
+          file.write(bytes);
+        }
+        file.force(true);
+      }
+      force(in);
+    } catch (IOException e) {
+      throw failure("write", e);
+    }
+  }
+
+  private static void force(Path directory) throws IOException {
+    try (FileChannel entries = FileChannel.open(directory)) {
+      entries.force(true);
+    }
+  }
+
+  private HooklineException failure(String verb, IOException cause) {
+    return HooklineException.error(
+        "cannot %s the erasures in %s (%s): check erasure.directory and its owner"
+            .formatted(verb, directory.orElseThrow(), cause),
+        cause);
+  }
+}

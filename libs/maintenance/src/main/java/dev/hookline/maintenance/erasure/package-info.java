@@ -1,0 +1,9 @@
+/**
+ * Replaces a person's logins, names and e-mail addresses by placeholders. {@link
+ * dev.hookline.maintenance.erasure.Erasures} is the entry point, and docs/guides/personal-data.md
+ * has the rules.
+ */
+@NullMarked
+package dev.hookline.maintenance.erasure;
+
+import org.jspecify.annotations.NullMarked;

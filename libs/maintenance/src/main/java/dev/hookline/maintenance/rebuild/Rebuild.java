@@ -1,0 +1,138 @@
+package dev.hookline.maintenance.rebuild;
+
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.ClickHouseException;
+import dev.hookline.clients.progress.JobBarrier;
+import dev.hookline.model.ObjectType;
+import dev.hookline.schema.objects.ObjectTable;
+import dev.hookline.schema.objects.StoredEvent;
+import dev.hookline.schema.objects.StoredEvents;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Runs the providers over the stored payloads, and corrects the tables of objects.
+ *
+ * <ol>
+ *   <li>It stages the objects of all events.
+ *   <li>For each table, it deletes the outdated rows and inserts all staged ones. An insert alone
+ *       could not replace a row with a higher version, or remove one.
+ *   <li>It waits for the job, and inserts the objects of the events that arrived meanwhile. A merge
+ *       may have dropped them in favour of an outdated row.
+ * </ol>
+ *
+ * <p>It deletes only rows of events whose payload it has read. So after a kill at any point, the
+ * next rebuild can restore everything. That one starts over, because its providers may differ.
+ */
+public final class Rebuild {
+
+  private static final int MAX_EXAMPLES = 5;
+
+  private final ClickHouseClient writer;
+  private final Consumer<String> progress;
+  private final List<String> unreadableExamples = new ArrayList<>();
+  private long events;
+  private long withoutPayload;
+  private long unreadable;
+  private long corrected;
+
+  private Rebuild(ClickHouseClient writer, Consumer<String> progress) {
+    this.writer = writer;
+    this.progress = progress;
+  }
+
+  /**
+   * Rebuilds all tables of the writer's database. It stops any rebuild that still runs.
+   *
+   * @param job the job, which must have the same providers
+   * @param progress receives each step before it starts
+   * @throws HooklineException if ClickHouse fails, the job does not catch up, or a later rebuild
+   *     takes over
+   */
+  public static RebuildResult run(
+      ClickHouseClient writer, JobBarrier job, Consumer<String> progress)
+      throws InterruptedException {
+    return new Rebuild(writer, progress).run(job);
+  }
+
+  private RebuildResult run(JobBarrier job) throws InterruptedException {
+    long start = System.nanoTime();
+    Map<ObjectType, ObjectTable> byType = ObjectTable.all(writer);
+    List<ObjectTable> tables = new ArrayList<>(byType.values());
+    // Repositories follow their objects: who tracks inserts then also learns of deletions.
+    Collections.reverse(tables);
+    Staging staging = new Staging(writer, byType);
+    progress.accept("creating the staging tables");
+    staging.create();
+    Optional<String> behind;
+    try {
+      String total = writer.text("SELECT count() FROM normalized_events", "TSV").strip();
+      new StoredEvents(writer).read(event -> stage(event, staging, total));
+      staging.flush();
+      tables.forEach(table -> correct(table, staging));
+
+      progress.accept("waiting for the job");
+      behind = job.await();
+      progress.accept("reading the events that arrived meanwhile");
+      new StoredEvents(writer).read(staging::isNew, event -> stage(event, staging, total));
+      staging.flush();
+      progress.accept("inserting their objects");
+      tables.forEach(staging::publish);
+    } catch (ClickHouseException e) {
+      throw HooklineException.error(
+          e.isRejected() && !staging.exists()
+              ? "a later rebuild has taken over; wait for that one"
+              : "the rebuild is incomplete, run it again: " + e.getMessage(),
+          e);
+    }
+    staging.drop();
+    if (behind.isPresent()) {
+      throw HooklineException.error(
+          "the stored events are rebuilt, but objects of events in flight may be missing."
+              + " Run it again when the job has caught up; it timed out "
+              + behind.get());
+    }
+    return new RebuildResult(
+        events,
+        withoutPayload,
+        unreadable,
+        List.copyOf(unreadableExamples),
+        corrected,
+        Duration.ofNanos(System.nanoTime() - start));
+  }
+
+  private void stage(StoredEvent event, Staging staging, String total) {
+    long scanned = events + withoutPayload + unreadable;
+    if (scanned % 1_000 == 0) {
+      progress.accept(scanned + " of about " + total + " events read");
+    }
+    if (event.objects().isPresent()) {
+      events++;
+    } else if (!event.hasPayload()) {
+      withoutPayload++;
+    } else if (unreadable++ < MAX_EXAMPLES) {
+      unreadableExamples.add(event.identity());
+    }
+    staging.add(event);
+  }
+
+  private void correct(ObjectTable table, Staging staging) {
+    progress.accept("comparing " + table.name());
+    long outdated = staging.countOutdated(table);
+    if (outdated > 0) {
+      staging.publishSuccessors(table);
+      progress.accept("deleting " + outdated + " outdated rows of " + table.name());
+      staging.deleteOutdated(table);
+      corrected += outdated;
+    }
+    // Also the successors again: a merge may have dropped them before the deletion.
+    progress.accept("inserting into " + table.name());
+    staging.publish(table);
+  }
+}

@@ -1,0 +1,5 @@
+/** Makes the objects again from the stored payloads, while the job runs. */
+@NullMarked
+package dev.hookline.maintenance.rebuild;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,78 @@
+package dev.hookline.maintenance.recovery;
+
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Replicas;
+import dev.hookline.schema.PersonHours;
+import dev.hookline.schema.objects.ObjectTable;
+import java.time.Duration;
+
+/** Repairs the tables that the job writes. The job must be stopped. Idempotent. */
+final class EventTables {
+
+  /** Each statement may read or rewrite the events of years. */
+  private static final Duration STATEMENT_TIMEOUT = Duration.ofHours(12);
+
+  private static final String DUPLICATES =
+      """
+      SELECT id, sum(rows) AS duplicates FROM (
+          SELECT _partition_id AS id, toInt64(count()) AS rows FROM normalized_events GROUP BY id
+          UNION ALL
+          SELECT _partition_id AS id, -toInt64(count()) AS rows FROM normalized_events FINAL GROUP BY id)
+      GROUP BY id HAVING duplicates > 0""";
+
+  /** As views/fill_events_by_hour.sql. */
+  private static final String EVENTS_BY_HOUR =
+      """
+      INSERT INTO events_by_hour (org, source, event_type, hour, ingest_block, events, payload_size_avg)
+      SELECT org, source, event_type, toStartOfHour(event_time, 'UTC') AS hour, ingest_block,
+          count(), avgStateIf(payload_size, payload_size > 0)
+      FROM normalized_events FINAL
+      GROUP BY org, source, event_type, hour, ingest_block
+      SETTINGS insert_deduplicate = 0, async_insert = 0, max_partitions_per_insert_block = 0,
+          max_bytes_before_external_group_by = 500000000""";
+
+  private static final String IS_ORPHAN =
+      "sipHash64(org, source, event_id) NOT IN (SELECT sipHash64(org, source, event_id) FROM %s.normalized_events)";
+
+  private final ClickHouseClient writer;
+
+  EventTables(ClickHouseClient writer) {
+    this.writer = writer.withTimeout(STATEMENT_TIMEOUT);
+  }
+
+  /** Merges the partitions that hold an event twice, and returns how many rows that removed. */
+  long removeDuplicates() {
+    long removed = 0;
+    for (String line : writer.text(DUPLICATES, "TSV").lines().toList()) {
+      String[] fields = line.split("\t", 2);
+      writer.text("OPTIMIZE TABLE normalized_events PARTITION ID '" + fields[0] + "' FINAL", "TSV");
+      removed += Long.parseLong(fields[1]);
+    }
+    return removed;
+  }
+
+  /**
+   * Deletes the objects of events that are not stored. The job writes objects before their events,
+   * so they outlive an event that Kafka has lost.
+   */
+  void removeOrphanedObjects() {
+    String isOrphan = IS_ORPHAN.formatted(writer.database());
+    for (ObjectTable table : ObjectTable.all(writer).values()) {
+      String any = "SELECT 1 FROM %s WHERE %s LIMIT 1".formatted(table.name(), isOrphan);
+      if (!writer.text(any, "TSV").isBlank()) {
+        Replicas.delete(writer, table.name(), isOrphan);
+      }
+    }
+  }
+
+  /** Computes both hourly tables from the events. */
+  void recount() {
+    refill("events_by_hour", EVENTS_BY_HOUR);
+    refill("employee_metrics_hourly", PersonHours.recount("true"));
+  }
+
+  private void refill(String table, String insert) {
+    writer.text("TRUNCATE TABLE " + table, "TSV");
+    writer.text(insert, "TSV");
+  }
+}

@@ -1,0 +1,95 @@
+package dev.hookline.maintenance.recovery;
+
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.kafka.OffsetRanges;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The time between the last record that ClickHouse has and the first that Kafka has. Events that
+ * the gateway received in it may be in neither. It depends only on rows whose records have left
+ * Kafka, so a recovery that runs again finds it again.
+ *
+ * @param from the epoch if ClickHouse has nothing older than Kafka
+ */
+public record MissingSpan(Instant from, Instant until) {
+
+  /** How far the times of receipt may be out of order within a partition. */
+  private static final Duration MARGIN = Duration.ofMinutes(1);
+
+  /** The rows whose records have left Kafka. A reject may have no time, which counts as 1970. */
+  private static final String LAST_STORED =
+      """
+      SELECT topic_id, kafka_partition, max(kafka_offset), toUnixTimestamp64Milli(max(received_at))
+      FROM (
+          SELECT topic_id, kafka_partition, kafka_offset, received_at FROM normalized_events
+          UNION ALL
+          SELECT topic_id, kafka_partition, kafka_offset, received_at FROM rejected_events)
+      WHERE NOT %s AND NOT %s
+      GROUP BY topic_id, kafka_partition
+      ORDER BY max(max(received_at)) OVER (PARTITION BY topic_id), topic_id""";
+
+  private record Last(long offset, Instant receivedAt) {}
+
+  /**
+   * Compares the stored rows with the start of the topic.
+   *
+   * @param firstRecords the time of the first record of each partition that has one
+   */
+  static Optional<MissingSpan> find(
+      ClickHouseClient clickHouse,
+      OffsetRanges topic,
+      Map<Integer, Instant> firstRecords,
+      Instant now) {
+    Map<Integer, Last> ofTopic = new HashMap<>();
+    Map<String, Instant> earlierTopics = new HashMap<>();
+    String[] previous = {""};
+    clickHouse.rows(
+        LAST_STORED.formatted(topic.containsSql(), topic.beyondSql()),
+        row -> {
+          String id = row.get(0).asText();
+          Last last = new Last(row.get(2).asLong(), Instant.ofEpochMilli(row.get(3).asLong()));
+          if (topic.isTopic(id)) {
+            ofTopic.put(row.get(1).asInt(), last);
+          } else {
+            // Any partition may have been the one that the job had not read to its end.
+            earlierTopics.merge(id, last.receivedAt(), MissingSpan::min);
+            previous[0] = id;
+          }
+        });
+    // Once rows of this topic have outlived their records, the replacement is history.
+    Optional<Instant> replacedAt =
+        Optional.ofNullable(earlierTopics.get(previous[0])).filter(time -> ofTopic.isEmpty());
+    Instant firstOfAll = firstRecords.values().stream().reduce(now, MissingSpan::min);
+    Optional<MissingSpan> span = replacedAt.map(from -> new MissingSpan(from, firstOfAll));
+    for (Map.Entry<Integer, OffsetRanges.Range> partition : topic.ranges().entrySet()) {
+      Last last =
+          ofTopic.getOrDefault(partition.getKey(), new Last(-1, replacedAt.orElse(Instant.EPOCH)));
+      if (last.offset() + 1 < partition.getValue().from()) {
+        MissingSpan gap =
+            new MissingSpan(last.receivedAt(), firstRecords.getOrDefault(partition.getKey(), now));
+        span = Optional.of(span.map(gap::union).orElse(gap));
+      }
+    }
+    return span.map(found -> found.withMargin(now));
+  }
+
+  private MissingSpan union(MissingSpan other) {
+    return new MissingSpan(min(from, other.from), max(until, other.until));
+  }
+
+  private MissingSpan withMargin(Instant now) {
+    return new MissingSpan(max(Instant.EPOCH, from.minus(MARGIN)), min(now, until.plus(MARGIN)));
+  }
+
+  private static Instant min(Instant a, Instant b) {
+    return a.isBefore(b) ? a : b;
+  }
+
+  private static Instant max(Instant a, Instant b) {
+    return a.isAfter(b) ? a : b;
+  }
+}

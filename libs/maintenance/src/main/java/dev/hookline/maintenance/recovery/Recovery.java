@@ -1,0 +1,149 @@
+package dev.hookline.maintenance.recovery;
+
+import dev.hookline.audit.Audit;
+import dev.hookline.audit.AuditLog;
+import dev.hookline.audit.AuditReport;
+import dev.hookline.clients.Connections;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.Sleeper;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.flink.FlinkResult;
+import dev.hookline.clients.kafka.OffsetRanges;
+import dev.hookline.clients.kafka.WebhookLog;
+import dev.hookline.clients.progress.CatchUp;
+import dev.hookline.clients.progress.JobBarrier;
+import dev.hookline.clients.progress.JobProgress;
+import dev.hookline.maintenance.erasure.Erasures;
+import dev.hookline.maintenance.rebuild.Rebuild;
+import dev.hookline.maintenance.rebuild.RebuildResult;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Makes all views exact for the events that ClickHouse or Kafka still has, while deliveries go on.
+ *
+ * <ol>
+ *   <li>It stops the job, and restores a backup if there is one.
+ *   <li>It removes duplicate rows and objects without an event, and computes both hourly tables
+ *       from the events.
+ *   <li>It starts the job without state. The job then takes its state from the stored events, reads
+ *       Kafka from its first record, and writes only what is missing.
+ *   <li>It rebuilds the objects, which makes the worker compute the facts, and runs a full audit.
+ *   <li>It repeats all erasures: a backup and Kafka both have names that were erased later.
+ * </ol>
+ *
+ * <p>It keeps no state. After a failure or a kill at any step, run it again.
+ */
+public final class Recovery {
+
+  private static final Duration AUDIT_TIMEOUT = Duration.ofMinutes(10);
+
+  private final Connections connections;
+  private final ClickHouseClient writer;
+  private final Erasures erasures;
+  private final JobControl job;
+  private final Duration timeout;
+  private final Consumer<String> progress;
+
+  /**
+   * Creates a recovery. The schema and the topics must exist: migrate first.
+   *
+   * @param connections as for an audit
+   * @param erasures the caller closes them
+   * @param timeout how long the job may take to start and to read Kafka
+   * @param progress receives the current step
+   */
+  public Recovery(
+      Connections connections,
+      ClickHouseClient writer,
+      Erasures erasures,
+      JobControl job,
+      Duration timeout,
+      Consumer<String> progress) {
+    this.connections = connections;
+    this.writer = writer;
+    this.erasures = erasures;
+    this.job = job;
+    this.timeout = timeout;
+    this.progress = progress;
+  }
+
+  /**
+   * Runs all steps.
+   *
+   * @param restore runs while the job is stopped; it restores a backup, or does nothing
+   * @throws HooklineException if a step fails or times out; the job may then be stopped
+   */
+  public RecoveryResult run(Runnable restore) throws InterruptedException {
+    progress.accept("stopping the job");
+    job.stop();
+    try (WebhookLog log = new WebhookLog(connections.kafka())) {
+      // The old offsets would say that the job has caught up, here and on the web page.
+      log.rewindJob();
+    }
+    restore.run();
+
+    EventTables tables = new EventTables(writer);
+    progress.accept("removing duplicate rows");
+    long duplicates = tables.removeDuplicates();
+    progress.accept("removing objects without an event");
+    tables.removeOrphanedObjects();
+    progress.accept("computing the hourly tables");
+    tables.recount();
+
+    progress.accept("starting the job without state");
+    job.startWithoutState();
+    Optional<MissingSpan> missing;
+    try (WebhookLog log = new WebhookLog(connections.kafka())) {
+      OffsetRanges topic = log.now();
+      Instant now = Instant.now().truncatedTo(ChronoUnit.MILLIS);
+      missing = MissingSpan.find(writer, topic, log.firstTimes(), now);
+      awaitJob(log, topic);
+    }
+
+    RebuildResult rebuild =
+        Rebuild.run(
+            writer,
+            JobBarrier.of(connections, timeout, Sleeper.SYSTEM),
+            step -> progress.accept("rebuild: " + step));
+    // Otherwise the audit could see the worker's sweep half done, and fail.
+    erasures.sweep(progress);
+    AuditReport audit = audit();
+    // The audit's stored report can name a person too.
+    erasures.sweepNew(progress);
+    return new RecoveryResult(duplicates, missing, rebuild, audit);
+  }
+
+  private void awaitJob(WebhookLog log, OffsetRanges topic) throws InterruptedException {
+    CatchUp catchUp = new CatchUp(JobProgress.of(log, connections.flink()), topic, Sleeper.SYSTEM);
+    long deadline = Sleeper.SYSTEM.nanoTime() + timeout.toNanos();
+    if (!Sleeper.SYSTEM.pollUntil(deadline, Duration.ofSeconds(1), () -> hasCaughtUp(catchUp))) {
+      throw HooklineException.error(
+          "timed out after %d s, %s. See 'hookline status'"
+              .formatted(timeout.toSeconds(), waitingFor(catchUp)));
+    }
+  }
+
+  private boolean hasCaughtUp(CatchUp catchUp) {
+    boolean done = catchUp.poll();
+    progress.accept(waitingFor(catchUp));
+    return done;
+  }
+
+  private String waitingFor(CatchUp catchUp) {
+    FlinkResult<?> running = connections.flink().runningJob();
+    return running.value().isPresent()
+        ? catchUp.reason()
+        : "waiting for the job to run: " + running.reason();
+  }
+
+  private AuditReport audit() throws InterruptedException {
+    Consumer<String> steps = step -> progress.accept("audit: " + step);
+    AuditReport report = new Audit(connections, Optional.empty(), AUDIT_TIMEOUT, steps).run();
+    AuditLog.add(Optional.of(writer), report).ifPresent(progress);
+    return report;
+  }
+}

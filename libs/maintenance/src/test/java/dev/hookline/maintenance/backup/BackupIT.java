@@ -1,0 +1,240 @@
+package dev.hookline.maintenance.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.config.Settings;
+import dev.hookline.schema.MigrationSettings;
+import dev.hookline.schema.Migrator;
+import dev.hookline.standalone.servers.DataDirectory;
+import dev.hookline.standalone.servers.FileTree;
+import dev.hookline.standalone.servers.Password;
+import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.api.io.TempDir;
+
+/** On the engine as {@code hookline up} starts it: in its sandbox, with the writer's grants. */
+class BackupIT {
+
+  private static final Duration DAY = Duration.ofDays(1);
+
+  @TempDir static Path home;
+  private static EmbeddedClickHouse server;
+  private static ClickHouseClient writer;
+
+  private Path folder;
+  private Backups backups;
+
+  @BeforeAll
+  static void start() {
+    server = EmbeddedClickHouse.start(new DataDirectory(home), 0, "");
+    URI url = URI.create(server.httpUrl());
+    new Migrator(
+            MigrationSettings.of(
+                url,
+                MigrationSettings.MIGRATION,
+                server.passwordOf(Password.MIGRATION),
+                server.analystPassword()))
+        .migrate();
+    writer =
+        new ClickHouseClient(url, EmbeddedClickHouse.WRITER, server.writerPassword(), "hookline");
+  }
+
+  @AfterAll
+  static void stop() {
+    server.close();
+  }
+
+  @BeforeEach
+  void useAnEmptyFolder(TestInfo test) {
+    folder = Path.of(server.backupLocation(), test.getTestMethod().orElseThrow().getName());
+    backups = backups(Map.of("to", folder.toString()));
+    deleteEvents();
+  }
+
+  @Test
+  void bringsEverythingBackAfterATotalLoss() throws IOException {
+    run("CREATE TABLE `my notes` ENGINE = MergeTree ORDER BY id AS SELECT 7 AS id");
+    run("INSERT INTO accounts (org, source, account_id) VALUES ('acme', 'github', '1')");
+    insertEvents(0, 3000);
+    Backup full = backups.create(false);
+    insertEvents(3000, 10);
+    CompletableFuture<Backup> running = CompletableFuture.supplyAsync(() -> backups.create(false));
+    for (int next = 3010; !running.isDone() && next < 3200; next += 10) {
+      insertEvents(next, 10);
+    }
+    Backup incremental = running.join();
+    assertThat(incremental.base()).isEqualTo(full.name());
+    assertThat(bytes(incremental)).isLessThan(bytes(full));
+
+    server.close();
+    FileTree.delete(home.resolve("clickhouse"));
+    start();
+    backups = backups(Map.of("to", folder.toString()));
+
+    assertThat(backups.list()).containsExactly(full, incremental);
+    assertThatThrownBy(() -> backups.createIfDue(Duration.ZERO))
+        .as("an empty database must not become the latest backup")
+        .hasMessageContaining("recover --backup latest");
+    backups.restore(backups.find(Backups.LATEST), step -> {});
+    assertThat(
+            run(
+                "SELECT count(), uniqExact(event_id) FROM normalized_events WHERE toUInt32(event_id) < 3010"))
+        .isEqualTo("3010\t3010");
+    assertThat(run("SELECT account_id FROM accounts")).isEqualTo("1");
+    assertThat(run("SELECT id FROM `my notes`")).isEqualTo("7");
+    assertThat(backups.restore(incremental, step -> {}))
+        .isEqualTo(new RestoreResult(incremental, 0, List.of("my notes")));
+    assertThat(backups.create(false).base()).isEqualTo(full.name());
+  }
+
+  @Test
+  void addsOnlyWhatTheDatabaseLacksAlsoAfterAnInterruption() {
+    insertEvents(0, 100);
+    insertEvents(100, 100);
+    Backup backup = backups.create(false);
+    run(
+        "ALTER TABLE normalized_events (DELETE WHERE toUInt32(event_id) >= 150), (UPDATE payload = NULL WHERE event_id = '1') SETTINGS mutations_sync = 1");
+    insertEvents(200, 100);
+    run("CREATE TABLE restore_0123456789ab_staged AS accounts ENGINE = Memory");
+
+    assertThatThrownBy(
+            () ->
+                backups.restore(
+                    backup,
+                    step -> {
+                      if (step.equals("restoring commits")) {
+                        throw new CancellationException();
+                      }
+                    }))
+        .isInstanceOf(CancellationException.class);
+    assertThat(backups.restore(backup, step -> {}).addedRows()).isEqualTo(50);
+
+    assertThat(run("SELECT count(), count(payload) FROM normalized_events")).isEqualTo("300\t299");
+    assertThat(run("SELECT sum(events) FROM v_events_by_hour")).isEqualTo("300");
+    assertThat(run("SHOW TABLES LIKE 'restore%'")).isEmpty();
+  }
+
+  @Test
+  void restoresAnOlderSchemaAndRejectsANewerOne() {
+    insertEvents(0, 10);
+    Backup older = backups.create(false);
+    run("INSERT INTO schema_migrations (version, name) VALUES (999, 'future')");
+    Backup newer = backups.create(false);
+    run("ALTER TABLE schema_migrations DELETE WHERE version = 999 SETTINGS mutations_sync = 1");
+    deleteEvents();
+    run("ALTER TABLE normalized_events ADD COLUMN added UInt8 DEFAULT 2 FIRST");
+
+    assertThatThrownBy(() -> backups.restore(newer, step -> {})).hasMessageContaining("future");
+    assertThat(run("SELECT count() FROM normalized_events")).isEqualTo("0");
+    backups.restore(older, step -> {});
+    assertThat(run("SELECT sum(added) FROM normalized_events")).isEqualTo("20");
+    run("ALTER TABLE normalized_events DROP COLUMN added");
+  }
+
+  @Test
+  void ignoresABackupThatDiedAndThoseThatNeedIt() throws IOException {
+    Backup good = backups.create(false);
+    Backup dead = backups.create(true);
+    Backup orphan = backups.create(false);
+    assertThat(backups.list()).containsExactly(good, dead, orphan);
+
+    // As ClickHouse leaves it if it is killed while it writes the index, and before that.
+    Files.writeString(folder.resolve(dead.path()).resolve(".lock"), "a UUID");
+    assertThat(backups.list()).containsExactly(good);
+    Files.delete(folder.resolve(dead.path()).resolve(".backup"));
+    assertThat(backups.list()).containsExactly(good);
+
+    assertThatThrownBy(() -> backups.find(dead.name())).hasMessageContaining("no complete backup");
+    assertThat(backups.create(false).base()).isEqualTo(good.name());
+  }
+
+  @Test
+  void waitsForTheBackupOfAnotherWorkerAndRepeatsItAfterACrash() {
+    insertEvents(0, 3000);
+    Path slow = folder.resolve("20200101T000000.000Z/20200101T000000.000Z");
+    run(
+        "BACKUP TABLE normalized_events TO File('%s') SETTINGS id = 'hookline-hookline-999', max_backup_bandwidth = 1000 ASYNC"
+            .formatted(slow));
+    await().atMost(Duration.ofMinutes(2)).until(() -> Files.exists(slow.resolve(".lock")));
+
+    assertThat(backups.createIfDue(DAY)).isEmpty();
+    assertThatThrownBy(() -> backups.create(true)).hasMessageContaining("another backup");
+
+    server.kill();
+    server.restart();
+    assertThat(backups.list()).isEmpty();
+    assertThat(backups.createIfDue(DAY).map(Backup::isFull)).contains(true);
+    assertThat(backups(Map.of("to", folder.toString())).createIfDue(DAY)).isEmpty();
+  }
+
+  @Test
+  void startsANewChainOnceTheFullBackupIsOld() throws IOException {
+    Backup made = backups.create(false);
+    String old = Backup.nameAt(made.time().minus(Duration.ofDays(7)));
+    Files.move(
+        folder.resolve(made.path()), Files.createDirectory(folder.resolve(old)).resolve(old));
+    run("INSERT INTO started_backups VALUES ('" + old + "')");
+
+    assertThat(backups.createIfDue(DAY).map(Backup::isFull)).contains(true);
+  }
+
+  @Test
+  void anErrorThatQuotesTheStatementHasNoCredentials() {
+    Map<String, String> s3 =
+        Map.of(
+            "to", "http://127.0.0.1:1/b", "accessKeyId", "my-id", "secretAccessKey", "my'secret");
+    Location location = new Location(writer, Settings.of(BackupConfig.class, s3));
+
+    assertThatThrownBy(() -> location.read("SELECT FROM FROM ) " + location.files("*", "One")))
+        .hasMessageContaining("'****', '****'")
+        .hasMessageNotContaining("secret")
+        .hasNoCause();
+  }
+
+  private static Backups backups(Map<String, String> settings) {
+    return new Backups(writer, Settings.of(BackupConfig.class, settings));
+  }
+
+  private long bytes(Backup backup) throws IOException {
+    try (Stream<Path> files = Files.walk(folder.resolve(backup.path()))) {
+      return files.mapToLong(file -> file.toFile().length()).sum();
+    }
+  }
+
+  /** Inserts one block. The first has a partition of its own, so no merge rewrites it. */
+  private static void insertEvents(int first, int count) {
+    run(
+        """
+        INSERT INTO normalized_events (org, source, event_id, payload_time, payload, ingest_block)
+        SELECT 'acme', 'github', toString(number), addMonths(toDateTime('2020-01-01'), least(%1$d, 1)),
+            hex(randomString(500)), (SELECT generateUUIDv4())
+        FROM numbers(%1$d, %2$d)"""
+            .formatted(first, count));
+  }
+
+  private static void deleteEvents() {
+    run("TRUNCATE TABLE normalized_events");
+    run("TRUNCATE TABLE events_by_hour");
+  }
+
+  private static String run(String sql) {
+    return writer.text(sql, "TSV").strip();
+  }
+}

@@ -1,0 +1,120 @@
+package dev.hookline.maintenance.erasure;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.contract.EventIdentity;
+import dev.hookline.provider.EventLoader;
+import dev.hookline.provider.NormalizedEvent;
+import dev.hookline.schema.objects.Literals;
+import dev.hookline.simulator.organisation.OrganisationHistory;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+
+/** A month of a simulated company, in which Barbara has left traces of many kinds. */
+final class Company {
+
+  /** Her strings in any encoding. The login barbara2 is somebody else's. */
+  static final String HER_STRINGS = "(?i)barbara([^2]|$)|liskov|b@mit";
+
+  static final String CATALOG =
+      json(
+          "{'people':{'Barbara Liskov':['github:barbara','jira:bliskov']},"
+              + "'teams':{'search':['Barbara Liskov','github:donald'],'shop':['github:ada','github:barbara2']}}");
+
+  private static final Instant END = Instant.parse("2026-03-15T12:00:00Z");
+
+  private static final String PUSH =
+      """
+      {'ref':'refs/%s','before':'%s','after':'%s','repository':{'id':7,'full_name':'acme/tools','default_branch':'main'},
+       'sender':{'id':8,'login':'barbara2','type':'User'},'head_commit':{'id':'%3$s'},
+       'commits':[{'id':'%3$s','distinct':true,'timestamp':'2026-03-02T10:00:00Z','added':['docs/barbara/notes.md'],
+         'message':'Ask @Barbara\\n\\nCo-authored-by: B. Liskov \\u003cb@mit.example\\u003e',
+         'author':{'name':'Barbara Liskov','email':'B@mit.example','username':'barbara'}}]}""";
+
+  /** Jira Data Center, whose id of an account is its first login. */
+  private static final String ISSUE =
+      """
+      {'timestamp':1772445600000,'webhookEvent':'jira:issue_created',
+       'user':{'key':'bliskov','name':'bliskov','displayName':'Prof. Liskov','emailAddress':'liskov@acme.example'},
+       'issue':{'id':'9','key':'OPS-1','fields':{'summary':'Ask [~bliskov]','project':{'id':'9','key':'OPS'},
+         'created':'2026-03-02T10:00:00.000+0000','assignee':{'key':'bliskov','name':'bliskov'}}}}""";
+
+  private static final List<NormalizedEvent> EVENTS = events();
+
+  private Company() {}
+
+  /** Writes what the job would write. A second call is a replay. */
+  static void write(ClickHouseClient writer) {
+    EventLoader rows = new EventLoader();
+    String block = UUID.randomUUID().toString();
+    // The view adds up late events itself. So only Barbara's hour in Jira needs a row.
+    EVENTS.forEach(
+        event ->
+            rows.add(
+                event,
+                Map.of(
+                    "late",
+                    event.identity().eventId().equals("issue") ? 0 : 1,
+                    "ingest_block",
+                    block)));
+    rows.flush(sql -> writer.text(sql, "TSV"));
+    writeHour(writer);
+    writer.text(
+        "INSERT INTO rejected_events (topic, reason, detail, payload, ingest_block) VALUES ('other', 'malformed_body',"
+            + " 'near barbara', 'payload=%7B%22name%22%3A%22Barbara+Liskov%22\\xFF', generateUUIDv7())",
+        "TSV");
+  }
+
+  /** Writes the row of a job that has seen one event of her hour in Jira. */
+  static void writeHour(ClickHouseClient writer) {
+    writer.text(
+        "INSERT INTO employee_metrics_hourly (org, source, person_id, hour, issues_created, events, version, ingest_block)"
+            + " VALUES ('acme', 'jira', 'bliskov', '2026-03-02 10:00:00', 1, 1, 1, generateUUIDv7())",
+        "TSV");
+  }
+
+  static void applyCatalog(ClickHouseClient writer, String document, int version) {
+    writer.text(
+        "INSERT INTO catalogs (org, document, version) VALUES ('acme', %s, %d)"
+            .formatted(Literals.of(document), version),
+        "TSV");
+  }
+
+  private static List<NormalizedEvent> events() {
+    List<NormalizedEvent> events = new ArrayList<>();
+    new OrganisationHistory(1, END)
+        .size(4, 2)
+        .play(
+            hook ->
+                events.add(
+                    EventLoader.normalize(
+                        new EventIdentity("acme", hook.source(), hook.deliveryId()),
+                        hook.eventType(),
+                        hook.body(),
+                        hook.at())));
+    events.add(event("github", "push", "branch", push("heads/main")));
+    events.add(event("github", "push", "tag", push("tags/barbara/v1")));
+    events.add(event("jira", "jira:issue_created", "issue", ISSUE));
+    return List.copyOf(events);
+  }
+
+  private static String push(String ref) {
+    return PUSH.formatted(ref, "a".repeat(40), "b".repeat(40));
+  }
+
+  private static NormalizedEvent event(String source, String type, String id, String body) {
+    return EventLoader.normalize(
+        new EventIdentity("acme", source, id),
+        type,
+        json(body).getBytes(UTF_8),
+        Instant.parse("2026-03-02T10:00:01Z"));
+  }
+
+  private static String json(String text) {
+    return text.replace('\'', '"');
+  }
+}

@@ -1,0 +1,318 @@
+package dev.hookline.maintenance.erasure;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.hookline.audit.ObjectComparison;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.kafka.OffsetRanges;
+import dev.hookline.clients.progress.JobBarrier;
+import dev.hookline.factstore.FactStore;
+import dev.hookline.maintenance.rebuild.Rebuild;
+import dev.hookline.outbox.Message;
+import dev.hookline.outbox.MessageIds;
+import dev.hookline.outbox.Outbox;
+import dev.hookline.outbox.OutboxConfig;
+import dev.hookline.outbox.OutboxDatabase;
+import dev.hookline.schema.AuditQueries;
+import dev.hookline.schema.MigrationSettings;
+import dev.hookline.schema.Migrator;
+import dev.hookline.schema.objects.Literals;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import dev.hookline.testsupport.junit.ServersExtension;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CancellationException;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Erases Barbara from the {@link Company}. The tests are the steps of one story. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+class ErasuresIT {
+
+  @RegisterExtension
+  static final ServersExtension STACK =
+      ServersExtension.with(ServerType.CLICKHOUSE, ServerType.POSTGRES);
+
+  private static final String DATABASE = "erased";
+
+  /** Numbers of teams, the versions and identities of events, and what is not hers. */
+  private static final List<String> NUMBERS =
+      List.of(
+          "SELECT teams, count(), countIf(counted), sum(lead_seconds) FROM v_changes GROUP BY ALL ORDER BY ALL",
+          "SELECT teams, state, count(), sum(reviews), sum(pickup_seconds) FROM fact_pull_requests FINAL GROUP BY ALL ORDER BY ALL",
+          "SELECT teams, count(), uniqExact(person) FROM fact_reviews FINAL GROUP BY ALL ORDER BY ALL",
+          "SELECT teams, count(), countIf(failed) FROM fact_deployments FINAL GROUP BY ALL ORDER BY ALL",
+          "SELECT team, count() FROM fact_teams FINAL GROUP BY ALL ORDER BY ALL",
+          "SELECT count(), uniqExact(person_id), sum(events) FROM v_employee_metrics_hourly",
+          "SELECT count(), uniqExact(person), countIf(login = 'barbara2') FROM v_accounts",
+          "SELECT count(), groupBitXor(cityHash64(event_id, version, content_hash)) FROM v_events",
+          "SELECT count() FROM tags FINAL");
+
+  @TempDir static Path home;
+
+  private static ClickHouseClient writer;
+  private static OutboxDatabase outbox;
+  private static Erasures erasures;
+  private static List<List<String>> numbersBefore;
+
+  @BeforeAll
+  static void create() {
+    EmbeddedClickHouse server = STACK.clickHouse();
+    URI url = URI.create(server.httpUrl());
+    new Migrator(
+            MigrationSettings.of(
+                    url,
+                    EmbeddedClickHouse.WRITER,
+                    server.writerPassword(),
+                    server.analystPassword())
+                .withDatabase(DATABASE))
+        .migrate();
+    writer =
+        new ClickHouseClient(url, EmbeddedClickHouse.WRITER, server.writerPassword(), DATABASE);
+    OutboxConfig postgres = OutboxConfig.at(STACK.postgres().endpoint());
+    outbox = new OutboxDatabase(postgres);
+    erasures = new Erasures(writer, ErasureConfig.in(home.resolve("erasures")), postgres);
+
+    Company.write(writer);
+    Company.applyCatalog(writer, Company.CATALOG, 1);
+    run(
+        "INSERT INTO audits (audited_at, report) VALUES (now(), '{\"examples\":[\"jira bliskov: 1\"]}')");
+    run(
+        "CREATE TABLE added_later (n UInt8, notes Array(Nullable(String))) ENGINE = MergeTree ORDER BY n");
+    run("INSERT INTO added_later VALUES (1, ['by barbara', NULL])");
+    sendMessage("first");
+    FactStore.updateAll(writer);
+    numbersBefore = numbers();
+    assertThat(numbersBefore.subList(0, 3)).allMatch(rows -> rows.toString().contains("search"));
+  }
+
+  @AfterAll
+  static void drop() {
+    outbox.update("TRUNCATE outbox");
+    outbox.close();
+    erasures.close();
+    run("DROP DATABASE " + DATABASE);
+  }
+
+  @Test
+  @Order(1)
+  void aLoginLeadsToHerOtherStringsAndThePreviewChangesNothing() throws Exception {
+    List<String> before = traces();
+    List<Term> terms = find("Barbara");
+
+    assertThat(terms)
+        .map(term -> term.text().replaceAll("^\\d+", "ID"))
+        .containsExactlyInAnyOrder(
+            "barbara",
+            "barbara liskov",
+            "b. liskov",
+            "prof. liskov",
+            "bliskov",
+            "b@mit.example",
+            "liskov@acme.example",
+            "ID+barbara@users.noreply.github.com");
+    assertThat(erasures.preview(terms, step -> {}).keySet())
+        .containsExactlyInAnyOrderElementsOf(before)
+        .contains("normalized_events", "rejected_events", "employee_metrics_hourly", "tags")
+        .contains("pull_requests", "fact_changes", "fact_reviews")
+        .contains("catalogs", "audits", "fact_teams", "added_later", "outbox");
+    assertThat(erasures.sweep(step -> assertThat(step).isNull())).isEmpty();
+    assertThat(traces()).isEqualTo(before);
+    assertThat(home.resolve("erasures")).doesNotExist();
+    assertThat(find("main")).singleElement().matches(Term::isWord);
+    assertThatThrownBy(() -> find("dependabot[bot]")).hasMessageContaining("names no person");
+  }
+
+  @Test
+  @Order(2)
+  void theWorkerFinishesAKilledErasure() throws Exception {
+    List<String> hourly = run("SELECT sum(events) FROM events_by_hour");
+    erasures.add(find("barbara"));
+    Consumer<String> kill =
+        step -> {
+          if (step.contains("commits")) {
+            throw new CancellationException();
+          }
+        };
+    assertThatThrownBy(() -> erasures.sweep(kill)).isInstanceOf(CancellationException.class);
+    assertThat(traces()).contains("commits").doesNotContain("normalized_events");
+    assertThat(ObjectComparison.ofIdleJob(writer))
+        .as("meanwhile, only a row with the name in its key is missed")
+        .allMatch(table -> table.differing() == 0 || table.table().equals("tags"));
+
+    erasures.sweepNew(step -> {});
+
+    assertErased();
+    assertThat(run("SELECT sum(events) FROM events_by_hour")).isEqualTo(hourly);
+    assertThat(run("SELECT DISTINCT erased, payload LIKE '%erased-%' FROM normalized_events"))
+        .containsExactlyInAnyOrder("true\t1", "false\t0");
+    assertThat(run("SELECT command FROM system.mutations WHERE database = currentDatabase()"))
+        .isNotEmpty()
+        .noneMatch(command -> command.matches("(?s).*(" + Company.HER_STRINGS + ").*"));
+    assertThat(erasures.sweep(step -> {})).as("a second time").isEmpty();
+  }
+
+  @Test
+  @Order(3)
+  void theWorkerReadsOnlyNewRowsAndErasesAReplay() throws Exception {
+    run("INSERT INTO audits (audited_at, report) VALUES (now() + 1, 'barbara')");
+    List<String> steps = new ArrayList<>();
+    erasures.sweepNew(step -> {});
+    assertThat(erasures.sweepNew(step -> {})).as("also its own copies are clean").isEmpty();
+    run("ALTER TABLE audits UPDATE report = 'barbara' WHERE true SETTINGS mutations_sync = 2");
+    run("INSERT INTO audits (audited_at, report) VALUES (now() + 100, 'new: barbara')");
+    run("OPTIMIZE TABLE audits FINAL");
+    assertThat(erasures.sweepNew(steps::add)).isEqualTo(Map.of("audits", 1L));
+    assertThat(steps).noneMatch(step -> step.contains("normalized_events"));
+    run("ALTER TABLE audits DELETE WHERE report = 'barbara' SETTINGS mutations_sync = 2");
+
+    Company.write(writer);
+    Company.applyCatalog(writer, Company.CATALOG, 2);
+    sendMessage("second");
+    FactStore.updateAll(writer);
+    erasures.sweepNew(step -> {});
+
+    assertErased();
+    assertThat(run("SELECT document FROM catalogs FINAL"))
+        .containsExactly(erasures.scrub(Company.CATALOG));
+  }
+
+  @Test
+  @Order(4)
+  void aRebuildMakesTheSameObjects() throws Exception {
+    assertThat(Rebuild.run(writer, JobBarrier.IDLE, step -> {}).corrected()).isZero();
+    assertThat(traces()).isEmpty();
+  }
+
+  @Test
+  @Order(5)
+  void theFileRemembersWhatAnOlderBackupDoesNot() throws Exception {
+    run("TRUNCATE TABLE erasures");
+    run("INSERT INTO added_later VALUES (2, ['Barbara Liskov'])");
+
+    assertThat(erasures.sweepNew(step -> {})).isEqualTo(Map.of("added_later", 1L));
+
+    assertThat(run("SELECT count() FROM erasures FINAL")).containsExactly("8");
+    for (String name : List.of("key", "erasures.tsv")) {
+      Path file = home.resolve("erasures").resolve(name);
+      assertThat(Files.getPosixFilePermissions(file))
+          .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+      assertThat(Files.readString(file)).doesNotContainPattern(Company.HER_STRINGS);
+    }
+  }
+
+  @Test
+  @Order(6)
+  void aMissingOrWrongKeyIsAnError() throws Exception {
+    Path other = Files.createDirectory(home.resolve("other"));
+    try (Erasures elsewhere = new Erasures(writer, ErasureConfig.in(other), OutboxConfig.NONE)) {
+      assertThatThrownBy(() -> elsewhere.sweepNew(step -> {})).hasMessageContaining("is missing");
+      Files.writeString(other.resolve("key"), "another");
+      assertThatThrownBy(() -> elsewhere.sweepNew(step -> {})).hasMessageContaining("another key");
+    }
+  }
+
+  @Test
+  @Order(20)
+  void anHourAddsUpIfTheJobHasLostItsEarlierEvents() throws Exception {
+    run(
+        "INSERT INTO normalized_events SELECT * REPLACE ('later' AS event_id, 'bliskov' AS person_id,"
+            + " generateUUIDv7() AS ingest_block)"
+            + " FROM (SELECT * FROM normalized_events FINAL WHERE event_id = 'issue')");
+    Company.writeHour(writer);
+
+    erasures.sweepNew(step -> {});
+
+    assertThat(
+            run(
+                "SELECT issues_created, events FROM internal_employee_windows WHERE startsWith(person_id, 'erased-')"))
+        .containsExactly("2\t2");
+  }
+
+  private static void assertErased() {
+    assertThat(traces()).isEmpty();
+    FactStore.updateAll(writer);
+    assertThat(numbers()).isEqualTo(numbersBefore);
+    assertThat(traces()).as("with new facts").isEmpty();
+    assertThat(ObjectComparison.ofIdleJob(writer))
+        .allSatisfy(table -> assertThat(table.differences()).isEmpty())
+        .allSatisfy(table -> assertThat(table.unverified()).as(table.table()).isZero());
+    AuditQueries audit =
+        new AuditQueries(
+            DATABASE, "events", new OffsetRanges(Map.of(0, new OffsetRanges.Range(0, 1))));
+    assertThat(
+            run(
+                "SELECT cells > 0, unverified_cells, examples FROM ("
+                    + audit.aggregateSummary()
+                    + ")"))
+        .containsExactly("1\t0\t[]");
+  }
+
+  /** Returns the tables in which any column of any stored row has one of her strings. */
+  private static List<String> traces() {
+    String search =
+        run(
+                "SELECT name FROM system.tables WHERE database = currentDatabase() AND engine NOT LIKE '%View'")
+            .stream()
+            .map(
+                table ->
+                    "SELECT DISTINCT '%1$s' AS name FROM %1$s WHERE match(toValidUTF8(toString(tuple(*))), %2$s)"
+                        .formatted(table, Literals.of(Company.HER_STRINGS)))
+            .collect(Collectors.joining(" UNION ALL "));
+    List<String> tables = new ArrayList<>(run("SELECT name FROM (" + search + ") ORDER BY name"));
+    tables.addAll(
+        outbox.query(
+            "SELECT DISTINCT 'outbox' FROM outbox WHERE outbox::text || convert_from(body, 'UTF8') ~ ?",
+            row -> row.getString(1),
+            Company.HER_STRINGS));
+    return tables;
+  }
+
+  private static void sendMessage(String id) {
+    byte[] body = "{\"text\":\"Review\\nbarbara\"}".getBytes(UTF_8);
+    new Outbox(outbox)
+        .insert(
+            List.of(
+                new Message(
+                    MessageIds.of(id),
+                    "acme",
+                    "review-waiting",
+                    "team",
+                    "barbara/fix",
+                    null,
+                    false,
+                    "Barbara Liskov waits",
+                    Map.of("to", "b@mit.example"),
+                    body,
+                    null,
+                    null)));
+  }
+
+  private static List<Term> find(String login) {
+    return PersonSearch.find(writer, List.of(login), List.of(), true, step -> {});
+  }
+
+  private static List<List<String>> numbers() {
+    return NUMBERS.stream().map(ErasuresIT::run).toList();
+  }
+
+  private static List<String> run(String sql) {
+    return writer.text(sql, "TSV").lines().toList();
+  }
+}

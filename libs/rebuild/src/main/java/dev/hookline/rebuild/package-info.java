@@ -1,5 +1,0 @@
-/** Makes the objects again from the stored payloads, while the job runs. */
-@NullMarked
-package dev.hookline.rebuild;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,127 @@
+package dev.hookline.reports.panel;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.hookline.clients.Numbers;
+import dev.hookline.schema.Unit;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A value of a query result, with its formatted text.
+ *
+ * @param value the raw value from ClickHouse's JSON
+ * @param text formatted for display
+ */
+public record Cell(JsonNode value, String text) {
+
+  /** With fewer objects, a change is mostly chance: from 1 to 3 would be +200 %. */
+  static final int MIN_SAMPLE = 10;
+
+  /** Shown for a missing value. */
+  private static final String NONE = "–";
+
+  private static final String BARS = "▁▂▃▄▅▆▇█";
+  private static final DateTimeFormatter MINUTE = DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm");
+
+  /**
+   * Formats a value of any type.
+   *
+   * @param value the raw value from ClickHouse's JSON
+   * @param type ClickHouse's name of the column's type
+   * @param unit the unit of a number
+   * @param zone the time zone in which times are shown
+   */
+  static Cell of(JsonNode value, String type, @Nullable Unit unit, ZoneId zone) {
+    return new Cell(value, text(value, type, unit, zone));
+  }
+
+  /** Formats a value that is not a timestamp. */
+  static Cell of(JsonNode value, Unit unit) {
+    return of(value, "", unit, ZoneOffset.UTC);
+  }
+
+  /** Creates a cell of plain text. An empty text is a missing value. */
+  static Cell of(String text) {
+    return of(JsonNodeFactory.instance.textNode(text), Unit.NUMBER);
+  }
+
+  /** Returns the cell of a value that is not known. */
+  static Cell none() {
+    return new Cell(JsonNodeFactory.instance.nullNode(), NONE);
+  }
+
+  /**
+   * Formats the change from the previous value: in percentage points for a share, else in percent.
+   *
+   * @param sample how many objects the comparison rests on; too few give no change
+   */
+  static Cell change(JsonNode value, JsonNode before, Unit unit, long sample) {
+    boolean isShare = unit == Unit.SHARE;
+    if (!value.isNumber()
+        || !before.isNumber()
+        || sample < MIN_SAMPLE
+        || (!isShare && before.asDouble() == 0)) {
+      return none();
+    }
+    double now = value.asDouble();
+    long change =
+        Math.round(100 * (isShare ? now - before.asDouble() : now / before.asDouble() - 1));
+    String suffix = !isShare ? " %" : Math.abs(change) == 1 ? " point" : " points";
+    return new Cell(
+        JsonNodeFactory.instance.numberNode(change),
+        (change > 0 ? "+" : change == 0 ? "±" : "") + change + suffix);
+  }
+
+  /** Formats a number with its noun, such as {@code 5 deployments}. */
+  static String count(long number, String noun) {
+    return Numbers.count((double) number) + " " + noun + (number == 1 ? "" : "s");
+  }
+
+  private static String text(JsonNode value, String type, @Nullable Unit unit, ZoneId zone) {
+    if (value.isNull() || (value.asText().isEmpty() && !value.isArray())) {
+      return NONE;
+    }
+    if (value.isNumber() && unit != null) {
+      return number(value.asDouble(), unit);
+    }
+    if (value.isArray()) {
+      List<String> elements = new ArrayList<>();
+      value.forEach(element -> elements.add(element.asText()));
+      return elements.isEmpty() ? NONE : String.join(", ", elements);
+    }
+    if (type.contains("DateTime")) {
+      LocalDateTime utc = LocalDateTime.parse(value.asText().replace(' ', 'T'));
+      return MINUTE.format(utc.atZone(ZoneOffset.UTC).withZoneSameInstant(zone));
+    }
+    return value.asText();
+  }
+
+  /** Formats a number, such as {@code 2 d 3 h} or {@code 12 %}. */
+  public static String number(double value, Unit unit) {
+    return switch (unit) {
+      case SECONDS -> Numbers.duration(value);
+      case SHARE -> Numbers.decimal(value * 100, Math.abs(value) < 0.1) + " %";
+      case NUMBER -> Numbers.count(value);
+    };
+  }
+
+  /** Formats a series as a sparkline. A missing value leaves a gap. */
+  static Cell trend(JsonNode values) {
+    double max = 0;
+    for (JsonNode value : values) {
+      max = Math.max(max, value.asDouble());
+    }
+    StringBuilder bars = new StringBuilder();
+    for (JsonNode value : values) {
+      int height = max == 0 ? 0 : (int) Math.round(value.asDouble() / max * (BARS.length() - 1));
+      bars.append(value.isNull() ? ' ' : BARS.charAt(height));
+    }
+    return new Cell(values, bars.toString());
+  }
+}

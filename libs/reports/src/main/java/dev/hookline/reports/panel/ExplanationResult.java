@@ -1,0 +1,122 @@
+package dev.hookline.reports.panel;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.reports.panel.Table.Column;
+import dev.hookline.schema.Explanation;
+import dev.hookline.schema.Unit;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The result of an {@link Explanation}: a metric's value and the candidates behind it.
+ *
+ * @param title the metric's title
+ * @param about its definition
+ * @param filter formatted for display
+ * @param total such as {@code 1 d 20 h, the median of 158}
+ * @param notCounted such as {@code 22 bot, 10 draft}; empty if all count
+ * @param candidates total number of candidates; the table may be truncated
+ * @param table counted candidates first, then by descending value
+ */
+public record ExplanationResult(
+    String title,
+    String about,
+    String filter,
+    String total,
+    String notCounted,
+    long candidates,
+    Table table) {
+
+  /** Combines the results of an explanation's two queries. */
+  static ExplanationResult of(
+      Explanation explanation, PanelFilter filter, String series, JsonNode total, JsonNode rows) {
+    long candidates = total.path("counted_rows").asLong();
+    List<String> reasons = new ArrayList<>();
+    for (Map.Entry<String, JsonNode> reason : total.path("reasons").properties()) {
+      if (!reason.getKey().isEmpty()) {
+        reasons.add(reason.getValue().asText() + " " + reason.getKey());
+        candidates += reason.getValue().asLong();
+      }
+    }
+    boolean isOfSeries = !series.isEmpty() && explanation.parameters().contains("series");
+    return new ExplanationResult(
+        explanation.title() + (isOfSeries ? " (" + series + ")" : ""),
+        explanation.about(),
+        filter.toString(),
+        total(explanation, series, total),
+        String.join(", ", reasons),
+        candidates,
+        table(explanation, rows, filter.zone()));
+  }
+
+  /** Returns a copy with another total, and with notes on its table. */
+  ExplanationResult with(String newTotal, List<String> notes) {
+    return new ExplanationResult(
+        title,
+        about,
+        filter,
+        newTotal,
+        notCounted,
+        candidates,
+        new Table(table.columns(), table.rows(), notes));
+  }
+
+  private static String total(Explanation explanation, String series, JsonNode row) {
+    long counted = row.path("counted_rows").asLong();
+    if (counted == 0 && explanation.total() != Explanation.Total.SUM) {
+      return "no data";
+    }
+    boolean isPercentile =
+        explanation.total() == Explanation.Total.MEDIAN && series.matches("p[89]0");
+    double total = row.path(isPercentile ? series : "total").asDouble();
+    String of = " of " + Cell.number((double) counted, Unit.NUMBER);
+    return Cell.number(total, explanation.unit())
+        + switch (explanation.total()) {
+          case SUM -> "";
+          case MEAN ->
+              explanation.unit() == Unit.SHARE
+                  ? ", " + Cell.number(total * counted, Unit.NUMBER) + of
+                  : ", the average" + of;
+          case MEDIAN ->
+              (isPercentile ? ", the " + series.substring(1) + "th percentile" : ", the median")
+                  + of;
+        };
+  }
+
+  private static Table table(Explanation explanation, JsonNode candidates, ZoneId zone) {
+    Unit unit = explanation.unit();
+    List<List<Cell>> rows = new ArrayList<>();
+    for (JsonNode row : candidates) {
+      JsonNode value = row.get("value");
+      JsonNode counted = row.get("counted");
+      rows.add(
+          List.of(
+              Cell.of(row.get("object"), unit),
+              unit == Unit.SHARE
+                  ? new Cell(value, value.asInt() == 1 ? "yes" : "no")
+                  : Cell.of(value, unit),
+              new Cell(counted, counted.asBoolean() ? "yes" : "no: " + row.get("why_not").asText()),
+              Cell.of(row.get("title"), unit),
+              Cell.of(row.get("at"), "DateTime64", null, zone),
+              Cell.of(row.get("link"), unit),
+              Cell.of(row.get("url"), unit),
+              Cell.of(row.get("entity_id"), unit)));
+    }
+    return new Table(
+        List.of(
+            Column.text("object"),
+            new Column(
+                "value",
+                explanation.value().orElse(unit == Unit.SECONDS ? "time" : "number"),
+                unit),
+            Column.text("counted"),
+            Column.text("title"),
+            Column.text("at"),
+            Column.text("link"),
+            Column.text("url"),
+            Column.text("entity_id")),
+        rows);
+  }
+}

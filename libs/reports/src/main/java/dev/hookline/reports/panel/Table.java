@@ -1,0 +1,93 @@
+package dev.hookline.reports.panel;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.schema.Unit;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A formatted query result, shared by the web page and the CLI.
+ *
+ * @param columns the columns from left to right
+ * @param rows a cell for each column
+ * @param notes what a reader should know, such as which data is missing
+ * @param running whether the last period of its rows or trends has not ended
+ */
+public record Table(
+    List<Column> columns, List<List<Cell>> rows, List<String> notes, boolean running) {
+
+  private static final String ALL_ROWS = "all_rows";
+
+  /** Creates a table without a running period. */
+  public Table(List<Column> columns, List<List<Cell>> rows, List<String> notes) {
+    this(columns, rows, notes, false);
+  }
+
+  /** Creates a table without notes. */
+  public Table(List<Column> columns, List<List<Cell>> rows) {
+    this(columns, rows, List.of());
+  }
+
+  /**
+   * A column.
+   *
+   * @param name the column name in the query
+   * @param label display name
+   * @param unit the unit of its numbers; null if it has none
+   */
+  public record Column(String name, String label, @Nullable Unit unit) {
+    static Column text(String name) {
+      return new Column(name, name, null);
+    }
+
+    static Column number(String name) {
+      return new Column(name, name, Unit.NUMBER);
+    }
+  }
+
+  /** Formats a query result and drops the hidden columns. */
+  static Table of(JsonNode result, PanelFilter filter, People people) {
+    List<Column> columns = new ArrayList<>();
+    Map<String, String> types = new HashMap<>();
+    for (JsonNode column : result.path("meta")) {
+      String name = column.path("name").asText();
+      types.put(name, column.path("type").asText());
+      if (people.shows(name) && !name.equals(ALL_ROWS)) {
+        boolean isNumber = types.get(name).matches("(Nullable\\()?(U?Int|Float|Decimal).*");
+        columns.add(
+            new Column(
+                name,
+                name.equals("period_start") ? filter.period() : label(name),
+                isNumber ? Unit.ofColumn(name) : null));
+      }
+    }
+    List<List<Cell>> rows = new ArrayList<>();
+    for (JsonNode row : result.path("data")) {
+      rows.add(
+          columns.stream()
+              .map(c -> Cell.of(row.get(c.name), types.get(c.name), c.unit, filter.zone()))
+              .toList());
+    }
+    long all = result.at("/data/0").path(ALL_ROWS).asLong();
+    return all > rows.size()
+        ? new Table(
+            columns,
+            rows,
+            List.of("Listed: " + rows.size() + " of " + Cell.count(all, "row") + "."))
+        : new Table(columns, rows);
+  }
+
+  /** Derives the display name of a column. */
+  private static String label(String name) {
+    if (name.endsWith("_counts")) {
+      return "based on";
+    }
+    if (name.equals("pickup_seconds")) {
+      return "waiting for review";
+    }
+    return name.replaceFirst("_(seconds|share)$", "").replace('_', ' ');
+  }
+}

@@ -1,0 +1,90 @@
+package dev.hookline.reports.search;
+
+import com.fasterxml.jackson.databind.PropertyNamingStrategies.SnakeCaseStrategy;
+import com.fasterxml.jackson.databind.annotation.JsonNaming;
+import dev.hookline.reports.trace.LongestWait;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a search found, newest first. It names no person. Times are ISO 8601 in UTC.
+ *
+ * @param truncated whether a list has more matches than {@link Search#MAX_RESULTS}
+ * @param message a sentence that says why there is no change; null if there is one, or the other
+ *     lists are the answer
+ */
+public record SearchResult(
+    String query,
+    boolean truncated,
+    @Nullable String message,
+    List<Issue> issues,
+    List<Change> changes,
+    List<Deployment> deployments,
+    List<Incident> incidents) {
+
+  /** An issue, with a key such as SHOP-12 or acme/shop#12. */
+  @JsonNaming(SnakeCaseStrategy.class)
+  public record Issue(String key, String title, String status, String url, String createdAt) {}
+
+  /**
+   * A pull request or a direct commit.
+   *
+   * @param key its change_key
+   * @param name such as acme/shop#12 or acme/shop@0123abc
+   * @param state live, partly live, reverted, rolled back, merged, approved, in review, waiting for
+   *     review, draft or closed
+   * @param since when it got this state; null if that is unknown
+   * @param summary the state in words, with its services and times
+   * @param revertedBy the key of its revert; null if there is none
+   * @param longestWait null if no part of its lead time is known
+   */
+  @JsonNaming(SnakeCaseStrategy.class)
+  public record Change(
+      String key,
+      String name,
+      String title,
+      String url,
+      List<String> issueKeys,
+      String state,
+      @Nullable String since,
+      String summary,
+      List<Live> live,
+      List<String> pendingServices,
+      @Nullable String revertedBy,
+      @Nullable LongestWait longestWait) {}
+
+  /** A service that runs a change, with the first deployment that brought it. */
+  @JsonNaming(SnakeCaseStrategy.class)
+  public record Live(String service, String since, String deploymentKey) {}
+
+  /**
+   * A deployment.
+   *
+   * @param at when it succeeded, or else when it was created
+   */
+  public record Deployment(
+      String key,
+      String service,
+      String environment,
+      @Nullable String sha,
+      @Nullable String state,
+      String at,
+      boolean failed,
+      String url) {}
+
+  /** An incident, with a name such as SHOP-12. */
+  @JsonNaming(SnakeCaseStrategy.class)
+  public record Incident(
+      String key,
+      String name,
+      String title,
+      @Nullable String service,
+      String openedAt,
+      @Nullable String resolvedAt,
+      String url) {}
+
+  /** Returns whether nothing matches. */
+  public boolean foundNothing() {
+    return issues.isEmpty() && changes.isEmpty() && deployments.isEmpty() && incidents.isEmpty();
+  }
+}

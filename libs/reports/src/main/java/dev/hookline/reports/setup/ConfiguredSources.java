@@ -1,0 +1,58 @@
+package dev.hookline.reports.setup;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hookline.clients.Http;
+import java.io.IOException;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Asks the gateway which organisations and sources have a secret. Thread-safe. */
+public final class ConfiguredSources {
+  private static final Logger LOG = LoggerFactory.getLogger(ConfiguredSources.class);
+  private static final ObjectMapper JSON = new ObjectMapper();
+  private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
+  private final URI settings;
+  private volatile boolean isFailing;
+  private volatile long failedAt;
+  private volatile Map<String, Set<String>> last = Map.of();
+
+  /** Takes the address of the gateway's admin port. */
+  public ConfiguredSources(URI admin) {
+    settings = URI.create(admin + "/settings");
+  }
+
+  /** Returns the sources by organisation. While the gateway is down, its last answer stands. */
+  public Map<String, Set<String>> read() {
+    // A gateway that hangs must not slow down every page.
+    if (isFailing && System.nanoTime() - failedAt < 5 * TIMEOUT.toNanos()) {
+      return last;
+    }
+    try {
+      Http.Response response = Http.get(settings, TIMEOUT);
+      if (response.status() != 200) {
+        throw new IOException("status " + response.status());
+      }
+      Map<String, Set<String>> sources = new TreeMap<>();
+      for (JsonNode secret : JSON.readTree(response.body()).path("secrets")) {
+        sources
+            .computeIfAbsent(secret.path("org").asText(), org -> new TreeSet<>())
+            .add(secret.path("source").asText());
+      }
+      last = sources;
+      isFailing = false;
+    } catch (IOException e) {
+      LOG.debug("Cannot read {}", settings, e);
+      failedAt = System.nanoTime();
+      isFailing = true;
+    }
+    return last;
+  }
+}

@@ -1,0 +1,25 @@
+package dev.hookline.reports.setup;
+
+import dev.hookline.reports.panel.Table;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An entry for the catalog, with the numbers that it would give.
+ *
+ * @param title the evidence, such as {@code Workflow Deploy succeeded 212 times on main}
+ * @param about where and when, and what to check first
+ * @param repositories those that the numbers are about; empty for the whole organisation
+ * @param numbers their values now and with the entry, without those that stay zero; null if unknown
+ * @param whyUnknown empty if there are numbers
+ * @param instruction where the YAML goes
+ * @param yaml one key of the catalog, with its present entries
+ */
+public record Suggestion(
+    String title,
+    String about,
+    Set<String> repositories,
+    @Nullable Table numbers,
+    String whyUnknown,
+    String instruction,
+    String yaml) {}

@@ -1,0 +1,89 @@
+package dev.hookline.reports.setup;
+
+import com.fasterxml.jackson.databind.node.DoubleNode;
+import com.fasterxml.jackson.databind.node.NullNode;
+import dev.hookline.facts.row.ChangeFact;
+import dev.hookline.facts.row.DeploymentFact;
+import dev.hookline.facts.row.Fact;
+import dev.hookline.facts.row.IncidentFact;
+import dev.hookline.reports.panel.Cell;
+import dev.hookline.reports.panel.PanelFilter;
+import dev.hookline.schema.Unit;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/** Adds up facts that are not stored, as internal_dora_metrics does with stored ones. */
+final class Tally implements Consumer<Fact> {
+  static final List<String> TITLES =
+      List.of(
+          "Deployments",
+          "Changes delivered",
+          "Median lead time",
+          "Incidents",
+          "Failed deployments",
+          "Median recovery time");
+
+  private static final Cell UNKNOWN = new Cell(NullNode.instance, "–");
+
+  private final PanelFilter filter;
+  private final LongStream.Builder leadSeconds = LongStream.builder();
+  private final LongStream.Builder recoverySeconds = LongStream.builder();
+  private int deployments;
+  private int failed;
+  private int incidents;
+
+  Tally(PanelFilter filter) {
+    this.filter = filter;
+  }
+
+  @Override
+  public void accept(Fact fact) {
+    if (fact instanceof DeploymentFact one && one.counted() && isInRange(one.succeededAt())) {
+      deployments++;
+      failed += one.failed() ? 1 : 0;
+      add(recoverySeconds, one.recoverySeconds());
+    } else if (fact instanceof ChangeFact one
+        && one.counted()
+        && isInRange(Objects.requireNonNullElse(one.deployedAt(), one.mergedAt()))) {
+      add(leadSeconds, one.leadSeconds());
+    } else if (fact instanceof IncidentFact one && isInRange(one.openedAt())) {
+      incidents++;
+    }
+  }
+
+  /** Returns a cell for each of {@link #TITLES}. Call it once, after the last fact. */
+  List<Cell> cells() {
+    long[] leads = leadSeconds.build().sorted().toArray();
+    return List.of(
+        cell(deployments, Unit.NUMBER),
+        cell(leads.length, Unit.NUMBER),
+        median(leads),
+        cell(incidents, Unit.NUMBER),
+        // Without any sign of failures, 0 would claim too much.
+        failed + incidents == 0 || deployments == 0 ? UNKNOWN : cell(failed, Unit.NUMBER),
+        median(recoverySeconds.build().sorted().toArray()));
+  }
+
+  private boolean isInRange(@Nullable Instant at) {
+    return at != null && !at.isBefore(filter.from()) && at.isBefore(filter.to());
+  }
+
+  private static void add(LongStream.Builder values, @Nullable Long value) {
+    if (value != null) {
+      values.add(value);
+    }
+  }
+
+  private static Cell median(long[] sorted) {
+    int n = sorted.length;
+    return n == 0 ? UNKNOWN : cell((sorted[(n - 1) / 2] + sorted[n / 2]) / 2.0, Unit.SECONDS);
+  }
+
+  private static Cell cell(double value, Unit unit) {
+    return new Cell(DoubleNode.valueOf(value), Cell.number(value, unit));
+  }
+}

@@ -1,0 +1,5 @@
+/** Finds what an organisation's numbers lack, for the page Setup and {@code catalog suggest}. */
+@NullMarked
+package dev.hookline.reports.setup;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,109 @@
+package dev.hookline.reports.trace;
+
+import java.time.DayOfWeek;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
+import java.time.temporal.TemporalAdjusters;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** A linear axis from {@code from} at position 0 to the later {@code to} at position 1. */
+record TimeAxis(Instant from, Instant to, ZoneId zone) {
+  /** On a longer axis a weekend is a few pixels wide. */
+  private static final Duration MAX_SHADED = Duration.ofDays(200);
+
+  private static final int MAX_TICKS = 10;
+
+  private record Interval(int amount, ChronoUnit unit, String pattern) {
+    Duration length() {
+      return unit.getDuration().multipliedBy(amount);
+    }
+  }
+
+  private static final List<Interval> INTERVALS =
+      List.of(
+          new Interval(1, ChronoUnit.MINUTES, "HH:mm"),
+          new Interval(5, ChronoUnit.MINUTES, "HH:mm"),
+          new Interval(15, ChronoUnit.MINUTES, "HH:mm"),
+          new Interval(30, ChronoUnit.MINUTES, "HH:mm"),
+          new Interval(1, ChronoUnit.HOURS, "HH:mm"),
+          new Interval(3, ChronoUnit.HOURS, "HH:mm"),
+          new Interval(6, ChronoUnit.HOURS, "HH:mm"),
+          new Interval(12, ChronoUnit.HOURS, "HH:mm"),
+          new Interval(1, ChronoUnit.DAYS, "EEE d"),
+          new Interval(2, ChronoUnit.DAYS, "EEE d"),
+          new Interval(1, ChronoUnit.WEEKS, "d MMM"),
+          new Interval(2, ChronoUnit.WEEKS, "d MMM"),
+          new Interval(1, ChronoUnit.MONTHS, "MMM"),
+          new Interval(3, ChronoUnit.MONTHS, "MMM yyyy"),
+          new Interval(1, ChronoUnit.YEARS, "yyyy"),
+          new Interval(5, ChronoUnit.YEARS, "yyyy"),
+          new Interval(50, ChronoUnit.YEARS, "yyyy"));
+
+  /** Returns the position of a time, which is 0 or 1 for one outside. */
+  double position(Instant time) {
+    double share = (double) Duration.between(from, time).toMillis() / length().toMillis();
+    return Math.round(Math.max(0, Math.min(1, share)) * 1e5) / 1e5;
+  }
+
+  boolean shadesWeekends() {
+    return length().compareTo(MAX_SHADED) <= 0;
+  }
+
+  /** Returns each Saturday and Sunday on the axis as one range; none if they are not shaded. */
+  List<Timeline.Range> weekends() {
+    List<Timeline.Range> weekends = new ArrayList<>();
+    LocalDate saturday =
+        LocalDate.ofInstant(from, zone).with(TemporalAdjusters.previousOrSame(DayOfWeek.SATURDAY));
+    for (; shadesWeekends() && startOf(saturday).isBefore(to); saturday = saturday.plusWeeks(1)) {
+      Instant monday = startOf(saturday.plusDays(2));
+      if (monday.isAfter(from)) {
+        weekends.add(new Timeline.Range(position(startOf(saturday)), position(monday)));
+      }
+    }
+    return weekends;
+  }
+
+  /** Returns labels at round local times. Between hours, midnight has the name of its day. */
+  List<Timeline.Tick> ticks() {
+    Interval interval =
+        INTERVALS.stream()
+            .filter(one -> one.length().multipliedBy(MAX_TICKS).compareTo(length()) >= 0)
+            .findFirst()
+            .orElse(INTERVALS.get(INTERVALS.size() - 1));
+    LocalDate day = LocalDate.ofInstant(from, zone);
+    LocalDateTime at =
+        (switch (interval.unit) {
+              case WEEKS -> day.with(DayOfWeek.MONDAY);
+              case MONTHS, YEARS -> day.withDayOfYear(1);
+              default -> day;
+            })
+            .atStartOfDay();
+    List<Timeline.Tick> ticks = new ArrayList<>();
+    for (; at.atZone(zone).toInstant().isBefore(to); at = at.plus(interval.amount, interval.unit)) {
+      Instant time = at.atZone(zone).toInstant();
+      boolean isNewDay = interval.unit.isTimeBased() && at.toLocalTime().toSecondOfDay() == 0;
+      if (!time.isBefore(from)) {
+        String pattern = isNewDay ? "EEE d" : interval.pattern;
+        ticks.add(
+            new Timeline.Tick(
+                position(time), DateTimeFormatter.ofPattern(pattern, Locale.US).format(at)));
+      }
+    }
+    return ticks;
+  }
+
+  private Instant startOf(LocalDate day) {
+    return day.atStartOfDay(zone).toInstant();
+  }
+
+  private Duration length() {
+    return Duration.between(from, to);
+  }
+}

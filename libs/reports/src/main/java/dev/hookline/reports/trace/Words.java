@@ -1,0 +1,97 @@
+package dev.hookline.reports.trace;
+
+import dev.hookline.clients.Numbers;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** Puts times, names and reasons into words, for a reader in one time zone. */
+record Words(ZoneId zone, Instant now) {
+  private static final DateTimeFormatter THIS_YEAR =
+      DateTimeFormatter.ofPattern("EEE d MMM, HH:mm", Locale.US);
+  private static final DateTimeFormatter OTHER_YEAR =
+      DateTimeFormatter.ofPattern("EEE d MMM yyyy, HH:mm", Locale.US);
+  private static final Pattern GENERATED_ID =
+      Pattern.compile("(?i)[0-9a-f]{8}-[0-9a-f]{4}-|[0-9a-f]{16}");
+  private static final int MAX_NAMES = 3;
+
+  /** The values of {@code why_not} that do not explain themselves. */
+  private static final Map<String, String> REASONS =
+      Map.of(
+          "promotion", "it moves merged changes to another branch",
+          "backport", "it is a backport, and its original counts",
+          "bot", "a bot made it",
+          "change of manifests", "it changes a GitOps repository",
+          "in no service's paths", "its files are in no service's paths",
+          "before the first deployment", "an unreported deployment probably shipped it",
+          "draft", "it is a draft",
+          "same rollout", "an earlier deployment of the same rollout counts",
+          "project has no service", "the catalog ties its project to no deployed service");
+
+  String time(Instant time) {
+    ZonedDateTime local = time.atZone(zone);
+    return (local.getYear() == now.atZone(zone).getYear() ? THIS_YEAR : OTHER_YEAR).format(local);
+  }
+
+  static long seconds(Instant from, Instant to) {
+    return Math.max(0, to.getEpochSecond() - from.getEpochSecond());
+  }
+
+  static String duration(Instant from, Instant to) {
+    return Numbers.duration((double) seconds(from, to));
+  }
+
+  static String count(long number, String noun) {
+    return Numbers.count((double) number) + " " + noun + (number == 1 ? "" : "s");
+  }
+
+  /** Returns such as "a, b and c", or "a, b, c and 9 more". */
+  static String names(List<String> names) {
+    int last = Math.min(names.size() - 1, MAX_NAMES);
+    if (last < 1) {
+      return String.join("", names);
+    }
+    return String.join(", ", names.subList(0, last))
+        + " and "
+        + (names.size() > last + 1 ? (names.size() - last) + " more" : names.get(last));
+  }
+
+  /** Says whether the metrics count a row, and why not. */
+  static String counted(Row row) {
+    String reason = row.text("why_not");
+    return row.is("counted") ? "Counted" : "Not counted: " + REASONS.getOrDefault(reason, reason);
+  }
+
+  static String changeName(Row change) {
+    return change.text("repo_name")
+        + (change.number("number") == null
+            ? "@" + shortSha(change.text("id"))
+            : "#" + change.text("number"));
+  }
+
+  /** An incident of the API has only its sender's id, which may be a UUID. */
+  static String incidentName(Row incident) {
+    String key = incident.text("issue_key");
+    return key.isEmpty() || GENERATED_ID.matcher(key).find() ? "Incident" : key;
+  }
+
+  static String incidentTitle(Row incident) {
+    String name = incidentName(incident);
+    return name.equals("Incident") ? name : "Incident " + name;
+  }
+
+  static String shortSha(String sha) {
+    return sha.substring(0, Math.min(7, sha.length()));
+  }
+
+  /** Returns a row's URL at the provider, or nothing if that is no HTTP URL. */
+  static String url(Row row) {
+    String url = row.text("url");
+    return url.startsWith("https://") || url.startsWith("http://") ? url : "";
+  }
+}
