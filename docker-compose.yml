@@ -6,7 +6,7 @@
 #
 # The web page is at http://127.0.0.1:8083.
 # It listens on loopback. The webhook secrets are public: .env.example shows how to set your own in .env.
-# docs/guides/containers.md describes the rest.
+# docs/install/compose.md describes the rest.
 
 x-logging: &logging
   driver: json-file

@@ -1,5 +1,5 @@
 # What counts in the numbers of an organisation. Apply it with: ./hookline catalog apply conf/catalog.yaml
-# Each part is optional. docs/guides/catalog.md has the defaults.
+# Each part is optional. docs/connect/catalog.md has the defaults.
 organisation: acme
 
 # Where its weekends are, for alerts and timelines. Without this part: UTC.

@@ -17,7 +17,7 @@ clickhouse:
   jobPassword: "${HOOKLINE_JOB_PASSWORD:-}"
   migrationUser: "${HOOKLINE_MIGRATION_USER:-}"
   migrationPassword: "${HOOKLINE_MIGRATION_PASSWORD:-}"
-  # for replicated tables: docs/guides/replicated-clickhouse.md
+  # for replicated tables: docs/install/servers.md#replicated-clickhouse
   cluster: "${HOOKLINE_CLICKHOUSE_CLUSTER:-}"
 # with the profile outbox: postgresql://127.0.0.1:5432/hookline
 outbox:
@@ -28,7 +28,7 @@ backup:
   to: "${HOOKLINE_BACKUP_TO:-/var/lib/clickhouse/user_files/backups}"
   accessKeyId: "${HOOKLINE_BACKUP_ACCESS_KEY_ID:-}"
   secretAccessKey: "${HOOKLINE_BACKUP_SECRET_ACCESS_KEY:-}"
-# The key and the list of erasures (docs/guides/personal-data.md). Worker and commands need the same key.
+# The key and the list of erasures (docs/operate/personal-data.md). Worker and commands need the same key.
 erasure:
   directory: "${HOOKLINE_ERASURE_DIR:-}"
   key: "${HOOKLINE_ERASURE_KEY:-}"

@@ -6,7 +6,7 @@ publishedOn: "${HOOKLINE_CONSOLE_PUBLISHED_ON:-}"
 allowedHosts: ["${HOOKLINE_CONSOLE_NAME:-localhost}"]
 # at least 16 characters; beyond loopback, this or signOn is required
 password: "${HOOKLINE_CONSOLE_PASSWORD:-}"
-# docs/guides/sign-on.md
+# docs/install/access.md#sign-on
 #signOn: {proxies: [127.0.0.1], peopleGroup: hookline-people}
 # visible: show logins and payloads
 people: "${HOOKLINE_PEOPLE:-hidden}"

@@ -9,5 +9,5 @@ clickhouse:
   # directory for blocks whose data ClickHouse rejects
   rejectedBlocksDirectory: "${HOOKLINE_REJECTED_BLOCKS_DIR:-}"
 windows:
-  # 'off' records no hourly activity per person (docs/guides/retention.md)
+  # 'off' records no hourly activity per person (docs/operate/personal-data.md#store-less)
   hourlyActivity: "${HOOKLINE_HOURLY_ACTIVITY:-on}"

@@ -1,4 +1,4 @@
-# The worker's settings (docs/guides/worker.md).
+# The worker's settings (docs/operate/operations.md#the-worker).
 # It keeps the facts current and audits new events, which needs the writer's password.
 # With an outbox it runs the rules in rules/ and sends their messages.
 # With a token in apis.yaml it requests missed deliveries from GitHub.
@@ -14,12 +14,12 @@ clickhouse:
   analystPassword: "${HOOKLINE_ANALYST_PASSWORD}"
   auditorPassword: "${HOOKLINE_AUDITOR_PASSWORD:-}"
   writerPassword: "${HOOKLINE_WRITER_PASSWORD:-}"
-# The key and the list of erasures (docs/guides/personal-data.md). Worker and commands need the same key.
+# The key and the list of erasures (docs/operate/personal-data.md). Worker and commands need the same key.
 erasure:
   directory: "${HOOKLINE_ERASURE_DIR:-}"
   key: "${HOOKLINE_ERASURE_KEY:-}"
 flink: "${HOOKLINE_FLINK:-http://127.0.0.1:8082}"
-# Deletes payloads after this time, such as 90d. Empty keeps them (docs/guides/retention.md).
+# Deletes payloads after this time, such as 90d. Empty keeps them (docs/operate/personal-data.md#store-less).
 payloadRetention: "${HOOKLINE_PAYLOAD_RETENTION:-}"
 backup:
   to: "${HOOKLINE_BACKUP_TO:-}"
@@ -27,7 +27,7 @@ backup:
   secretAccessKey: "${HOOKLINE_BACKUP_SECRET_ACCESS_KEY:-}"
   # such as 1d; without it the worker makes no backups
   interval: "${HOOKLINE_BACKUP_INTERVAL:-}"
-# What `hookline connect` has stored (docs/guides/connect.md). The worker imports and reconciles each GitHub in it.
+# What `hookline connect` has stored (docs/connect/providers.md). The worker imports and reconciles each GitHub in it.
 connections: "${HOOKLINE_CONNECTIONS:-}"
 imports:
   gateway: "${HOOKLINE_GATEWAY:-http://127.0.0.1:8080}"

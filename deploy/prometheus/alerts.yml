@@ -36,14 +36,14 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: ClickHouse keeps rejecting a block of rows, so no new event is counted.
-          runbook: Run 'hookline status' for the block and the error. Then follow docs/guides/rejected-blocks.md.
+          runbook: Run 'hookline status' for the block and the error. Then follow docs/operate/troubleshooting.md#clickhouse-rejects-a-block.
 
       - alert: HooklineBlocksSkipped
         expr: hookline_pipeline_skipped_blocks > 0
         labels: {severity: warning}
         annotations:
           summary: The rows of skipped blocks are missing in ClickHouse.
-          runbook: Insert the blocks and delete their files, as docs/guides/rejected-blocks.md says.
+          runbook: Insert the blocks and delete their files, as docs/operate/troubleshooting.md#clickhouse-rejects-a-block says.
 
       - alert: HooklineDataBehind
         expr: hookline_pipeline_lag_records > 10000 or hookline_pipeline_facts_age_seconds > 180
@@ -69,14 +69,14 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: No audit shows that the data is complete.
-          runbook: Run 'hookline status', check the worker's task audit, and follow docs/guides/continuous-audit.md.
+          runbook: Run 'hookline status', check the worker's task audit, and follow docs/operate/monitoring.md#the-continuous-audit.
 
       - alert: HooklineAuditFailed
         expr: hookline_pipeline_audit_ok == 0 unless hookline_pipeline_audit_lost > 0
         labels: {severity: critical}
         annotations:
           summary: The last audit found differences between Kafka and ClickHouse.
-          runbook: Run 'hookline audit' and follow "The audit fails" in docs/guides/operations.md.
+          runbook: Run 'hookline audit' and follow docs/reference/audit.md#if-the-audit-fails.
 
       - alert: HooklineBackupOld
         expr: hookline_worker_backup_interval_seconds unless hookline_worker_backup_age_seconds <= 2 * hookline_worker_backup_interval_seconds
@@ -84,7 +84,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: The newest backup is older than two intervals, or there is none.
-          runbook: Run 'hookline backup', which shows the error. See docs/guides/backup.md.
+          runbook: Run 'hookline backup', which shows the error. See docs/operate/backup.md.
 
       - alert: HooklineMessagesStuck
         expr: hookline_outbox_failed > 0 or hookline_outbox_oldest_pending_seconds > 900 or hookline_outbox_rule{state=~"broken|waiting"}

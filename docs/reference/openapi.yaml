@@ -2,7 +2,7 @@ openapi: 3.1.0
 info:
   title: Hookline's deployment and incident API
   version: "1"
-  description: Explained in docs/guides/api.md. A null counts as absent. A text must not be blank.
+  description: Explained in docs/connect/api.md. A null counts as absent. A text must not be blank.
 security: [{token: []}]
 paths:
   /api/{org}/deployments:

@@ -1,4 +1,4 @@
-# docs/guides/kubernetes.md describes the installation. No value holds a password: they are in Secrets that you create.
+# docs/install/kubernetes.md describes the installation. No value holds a password: they are in Secrets that you create.
 # Each `settings` is merged over the file that the chart writes for that process (docs/reference/configuration.md).
 
 image:
@@ -45,7 +45,7 @@ s3:
   # for another S3 than Amazon's, such as http://minio:9000; it is used with path-style access
   endpoint: ""
 
-# docs/guides/backup.md
+# docs/operate/backup.md
 backup:
   # an http(s) URL of S3, or a folder of the ClickHouse server
   to: ""
@@ -114,7 +114,7 @@ worker:
 console:
   # Behind an Ingress: {allowedHosts: [hookline.example.org]}
   settings: {}
-  # further containers of the pod, such as the proxy for sign-on (docs/guides/sign-on.md). The Service gets their `ports`.
+  # further containers of the pod, such as the proxy for sign-on (docs/install/access.md#sign-on). The Service gets their `ports`.
   sidecars: []
   # The heap has 256 MiB.
   resources:

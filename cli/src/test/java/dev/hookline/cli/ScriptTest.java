@@ -344,7 +344,7 @@ class ScriptTest {
     Files.delete(bin.resolve("uname"));
     program("uname", "if [ \"$1\" = -s ]; then echo Darwin; else echo arm64; fi\n");
     assertMissing(
-        run(script("up")), "Darwin-arm64: run the parts as containers (docs/guides/containers.md)");
+        run(script("up")), "Darwin-arm64: run the parts as containers (docs/install/compose.md)");
   }
 
   @Test

@@ -156,7 +156,7 @@ public final class Migrator {
             String.format(
                 "the database %s was migrated by a newer release: it has migration %d (%s), which"
                     + " this release lacks. Nothing was changed. Start the newer release, or see"
-                    + " 'Go back' in docs/guides/upgrade.md",
+                    + " 'Go back' in docs/operate/upgrade.md",
                 settings.database(), entry.version(), entry.name()));
       }
       if (!entry.checksum().equals(file.checksum())) {

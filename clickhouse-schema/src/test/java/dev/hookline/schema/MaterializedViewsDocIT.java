@@ -21,15 +21,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/**
- * Runs the commands of docs/guides/materialized-views.md and compares their output with the page.
- */
+/** Runs the commands of docs/read/materialized-views.md and compares their output with the page. */
 class MaterializedViewsDocIT {
 
   @RegisterExtension
   static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
-  private static final String PAGE = Page.read("guides/materialized-views.md");
+  private static final String PAGE = Page.read("read/materialized-views.md");
 
   /** A block of commands, and the block of output after it where there is one. */
   private static final Pattern STEP =

@@ -76,7 +76,7 @@ class RecountComparisonIT extends RecountedTables {
   @Test
   void theDocumentedDeletionLeavesNoHourAndNoDifference() {
     insertConsistentHours();
-    String page = Page.read("guides/retention.md");
+    String page = Page.read("operate/personal-data.md");
     int start = page.indexOf("ALTER TABLE", page.indexOf("## Switch off hourly activity"));
     String statements = page.substring(start, page.indexOf(";\n```", start));
     for (String statement : statements.split(";", -1)) {

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The Helm chart on the cluster of KUBECONFIG. It runs only by {@code ./hookline test
- * --kubernetes}; docs/guides/kubernetes.md lists what it needs. The logs stay in {@code
+ * --kubernetes}; docs/install/kubernetes.md lists what it needs. The logs stay in {@code
  * target/kubernetes}.
  */
 @EnabledIfSystemProperty(
@@ -174,7 +174,7 @@ class KubernetesIT {
     report("an upgrade has failed");
   }
 
-  /** Follows docs/guides/kubernetes-operations.md. */
+  /** Follows docs/install/kubernetes.md#operations. */
   private void recoverAStoppedJob() {
     flink.stopWithSavepoint(Duration.ofSeconds(30));
     awaitJobManagerExit("Flink has forgotten its checkpoints");
@@ -323,7 +323,7 @@ class KubernetesIT {
   private static String variable(String name, String pattern, String meaning) {
     String value = System.getenv().getOrDefault(name, "");
     assertThat(value)
-        .as("set %s to %s; see docs/guides/kubernetes.md", name, meaning)
+        .as("set %s to %s; see docs/install/kubernetes.md", name, meaning)
         .matches(pattern);
     return value;
   }

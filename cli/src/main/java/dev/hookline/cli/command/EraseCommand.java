@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
     footer = {
       "",
       "It first shows what it would replace. The person's work stays in the teams' numbers."
-          + " An erasure cannot be undone. See docs/guides/personal-data.md.",
+          + " An erasure cannot be undone. See docs/operate/personal-data.md.",
       "Exit code 0: erased; 1: not confirmed, nothing has changed; 2: incomplete, run it again."
     },
     mixinStandardHelpOptions = true)

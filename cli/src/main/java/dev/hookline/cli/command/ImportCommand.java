@@ -49,7 +49,7 @@ import picocli.CommandLine.Parameters;
         "Read history from GitHub, Jira or a clone, and send the events that are missing.",
     footer = {
       "",
-      "It can be killed and repeated: nothing is counted twice. See docs/guides/import.md.",
+      "It can be killed and repeated: nothing is counted twice. See docs/connect/import.md.",
       "Exit code 1 if a step or an object was skipped."
     },
     subcommands = ImportGitCommand.class,

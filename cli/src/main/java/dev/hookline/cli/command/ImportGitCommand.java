@@ -35,7 +35,7 @@ import picocli.CommandLine.Parameters;
     description = "Send the commits and tags of a clone, for lead time and deployment frequency.",
     footer = {
       "",
-      "It can be killed and repeated: nothing is counted twice. See docs/guides/import-git.md."
+      "It can be killed and repeated: nothing is counted twice. See docs/connect/import.md#import-a-clone."
     },
     mixinStandardHelpOptions = true)
 public final class ImportGitCommand implements Callable<Integer> {
@@ -160,7 +160,7 @@ public final class ImportGitCommand implements Callable<Integer> {
       terminal.print(
           "The clone has no tags, and so shows no deployments. Run 'git fetch --tags', or tag each"
               + " release (git tag -a v1.0.0 COMMIT), and run this again. Or report deployments to"
-              + " the API (docs/guides/api.md).");
+              + " the API (docs/connect/api.md).");
     } else if (result.lightweightTags() > 0) {
       terminal.log(
           "warning: lightweight tags (%s) get their commit's time; 'git tag -a' records its own"

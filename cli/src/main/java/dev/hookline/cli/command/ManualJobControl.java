@@ -29,7 +29,7 @@ record ManualJobControl(
   @Override
   public void stop() throws InterruptedException {
     print.accept(
-        "Stop the job now, and keep it stopped. docs/guides/recover.md has the commands for Docker"
+        "Stop the job now, and keep it stopped. docs/operate/backup.md#recover has the commands for Docker"
             + " and Kubernetes. This command continues a minute later.");
     long[] lastSeen = {sleeper.nanoTime()};
     await(

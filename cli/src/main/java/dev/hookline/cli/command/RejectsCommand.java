@@ -29,7 +29,10 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "rejects",
     description = "List, show, replay or drop the events that the job has rejected.",
-    footer = {"", "docs/guides/rejects.md lists the action for each reason."},
+    footer = {
+      "",
+      "docs/operate/troubleshooting.md#rejected-events lists the action for each reason."
+    },
     mixinStandardHelpOptions = true)
 public final class RejectsCommand {
 

@@ -27,7 +27,10 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "where",
     description = "Say whether the changes of an issue are live, and where they waited.",
-    footer = {"", "The exit code is 1 if nothing matches. docs/guides/search.md has examples."},
+    footer = {
+      "",
+      "The exit code is 1 if nothing matches. docs/read/web-page.md#search has examples."
+    },
     mixinStandardHelpOptions = true)
 public final class WhereCommand implements Callable<Integer> {
 

@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 @Command(
     name = "connect",
     description = "Connect GitHub, GitLab, Jira, PagerDuty, the deployment API or git.",
-    footer = {"", "Each can be run again. See docs/guides/connect.md."},
+    footer = {"", "Each can be run again. See docs/connect/providers.md."},
     synopsisSubcommandLabel = "SOURCE",
     subcommands = {
       ConnectGitHubCommand.class,

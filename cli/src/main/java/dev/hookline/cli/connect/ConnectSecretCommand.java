@@ -151,7 +151,7 @@ abstract class ConnectSecretCommand implements Callable<Integer> {
             Secret   {secret}
             Events   issue created, updated and deleted; comment created
             Leave "Exclude body" off.
-          'hookline import jira --org {org}' reads the history (docs/guides/import.md).
+          'hookline import jira --org {org}' reads the history (docs/connect/import.md).
           """);
     }
   }
@@ -209,7 +209,7 @@ abstract class ConnectSecretCommand implements Callable<Integer> {
           "api",
           """
           Keep this token as a secret of your pipeline: {secret}
-          Report each deployment (docs/guides/api.md):
+          Report each deployment (docs/connect/api.md):
             curl --fail-with-body --retry 5 {url}/api/{org}/deployments \\
               -H "Authorization: Bearer $TOKEN" -H 'Content-Type: application/json' \\
               -d '{"id": "build-812", "service": "orders", "commit": "3f9c2ab"}'
@@ -225,7 +225,7 @@ abstract class ConnectSecretCommand implements Callable<Integer> {
           "git",
           """
           Import a clone: hookline import git DIR --org {org}
-          In a CI job (docs/guides/import-git.md):
+          In a CI job (docs/connect/import.md#import-a-clone):
             export HOOKLINE_GIT_SECRET={secret}
             hookline import git . --org {org} --branch main --gateway {url}
           """);

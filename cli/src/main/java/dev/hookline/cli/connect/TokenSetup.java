@@ -31,7 +31,7 @@ record TokenSetup(Connection connection, URI api, String owner) {
         new GitHubApi(github, owner, Sleeper.SYSTEM, terminal::log).repositories().size();
     if (repositories == 0) {
       throw HooklineException.error(
-          "the token sees no repository of " + owner + "; see docs/guides/import.md#access");
+          "the token sees no repository of " + owner + "; see docs/connect/import.md#access");
     }
     terminal.print("The token sees " + repositories + " repositories of " + owner + ".");
     List<Secret> stored = connection.secrets();

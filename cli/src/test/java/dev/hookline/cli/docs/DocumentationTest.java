@@ -1,5 +1,6 @@
 package dev.hookline.cli.docs;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.testsupport.docs.Checkout;
@@ -7,33 +8,60 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** Checks that the documents' links and test names exist. */
+/** Checks that the pages, headings and tests exist that the documents and the product name. */
 class DocumentationTest {
 
   private static final Path ROOT = Path.of(System.getProperty("hookline.root"));
-  private static final Pattern LINK = Pattern.compile("]\\(([^)#\\s]+)(#[^)]*)?\\)");
+  private static final Pattern LINK = Pattern.compile("]\\(([^)#\\s]*)(?:#([^)]*))?\\)");
+  private static final Pattern MENTION =
+      Pattern.compile("\\b(docs/[\\w-]+/[\\w-]+\\.\\w+)(?:#([\\w-]+))?");
+  private static final Pattern CODE_BLOCK = Pattern.compile("(?s)```.*?```");
+  private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
   private static final Pattern TEST_NAME = Pattern.compile("`(\\w+(?:Test|IT|Contract))\\.(\\w+)`");
 
   @Test
-  void everyRelativeLinkLeadsToAFile() throws IOException {
+  void everyRelativeLinkLeadsToAFileAndItsHeading() throws IOException {
     List<String> broken = new ArrayList<>();
     for (Path document : documents()) {
       Matcher link = LINK.matcher(Files.readString(document));
       while (link.find()) {
-        String target = link.group(1);
-        if (!target.contains("://") && !Files.exists(document.resolveSibling(target))) {
-          broken.add(ROOT.relativize(document) + " → " + target);
+        String file = link.group(1);
+        if (!file.contains("://")
+            && !exists(file.isEmpty() ? document : document.resolveSibling(file), link.group(2))) {
+          broken.add(ROOT.relativize(document) + " → " + link.group());
         }
       }
     }
+    assertThat(broken).isEmpty();
+  }
+
+  @Test
+  void everyPageThatTheProductNamesExistsWithItsHeading() throws IOException {
+    List<String> broken = new ArrayList<>();
+    int mentions = 0;
+    for (Path file : productFiles()) {
+      // Latin-1 decodes any bytes, also those of an image.
+      Matcher mention = MENTION.matcher(Files.readString(file, ISO_8859_1));
+      while (mention.find()) {
+        mentions++;
+        if (!exists(ROOT.resolve(mention.group(1)), mention.group(2))) {
+          broken.add(ROOT.relativize(file) + " → " + mention.group());
+        }
+      }
+    }
+    assertThat(mentions).as("mentions of a page").isGreaterThan(50);
     assertThat(broken).isEmpty();
   }
 
@@ -56,6 +84,48 @@ class DocumentationTest {
     assertThat(missing).isEmpty();
   }
 
+  /** Tells whether the file exists, and has a heading with this anchor if there is one. */
+  private static boolean exists(Path file, @Nullable String anchor) throws IOException {
+    return Files.exists(file) && (anchor == null || anchors(file).contains(anchor));
+  }
+
+  /** Returns the anchors that GitHub gives to the headings of a page. */
+  private static Set<String> anchors(Path page) throws IOException {
+    Set<String> anchors = new HashSet<>();
+    Matcher heading = HEADING.matcher(CODE_BLOCK.matcher(Files.readString(page)).replaceAll(""));
+    while (heading.find()) {
+      String slug =
+          heading.group(1).toLowerCase(Locale.ROOT).replaceAll("[^\\w -]", "").replace(' ', '-');
+      String anchor = slug;
+      for (int repeat = 1; !anchors.add(anchor); repeat++) {
+        anchor = slug + "-" + repeat;
+      }
+    }
+    return anchors;
+  }
+
+  /** Lists the main sources, the shipped settings, the deployment files and the scripts. */
+  private static List<Path> productFiles() throws IOException {
+    List<Path> files = new ArrayList<>(Checkout.filesOfAllModules("src/main"));
+    for (String start :
+        List.of(
+            "conf",
+            "deploy",
+            "standalone/archive",
+            "dev/checkout-commands",
+            "docs/reference/openapi.yaml",
+            "docker-compose.yml",
+            ".env.example",
+            "hookline")) {
+      try (Stream<Path> tree = Files.walk(ROOT.resolve(start))) {
+        tree.filter(Files::isRegularFile).forEach(files::add);
+      }
+    }
+    // The migrations of 0.1.0 cannot change, so they name the pages of that release.
+    files.removeIf(file -> file.getFileName().toString().matches("V0(06|09|13)__.*\\.sql"));
+    return files;
+  }
+
   /** In the class itself or in the contract that it extends. */
   private static boolean hasTest(Map<String, String> tests, String type, String method) {
     String source = tests.getOrDefault(type, "");
@@ -72,6 +142,8 @@ class DocumentationTest {
           .filter(path -> path.getFileName().toString().endsWith(".md"))
           .forEach(documents::add);
     }
+    documents.add(ROOT.resolve("dev/releases/README.md"));
+    documents.add(ROOT.resolve("dev/stand-in-images/README.md"));
     documents.add(ROOT.resolve("sink-clickhouse/README.md"));
     documents.add(ROOT.resolve("sink-clickhouse/example/README.md"));
     assertThat(documents).as("documents under " + ROOT).isNotEmpty();

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 /**
- * The topics that docs/guides/containers.md tells an administrator to create are those of the code.
+ * The topics that docs/install/servers.md tells an administrator to create are those of the code.
  */
 class TopicsDocTest {
 
@@ -17,7 +17,7 @@ class TopicsDocTest {
   void thePageHasTheTopicsOfTheContract() throws IOException {
     assertThat(
             Files.readString(
-                Path.of(System.getProperty("hookline.root"), "docs/guides/containers.md")))
+                Path.of(System.getProperty("hookline.root"), "docs/install/servers.md")))
         .contains(
             "| | `" + Topics.WEBHOOK_EVENTS + "` | `" + Topics.WEBHOOK_EVENTS_DLQ + "` |\n",
             "| partitions | %1$d | %1$d |\n".formatted(Topics.DEFAULT_PARTITIONS),

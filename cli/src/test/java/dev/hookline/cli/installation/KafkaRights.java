@@ -23,7 +23,7 @@ import org.apache.kafka.common.resource.Resource;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 
-/** The rights on Kafka that docs/guides/containers.md lists for each component. */
+/** The rights on Kafka that docs/install/servers.md lists for each component. */
 final class KafkaRights {
 
   private static final String HEAD = "| who | operations |\n| --- | --- |\n";
@@ -42,7 +42,7 @@ final class KafkaRights {
    */
   static Map<String, List<AclBinding>> fromDocs() throws IOException {
     String page =
-        Files.readString(Path.of(System.getProperty("hookline.root"), "docs/guides/containers.md"));
+        Files.readString(Path.of(System.getProperty("hookline.root"), "docs/install/servers.md"));
     assertThat(page).contains(HEAD);
     Map<String, List<AclBinding>> rights = new TreeMap<>();
     page.substring(page.indexOf(HEAD) + HEAD.length())

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The clients on a broker with passwords, where each user has only the rights that
- * docs/guides/containers.md lists.
+ * docs/install/servers.md lists.
  */
 class SaslKafkaIT {
 

@@ -8,7 +8,7 @@ import java.util.List;
 /** Compares the setting {@code clickhouse.cluster} with the server and the database. */
 public final class ClusterCheck {
 
-  private static final String GUIDE = "docs/guides/replicated-clickhouse.md";
+  private static final String GUIDE = "docs/install/servers.md#replicated-clickhouse";
 
   private final MigrationClient client;
   private final String database;

@@ -121,10 +121,10 @@ class ProvidersTest {
   @MethodSource("all")
   void hasASectionWithItsUrlInTheDocs(Provider provider) throws IOException {
     Path page =
-        Path.of(System.getProperty("hookline.root", "..")).resolve("docs/guides/webhooks.md");
+        Path.of(System.getProperty("hookline.root", "..")).resolve("docs/connect/webhooks.md");
 
     assertThat(List.of(Files.readString(page).split("\n## ")))
-        .as("docs/guides/webhooks.md needs a section that says how to set up %s", provider.name())
+        .as("docs/connect/webhooks.md needs a section that says how to set up %s", provider.name())
         .filteredOn(section -> !section.startsWith("#"))
         .anyMatch(
             section ->

@@ -15,8 +15,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A rule's file: lines of {@code -- key: value}, then one SELECT. docs/guides/rules.md describes
- * it.
+ * A rule's file: lines of {@code -- key: value}, then one SELECT. docs/read/alerts.md#write-a-rule
+ * describes it.
  */
 public final class Rule {
   /** The outbox keeps ids much longer. */

@@ -45,7 +45,7 @@ final class ErasureStore {
     if (directory.isEmpty()) {
       throw HooklineException.error(
           "the installation file has no erasure.directory, so a restored backup would forget this"
-              + " erasure: set it; see docs/guides/personal-data.md");
+              + " erasure: set it; see docs/operate/personal-data.md");
     }
   }
 
@@ -79,7 +79,7 @@ final class ErasureStore {
     Optional<Key> key = secret().map(Key::new);
     String advice =
         "set erasure.directory to the directory of the first 'hookline erase', or erasure.key to"
-            + " the content of its file 'key'; see docs/guides/personal-data.md";
+            + " the content of its file 'key'; see docs/operate/personal-data.md";
     if (key.isEmpty()) {
       throw HooklineException.error(
           "the key of the erasures is missing"

@@ -1,6 +1,6 @@
 /**
  * Replaces a person's logins, names and e-mail addresses by placeholders. {@link
- * dev.hookline.maintenance.erasure.Erasures} is the entry point, and docs/guides/personal-data.md
+ * dev.hookline.maintenance.erasure.Erasures} is the entry point, and docs/operate/personal-data.md
  * has the rules.
  */
 @NullMarked

@@ -35,6 +35,6 @@ class BackupConfigTest {
 
   @Test
   void theGuideListsEverySetting() throws IOException {
-    ConfigurationPage.assertDocuments("docs/guides/backup.md", "Settings", BackupConfig.class);
+    ConfigurationPage.assertDocuments("docs/operate/backup.md", "Settings", BackupConfig.class);
   }
 }

@@ -28,7 +28,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The API of docs/guides/api.md. Its secrets are bearer tokens (RFC 6750). The URL names the event
+ * The API of docs/connect/api.md. Its secrets are bearer tokens (RFC 6750). The URL names the event
  * type, and the event id is a hash of type and body.
  */
 public final class ApiProvider implements Provider {

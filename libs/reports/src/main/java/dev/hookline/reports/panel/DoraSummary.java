@@ -26,7 +26,7 @@ final class DoraSummary {
   private static final String GIT_NOTE =
       "Changes imported from git count from each commit's author date. A squash hides coding and"
           + " review time, so the real lead time may be longer. Its parts are not known. Connect"
-          + " GitHub or GitLab to measure them (docs/guides/connect.md).";
+          + " GitHub or GitLab to measure them (docs/connect/providers.md).";
 
   /** Data without which a metric has no value. */
   private enum Missing {
@@ -35,19 +35,19 @@ final class DoraSummary {
         "No production deployment is known for this time and filter. An import may still be"
             + " running: 'hookline logs worker' shows its progress. If there were"
             + " deployments, name their workflow, tags or releases under 'deployments' in the catalog"
-            + " (docs/guides/catalog.md). Or report them to the API (docs/guides/api.md)."
+            + " (docs/connect/catalog.md). Or report them to the API (docs/connect/api.md)."
             + " The page Setup and 'hookline catalog suggest' propose entries."),
     CHANGES(
         "no changes",
         "The deployments delivered no change that counts, so the lead time is unknown. A deployment"
-            + " needs its repository and commit (docs/guides/api.md), and the repository must send"
+            + " needs its repository and commit (docs/connect/api.md), and the repository must send"
             + " its pushes and pull requests. The column why_not of v_changes has each reason."),
     FAILURES(
         "no source of failures",
         "Failures are unknown: no incident, rollback or revert has ever been seen here."
             + " Name your incidents' labels or types under 'incidents' in the"
-            + " catalog (docs/guides/catalog.md). Or connect PagerDuty, or report incidents to"
-            + " the API (docs/guides/api.md).");
+            + " catalog (docs/connect/catalog.md). Or connect PagerDuty, or report incidents to"
+            + " the API (docs/connect/api.md).");
 
     private final String label;
     private final String note;

@@ -50,7 +50,7 @@ public record KnownNames(ClickHouseClient clickhouse) {
     if (known.size() != 1) {
       throw new ParameterException(
           known.isEmpty()
-              ? "org has no default, as there are no events yet; docs/guides/connect.md shows how"
+              ? "org has no default, as there are no events yet; docs/connect/providers.md shows how"
                   + " to send them"
               : "org is missing; choose one of " + String.join(", ", known));
     }

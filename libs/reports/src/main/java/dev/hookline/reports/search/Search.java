@@ -13,7 +13,9 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Searches the facts of one organisation. docs/guides/search.md lists what it understands. */
+/**
+ * Searches the facts of one organisation. docs/read/web-page.md#search lists what it understands.
+ */
 public final class Search {
 
   /** The maximum length of each list of a result. */

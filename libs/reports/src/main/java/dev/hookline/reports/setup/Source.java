@@ -47,7 +47,7 @@ record Source(
               "hookline connect github OWNER --org %s",
               "Pull requests, reviews, deployments, CI, issues and teams, with their history.",
               "GitHub does not retry. With the GitHub App, the worker requests missed deliveries"
-                  + " again. For a webhook of your own, see docs/guides/reconcile.md.",
+                  + " again. For a webhook of your own, see docs/connect/providers.md#missed-deliveries.",
               List.of(
                   gitHub("Pushes", "push", LEAD_TIME),
                   gitHub("Pull requests", "pull_request", LEAD_TIME, REVIEWS),

@@ -56,7 +56,7 @@ public final class SendCommand implements Callable<Integer> {
   @Option(
       names = "--source",
       required = true,
-      description = "The provider: github, jira, or another that docs/guides/webhooks.md lists.")
+      description = "The provider: github, jira, or another that docs/connect/webhooks.md lists.")
   private String source;
 
   @Option(

@@ -87,11 +87,11 @@ public record GitDemo(CliContext context, Terminal terminal, GitClone git) {
       terminal.print("");
       terminal.print("Release tags count as deployments. A squash hides coding and review time.");
       terminal.print(
-          "Git knows no incidents, so it shows few failures. See docs/guides/import-git.md.");
+          "Git knows no incidents, so it shows few failures. See docs/connect/import.md#import-a-clone.");
     } else if (result.tags() > 0) {
       terminal.print(
           "No tag counts as a deployment. By default only versions such as v1.2.3 do. Name your"
-              + " release tags in the catalog, as docs/guides/import-git.md shows.");
+              + " release tags in the catalog, as docs/connect/import.md#import-a-clone shows.");
     }
     terminal.log("imported and computed in " + (System.nanoTime() - start) / 1_000_000_000 + " s");
     printNextSteps(installation, filter);

@@ -65,7 +65,7 @@ public enum InvalidRequest {
         .toList();
   }
 
-  /** The HTTP status that the gateway must respond, by docs/guides/webhooks.md. */
+  /** The HTTP status that the gateway must respond, by docs/connect/webhooks.md. */
   public int status() {
     return status;
   }

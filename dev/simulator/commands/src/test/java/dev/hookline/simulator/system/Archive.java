@@ -36,7 +36,7 @@ record Archive(Path directory, Path command, List<Path> files) {
     assertThat(list(directory)).isEqualTo(files);
     assertThat(files)
         .extracting(file -> file.getFileName().toString())
-        .contains("LICENSE", "NOTICE", "README.txt", "install.md")
+        .contains("LICENSE", "NOTICE", "README.txt", "local.md")
         .filteredOn(name -> name.endsWith(".jar"))
         .noneMatch(name -> name.matches("(test-support|chaos|bench|junit|assertj).*|.*-tests.jar"));
     assertThat(directory.resolve("share/bash-completion/completions/hookline"))
