@@ -4,7 +4,7 @@ import dev.hookline.chaos.checker.DataLoss;
 import dev.hookline.chaos.stack.BreakableView;
 import dev.hookline.chaos.stack.ChaosStack;
 import dev.hookline.simulator.traffic.HistoryLog;
-import dev.hookline.standalone.servers.Service;
+import dev.hookline.standalone.servers.ManagedService;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,7 +72,7 @@ record InjectorFactory(ChaosStack stack, HistoryLog history, Consumer<DataLoss> 
   }
 
   private List<ProcessSelector> allProcesses() {
-    List<Service> services = new ArrayList<>();
+    List<ManagedService> services = new ArrayList<>();
     for (int number = 1; number <= ChaosStack.GATEWAYS; number++) {
       services.add(stack.gateway(number));
     }

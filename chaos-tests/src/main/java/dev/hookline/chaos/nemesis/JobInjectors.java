@@ -7,7 +7,7 @@ import dev.hookline.clients.flink.FlinkClient.Task;
 import dev.hookline.clients.flink.SavepointOutcome;
 import dev.hookline.clients.flink.SavepointOutcome.End;
 import dev.hookline.clients.kafka.WebhookLog;
-import dev.hookline.standalone.servers.Service;
+import dev.hookline.standalone.servers.ManagedService;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -54,7 +54,7 @@ final class JobInjectors {
     public String inject() throws FaultHadNoEffectException, InterruptedException {
       awaitRestorable(stack.flink());
       stack.job().cluster().close();
-      if (stack.job().services().stream().anyMatch(Service::isAlive)) {
+      if (stack.job().services().stream().anyMatch(ManagedService::isAlive)) {
         throw new FaultHadNoEffectException("a Flink process is still running");
       }
       // A concurrent fault may have stopped the broker.

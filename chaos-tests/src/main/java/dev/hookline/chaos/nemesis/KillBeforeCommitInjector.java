@@ -3,7 +3,7 @@ package dev.hookline.chaos.nemesis;
 import dev.hookline.chaos.stack.ChaosStack;
 import dev.hookline.clients.flink.FlinkClient.CompletedCheckpoint;
 import dev.hookline.jobs.rows.EventRows;
-import dev.hookline.standalone.servers.Service;
+import dev.hookline.standalone.servers.ManagedService;
 import dev.hookline.testsupport.proxy.RequestHold;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,7 +24,7 @@ final class KillBeforeCommitInjector implements FaultInjector {
   private final ChaosStack stack;
   private RequestHold hold;
   private long checkpointBeforeHold;
-  private Service taskManager;
+  private ManagedService taskManager;
   private Instant killedAt;
 
   KillBeforeCommitInjector(ChaosStack stack) {

@@ -5,7 +5,7 @@ import dev.hookline.clients.kafka.OffsetRanges;
 import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.simulator.traffic.HistoryLog;
 import dev.hookline.simulator.traffic.Polling;
-import dev.hookline.standalone.servers.Service;
+import dev.hookline.standalone.servers.ManagedService;
 import dev.hookline.testsupport.proxy.FaultyProxy;
 import java.net.HttpURLConnection;
 import java.nio.charset.StandardCharsets;
@@ -38,7 +38,7 @@ final class KillBeforeResponseInjector implements FaultInjector {
   private static final Duration RECENTLY = Duration.ofSeconds(10);
 
   private final int number;
-  private final Service gateway;
+  private final ManagedService gateway;
   private final FaultyProxy kafka;
   private final ChaosStack stack;
   private final HistoryLog history;

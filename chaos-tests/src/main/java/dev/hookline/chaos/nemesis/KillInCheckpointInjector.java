@@ -3,7 +3,7 @@ package dev.hookline.chaos.nemesis;
 import dev.hookline.chaos.stack.ChaosStack;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.simulator.demo.CheckpointKill;
-import dev.hookline.standalone.servers.Service;
+import dev.hookline.standalone.servers.ManagedService;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -56,7 +56,7 @@ final class KillInCheckpointInjector implements FaultInjector {
 
   /** Restarts it in the background, because ClickHouse stays paused until this returns. */
   private void kill(String resourceId) {
-    Service taskManager = stack.job().cluster().taskManager(resourceId);
+    ManagedService taskManager = stack.job().cluster().taskManager(resourceId);
     taskManager.kill();
     restarts.add(CompletableFuture.runAsync(taskManager::restart));
   }

@@ -1,13 +1,13 @@
 package dev.hookline.chaos.nemesis;
 
-import dev.hookline.standalone.servers.Service;
+import dev.hookline.standalone.servers.ManagedService;
 import org.jspecify.annotations.Nullable;
 
 /** Sends SIGKILL to a process, and restarts it to heal. */
 final class KillInjector implements FaultInjector {
 
   private final ProcessSelector selector;
-  private Service service;
+  private ManagedService service;
   private long pid;
 
   KillInjector(ProcessSelector selector) {
@@ -15,7 +15,7 @@ final class KillInjector implements FaultInjector {
   }
 
   /** Kills a process, verifies that it is gone, and returns its pid. */
-  static long kill(Service service) throws FaultHadNoEffectException {
+  static long kill(ManagedService service) throws FaultHadNoEffectException {
     long pid = service.pid();
     service.kill();
     if (service.isAlive() || ProcessState.exists(pid)) {
@@ -24,7 +24,7 @@ final class KillInjector implements FaultInjector {
     return pid;
   }
 
-  static void restartIfDead(@Nullable Service service) {
+  static void restartIfDead(@Nullable ManagedService service) {
     if (service != null && !service.isAlive()) {
       service.restart();
     }

@@ -2,7 +2,7 @@ package dev.hookline.chaos.nemesis;
 
 import dev.hookline.chaos.stack.ChaosStack;
 import dev.hookline.contract.Topics;
-import dev.hookline.standalone.servers.Service;
+import dev.hookline.standalone.servers.ManagedService;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.Comparator;
@@ -18,7 +18,7 @@ import org.apache.kafka.clients.admin.Admin;
 final class KillLeaderInjector implements FaultInjector {
 
   private final ChaosStack stack;
-  private Service broker;
+  private ManagedService broker;
   private Instant killedAt;
 
   KillLeaderInjector(ChaosStack stack) {

@@ -1,6 +1,6 @@
 package dev.hookline.chaos.nemesis;
 
-import dev.hookline.standalone.servers.Service;
+import dev.hookline.standalone.servers.ManagedService;
 import java.io.IOException;
 
 /** Sends SIGSTOP to a process, and SIGCONT to heal. */
@@ -8,7 +8,7 @@ final class PauseInjector implements FaultInjector {
 
   private final ProcessSelector selector;
   private final boolean hasEndpoint;
-  private Service service;
+  private ManagedService service;
   private ProcessState paused;
 
   PauseInjector(ProcessSelector selector, boolean hasEndpoint) {

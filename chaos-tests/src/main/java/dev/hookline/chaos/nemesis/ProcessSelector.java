@@ -2,15 +2,15 @@ package dev.hookline.chaos.nemesis;
 
 import dev.hookline.chaos.stack.ChaosStack;
 import dev.hookline.clients.flink.FlinkClient;
-import dev.hookline.standalone.servers.Service;
+import dev.hookline.standalone.servers.ManagedService;
 
 /** Selects the process for a fault at the time of injection. */
 interface ProcessSelector {
 
-  Service select() throws FaultHadNoEffectException, InterruptedException;
+  ManagedService select() throws FaultHadNoEffectException, InterruptedException;
 
   /** Selects a fixed service, which must be running. */
-  static ProcessSelector of(Service service) {
+  static ProcessSelector of(ManagedService service) {
     return () -> {
       if (!service.isAlive()) {
         throw new FaultHadNoEffectException(service.name() + " was already down");
@@ -31,6 +31,6 @@ interface ProcessSelector {
                     .value()
                     .flatMap(job -> flink.workingTaskManager().value())
                     .map(id -> stack.job().cluster().taskManager(id))
-                    .filter(Service::isAlive));
+                    .filter(ManagedService::isAlive));
   }
 }

@@ -1,6 +1,6 @@
 package dev.hookline.chaos.nemesis;
 
-import dev.hookline.standalone.servers.Service;
+import dev.hookline.standalone.servers.ManagedService;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -15,7 +15,7 @@ final class RestartInjector implements FaultInjector {
   private static final Duration EXIT_TIMEOUT = Duration.ofMinutes(3);
 
   private final List<ProcessSelector> selectors;
-  private final Map<Service, Long> oldPids = new LinkedHashMap<>();
+  private final Map<ManagedService, Long> oldPids = new LinkedHashMap<>();
 
   RestartInjector(List<ProcessSelector> selectors) {
     this.selectors = selectors;
@@ -25,11 +25,11 @@ final class RestartInjector implements FaultInjector {
   public String inject() throws FaultHadNoEffectException, InterruptedException {
     List<String> evidence = new ArrayList<>();
     for (ProcessSelector selector : selectors) {
-      Service service = selector.select();
+      ManagedService service = selector.select();
       long pid = service.pid();
       oldPids.put(service, pid);
       long start = System.nanoTime();
-      // Service.restart alone would fall back to SIGKILL without reporting it.
+      // ManagedService.restart alone would fall back to SIGKILL without reporting it.
       ProcessHandle.of(pid).ifPresent(ProcessHandle::destroy);
       Await.value(
           service.name() + " to exit on SIGTERM",

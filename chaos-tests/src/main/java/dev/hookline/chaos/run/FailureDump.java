@@ -3,7 +3,7 @@ package dev.hookline.chaos.run;
 import dev.hookline.chaos.stack.BreakableView;
 import dev.hookline.chaos.stack.ChaosStack;
 import dev.hookline.chaos.tables.Ledger;
-import dev.hookline.standalone.servers.Service;
+import dev.hookline.standalone.servers.ManagedService;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -37,7 +37,7 @@ record FailureDump(ChaosStack stack, Path directory) {
     List<String> findings = new ArrayList<>(List.of(reproduce));
     result.violations.forEach(violation -> findings.add(violation.toString()));
     findings.addAll(result.inconclusive);
-    for (Service service : stack.services()) {
+    for (ManagedService service : stack.services()) {
       if (!service.name().equals("redis")) {
         attempt(findings, "the threads of " + service.name(), () -> dumpThreads(service));
       }
@@ -65,7 +65,7 @@ record FailureDump(ChaosStack stack, Path directory) {
     }
   }
 
-  private void dumpThreads(Service service) throws IOException, InterruptedException {
+  private void dumpThreads(ManagedService service) throws IOException, InterruptedException {
     Process dump =
         new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),

@@ -2,7 +2,7 @@ package dev.hookline.chaos.run;
 
 import dev.hookline.chaos.checker.Measurements;
 import dev.hookline.chaos.stack.ChaosStack;
-import dev.hookline.standalone.servers.Service;
+import dev.hookline.standalone.servers.ManagedService;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +43,7 @@ final class ResourceUsage {
     checkpoints.latestStateBytes().ifPresent(bytes -> sizes.put("checkpoint_bytes", bytes));
     limits.put("redis_keys", events);
     sizes.put("redis_keys", stack.queryRedis(Jedis::dbSize));
-    for (Service service : stack.services()) {
+    for (ManagedService service : stack.services()) {
       boolean gateway = service.name().startsWith("gateway");
       if (gateway || service.name().startsWith("flink-")) {
         String name = "resident_bytes_" + service.name();

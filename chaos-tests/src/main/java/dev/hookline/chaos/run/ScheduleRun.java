@@ -21,7 +21,7 @@ import dev.hookline.simulator.traffic.HistoryLog;
 import dev.hookline.simulator.traffic.Polling;
 import dev.hookline.simulator.traffic.Sender;
 import dev.hookline.simulator.traffic.Traffic;
-import dev.hookline.standalone.servers.Service;
+import dev.hookline.standalone.servers.ManagedService;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -164,7 +164,7 @@ final class ScheduleRun {
 
   /** Does what a service manager does in production. */
   private void restartDeadProcesses() {
-    for (Service service : stack.services()) {
+    for (ManagedService service : stack.services()) {
       if (!service.isAlive()) {
         progress.accept(service.name() + " exited unexpectedly; restarting it");
         result.restarted.add(service.name());

@@ -14,9 +14,9 @@ import dev.hookline.standalone.flink.FlinkJob;
 import dev.hookline.standalone.servers.CloseInReverse;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.LoopbackPort;
+import dev.hookline.standalone.servers.ManagedService;
 import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.ServerType;
-import dev.hookline.standalone.servers.Service;
 import dev.hookline.standalone.servers.StandaloneException;
 import dev.hookline.standalone.servers.kafka.KafkaCluster;
 import dev.hookline.standalone.supervisor.ServerGroup;
@@ -274,32 +274,32 @@ public final class ChaosStack implements AutoCloseable {
   }
 
   /** Returns a gateway by its number, from 1. */
-  public Service gateway(int number) {
+  public ManagedService gateway(int number) {
     return gateways.get(number - 1);
   }
 
   /** Returns the broker, or all three brokers as one service. */
-  public Service kafka() {
+  public ManagedService kafka() {
     return brokers == null ? servers.kafka() : brokers;
   }
 
   /** Returns one of three brokers by its node id, from 1. */
-  public Service broker(int node) {
+  public ManagedService broker(int node) {
     return Objects.requireNonNull(brokers, "this stack has one broker").broker(node);
   }
 
   /** Returns the worker's process. */
-  public Service worker() {
+  public ManagedService worker() {
     return worker;
   }
 
   /** Returns the Redis process. */
-  public Service redis() {
+  public ManagedService redis() {
     return servers.redis();
   }
 
   /** Returns the ClickHouse process. */
-  public Service clickHouse() {
+  public ManagedService clickHouse() {
     return servers.clickHouse();
   }
 
@@ -362,8 +362,8 @@ public final class ChaosStack implements AutoCloseable {
   }
 
   /** Returns all processes in the order of their start. */
-  public List<Service> services() {
-    List<Service> services = new ArrayList<>(servers.services());
+  public List<ManagedService> services() {
+    List<ManagedService> services = new ArrayList<>(servers.services());
     if (brokers != null) {
       for (int node = 1; node <= plan.brokers(); node++) {
         services.add(brokers.broker(node));

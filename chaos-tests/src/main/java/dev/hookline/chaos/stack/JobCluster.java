@@ -5,7 +5,7 @@ import dev.hookline.standalone.flink.FlinkCluster;
 import dev.hookline.standalone.flink.FlinkJob;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.FileTree;
-import dev.hookline.standalone.servers.Service;
+import dev.hookline.standalone.servers.ManagedService;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -56,8 +56,8 @@ public final class JobCluster implements JobControl, AutoCloseable {
   }
 
   /** Returns the JobManager, then the TaskManagers. */
-  public List<Service> services() {
-    List<Service> services = new ArrayList<>(List.of(cluster.jobManager()));
+  public List<ManagedService> services() {
+    List<ManagedService> services = new ArrayList<>(List.of(cluster.jobManager()));
     services.addAll(cluster.taskManagers());
     return services;
   }

@@ -1,6 +1,6 @@
 package dev.hookline.bench;
 
-import dev.hookline.standalone.servers.Service;
+import dev.hookline.standalone.servers.ManagedService;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,7 +9,7 @@ import java.util.Map;
 public record CpuTimes(Map<String, Long> nanosByName) {
 
   /** Reads the times of running processes. */
-  public static CpuTimes of(List<Service> services) {
+  public static CpuTimes of(List<ManagedService> services) {
     Map<String, Long> times = new LinkedHashMap<>();
     services.forEach(service -> times.put(service.name(), nanos(service.pid())));
     return new CpuTimes(times);

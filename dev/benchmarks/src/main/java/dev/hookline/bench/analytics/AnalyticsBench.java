@@ -22,7 +22,7 @@ import dev.hookline.reports.search.Search;
 import dev.hookline.schema.Panel;
 import dev.hookline.schema.Panels;
 import dev.hookline.standalone.servers.DataDirectory;
-import dev.hookline.standalone.servers.Service;
+import dev.hookline.standalone.servers.ManagedService;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.standalone.supervisor.Supervisor;
 import java.io.IOException;
@@ -67,7 +67,7 @@ public final class AnalyticsBench extends Benchmark {
   private final TrunkRepository monorepo = new TrunkRepository("monorepo", 2, SERVICES);
   private ClickHouseClient writer;
   private ClickHouseClient analyst;
-  private Service worker;
+  private ManagedService worker;
 
   @Override
   protected void measure(DataDirectory directory) throws IOException, InterruptedException {

@@ -10,9 +10,9 @@ import dev.hookline.clients.kafka.TopicSetup;
 import dev.hookline.config.Secret;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.LoopbackPort;
+import dev.hookline.standalone.servers.ManagedService;
 import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.ServerType;
-import dev.hookline.standalone.servers.Service;
 import dev.hookline.standalone.servers.process.ChildProcess;
 import dev.hookline.standalone.servers.process.Jvm;
 import dev.hookline.standalone.supervisor.ServerGroup;
@@ -105,7 +105,7 @@ public final class GatewayBench extends Benchmark {
     try (HttpLoad http =
         new HttpLoad(URI.create(gateway.endpoint()).getPort(), deliveries, SECRET)) {
       warmUp(http, warmupTime.multipliedBy(3)); // the JIT has more code to compile
-      List<Service> busy = List.of(gateway, stack.kafka(), stack.redis());
+      List<ManagedService> busy = List.of(gateway, stack.kafka(), stack.redis());
       double withoutClaim = withoutClaim();
       CpuTimes before = CpuTimes.of(busy);
       Result c = OpenLoop.run(http, UNLIMITED, time);

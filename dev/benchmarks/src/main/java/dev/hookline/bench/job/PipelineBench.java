@@ -22,9 +22,9 @@ import dev.hookline.standalone.flink.FlinkCluster;
 import dev.hookline.standalone.flink.FlinkJob;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.FileTree;
+import dev.hookline.standalone.servers.ManagedService;
 import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.ServerType;
-import dev.hookline.standalone.servers.Service;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.standalone.supervisor.ServerGroup;
 import java.io.IOException;
@@ -119,7 +119,7 @@ public final class PipelineBench extends Benchmark {
   /** Progress is what checkpoints cover. The sink's limit keeps its inserts close behind. */
   private double drain(String variant, FlinkCluster flink, LongSupplier committed) {
     progress(variant);
-    List<Service> busy = new ArrayList<>(stack.services());
+    List<ManagedService> busy = new ArrayList<>(stack.services());
     busy.addAll(flink.taskManagers());
     Progress half = Progress.await(flink, committed, now -> now.events() >= events / 2);
     CpuTimes before = CpuTimes.of(busy);

@@ -3,8 +3,8 @@ package dev.hookline.testsupport.junit;
 import dev.hookline.standalone.servers.CloseInReverse;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.FileTree;
+import dev.hookline.standalone.servers.ManagedService;
 import dev.hookline.standalone.servers.ServerType;
-import dev.hookline.standalone.servers.Service;
 import dev.hookline.standalone.servers.StandaloneException;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.standalone.servers.kafka.KafkaBroker;
@@ -27,7 +27,7 @@ final class SharedServers {
           Path.of(
               System.getProperty("java.io.tmpdir"),
               "test-servers-" + ProcessHandle.current().pid()));
-  private final Map<ServerType, Service> running = new EnumMap<>(ServerType.class);
+  private final Map<ServerType, ManagedService> running = new EnumMap<>(ServerType.class);
 
   /**
    * The instance of this JVM, closed at its end. JUnit's own store does not work here: with several
@@ -42,11 +42,11 @@ final class SharedServers {
     return instance;
   }
 
-  synchronized Service get(ServerType type) {
+  synchronized ManagedService get(ServerType type) {
     return running.computeIfAbsent(type, this::start);
   }
 
-  private Service start(ServerType type) {
+  private ManagedService start(ServerType type) {
     deleteData(type); // may exist from a killed JVM with the same pid
     return switch (type) {
       case KAFKA -> KafkaBroker.builder(dist().resolve("lib").resolve("kafka"), directory).start();

@@ -3,7 +3,7 @@ package dev.hookline.standalone.flink;
 import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.clients.flink.SavepointOutcome;
 import dev.hookline.standalone.servers.DataDirectory;
-import dev.hookline.standalone.servers.Service;
+import dev.hookline.standalone.servers.ManagedService;
 import dev.hookline.standalone.servers.StandaloneException;
 import dev.hookline.standalone.servers.process.ProcessGroup;
 import dev.hookline.standalone.servers.process.ProcessService;
@@ -63,7 +63,7 @@ public final class FlinkCluster extends ProcessGroup {
     return rest;
   }
 
-  public Service jobManager() {
+  public ManagedService jobManager() {
     return jobManager;
   }
 
@@ -73,7 +73,7 @@ public final class FlinkCluster extends ProcessGroup {
    * @param resourceId as the REST interface names it: {@code tm-1}, {@code tm-2} and so on
    * @throws IllegalArgumentException if there is none of that name
    */
-  public Service taskManager(String resourceId) {
+  public ManagedService taskManager(String resourceId) {
     return taskManagers.stream()
         .filter(one -> one.name().equals("flink-" + resourceId))
         .findFirst()
@@ -81,7 +81,7 @@ public final class FlinkCluster extends ProcessGroup {
   }
 
   /** The TaskManagers, {@code tm-1} first; each is named {@code flink-<resource id>}. */
-  public List<Service> taskManagers() {
+  public List<ManagedService> taskManagers() {
     return List.copyOf(taskManagers);
   }
 
@@ -107,7 +107,7 @@ public final class FlinkCluster extends ProcessGroup {
   /** Whether the JobManager and at least one TaskManager run. */
   @Override
   public boolean isAlive() {
-    return jobManager.isAlive() && taskManagers.stream().anyMatch(Service::isAlive);
+    return jobManager.isAlive() && taskManagers.stream().anyMatch(ManagedService::isAlive);
   }
 
   @Override

@@ -13,8 +13,8 @@ import dev.hookline.cli.installation.Migrations;
 import dev.hookline.clients.Http;
 import dev.hookline.standalone.flink.FlinkCluster;
 import dev.hookline.standalone.flink.FlinkJob;
+import dev.hookline.standalone.servers.ManagedService;
 import dev.hookline.standalone.servers.ServerType;
-import dev.hookline.standalone.servers.Service;
 import dev.hookline.standalone.supervisor.ServerProcess.Launch;
 import dev.hookline.standalone.supervisor.ServerProcess.Program;
 import java.nio.file.Path;
@@ -104,7 +104,7 @@ final class LocalStack implements AutoCloseable {
     programs.put(program, ServerProcess.start(program, launch));
   }
 
-  Service clickHouse() {
+  ManagedService clickHouse() {
     return Objects.requireNonNull(servers).clickHouse();
   }
 
@@ -113,9 +113,10 @@ final class LocalStack implements AutoCloseable {
   }
 
   /** Returns the started processes in start order, with each of Flink's processes separately. */
-  List<Service> processes() {
-    List<Service> processes = new ArrayList<>();
-    for (Service service : servers == null ? List.<Service>of() : servers.services()) {
+  List<ManagedService> processes() {
+    List<ManagedService> processes = new ArrayList<>();
+    for (ManagedService service :
+        servers == null ? List.<ManagedService>of() : servers.services()) {
       if (service instanceof FlinkCluster cluster) {
         processes.add(cluster.jobManager());
         processes.addAll(cluster.taskManagers());

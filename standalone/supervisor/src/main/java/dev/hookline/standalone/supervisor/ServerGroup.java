@@ -5,9 +5,9 @@ import dev.hookline.standalone.flink.FlinkJob;
 import dev.hookline.standalone.servers.CloseInReverse;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.DirectoryLock;
+import dev.hookline.standalone.servers.ManagedService;
 import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.ServerType;
-import dev.hookline.standalone.servers.Service;
 import dev.hookline.standalone.servers.StandaloneException;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.standalone.servers.kafka.KafkaBroker;
@@ -41,7 +41,7 @@ public final class ServerGroup implements AutoCloseable {
 
   private final Builder options;
   private final DirectoryLock lock;
-  private final Map<ServerType, Service> running = new EnumMap<>(ServerType.class);
+  private final Map<ServerType, ManagedService> running = new EnumMap<>(ServerType.class);
   private final AtomicBoolean flinkStarted = new AtomicBoolean();
   private boolean closed;
 
@@ -90,7 +90,7 @@ public final class ServerGroup implements AutoCloseable {
   }
 
   /** What runs, in the order of {@link ServerType}. */
-  public synchronized List<Service> services() {
+  public synchronized List<ManagedService> services() {
     return List.copyOf(running.values());
   }
 
@@ -138,7 +138,7 @@ public final class ServerGroup implements AutoCloseable {
   public synchronized void close() {
     closed = true;
     List<AutoCloseable> opened = new ArrayList<>(List.of(lock));
-    for (Service service : running.values()) {
+    for (ManagedService service : running.values()) {
       opened.add(
           () -> {
             options.progress.accept("Stopping " + service.name() + " ...");
@@ -150,7 +150,7 @@ public final class ServerGroup implements AutoCloseable {
   }
 
   private synchronized <T> T get(ServerType type, Class<T> serviceClass) {
-    Service service = running.get(type);
+    ManagedService service = running.get(type);
     if (service == null) {
       throw new IllegalStateException(type.label() + " is not running in this stack");
     }
@@ -161,7 +161,7 @@ public final class ServerGroup implements AutoCloseable {
     Password.prepareAll(options.directory, Map.of());
     ExecutorService starters = Executors.newFixedThreadPool(MAX_PARALLEL_STARTS);
     try {
-      Map<ServerType, Future<Service>> starting = new EnumMap<>(ServerType.class);
+      Map<ServerType, Future<ManagedService>> starting = new EnumMap<>(ServerType.class);
       for (ServerType type : options.servers) {
         starting.put(type, starters.submit(() -> start(type)));
       }
@@ -177,7 +177,7 @@ public final class ServerGroup implements AutoCloseable {
     }
   }
 
-  private Service start(ServerType type) {
+  private ManagedService start(ServerType type) {
     options.progress.accept("Starting " + type.label() + " ...");
     return switch (type) {
       case KAFKA ->
@@ -206,7 +206,7 @@ public final class ServerGroup implements AutoCloseable {
 
   /** Needs no timeout, because each start has one. */
   private synchronized void collect(
-      ServerType type, Future<Service> service, List<RuntimeException> failures) {
+      ServerType type, Future<ManagedService> service, List<RuntimeException> failures) {
     try {
       running.put(type, service.get());
     } catch (ExecutionException e) {

@@ -11,7 +11,7 @@ import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.clients.flink.FlinkResult;
 import dev.hookline.standalone.flink.FlinkCluster;
 import dev.hookline.standalone.servers.DirectoryLock;
-import dev.hookline.standalone.servers.Service;
+import dev.hookline.standalone.servers.ManagedService;
 import dev.hookline.standalone.servers.StandaloneException;
 import dev.hookline.standalone.supervisor.StackState.Phase;
 import java.io.IOException;
@@ -215,12 +215,12 @@ public final class Supervisor implements AutoCloseable {
   }
 
   /** ClickHouse's process, to be killed or paused. */
-  public Service clickHouse() {
+  public ManagedService clickHouse() {
     return stack.clickHouse();
   }
 
   /** The stack's processes in the order of their start; Flink's one by one. */
-  public List<Service> processes() {
+  public List<ManagedService> processes() {
     return stack.processes();
   }
 
@@ -312,7 +312,7 @@ public final class Supervisor implements AutoCloseable {
                     .toList()));
   }
 
-  private String stateOf(Service service) {
+  private String stateOf(ManagedService service) {
     if (watchdog.isStopped(service.name())) {
       return LocalJob.STOPPED;
     }

@@ -1,6 +1,6 @@
 package dev.hookline.standalone.supervisor;
 
-import dev.hookline.standalone.servers.Service;
+import dev.hookline.standalone.servers.ManagedService;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -39,7 +39,7 @@ final class Watchdog implements AutoCloseable {
    * @param held whether the process of a name must be killed, and stay stopped for now
    * @param changed called when a process dies, is stopped, or is up again
    */
-  Watchdog(List<Service> services, Predicate<String> held, Runnable changed) {
+  Watchdog(List<ManagedService> services, Predicate<String> held, Runnable changed) {
     this.held = held;
     this.changed = changed;
     this.threads =
@@ -50,7 +50,7 @@ final class Watchdog implements AutoCloseable {
               thread.setDaemon(true);
               return thread;
             });
-    for (Service service : services) {
+    for (ManagedService service : services) {
       Restarter restarter = new Restarter(service);
       var unused =
           threads.scheduleWithFixedDelay(
@@ -89,11 +89,11 @@ final class Watchdog implements AutoCloseable {
 
   /** Restarts one process. Used by one thread at a time. */
   private final class Restarter {
-    private final Service service;
+    private final ManagedService service;
     private Duration backoff = Duration.ZERO;
     private long notBeforeNanos;
 
-    Restarter(Service service) {
+    Restarter(ManagedService service) {
       this.service = service;
     }
 

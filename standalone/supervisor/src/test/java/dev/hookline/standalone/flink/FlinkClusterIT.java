@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hookline.clients.flink.FlinkResult;
 import dev.hookline.clients.flink.SavepointOutcome;
 import dev.hookline.standalone.servers.DataDirectory;
-import dev.hookline.standalone.servers.Service;
+import dev.hookline.standalone.servers.ManagedService;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -98,7 +98,7 @@ class FlinkClusterIT {
 
   /** So that it has loaded nothing of the job yet when it has to take over. */
   private static void restartStandby(FlinkCluster flink, String working) {
-    for (Service one : flink.taskManagers()) {
+    for (ManagedService one : flink.taskManagers()) {
       if (!one.name().equals("flink-" + working)) {
         one.kill();
         one.restart();

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hookline.standalone.servers.DataDirectory;
+import dev.hookline.standalone.servers.ManagedService;
 import dev.hookline.standalone.servers.ServerType;
-import dev.hookline.standalone.servers.Service;
 import dev.hookline.standalone.servers.StandaloneException;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -64,10 +64,10 @@ class ServerGroupIT {
         .until(() -> pids.stream().noneMatch(ServerGroupIT::isRunning));
 
     ServerGroup stack = stack(List.of(ServerType.KAFKA, ServerType.REDIS)).start();
-    List<Service> services = stack.services();
+    List<ManagedService> services = stack.services();
     try {
-      assertThat(services).extracting(Service::name).containsExactly("kafka", "redis");
-      assertThat(services).allMatch(Service::isAlive);
+      assertThat(services).extracting(ManagedService::name).containsExactly("kafka", "redis");
+      assertThat(services).allMatch(ManagedService::isAlive);
       assertThatThrownBy(() -> stack(List.of(ServerType.REDIS)).start())
           .isInstanceOf(StandaloneException.class)
           .hasMessageContaining("another stack runs on");

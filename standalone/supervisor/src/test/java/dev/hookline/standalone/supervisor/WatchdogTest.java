@@ -3,7 +3,7 @@ package dev.hookline.standalone.supervisor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.hookline.standalone.servers.Service;
+import dev.hookline.standalone.servers.ManagedService;
 import dev.hookline.standalone.servers.StandaloneException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,7 +18,7 @@ class WatchdogTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
   /** A fake service whose first restarts may fail. */
-  private static final class FakeService implements Service {
+  private static final class FakeService implements ManagedService {
     private final String name;
     private final AtomicInteger failures;
     private final AtomicInteger restarts = new AtomicInteger();

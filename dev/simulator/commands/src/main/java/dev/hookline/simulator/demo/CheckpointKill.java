@@ -3,7 +3,7 @@ package dev.hookline.simulator.demo;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.clients.flink.FlinkResult;
-import dev.hookline.standalone.servers.Service;
+import dev.hookline.standalone.servers.ManagedService;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,10 +26,11 @@ public final class CheckpointKill {
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
   private final FlinkClient flink;
-  private final Service clickHouse;
+  private final ManagedService clickHouse;
   private final Consumer<String> killTaskManager;
 
-  public CheckpointKill(FlinkClient flink, Service clickHouse, Consumer<String> killTaskManager) {
+  public CheckpointKill(
+      FlinkClient flink, ManagedService clickHouse, Consumer<String> killTaskManager) {
     this.flink = flink;
     this.clickHouse = clickHouse;
     this.killTaskManager = killTaskManager;

@@ -5,7 +5,7 @@ import dev.hookline.cli.Terminal;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.simulator.traffic.Traffic;
-import dev.hookline.standalone.servers.Service;
+import dev.hookline.standalone.servers.ManagedService;
 import dev.hookline.standalone.supervisor.Supervisor;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,7 +46,7 @@ final class StackMonitor implements AutoCloseable {
 
   private void sample() {
     long pss = pssKib(ProcessHandle.current().pid());
-    for (Service service : stack.processes()) {
+    for (ManagedService service : stack.processes()) {
       pss += pssKib(service.pid());
     }
     peakPssKib = Math.max(peakPssKib, pss);

@@ -34,9 +34,9 @@ public final class KafkaBroker extends ProcessService {
   private final Path logDirs;
 
   private KafkaBroker(Builder options) {
-    super(options.membership.brokerName());
+    super(options.identity.brokerName());
     DataDirectory directory = options.directory;
-    Membership membership = options.membership;
+    BrokerIdentity identity = options.identity;
     this.jvm = new JavaServer(name(), options.lib, directory, directory.data(name()));
     this.heapMib = options.heapMib;
     this.port = directory.choosePort(name(), options.port, options.portSetting);
@@ -45,10 +45,10 @@ public final class KafkaBroker extends ProcessService {
     this.clusterId = ofDirectory.toString().replace("-", "").substring(0, 22);
     this.logDirs = directory.data(name()).resolve("data");
     Map<Integer, Integer> controllers =
-        membership.controllerPorts().isEmpty()
-            ? Map.of(membership.node(), directory.choosePort("kafka-controller", 0, ""))
-            : membership.controllerPorts();
-    Map<String, Object> values = new HashMap<>(membership.settings(controllers));
+        identity.controllerPorts().isEmpty()
+            ? Map.of(identity.node(), directory.choosePort("kafka-controller", 0, ""))
+            : identity.controllerPorts();
+    Map<String, Object> values = new HashMap<>(identity.settings(controllers));
     values.put("listeners", options.listeners(port, "127.0.0.1", options.proxiedPort));
     values.put(
         "advertised", options.listeners(port, options.advertisedHost, options.advertisedPort));
@@ -140,7 +140,7 @@ public final class KafkaBroker extends ProcessService {
     private int proxiedPort;
     private String advertisedHost = "127.0.0.1";
     private int advertisedPort;
-    private Membership membership = Membership.alone();
+    private BrokerIdentity identity = BrokerIdentity.alone();
 
     private Builder(Path lib, DataDirectory directory) {
       this.lib = Objects.requireNonNull(lib, "lib");
@@ -182,8 +182,8 @@ public final class KafkaBroker extends ProcessService {
       return this;
     }
 
-    Builder member(Membership of) {
-      this.membership = of;
+    Builder identity(BrokerIdentity identity) {
+      this.identity = identity;
       return this;
     }
 

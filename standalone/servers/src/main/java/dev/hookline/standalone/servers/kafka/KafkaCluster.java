@@ -1,7 +1,7 @@
 package dev.hookline.standalone.servers.kafka;
 
 import dev.hookline.standalone.servers.DataDirectory;
-import dev.hookline.standalone.servers.Service;
+import dev.hookline.standalone.servers.ManagedService;
 import dev.hookline.standalone.servers.StandaloneException;
 import dev.hookline.standalone.servers.process.ProcessGroup;
 import java.nio.file.Path;
@@ -44,7 +44,7 @@ public final class KafkaCluster extends ProcessGroup {
                     node ->
                         KafkaBroker.builder(lib, directory)
                             .heapMib(heapMib)
-                            .member(new Membership("kafka-" + node, node, controllers))
+                            .identity(new BrokerIdentity("kafka-" + node, node, controllers))
                             .prepare())
                 .toList());
     cluster.begin();
@@ -69,7 +69,7 @@ public final class KafkaCluster extends ProcessGroup {
   /** Whether a majority runs. */
   @Override
   public boolean isAlive() {
-    return brokers.stream().filter(Service::isAlive).count() > brokers.size() / 2;
+    return brokers.stream().filter(ManagedService::isAlive).count() > brokers.size() / 2;
   }
 
   @Override

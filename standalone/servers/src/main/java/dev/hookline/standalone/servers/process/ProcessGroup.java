@@ -1,7 +1,7 @@
 package dev.hookline.standalone.servers.process;
 
 import dev.hookline.standalone.servers.CloseInReverse;
-import dev.hookline.standalone.servers.Service;
+import dev.hookline.standalone.servers.ManagedService;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,7 +10,7 @@ import java.util.List;
  * A service of several processes that need each other. Its methods apply to all of them; {@link
  * #pid()} and {@link #log()} are those of the first one. Its factory method calls {@link #begin()}.
  */
-public abstract class ProcessGroup implements Service {
+public abstract class ProcessGroup implements ManagedService {
 
   /** The processes, in the order of their start. */
   protected abstract List<? extends ProcessService> members();
@@ -21,7 +21,7 @@ public abstract class ProcessGroup implements Service {
   /** Starts all processes before it waits for one: a single one does not become ready. */
   protected final void begin() {
     prepare();
-    List<Service> launched = new ArrayList<>();
+    List<ManagedService> launched = new ArrayList<>();
     try {
       for (ProcessService member : members()) {
         member.launchOnly();
@@ -46,17 +46,17 @@ public abstract class ProcessGroup implements Service {
 
   @Override
   public final void kill() {
-    members().forEach(Service::kill);
+    members().forEach(ManagedService::kill);
   }
 
   @Override
   public final void pause() {
-    members().forEach(Service::pause);
+    members().forEach(ManagedService::pause);
   }
 
   @Override
   public final void resume() {
-    members().forEach(Service::resume);
+    members().forEach(ManagedService::resume);
   }
 
   @Override

@@ -1,10 +1,10 @@
 package dev.hookline.standalone.servers.process;
 
-import dev.hookline.standalone.servers.Service;
+import dev.hookline.standalone.servers.ManagedService;
 import dev.hookline.standalone.servers.process.ChildProcess.Signal;
 
 /** A service that is one process. Its factory method calls {@link #begin()}. */
-public abstract class ProcessService implements Service {
+public abstract class ProcessService implements ManagedService {
   private final String name;
   private volatile ChildProcess child;
 

@@ -6,7 +6,7 @@ import java.nio.file.Path;
  * A component that runs as a process. Methods throw {@link StandaloneException} if the process does
  * not react in time. Any thread may call them, one at a time.
  */
-public interface Service extends Server, AutoCloseable {
+public interface ManagedService extends Server, AutoCloseable {
 
   /** The process id; after the end of the process the last one. */
   long pid();

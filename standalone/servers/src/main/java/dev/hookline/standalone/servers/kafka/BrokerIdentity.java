@@ -11,10 +11,10 @@ import java.util.stream.Collectors;
  * @param node its node id
  * @param controllerPorts the ports of all controllers by node id; empty for a single broker
  */
-record Membership(String brokerName, int node, Map<Integer, Integer> controllerPorts) {
+record BrokerIdentity(String brokerName, int node, Map<Integer, Integer> controllerPorts) {
 
-  static Membership alone() {
-    return new Membership("kafka", 1, Map.of());
+  static BrokerIdentity alone() {
+    return new BrokerIdentity("kafka", 1, Map.of());
   }
 
   /** The values for server.properties. */
