@@ -26,7 +26,6 @@
     <dependency><groupId>dev.hookline</groupId><artifactId>reports</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>outbox</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>ingest-gateway</artifactId></dependency>
-    <dependency><groupId>dev.hookline</groupId><artifactId>console</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>worker</artifactId></dependency>
     <dependency><groupId>com.clickhouse</groupId><artifactId>clickhouse-jdbc</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>

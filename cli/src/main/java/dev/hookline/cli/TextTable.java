@@ -1,7 +1,7 @@
 package dev.hookline.cli;
 
 import dev.hookline.reports.panel.Cell;
-import dev.hookline.reports.panel.Table;
+import dev.hookline.reports.panel.ResultTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -15,11 +15,11 @@ public final class TextTable {
   private TextTable() {}
 
   /** Formats the header and the rows, without a final newline. Numbers are aligned right. */
-  public static String of(Table table) {
+  public static String of(ResultTable table) {
     List<StringBuilder> lines =
         Stream.generate(StringBuilder::new).limit(table.rows().size() + 1L).toList();
     for (int i = 0; i < table.columns().size(); i++) {
-      Table.Column column = table.columns().get(i);
+      ResultTable.Column column = table.columns().get(i);
       if (isLeftOut(table, i)) {
         continue;
       }
@@ -45,7 +45,7 @@ public final class TextTable {
   }
 
   /** Links are for the web page. A trend beside each metric would not fit a line. */
-  private static boolean isLeftOut(Table table, int column) {
+  private static boolean isLeftOut(ResultTable table, int column) {
     String name = table.columns().get(column).name();
     return name.matches("link|.*_(link|trend)")
         || (name.equals("band")

@@ -3,7 +3,7 @@ package dev.hookline.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.reports.panel.Cell;
-import dev.hookline.reports.panel.Table;
+import dev.hookline.reports.panel.ResultTable;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -23,9 +23,10 @@ class TextTableTest {
   }
 
   private static String line(String column, String text) {
-    Table table =
-        new Table(
-            List.of(new Table.Column(column, "", null)), List.of(List.of(new Cell(null, text))));
+    ResultTable table =
+        new ResultTable(
+            List.of(new ResultTable.Column(column, "", null)),
+            List.of(List.of(new Cell(null, text))));
     return TextTable.of(table).strip();
   }
 }

@@ -25,7 +25,7 @@ import java.util.Set;
 public record Explanation(
     String metric,
     String title,
-    Unit unit,
+    ColumnUnit unit,
     Total total,
     Optional<String> value,
     String about,
@@ -58,7 +58,7 @@ public record Explanation(
     return new Explanation(
         file.substring(0, file.length() - ".sql".length()),
         header.required("title"),
-        header.choice("unit", Unit.class),
+        header.choice("unit", ColumnUnit.class),
         header.choice("total", Total.class),
         header.optional("value"),
         header.required("about"),

@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
  * page shows it.
  *
  * <p>A line, bar or stacked chart has its horizontal axis in the first column, and a series in each
- * of the others. {@link Unit#ofColumn} derives a column's unit from its name. The web page hides
- * columns that end with login or payload, unless people are visible.
+ * of the others. {@link ColumnUnit#ofColumn} derives a column's unit from its name. The web page
+ * hides columns that end with login or payload, unless people are visible.
  *
  * <p>A column {@code X_link}, or {@code link} for the first column, names an object, such as {@code
  * change:KEY} or {@code service:NAME}. A column {@code url} is the row's page at its provider. A

@@ -1,7 +1,7 @@
 package dev.hookline.console;
 
 import dev.hookline.config.HostCheck;
-import dev.hookline.reports.panel.People;
+import dev.hookline.reports.panel.PeopleVisibility;
 import io.javalin.http.Context;
 import io.javalin.http.ForbiddenResponse;
 import java.net.InetAddress;
@@ -17,7 +17,7 @@ final class AccessCheck {
   private final HostCheck hosts;
   private final Optional<ProxySignOn> signOn;
   private final Optional<PasswordCheck> password;
-  private final People people;
+  private final PeopleVisibility people;
 
   AccessCheck(ConsoleConfig config) {
     hosts = new HostCheck(config.allowedHosts());
@@ -32,16 +32,16 @@ final class AccessCheck {
    *
    * @throws io.javalin.http.HttpResponseException if it must not be answered
    */
-  People check(Context request) {
+  PeopleVisibility check(Context request) {
     Optional<String> error = hosts.error(request::header);
     if (error.isPresent()) {
       throw new ForbiddenResponse(error.get());
     }
     if (request.path().equals("/readyz")) {
-      return People.HIDDEN;
+      return PeopleVisibility.HIDDEN;
     }
     InetAddress peer = peer(request);
-    Optional<People> signedOn = signOn.flatMap(proxy -> proxy.check(peer, request));
+    Optional<PeopleVisibility> signedOn = signOn.flatMap(proxy -> proxy.check(peer, request));
     if (signedOn.isPresent()) {
       return signedOn.get();
     }

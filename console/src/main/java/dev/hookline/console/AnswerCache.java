@@ -3,7 +3,7 @@ package dev.hookline.console;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.hookline.reports.panel.People;
+import dev.hookline.reports.panel.PeopleVisibility;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -19,7 +19,7 @@ final class AnswerCache {
 
   private final Cache<Key, byte[]> answers;
 
-  private record Key(String name, People people, Map<String, String> parameters) {}
+  private record Key(String name, PeopleVisibility people, Map<String, String> parameters) {}
 
   AnswerCache(LongSupplier nanoTime) {
     answers =
@@ -37,7 +37,7 @@ final class AnswerCache {
    */
   byte[] get(
       String name,
-      People people,
+      PeopleVisibility people,
       Map<String, String> parameters,
       Function<Map<String, String>, Object> endpoint) {
     Key key = new Key(name, people, Map.copyOf(parameters));

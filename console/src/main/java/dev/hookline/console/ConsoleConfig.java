@@ -5,7 +5,7 @@ import dev.hookline.config.HostCheck;
 import dev.hookline.config.Secret;
 import dev.hookline.config.Setting;
 import dev.hookline.config.SettingException;
-import dev.hookline.reports.panel.People;
+import dev.hookline.reports.panel.PeopleVisibility;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.List;
@@ -32,7 +32,7 @@ public record ConsoleConfig(
     List<String> allowedHosts,
     Optional<Secret> password,
     Optional<SignOnConfig> signOn,
-    @Setting("hidden") People people,
+    @Setting("hidden") PeopleVisibility people,
     ClickHouseConfig clickhouse,
     @Setting(example = "http://127.0.0.1:8081") URI admin,
     @Setting(example = "http://127.0.0.1:8082") URI flink,
@@ -60,7 +60,7 @@ public record ConsoleConfig(
               + MIN_PASSWORD_LENGTH
               + " characters; generate one with 'openssl rand -hex 16'");
     }
-    if (signOn.isPresent() && people == People.VISIBLE) {
+    if (signOn.isPresent() && people == PeopleVisibility.VISIBLE) {
       throw new SettingException(
           "people", "must be hidden with 'signOn'; set 'signOn.peopleGroup' instead");
     }

@@ -6,8 +6,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
+import dev.hookline.reports.panel.PanelHeader;
 import dev.hookline.reports.panel.ParameterException;
-import dev.hookline.reports.panel.People;
+import dev.hookline.reports.panel.PeopleVisibility;
 import dev.hookline.reports.setup.ConfiguredSources;
 import io.javalin.Javalin;
 import io.javalin.compression.CompressionStrategy;
@@ -72,7 +73,7 @@ public final class ConsoleServer implements AutoCloseable {
   private void addRoutes(JavalinConfig javalin, ConsoleConfig config) {
     AccessCheck access = new AccessCheck(config);
     StatusApi status = new StatusApi(config);
-    JsonNode pages = JSON.valueToTree(PanelApi.pages());
+    JsonNode pages = JSON.valueToTree(PanelHeader.byPage());
     var routes = javalin.routes;
     routes.before(
         request -> {
@@ -138,7 +139,7 @@ public final class ConsoleServer implements AutoCloseable {
     return new PanelApi(clickhouse, people(request));
   }
 
-  private static People people(Context request) {
+  private static PeopleVisibility people(Context request) {
     return Objects.requireNonNull(request.attribute(PEOPLE));
   }
 

@@ -6,8 +6,8 @@ import dev.hookline.reports.panel.KnownNames;
 import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.panel.PanelReader;
 import dev.hookline.reports.panel.ParameterException;
-import dev.hookline.reports.panel.People;
-import dev.hookline.reports.panel.Table;
+import dev.hookline.reports.panel.PeopleVisibility;
+import dev.hookline.reports.panel.ResultTable;
 import dev.hookline.reports.search.Search;
 import dev.hookline.reports.search.SearchResult;
 import dev.hookline.reports.setup.Setup;
@@ -18,10 +18,6 @@ import dev.hookline.schema.Panels;
 import io.javalin.http.ForbiddenResponse;
 import io.javalin.http.NotFoundResponse;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -32,35 +28,14 @@ import java.util.function.BiFunction;
 final class PanelApi {
   private static final int MAX_CANDIDATES = 200;
 
-  private final People people;
+  private final PeopleVisibility people;
   private final KnownNames names;
   private final PanelReader reader;
 
-  PanelApi(ClickHouseClient clickhouse, People people) {
+  PanelApi(ClickHouseClient clickhouse, PeopleVisibility people) {
     this.people = people;
     this.names = new KnownNames(clickhouse);
     this.reader = new PanelReader(clickhouse, people);
-  }
-
-  /** A panel without its SQL. A unit or explanation that it does not have is null. */
-  record PanelHeader(
-      String name,
-      String title,
-      String chart,
-      String unit,
-      String about,
-      String explains,
-      Set<String> parameters) {
-    static PanelHeader of(Panel panel) {
-      return new PanelHeader(
-          panel.name(),
-          panel.title(),
-          panel.chart().name().toLowerCase(Locale.ROOT).replace('_', '-'),
-          panel.unit().orElse(null),
-          panel.about(),
-          panel.explains().orElse(null),
-          panel.parameters());
-    }
   }
 
   /**
@@ -78,16 +53,7 @@ final class PanelApi {
       Set<String> services) {}
 
   /** A panel's rows, and the filter in words. */
-  record PanelAnswer(String filter, Table table) {}
-
-  /** The panels by page, both in the order in which they are shown. */
-  static Map<String, List<PanelHeader>> pages() {
-    Map<String, List<PanelHeader>> pages = new LinkedHashMap<>();
-    for (Panel panel : Panels.all().values()) {
-      pages.computeIfAbsent(panel.page(), page -> new ArrayList<>()).add(PanelHeader.of(panel));
-    }
-    return pages;
-  }
+  record PanelAnswer(String filter, ResultTable table) {}
 
   Choices choices(Map<String, String> parameters, Set<String> configured) {
     Set<String> withEvents = names.organisations();
@@ -130,7 +96,7 @@ final class PanelApi {
         names.clickhouse(), filter.org(), parameters.getOrDefault("q", ""), filter.zone(), now);
   }
 
-  Table events(Map<String, String> parameters) {
+  ResultTable events(Map<String, String> parameters) {
     return reader.events(
         PanelFilter.parse(parameters, names, Instant.now()), required(parameters, "entity"));
   }
@@ -164,7 +130,7 @@ final class PanelApi {
   }
 
   String payload(Map<String, String> parameters) {
-    if (people == People.HIDDEN) {
+    if (people == PeopleVisibility.HIDDEN) {
       throw new ForbiddenResponse(
           "Payloads are hidden. They need 'people: visible' in the console's settings,"
               + " or a user in its 'signOn.peopleGroup'.");

@@ -1,6 +1,6 @@
 package dev.hookline.console;
 
-import dev.hookline.reports.panel.People;
+import dev.hookline.reports.panel.PeopleVisibility;
 import io.javalin.http.Context;
 import io.javalin.http.ForbiddenResponse;
 import java.net.InetAddress;
@@ -21,14 +21,14 @@ final class ProxySignOn {
   }
 
   /** Returns what the user may see; empty if the peer is no proxy, or names no user. */
-  Optional<People> check(InetAddress peer, Context request) {
+  Optional<PeopleVisibility> check(InetAddress peer, Context request) {
     if (!proxies.test(peer) || header(request, config.userHeader()).isBlank()) {
       return Optional.empty();
     }
     boolean isMember =
         Arrays.stream(header(request, config.groupsHeader()).split(","))
             .anyMatch(group -> config.peopleGroup().equals(Optional.of(group.strip())));
-    return Optional.of(isMember ? People.VISIBLE : People.HIDDEN);
+    return Optional.of(isMember ? PeopleVisibility.VISIBLE : PeopleVisibility.HIDDEN);
   }
 
   /** Of two headers, one may be the client's own. */

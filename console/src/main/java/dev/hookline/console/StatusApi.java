@@ -6,7 +6,7 @@ import dev.hookline.clients.status.Completeness;
 import dev.hookline.clients.status.Status;
 import dev.hookline.clients.status.StatusReader;
 import dev.hookline.clients.status.WorkerProbe;
-import dev.hookline.reports.panel.People;
+import dev.hookline.reports.panel.PeopleVisibility;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -70,7 +70,7 @@ final class StatusApi {
    * Returns the body of {@code /api/pipeline}. It leaves out the gateway's settings. An error may
    * quote a payload, so it is hidden with people.
    */
-  Map<String, Object> pipeline(People people) {
+  Map<String, Object> pipeline(PeopleVisibility people) {
     Status status = status();
     Map<String, String> components = new TreeMap<>();
     status
@@ -79,7 +79,8 @@ final class StatusApi {
     return Map.of(
         "completeness", Completeness.of(status),
         "components", components,
-        "problems", people == People.VISIBLE ? status.outages() : outagesWithoutErrors(status),
+        "problems",
+            people == PeopleVisibility.VISIBLE ? status.outages() : outagesWithoutErrors(status),
         "figures", status.figures(),
         "texts",
             status.figures().keySet().stream()
@@ -97,10 +98,10 @@ final class StatusApi {
   }
 
   /** Returns the body of {@code /api/alerts}. */
-  Object alerts(People people) {
+  Object alerts(PeopleVisibility people) {
     return worker
         .map(WorkerProbe::alerts)
-        .<Object>map(alerts -> people == People.VISIBLE ? alerts : withoutTexts(alerts))
+        .<Object>map(alerts -> people == PeopleVisibility.VISIBLE ? alerts : withoutTexts(alerts))
         .orElse(
             Map.of("problem", "No worker is configured. Set “worker” in the console's settings."));
   }

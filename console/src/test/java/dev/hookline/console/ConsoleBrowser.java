@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.config.Settings;
-import dev.hookline.reports.panel.People;
+import dev.hookline.reports.panel.PeopleVisibility;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.standalone.servers.npm.NpmPackage;
 import dev.hookline.standalone.servers.process.Executables;
@@ -47,7 +47,7 @@ final class ConsoleBrowser implements AutoCloseable {
 
   private final String to = LocalDate.now(ZoneOffset.UTC).plusDays(2).toString();
   private final List<ConsoleServer> consoles = new ArrayList<>();
-  private final Map<People, Integer> ports = new EnumMap<>(People.class);
+  private final Map<PeopleVisibility, Integer> ports = new EnumMap<>(PeopleVisibility.class);
   private final EmbeddedClickHouse server;
   private final String database;
   private final StubServer stub;
@@ -73,7 +73,7 @@ final class ConsoleBrowser implements AutoCloseable {
   }
 
   ClickHouseClient analyst() {
-    return config(server.httpUrl(), People.VISIBLE).clickhouse().analyst();
+    return config(server.httpUrl(), PeopleVisibility.VISIBLE).clickhouse().analyst();
   }
 
   /** The fixed end of every page's time, so that a page and a test query the same range. */
@@ -83,16 +83,16 @@ final class ConsoleBrowser implements AutoCloseable {
 
   /** Opens a page, such as {@code page=ci&org=acme}, with people visible. */
   void open(String query) {
-    open(query, People.VISIBLE);
+    open(query, PeopleVisibility.VISIBLE);
   }
 
-  void open(String query, People people) {
+  void open(String query, PeopleVisibility people) {
     int port = ports.computeIfAbsent(people, unused -> startConsole(server.httpUrl(), people));
     browser.open("http://127.0.0.1:" + port + "/?" + query + "&to=" + to);
   }
 
   /** Starts another console, and returns its port. */
-  int startConsole(String clickHouseUrl, People people) {
+  int startConsole(String clickHouseUrl, PeopleVisibility people) {
     ConsoleServer console = new ConsoleServer(config(clickHouseUrl, people));
     consoles.add(console);
     return console.start();
@@ -118,7 +118,7 @@ final class ConsoleBrowser implements AutoCloseable {
   }
 
   /** One stub has the gateway's settings and the worker's alerts. No job listens. */
-  private ConsoleConfig config(String clickHouseUrl, People people) {
+  private ConsoleConfig config(String clickHouseUrl, PeopleVisibility people) {
     return Settings.of(
         ConsoleConfig.class,
         Map.of(

@@ -5,11 +5,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.reports.panel.Cell;
+import dev.hookline.reports.panel.HtmlReport;
 import dev.hookline.reports.panel.KnownNames;
 import dev.hookline.reports.panel.PanelFilter;
+import dev.hookline.reports.panel.PanelHeader;
 import dev.hookline.reports.panel.PanelReader;
-import dev.hookline.reports.panel.People;
-import dev.hookline.reports.panel.Table;
+import dev.hookline.reports.panel.PeopleVisibility;
+import dev.hookline.reports.panel.ResultTable;
 import dev.hookline.schema.Panel;
 import dev.hookline.schema.Panels;
 import dev.hookline.testsupport.browser.Browser;
@@ -39,7 +41,7 @@ abstract class PanelChecks {
   }
 
   static Stream<String> pages() {
-    return PanelApi.pages().keySet().stream();
+    return PanelHeader.byPage().keySet().stream();
   }
 
   @ParameterizedTest
@@ -197,7 +199,7 @@ abstract class PanelChecks {
   void theSlowestChangesAreBarsToScaleThatLeadToTheirPages() {
     console.open("page=delivery");
 
-    Table table = read("slow-changes");
+    ResultTable table = read("slow-changes");
     List<Cell> parts =
         table.rows().stream()
             .flatMap(
@@ -262,7 +264,7 @@ abstract class PanelChecks {
   /** Compares a panel's card with the result of its query. */
   private void assertShown(Panel panel) {
     String card = "#panel-" + panel.name();
-    Table table = read(panel.name());
+    ResultTable table = read(panel.name());
     // The page leaves out the periods before the first data.
     List<List<String>> rows =
         table.rows().stream()
@@ -276,7 +278,7 @@ abstract class PanelChecks {
       assertThat(browser.texts(card + " .counts").get(0)).isEqualToIgnoringCase(rows.get(0).get(2));
       return;
     }
-    List<String> names = table.columns().stream().map(Table.Column::name).toList();
+    List<String> names = table.columns().stream().map(ResultTable.Column::name).toList();
     boolean isNewestFirst = panel.chart() == Panel.Chart.TABLE && names.contains("period_start");
     List<String> cells =
         IntStream.range(0, rows.size())
@@ -305,13 +307,14 @@ abstract class PanelChecks {
     }
   }
 
-  private Table read(String panel) {
-    return new PanelReader(console.analyst(), People.VISIBLE)
+  private ResultTable read(String panel) {
+    return new PanelReader(console.analyst(), PeopleVisibility.VISIBLE)
         .panel(Panels.all().get(panel), filter("acme"));
   }
 
   private void openReport(Path directory, String org) throws IOException {
-    String html = HtmlReport.of(new PanelReader(console.analyst(), People.HIDDEN), filter(org));
+    String html =
+        HtmlReport.of(new PanelReader(console.analyst(), PeopleVisibility.HIDDEN), filter(org));
     browser.open(Files.writeString(directory.resolve(org + ".html"), html).toUri().toString());
   }
 

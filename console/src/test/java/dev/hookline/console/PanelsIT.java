@@ -8,8 +8,8 @@ import dev.hookline.reports.panel.Cell;
 import dev.hookline.reports.panel.KnownNames;
 import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.panel.PanelReader;
-import dev.hookline.reports.panel.People;
-import dev.hookline.reports.panel.Table;
+import dev.hookline.reports.panel.PeopleVisibility;
+import dev.hookline.reports.panel.ResultTable;
 import dev.hookline.schema.Explanation;
 import dev.hookline.schema.Panel;
 import dev.hookline.schema.Panels;
@@ -88,7 +88,7 @@ class PanelsIT {
             server.writerPassword(),
             DATABASE);
     Stream.of(DEPLOYMENTS, CHANGES, UNDEPLOYED).forEach(sql -> client.text(sql, "TSV"));
-    reader = new PanelReader(client, People.HIDDEN);
+    reader = new PanelReader(client, PeopleVisibility.HIDDEN);
   }
 
   @ParameterizedTest
@@ -265,12 +265,12 @@ class PanelsIT {
     return PanelFilter.parse(input, new KnownNames(client), END);
   }
 
-  private static Table table(String panel, PanelFilter filter) {
+  private static ResultTable table(String panel, PanelFilter filter) {
     return reader.panel(Panels.all().get(panel), filter);
   }
 
   private static List<Map<String, Cell>> rows(String panel, PanelFilter filter) {
-    Table table = table(panel, filter);
+    ResultTable table = table(panel, filter);
     return table.rows().stream()
         .map(
             row -> {

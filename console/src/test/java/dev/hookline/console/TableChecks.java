@@ -3,7 +3,7 @@ package dev.hookline.console;
 import static dev.hookline.console.ConsoleBrowser.HTML;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.reports.panel.People;
+import dev.hookline.reports.panel.PeopleVisibility;
 import dev.hookline.testsupport.browser.Browser;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -146,14 +146,14 @@ abstract class TableChecks {
 
   @Test
   void hiddenPeopleAreNeitherInATableNorInItsFile() throws IOException {
-    for (People people : People.values()) {
+    for (PeopleVisibility people : PeopleVisibility.values()) {
       console.open("page=pull-requests&explain=lead-time&entity=pull_request:11&org=acme", people);
       browser.awaitText("dialog table", "opened");
       String file = Files.readString(browser.download("dialog .csv", "hookline-events.csv"));
 
       assertThat(List.of(browser.texts("dialog table").get(0), file))
           .allMatch(
-              text -> text.contains(HTML) == (people == People.VISIBLE),
+              text -> text.contains(HTML) == (people == PeopleVisibility.VISIBLE),
               "names the sender if " + people);
     }
   }

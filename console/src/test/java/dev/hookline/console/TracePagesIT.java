@@ -3,7 +3,7 @@ package dev.hookline.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import dev.hookline.reports.panel.People;
+import dev.hookline.reports.panel.PeopleVisibility;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.browser.Browser;
 import dev.hookline.testsupport.junit.ServersExtension;
@@ -206,7 +206,7 @@ class TracePagesIT {
     console.open(change(1));
     assertThat(pageAndResponse()).contains("secret-author", "secret-reviewer");
 
-    console.open(change(1), People.HIDDEN);
+    console.open(change(1), PeopleVisibility.HIDDEN);
     assertThat(pageAndResponse()).contains("Approved").doesNotContain("secret-");
     follow(".timeline li:nth-last-child(2) a", "Deployment of web");
     assertThat(pageAndResponse()).doesNotContain("secret-");

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.reports.panel.People;
+import dev.hookline.reports.panel.PeopleVisibility;
 import dev.hookline.simulator.organisation.OrganisationHistory;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.standalone.servers.ServerType;
@@ -153,7 +153,7 @@ class WebPageIT {
         .content(UTF_8)
         .contains("\"Created (UTC)\"", "\r\n\"'=" + HTML + "\",\"failed\",\"chat\"");
 
-    console.open("page=system&org=a-new", People.HIDDEN);
+    console.open("page=system&org=a-new", PeopleVisibility.HIDDEN);
     browser.awaitText("#alerts", "The text is hidden");
     assertThat(browser.texts("#alerts").get(0)).doesNotContain(HTML);
     console.assertAccessible();
@@ -211,7 +211,7 @@ class WebPageIT {
   @Test
   void withoutClickHouseThePageSaysSoAndRecovers() {
     try (FaultyProxy proxy = FaultyProxy.to(URI.create(SERVERS.clickHouse().httpUrl()).getPort())) {
-      int port = console.startConsole(proxy.httpUrl(), People.VISIBLE);
+      int port = console.startConsole(proxy.httpUrl(), PeopleVisibility.VISIBLE);
       browser.open("http://127.0.0.1:" + port + "/?page=system");
       proxy.cut();
       browser.awaitText("[data-component=clickhouse]", "Down");

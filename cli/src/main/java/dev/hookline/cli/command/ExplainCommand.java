@@ -11,7 +11,7 @@ import dev.hookline.reports.panel.ExplanationResult;
 import dev.hookline.reports.panel.KnownNames;
 import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.panel.PanelReader;
-import dev.hookline.reports.panel.People;
+import dev.hookline.reports.panel.PeopleVisibility;
 import dev.hookline.schema.Explanation;
 import dev.hookline.schema.Panels;
 import java.util.concurrent.Callable;
@@ -74,7 +74,7 @@ public final class ExplainCommand implements Callable<Integer> {
       progress.setStep("ClickHouse");
       PanelFilter panelFilter = filter.load(installation, "week", explanation.parameters());
       ExplanationResult result =
-          new PanelReader(installation.analyst(), People.VISIBLE)
+          new PanelReader(installation.analyst(), PeopleVisibility.VISIBLE)
               .explain(explanation, panelFilter, series, limit);
       terminal.print(result.title() + ": " + result.total());
       result.table().notes().forEach(terminal::print);

@@ -9,8 +9,8 @@ import dev.hookline.clients.ExitCode;
 import dev.hookline.reports.panel.KnownNames;
 import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.panel.PanelReader;
-import dev.hookline.reports.panel.People;
-import dev.hookline.reports.panel.Table;
+import dev.hookline.reports.panel.PeopleVisibility;
+import dev.hookline.reports.panel.ResultTable;
 import dev.hookline.schema.Panel;
 import dev.hookline.schema.Panels;
 import java.util.concurrent.Callable;
@@ -58,8 +58,8 @@ public final class PanelCommand implements Callable<Integer> {
     try (Progress progress = terminal.progress("querying")) {
       progress.setStep("ClickHouse");
       PanelFilter panelFilter = filter.load(installation, period, panel.parameters());
-      PanelReader reader = new PanelReader(installation.analyst(), People.VISIBLE);
-      Table table = reader.panel(panel, panelFilter);
+      PanelReader reader = new PanelReader(installation.analyst(), PeopleVisibility.VISIBLE);
+      ResultTable table = reader.panel(panel, panelFilter);
       terminal.print(panel.title() + " · " + panelFilter);
       terminal.print(panel.about());
       terminal.print("");

@@ -4,10 +4,10 @@ import dev.hookline.cli.CliContext;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
-import dev.hookline.console.HtmlReport;
+import dev.hookline.reports.panel.HtmlReport;
 import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.panel.PanelReader;
-import dev.hookline.reports.panel.People;
+import dev.hookline.reports.panel.PeopleVisibility;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,7 +50,9 @@ public final class ReportCommand implements Callable<Integer> {
       PanelFilter panelFilter =
           filter.load(installation, period, Set.of("repo_id", "team", "service"));
       Files.writeString(
-          out, HtmlReport.of(new PanelReader(installation.analyst(), People.HIDDEN), panelFilter));
+          out,
+          HtmlReport.of(
+              new PanelReader(installation.analyst(), PeopleVisibility.HIDDEN), panelFilter));
       context.terminal(false).log("wrote " + out + ": " + panelFilter);
       return ExitCode.OK;
     } catch (IOException e) {

@@ -10,7 +10,7 @@ import dev.hookline.importer.standin.ApiStandIn;
 import dev.hookline.reports.panel.Cell;
 import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.panel.PanelReader;
-import dev.hookline.reports.panel.People;
+import dev.hookline.reports.panel.PeopleVisibility;
 import dev.hookline.schema.Panel;
 import dev.hookline.schema.Panels;
 import dev.hookline.simulator.organisation.OrganisationHistory;
@@ -150,7 +150,7 @@ class ImportedNumbersIT {
 
   @Test
   void panelsEqualThoseFromWebhooks() {
-    PanelReader reader = new PanelReader(tables.analyst, People.VISIBLE);
+    PanelReader reader = new PanelReader(tables.analyst, PeopleVisibility.VISIBLE);
     // A frequency counts from the first event, and an import has fewer kinds of events.
     String start =
         tables.lines("SELECT toUnixTimestamp(max(hour)) FROM internal_first_events").get(0);

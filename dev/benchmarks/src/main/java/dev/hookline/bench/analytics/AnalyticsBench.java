@@ -17,7 +17,7 @@ import dev.hookline.clients.gateway.WebhookClient;
 import dev.hookline.provider.github.GitHubProvider;
 import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.panel.PanelReader;
-import dev.hookline.reports.panel.People;
+import dev.hookline.reports.panel.PeopleVisibility;
 import dev.hookline.reports.search.Search;
 import dev.hookline.schema.Panel;
 import dev.hookline.schema.Panels;
@@ -145,7 +145,7 @@ public final class AnalyticsBench extends Benchmark {
     awaitMerges();
     PanelFilter filter =
         new PanelFilter(ORG, "", 0, "", END.minus(SPAN), END, "week", ZoneId.of("UTC"));
-    PanelReader reader = new PanelReader(analyst, People.HIDDEN);
+    PanelReader reader = new PanelReader(analyst, PeopleVisibility.HIDDEN);
     for (Panel panel : Panels.all().values()) {
       measureRead("panel " + panel.name(), () -> reader.panel(panel, filter));
     }

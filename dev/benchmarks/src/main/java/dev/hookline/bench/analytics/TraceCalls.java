@@ -4,7 +4,7 @@ import static dev.hookline.bench.analytics.GeneratedHistory.ORG;
 
 import dev.hookline.bench.BenchException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.reports.panel.People;
+import dev.hookline.reports.panel.PeopleVisibility;
 import dev.hookline.reports.trace.TracePage;
 import dev.hookline.reports.trace.TraceReader;
 import java.time.Instant;
@@ -21,7 +21,7 @@ final class TraceCalls {
   /** Returns a call for each page, on an object that needs many queries. */
   static Map<String, Runnable> of(ClickHouseClient analyst) {
     TraceReader reader =
-        new TraceReader(analyst, ORG, People.VISIBLE, ZoneOffset.UTC, Instant.now());
+        new TraceReader(analyst, ORG, PeopleVisibility.VISIBLE, ZoneOffset.UTC, Instant.now());
     Map<String, Runnable> calls = new LinkedHashMap<>();
     calls.put(
         "change",

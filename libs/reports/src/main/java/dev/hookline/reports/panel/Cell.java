@@ -3,7 +3,7 @@ package dev.hookline.reports.panel;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.hookline.clients.Numbers;
-import dev.hookline.schema.Unit;
+import dev.hookline.schema.ColumnUnit;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -37,18 +37,18 @@ public record Cell(JsonNode value, String text) {
    * @param unit the unit of a number
    * @param zone the time zone in which times are shown
    */
-  static Cell of(JsonNode value, String type, @Nullable Unit unit, ZoneId zone) {
+  static Cell of(JsonNode value, String type, @Nullable ColumnUnit unit, ZoneId zone) {
     return new Cell(value, text(value, type, unit, zone));
   }
 
   /** Formats a value that is not a timestamp. */
-  static Cell of(JsonNode value, Unit unit) {
+  static Cell of(JsonNode value, ColumnUnit unit) {
     return of(value, "", unit, ZoneOffset.UTC);
   }
 
   /** Creates a cell of plain text. An empty text is a missing value. */
   static Cell of(String text) {
-    return of(JsonNodeFactory.instance.textNode(text), Unit.NUMBER);
+    return of(JsonNodeFactory.instance.textNode(text), ColumnUnit.NUMBER);
   }
 
   /** Returns the cell of a value that is not known. */
@@ -61,8 +61,8 @@ public record Cell(JsonNode value, String text) {
    *
    * @param sample how many objects the comparison rests on; too few give no change
    */
-  static Cell change(JsonNode value, JsonNode before, Unit unit, long sample) {
-    boolean isShare = unit == Unit.SHARE;
+  static Cell change(JsonNode value, JsonNode before, ColumnUnit unit, long sample) {
+    boolean isShare = unit == ColumnUnit.SHARE;
     if (!value.isNumber()
         || !before.isNumber()
         || sample < MIN_SAMPLE
@@ -83,7 +83,7 @@ public record Cell(JsonNode value, String text) {
     return Numbers.count((double) number) + " " + noun + (number == 1 ? "" : "s");
   }
 
-  private static String text(JsonNode value, String type, @Nullable Unit unit, ZoneId zone) {
+  private static String text(JsonNode value, String type, @Nullable ColumnUnit unit, ZoneId zone) {
     if (value.isNull() || (value.asText().isEmpty() && !value.isArray())) {
       return NONE;
     }
@@ -103,7 +103,7 @@ public record Cell(JsonNode value, String text) {
   }
 
   /** Formats a number, such as {@code 2 d 3 h} or {@code 12 %}. */
-  public static String number(double value, Unit unit) {
+  public static String number(double value, ColumnUnit unit) {
     return switch (unit) {
       case SECONDS -> Numbers.duration(value);
       case SHARE -> Numbers.decimal(value * 100, Math.abs(value) < 0.1) + " %";

@@ -93,8 +93,8 @@ final class DoraSummary {
   }
 
   /** Returns a row for each metric. */
-  Table table() {
-    return new Table(
+  ResultTable table() {
+    return new ResultTable(
         Headline.COLUMNS,
         Arrays.stream(DoraMetric.values()).map(metric -> headline(metric).cells()).toList(),
         notes());

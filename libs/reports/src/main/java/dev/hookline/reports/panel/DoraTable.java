@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.clients.Numbers;
-import dev.hookline.reports.panel.Table.Column;
-import dev.hookline.schema.Unit;
+import dev.hookline.reports.panel.ResultTable.Column;
+import dev.hookline.schema.ColumnUnit;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -40,7 +40,7 @@ final class DoraTable {
    *
    * @param kind {@code service} or {@code team}, the column with the names
    */
-  static Table of(String kind, JsonNode data, PanelFilter filter, Instant now) {
+  static ResultTable of(String kind, JsonNode data, PanelFilter filter, Instant now) {
     Map<String, Map<String, JsonNode>> groups = new TreeMap<>();
     for (JsonNode row : data) {
       groups
@@ -69,7 +69,7 @@ final class DoraTable {
           }
           rows.add(row);
         });
-    return new Table(columns(kind), rows, notes(growth, kind));
+    return new ResultTable(columns(kind), rows, notes(growth, kind));
   }
 
   private static List<Column> columns(String kind) {
@@ -79,17 +79,17 @@ final class DoraTable {
       columns.addAll(
           columns(metric.name().toLowerCase(Locale.ROOT), label, metric.explanation().unit()));
       if (metric == DoraMetric.LEAD_TIME) {
-        columns.addAll(columns("review_time", "time in review", Unit.SECONDS));
+        columns.addAll(columns("review_time", "time in review", ColumnUnit.SECONDS));
       }
     }
     return columns;
   }
 
-  private static List<Column> columns(String name, String label, Unit unit) {
+  private static List<Column> columns(String name, String label, ColumnUnit unit) {
     return List.of(
         new Column(name, label, unit),
         new Column(name + "_counts", "based on", null),
-        new Column(name + "_change", "change", Unit.NUMBER),
+        new Column(name + "_change", "change", ColumnUnit.NUMBER),
         new Column(name + "_trend", "trend", null));
   }
 
@@ -121,9 +121,9 @@ final class DoraTable {
     ArrayNode trend = JsonNodeFactory.instance.arrayNode();
     periods.forEach(period -> trend.add(period.get(REVIEW_TIME)));
     return List.of(
-        Cell.of(value, Unit.SECONDS),
-        Cell.of(Headlines.counts(Unit.SECONDS, value, changes, "pull request")),
-        Cell.change(value, before.path(REVIEW_TIME), Unit.SECONDS, sample),
+        Cell.of(value, ColumnUnit.SECONDS),
+        Cell.of(Headlines.counts(ColumnUnit.SECONDS, value, changes, "pull request")),
+        Cell.change(value, before.path(REVIEW_TIME), ColumnUnit.SECONDS, sample),
         Cell.trend(trend));
   }
 

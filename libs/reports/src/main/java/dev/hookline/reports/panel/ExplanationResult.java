@@ -1,9 +1,9 @@
 package dev.hookline.reports.panel;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.hookline.reports.panel.Table.Column;
+import dev.hookline.reports.panel.ResultTable.Column;
+import dev.hookline.schema.ColumnUnit;
 import dev.hookline.schema.Explanation;
-import dev.hookline.schema.Unit;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +27,7 @@ public record ExplanationResult(
     String total,
     String notCounted,
     long candidates,
-    Table table) {
+    ResultTable table) {
 
   /** Combines the results of an explanation's two queries. */
   static ExplanationResult of(
@@ -60,7 +60,7 @@ public record ExplanationResult(
         newTotal,
         notCounted,
         candidates,
-        new Table(table.columns(), table.rows(), notes));
+        new ResultTable(table.columns(), table.rows(), notes));
   }
 
   private static String total(Explanation explanation, String series, JsonNode row) {
@@ -71,13 +71,13 @@ public record ExplanationResult(
     boolean isPercentile =
         explanation.total() == Explanation.Total.MEDIAN && series.matches("p[89]0");
     double total = row.path(isPercentile ? series : "total").asDouble();
-    String of = " of " + Cell.number((double) counted, Unit.NUMBER);
+    String of = " of " + Cell.number((double) counted, ColumnUnit.NUMBER);
     return Cell.number(total, explanation.unit())
         + switch (explanation.total()) {
           case SUM -> "";
           case MEAN ->
-              explanation.unit() == Unit.SHARE
-                  ? ", " + Cell.number(total * counted, Unit.NUMBER) + of
+              explanation.unit() == ColumnUnit.SHARE
+                  ? ", " + Cell.number(total * counted, ColumnUnit.NUMBER) + of
                   : ", the average" + of;
           case MEDIAN ->
               (isPercentile ? ", the " + series.substring(1) + "th percentile" : ", the median")
@@ -85,8 +85,8 @@ public record ExplanationResult(
         };
   }
 
-  private static Table table(Explanation explanation, JsonNode candidates, ZoneId zone) {
-    Unit unit = explanation.unit();
+  private static ResultTable table(Explanation explanation, JsonNode candidates, ZoneId zone) {
+    ColumnUnit unit = explanation.unit();
     List<List<Cell>> rows = new ArrayList<>();
     for (JsonNode row : candidates) {
       JsonNode value = row.get("value");
@@ -94,7 +94,7 @@ public record ExplanationResult(
       rows.add(
           List.of(
               Cell.of(row.get("object"), unit),
-              unit == Unit.SHARE
+              unit == ColumnUnit.SHARE
                   ? new Cell(value, value.asInt() == 1 ? "yes" : "no")
                   : Cell.of(value, unit),
               new Cell(counted, counted.asBoolean() ? "yes" : "no: " + row.get("why_not").asText()),
@@ -104,12 +104,12 @@ public record ExplanationResult(
               Cell.of(row.get("url"), unit),
               Cell.of(row.get("entity_id"), unit)));
     }
-    return new Table(
+    return new ResultTable(
         List.of(
             Column.text("object"),
             new Column(
                 "value",
-                explanation.value().orElse(unit == Unit.SECONDS ? "time" : "number"),
+                explanation.value().orElse(unit == ColumnUnit.SECONDS ? "time" : "number"),
                 unit),
             Column.text("counted"),
             Column.text("title"),

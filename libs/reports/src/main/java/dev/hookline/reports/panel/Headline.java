@@ -1,7 +1,7 @@
 package dev.hookline.reports.panel;
 
 import com.fasterxml.jackson.databind.node.TextNode;
-import dev.hookline.reports.panel.Table.Column;
+import dev.hookline.reports.panel.ResultTable.Column;
 import java.util.List;
 
 /**

@@ -7,7 +7,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import dev.hookline.clients.Numbers;
-import dev.hookline.schema.Unit;
+import dev.hookline.schema.ColumnUnit;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -54,19 +54,19 @@ final class Headlines {
   }
 
   /** Returns a row for each metric; none if nothing has happened until the end of the time. */
-  Table table() {
+  ResultTable table() {
     List<List<Cell>> headlines = new ArrayList<>();
     for (Map.Entry<String, JsonNode> column : result.at("/data/0").properties()) {
       if (column.getValue().isArray()) {
         headlines.add(headline(column.getKey(), column.getValue()).cells());
       }
     }
-    return new Table(Headline.COLUMNS, headlines);
+    return new ResultTable(Headline.COLUMNS, headlines);
   }
 
   private Headline headline(String column, JsonNode definition) {
-    Unit unit = Unit.ofColumn(column);
-    boolean isCount = unit == Unit.NUMBER;
+    ColumnUnit unit = ColumnUnit.ofColumn(column);
+    boolean isCount = unit == ColumnUnit.NUMBER;
     // A count without a row is 0, unless the query says that it is not known.
     JsonNode absent =
         isCount && definition.path(VALUE).isNumber() ? IntNode.valueOf(0) : NullNode.instance;
@@ -92,15 +92,15 @@ final class Headlines {
   }
 
   /** Returns what a value is based on, such as {@code median of 12 runs}. */
-  static String counts(Unit unit, JsonNode value, long objects, String words) {
-    if (unit == Unit.NUMBER) {
+  static String counts(ColumnUnit unit, JsonNode value, long objects, String words) {
+    if (unit == ColumnUnit.NUMBER) {
       return value.isNull() ? "not known" : words;
     }
     if (objects == 0) {
       return "no " + words + "s";
     }
     String part =
-        unit == Unit.SHARE ? Numbers.count(Math.rint(value.asDouble() * objects)) : "median";
+        unit == ColumnUnit.SHARE ? Numbers.count(Math.rint(value.asDouble() * objects)) : "median";
     return part + " of " + Cell.count(objects, words);
   }
 

@@ -16,7 +16,7 @@ import java.util.Optional;
  * Queries panels, explanations, and the events of an object. Every method throws a {@link
  * ClickHouseException} if its query fails.
  */
-public record PanelReader(ClickHouseClient clickhouse, People people) {
+public record PanelReader(ClickHouseClient clickhouse, PeopleVisibility people) {
 
   // Both read unmerged rows: v_events would merge all events of the organisation first.
   private static final String EVENTS =
@@ -36,12 +36,12 @@ public record PanelReader(ClickHouseClient clickhouse, People people) {
       """;
 
   /** Runs a panel's query. */
-  public Table panel(Panel panel, PanelFilter filter) {
+  public ResultTable panel(Panel panel, PanelFilter filter) {
     boolean isOfGroups = panel.sql().contains("internal_dora_groups");
     PanelFilter used = isOfGroups ? filter.withMaxPeriods(DoraTable.MAX_PERIODS) : filter;
     JsonNode result = clickhouse.query(panel.sql(), used.parameters());
     Instant now = Instant.now();
-    Table table;
+    ResultTable table;
     if (isOfGroups) {
       table = DoraTable.of(result.at("/meta/0/name").asText(), result.path("data"), used, now);
     } else if (panel.name().equals("dora")) {
@@ -49,10 +49,10 @@ public record PanelReader(ClickHouseClient clickhouse, People people) {
     } else if (panel.chart() == Panel.Chart.VALUE) {
       table = new Headlines(result, used, now).table();
     } else {
-      table = Table.of(result, used, people);
+      table = ResultTable.of(result, used, people);
     }
     boolean running = panel.parameters().contains("period") && used.isRunning(now);
-    return new Table(table.columns(), table.rows(), table.notes(), running);
+    return new ResultTable(table.columns(), table.rows(), table.notes(), running);
   }
 
   /** Returns which data the DORA metrics lack, and how to supply it; empty if they lack none. */
@@ -87,8 +87,8 @@ public record PanelReader(ClickHouseClient clickhouse, People people) {
    *
    * @param entity such as {@code pull_request:1234}
    */
-  public Table events(PanelFilter filter, String entity) {
-    return Table.of(
+  public ResultTable events(PanelFilter filter, String entity) {
+    return ResultTable.of(
         clickhouse.query(EVENTS, Map.of("org", filter.org(), "entity", entity)), filter, people);
   }
 

@@ -22,10 +22,10 @@ final class ChangeStatus {
 
   private record State(String name, @Nullable String since, String summary) {}
 
-  private final Row change;
-  private final Row delivery;
+  private final SearchRow change;
+  private final SearchRow delivery;
   private final ZoneId zone;
-  private final List<Row> deployments;
+  private final List<SearchRow> deployments;
   private final List<Live> live;
   private final List<String> pending;
 
@@ -36,7 +36,8 @@ final class ChangeStatus {
    * @param delivery of {@code fact_changes}; missing unless it is merged
    * @param deployments by deployment_key
    */
-  ChangeStatus(Row change, Row delivery, Map<String, Row> deployments, ZoneId zone) {
+  ChangeStatus(
+      SearchRow change, SearchRow delivery, Map<String, SearchRow> deployments, ZoneId zone) {
     this.change = change;
     this.delivery = delivery;
     this.zone = zone;
@@ -46,7 +47,7 @@ final class ChangeStatus {
             .map(deployments::get)
             .filter(row -> row != null && row.has("succeeded_at"))
             .sorted(
-                Comparator.comparing((Row row) -> row.time("succeeded_at"))
+                Comparator.comparing((SearchRow row) -> row.time("succeeded_at"))
                     .thenComparing(row -> row.text("service")))
             .toList();
     this.live =
@@ -139,7 +140,7 @@ final class ChangeStatus {
 
   private @Nullable LongestWait longestWait(Instant now) {
     return LongestWait.of(
-        change.json(), pending, deployments.stream().map(Row::json).toList(), now);
+        change.json(), pending, deployments.stream().map(SearchRow::json).toList(), now);
   }
 
   private String liveIn() {

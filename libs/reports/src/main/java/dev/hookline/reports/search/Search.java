@@ -82,11 +82,11 @@ public final class Search {
   }
 
   private SearchResult run(ZoneId zone, Instant now) {
-    Pending<List<Row>> commits = Pending.start(this::commits);
+    Pending<List<SearchRow>> commits = Pending.start(this::commits);
     var foundIssues = Pending.start(this::issues);
     var foundDeployments = Pending.start(this::deployments);
     var foundIncidents = Pending.start(this::incidents);
-    List<Row> requests =
+    List<SearchRow> requests =
         matches(PULL_REQUEST, "fact_pull_requests", query.pullRequests(), "created_at");
     List<SearchResult.Change> changes = changes(requests, commits.get(), zone, now);
     List<SearchResult.Issue> issues = foundIssues.get();
@@ -118,7 +118,7 @@ public final class Search {
     String columns = "issue_key, title, status, url, created_at";
     // An issue with the key makes those that only mention it irrelevant.
     String exact = query.issueKey() ? "issue_key = {key:String}" : SearchQuery.NONE;
-    List<Row> rows = matches(columns, "fact_issues", exact, "created_at");
+    List<SearchRow> rows = matches(columns, "fact_issues", exact, "created_at");
     return (rows.isEmpty() ? matches(columns, "fact_issues", query.issues(), "created_at") : rows)
         .stream()
             .map(
@@ -132,7 +132,7 @@ public final class Search {
             .toList();
   }
 
-  private List<Row> commits() {
+  private List<SearchRow> commits() {
     return matches(
         COMMON + ", merged_at AS created_at",
         "fact_changes",
@@ -143,11 +143,11 @@ public final class Search {
   }
 
   private List<SearchResult.Change> changes(
-      List<Row> requests, List<Row> commits, ZoneId zone, Instant now) {
-    List<Row> rows =
+      List<SearchRow> requests, List<SearchRow> commits, ZoneId zone, Instant now) {
+    List<SearchRow> rows =
         limit(
             Stream.concat(requests.stream(), commits.stream())
-                .sorted(Comparator.comparing((Row row) -> row.time("created_at")).reversed())
+                .sorted(Comparator.comparing((SearchRow row) -> row.time("created_at")).reversed())
                 .toList());
     List<String> scopes = rows.stream().map(row -> row.text("scope")).distinct().toList();
     List<String> merged =
@@ -155,13 +155,14 @@ public final class Search {
             .filter(row -> row.has("merged_at"))
             .map(row -> row.text("change_key"))
             .toList();
-    Map<String, Row> deliveries = byKey(DELIVERY, "fact_changes", "change_key", scopes, merged);
+    Map<String, SearchRow> deliveries =
+        byKey(DELIVERY, "fact_changes", "change_key", scopes, merged);
     List<String> deployed =
         deliveries.values().stream()
             .flatMap(row -> row.texts("deployment_keys").stream())
             .distinct()
             .toList();
-    Map<String, Row> deployments =
+    Map<String, SearchRow> deployments =
         byKey(
             "deployment_key, service, succeeded_at",
             "fact_deployments",
@@ -173,7 +174,7 @@ public final class Search {
             row ->
                 new ChangeStatus(
                         row,
-                        deliveries.getOrDefault(row.text("change_key"), Row.MISSING),
+                        deliveries.getOrDefault(row.text("change_key"), SearchRow.MISSING),
                         deployments,
                         zone)
                     .at(now))
@@ -212,7 +213,7 @@ public final class Search {
         .toList();
   }
 
-  private List<Row> matches(String columns, String table, String condition, String time) {
+  private List<SearchRow> matches(String columns, String table, String condition, String time) {
     return condition.equals(SearchQuery.NONE)
         ? List.of()
         : limit(
@@ -221,9 +222,9 @@ public final class Search {
                 query.parameters()));
   }
 
-  private Map<String, Row> byKey(
+  private Map<String, SearchRow> byKey(
       String columns, String table, String key, List<String> scopes, List<String> keys) {
-    Map<String, Row> found = new HashMap<>();
+    Map<String, SearchRow> found = new HashMap<>();
     for (int i = 0; i < keys.size(); i += KEYS_PER_QUERY) {
       List<String> some = keys.subList(i, Math.min(keys.size(), i + KEYS_PER_QUERY));
       rows(
@@ -234,21 +235,21 @@ public final class Search {
     return found;
   }
 
-  private List<Row> limit(List<Row> rows) {
+  private List<SearchRow> limit(List<SearchRow> rows) {
     if (rows.size() > MAX_RESULTS) {
       truncated = true;
     }
     return rows.subList(0, Math.min(rows.size(), MAX_RESULTS));
   }
 
-  private List<Row> rows(String sql, Map<String, String> parameters) {
+  private List<SearchRow> rows(String sql, Map<String, String> parameters) {
     Map<String, String> all = new HashMap<>(parameters);
     all.put("org", org);
-    List<Row> rows = new ArrayList<>();
+    List<SearchRow> rows = new ArrayList<>();
     clickhouse
         .query(sql + " SETTINGS date_time_output_format = 'iso'", all)
         .path("data")
-        .forEach(row -> rows.add(new Row(row)));
+        .forEach(row -> rows.add(new SearchRow(row)));
     return rows;
   }
 }

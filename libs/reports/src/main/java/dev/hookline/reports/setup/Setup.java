@@ -68,8 +68,8 @@ public record Setup(List<MetricState> metrics, List<SourceState> sources, List<S
       """;
 
   private static final String METRICS =
-      Stream.of(Metric.values())
-          .map(Metric::column)
+      Stream.of(MetricGroup.values())
+          .map(MetricGroup::column)
           .collect(Collectors.joining(", ", "SELECT ", ""));
 
   /**
@@ -104,14 +104,14 @@ public record Setup(List<MetricState> metrics, List<SourceState> sources, List<S
     }
     setup.steps.sort(Comparator.comparing(step -> !step.isConfigured()));
     JsonNode found = clickhouse.query(METRICS, Map.of("org", org)).at("/data/0");
-    for (Metric metric : Metric.values()) {
+    for (MetricGroup metric : MetricGroup.values()) {
       boolean hasData = found.path(metric.name()).asInt() > 0;
       setup.metrics.add(new MetricState(metric.title, hasData ? "" : advice(metric, events)));
     }
     return setup;
   }
 
-  private static String advice(Metric metric, Map<String, List<JsonNode>> events) {
+  private static String advice(MetricGroup metric, Map<String, List<JsonNode>> events) {
     StringBuilder advice = new StringBuilder(metric.advice);
     for (Source source : Source.ALL) {
       List<JsonNode> rows = events.getOrDefault(source.name(), List.of());

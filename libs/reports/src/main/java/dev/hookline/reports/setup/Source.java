@@ -1,12 +1,12 @@
 package dev.hookline.reports.setup;
 
-import static dev.hookline.reports.setup.Metric.CI;
-import static dev.hookline.reports.setup.Metric.FAILURES;
-import static dev.hookline.reports.setup.Metric.FREQUENCY;
-import static dev.hookline.reports.setup.Metric.ISSUES;
-import static dev.hookline.reports.setup.Metric.LEAD_TIME;
-import static dev.hookline.reports.setup.Metric.REVIEWS;
-import static dev.hookline.reports.setup.Metric.TEAMS;
+import static dev.hookline.reports.setup.MetricGroup.CI;
+import static dev.hookline.reports.setup.MetricGroup.FAILURES;
+import static dev.hookline.reports.setup.MetricGroup.FREQUENCY;
+import static dev.hookline.reports.setup.MetricGroup.ISSUES;
+import static dev.hookline.reports.setup.MetricGroup.LEAD_TIME;
+import static dev.hookline.reports.setup.MetricGroup.REVIEWS;
+import static dev.hookline.reports.setup.MetricGroup.TEAMS;
 
 import java.util.List;
 
@@ -27,7 +27,7 @@ record Source(
    * @param types a regular expression for the column event_type
    * @param advice what to do if none has arrived
    */
-  record Kind(String title, String types, String advice, List<Metric> neededFor) {}
+  record Kind(String title, String types, String advice, List<MetricGroup> neededFor) {}
 
   static final List<Source> ALL =
       List.of(
@@ -118,12 +118,12 @@ record Source(
         name, name, "", "Its events are stored, and count for no metric.", "", List.of());
   }
 
-  private static Kind kind(String title, String types, String advice, Metric... neededFor) {
+  private static Kind kind(String title, String types, String advice, MetricGroup... neededFor) {
     return new Kind(title, types, advice, List.of(neededFor));
   }
 
   /** The App of {@code hookline connect} has all events already. */
-  private static Kind gitHub(String title, String types, Metric... neededFor) {
+  private static Kind gitHub(String title, String types, MetricGroup... neededFor) {
     return kind(
         title,
         types,
@@ -132,7 +132,7 @@ record Source(
   }
 
   /** The title is that of the checkbox at the provider. */
-  private static Kind tick(String title, String types, Metric... neededFor) {
+  private static Kind tick(String title, String types, MetricGroup... neededFor) {
     return kind(title, types, "If you use them, tick “" + title + "” in the webhook.", neededFor);
   }
 }

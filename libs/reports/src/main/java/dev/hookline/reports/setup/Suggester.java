@@ -9,9 +9,9 @@ import dev.hookline.factstore.FactPreview;
 import dev.hookline.factstore.StoredCatalog;
 import dev.hookline.reports.panel.Cell;
 import dev.hookline.reports.panel.PanelFilter;
-import dev.hookline.reports.panel.Table;
+import dev.hookline.reports.panel.ResultTable;
 import dev.hookline.reports.setup.Candidates.Candidate;
-import dev.hookline.schema.Unit;
+import dev.hookline.schema.ColumnUnit;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -92,12 +92,12 @@ public record Suggester(ClickHouseClient clickhouse, long maxBytes, Duration tim
   }
 
   /** Leaves out the numbers that stay zero or unknown, and an entry that changes none. */
-  private static Optional<Table> compare(Preview before, Preview after) {
-    List<Table.Column> columns =
+  private static Optional<ResultTable> compare(Preview before, Preview after) {
+    List<ResultTable.Column> columns =
         List.of(
-            new Table.Column("number", "number", null),
-            new Table.Column("now", "now", Unit.NUMBER),
-            new Table.Column("then", "with this entry", Unit.NUMBER));
+            new ResultTable.Column("number", "number", null),
+            new ResultTable.Column("now", "now", ColumnUnit.NUMBER),
+            new ResultTable.Column("then", "with this entry", ColumnUnit.NUMBER));
     List<List<Cell>> rows =
         IntStream.range(0, Tally.TITLES.size())
             .filter(
@@ -113,7 +113,7 @@ public record Suggester(ClickHouseClient clickhouse, long maxBytes, Duration tim
             .toList();
     return before.equals(after) || rows.isEmpty()
         ? Optional.empty()
-        : Optional.of(new Table(columns, rows));
+        : Optional.of(new ResultTable(columns, rows));
   }
 
   private static Suggestion unknown(Candidate candidate, PanelFilter filter, String reason) {
@@ -125,7 +125,7 @@ public record Suggester(ClickHouseClient clickhouse, long maxBytes, Duration tim
       Candidate candidate,
       PanelFilter filter,
       Set<String> repositories,
-      @Nullable Table numbers,
+      @Nullable ResultTable numbers,
       String whyUnknown) {
     CatalogEdit edit = candidate.edit();
     String about =

@@ -1,6 +1,6 @@
 package dev.hookline.reports.setup;
 
-import dev.hookline.reports.panel.Table;
+import dev.hookline.reports.panel.ResultTable;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +19,7 @@ public record Suggestion(
     String title,
     String about,
     Set<String> repositories,
-    @Nullable Table numbers,
+    @Nullable ResultTable numbers,
     String whyUnknown,
     String instruction,
     String yaml) {}

@@ -8,7 +8,7 @@ import dev.hookline.facts.row.Fact;
 import dev.hookline.facts.row.IncidentFact;
 import dev.hookline.reports.panel.Cell;
 import dev.hookline.reports.panel.PanelFilter;
-import dev.hookline.schema.Unit;
+import dev.hookline.schema.ColumnUnit;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -59,12 +59,12 @@ final class Tally implements Consumer<Fact> {
   List<Cell> cells() {
     long[] leads = leadSeconds.build().sorted().toArray();
     return List.of(
-        cell(deployments, Unit.NUMBER),
-        cell(leads.length, Unit.NUMBER),
+        cell(deployments, ColumnUnit.NUMBER),
+        cell(leads.length, ColumnUnit.NUMBER),
         median(leads),
-        cell(incidents, Unit.NUMBER),
+        cell(incidents, ColumnUnit.NUMBER),
         // Without any sign of failures, 0 would claim too much.
-        failed + incidents == 0 || deployments == 0 ? UNKNOWN : cell(failed, Unit.NUMBER),
+        failed + incidents == 0 || deployments == 0 ? UNKNOWN : cell(failed, ColumnUnit.NUMBER),
         median(recoverySeconds.build().sorted().toArray()));
   }
 
@@ -80,10 +80,10 @@ final class Tally implements Consumer<Fact> {
 
   private static Cell median(long[] sorted) {
     int n = sorted.length;
-    return n == 0 ? UNKNOWN : cell((sorted[(n - 1) / 2] + sorted[n / 2]) / 2.0, Unit.SECONDS);
+    return n == 0 ? UNKNOWN : cell((sorted[(n - 1) / 2] + sorted[n / 2]) / 2.0, ColumnUnit.SECONDS);
   }
 
-  private static Cell cell(double value, Unit unit) {
+  private static Cell cell(double value, ColumnUnit unit) {
     return new Cell(DoubleNode.valueOf(value), Cell.number(value, unit));
   }
 }

@@ -1,7 +1,7 @@
 package dev.hookline.reports.trace;
 
 import dev.hookline.clients.Numbers;
-import dev.hookline.reports.panel.People;
+import dev.hookline.reports.panel.PeopleVisibility;
 import dev.hookline.reports.trace.ChangeWaits.Wait;
 import dev.hookline.reports.trace.TracePage.Property;
 import dev.hookline.reports.trace.TracePage.Status;
@@ -10,13 +10,13 @@ import java.util.Comparator;
 import java.util.List;
 
 /** The page of a pull request or a direct commit: is it live, and where did it wait longest? */
-record ChangePage(ChangeRecords records, Words words, People people) {
+record ChangePage(ChangeRecords records, Words words, PeopleVisibility people) {
 
   /** Its status, and the first half of the answer. */
   private record State(String status, String level, String clause) {}
 
   TracePage page() {
-    Row any = records.any();
+    ResultRow any = records.any();
     List<Wait> waits = ChangeWaits.of(records, words.now());
     Wait longest = ChangeWaits.longest(waits);
     State state = records.change().exists() ? mergedState() : unmergedState();
@@ -45,7 +45,7 @@ record ChangePage(ChangeRecords records, Words words, People people) {
   }
 
   private State unmergedState() {
-    Row request = records.request();
+    ResultRow request = records.request();
     Instant closedAt = records.endedAt();
     if (closedAt != null) {
       return new State("Closed", "", "Not live: closed without a merge on " + words.time(closedAt));
@@ -62,7 +62,7 @@ record ChangePage(ChangeRecords records, Words words, People people) {
   }
 
   private State mergedState() {
-    Row change = records.change();
+    ResultRow change = records.change();
     List<String> live = change.texts("live_services");
     List<String> pending = change.texts("pending_services");
     Instant revertedAt = change.time("reverted_at");
@@ -117,8 +117,8 @@ record ChangePage(ChangeRecords records, Words words, People people) {
   }
 
   private List<Property> properties() {
-    Row any = records.any();
-    Row request = records.request();
+    ResultRow any = records.any();
+    ResultRow request = records.request();
     Long lead = any.number("lead_seconds");
     String assistant = any.text("assistant");
     return List.of(
@@ -140,7 +140,7 @@ record ChangePage(ChangeRecords records, Words words, People people) {
         Property.of(
             "Branch",
             // Many teams start a branch with its author, as in ada/fix-prices.
-            people != People.VISIBLE || request.text("head_ref").isEmpty()
+            people != PeopleVisibility.VISIBLE || request.text("head_ref").isEmpty()
                 ? ""
                 : request.text("head_ref") + " → " + request.text("base_ref")),
         Property.of("Size", size()),
@@ -148,7 +148,7 @@ record ChangePage(ChangeRecords records, Words words, People people) {
   }
 
   private String author() {
-    String login = people == People.VISIBLE ? records.any().text("author_login") : "";
+    String login = people == PeopleVisibility.VISIBLE ? records.any().text("author_login") : "";
     String kind =
         switch (records.any().text("author_kind")) {
           case "bot" -> "A bot";
@@ -159,7 +159,7 @@ record ChangePage(ChangeRecords records, Words words, People people) {
   }
 
   private String size() {
-    Row request = records.request();
+    ResultRow request = records.request();
     Long files = request.number("changed_files");
     return files == null || request.number("additions") == null
         ? ""

@@ -1,6 +1,6 @@
 package dev.hookline.reports.trace;
 
-import dev.hookline.reports.panel.People;
+import dev.hookline.reports.panel.PeopleVisibility;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -18,22 +18,23 @@ import org.jspecify.annotations.Nullable;
  * @param logins of the reviewers; empty if people are hidden
  */
 record ChangeRecords(
-    Row change,
-    Row request,
-    Row revert,
-    List<Row> tickets,
-    List<Row> starts,
-    List<Row> reviews,
+    ResultRow change,
+    ResultRow request,
+    ResultRow revert,
+    List<ResultRow> tickets,
+    List<ResultRow> starts,
+    List<ResultRow> reviews,
     Map<String, String> logins,
-    List<Row> runs,
-    List<Row> deployments,
-    List<Row> incidents) {
+    List<ResultRow> runs,
+    List<ResultRow> deployments,
+    List<ResultRow> incidents) {
 
-  static Optional<ChangeRecords> read(FactRows facts, String key, People people, Instant now) {
-    Pending<Row> requested = Pending.start(() -> facts.pullRequest(key));
-    Row change = facts.change(key);
-    Row request = requested.get();
-    Row any = change.exists() ? change : request;
+  static Optional<ChangeRecords> read(
+      FactRows facts, String key, PeopleVisibility people, Instant now) {
+    Pending<ResultRow> requested = Pending.start(() -> facts.pullRequest(key));
+    ResultRow change = facts.change(key);
+    ResultRow request = requested.get();
+    ResultRow any = change.exists() ? change : request;
     if (!any.exists()) {
       return Optional.empty();
     }
@@ -41,20 +42,23 @@ record ChangeRecords(
     var starts = tickets.then(facts::startsOf);
     var deployments = Pending.start(() -> facts.deploymentsOf(change));
     var incidents = deployments.then(facts::incidentsOf);
-    Pending<List<Row>> reviews =
+    Pending<List<ResultRow>> reviews =
         Pending.start(() -> request.exists() ? facts.reviewsOf(request) : List.of());
     Pending<Map<String, String>> logins =
         reviews.then(
-            rows -> people == People.VISIBLE ? facts.loginsOf(rows, any.text("source")) : Map.of());
+            rows ->
+                people == PeopleVisibility.VISIBLE
+                    ? facts.loginsOf(rows, any.text("source"))
+                    : Map.of());
     Instant closedAt = request.time("closed_at");
-    List<Row> runs =
+    List<ResultRow> runs =
         facts.runsOf(change, request, startOf(change, request), closedAt == null ? now : closedAt);
     String revert = change.text("reverted_by");
     return Optional.of(
         new ChangeRecords(
             change,
             request,
-            revert.isEmpty() ? Row.NONE : facts.change(revert),
+            revert.isEmpty() ? ResultRow.NONE : facts.change(revert),
             tickets.get(),
             starts.get(),
             reviews.get(),
@@ -65,7 +69,7 @@ record ChangeRecords(
   }
 
   /** Returns a row with the columns that changes and pull requests share. */
-  Row any() {
+  ResultRow any() {
     return change.exists() ? change : request;
   }
 
@@ -84,8 +88,8 @@ record ChangeRecords(
         : request.firstTime("closed_at", "created_at");
   }
 
-  private static Instant startOf(Row change, Row request) {
-    Row row = request.exists() ? request : change;
+  private static Instant startOf(ResultRow change, ResultRow request) {
+    ResultRow row = request.exists() ? request : change;
     String latest = request.exists() ? "created_at" : "merged_at";
     return Collections.min(
         List.of(row.firstTime("first_commit_at", latest), row.firstTime(latest)));

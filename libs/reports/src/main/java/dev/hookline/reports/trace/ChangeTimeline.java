@@ -2,8 +2,8 @@ package dev.hookline.reports.trace;
 
 import dev.hookline.clients.Numbers;
 import dev.hookline.reports.trace.ChangeWaits.Wait;
-import dev.hookline.reports.trace.Timeline.Label;
-import dev.hookline.reports.trace.Timeline.Period;
+import dev.hookline.reports.trace.TimelineBuilder.Label;
+import dev.hookline.reports.trace.TimelineBuilder.Period;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -28,17 +28,17 @@ final class ChangeTimeline {
 
   private final ChangeRecords records;
   private final Words words;
-  private final Timeline timeline;
+  private final TimelineBuilder timeline;
 
   private record Mark(Period period, Label label) {}
 
   ChangeTimeline(ChangeRecords records, Words words) {
     this.records = records;
     this.words = words;
-    this.timeline = new Timeline(words);
+    this.timeline = new TimelineBuilder(words);
   }
 
-  Timeline.Drawing draw(List<Wait> waits, Wait longest) {
+  TimelineBuilder.Drawing draw(List<Wait> waits, Wait longest) {
     records.tickets().forEach(this::addTicket);
     addOpening();
     waits.stream()
@@ -53,7 +53,7 @@ final class ChangeTimeline {
     waits.stream()
         .filter(wait -> wait.kind().equals("deploy"))
         .forEach(wait -> addWait(wait, longest));
-    for (Row deployment : records.deployments()) {
+    for (ResultRow deployment : records.deployments()) {
       Label label =
           new Label(
               "Deployed to " + deployment.text("service"),
@@ -64,7 +64,7 @@ final class ChangeTimeline {
     Failures.addIncidentSteps(timeline, records.incidents());
     records.deployments().forEach(deployment -> Failures.addTo(timeline, deployment));
     addRevert();
-    for (Row ticket : records.tickets()) {
+    for (ResultRow ticket : records.tickets()) {
       timeline.addStep(ticket.time("resolved_at"), "", ticketStep(ticket, "resolved"));
     }
     if (records.tickets().stream()
@@ -78,7 +78,7 @@ final class ChangeTimeline {
     return timeline.draw();
   }
 
-  private void addTicket(Row ticket) {
+  private void addTicket(ResultRow ticket) {
     String key = ticket.text("issue_key");
     Instant created = ticket.firstTime("created_at");
     Instant work = records.startedAt();
@@ -108,13 +108,13 @@ final class ChangeTimeline {
     }
   }
 
-  private static Label ticketStep(Row ticket, String what) {
+  private static Label ticketStep(ResultRow ticket, String what) {
     return new Label(
         ticket.text("issue_key") + " " + what, "", "issue:" + ticket.text("issue_key"));
   }
 
   private void addOpening() {
-    Row request = records.request();
+    ResultRow request = records.request();
     timeline.addStep(
         records.any().time("first_commit_at"),
         request.exists() ? "First commit" : "Commit written");
@@ -145,12 +145,16 @@ final class ChangeTimeline {
   }
 
   private void addMarks(
-      String kind, String name, String noun, List<Row> rows, Function<Row, Mark> toMark) {
+      String kind,
+      String name,
+      String noun,
+      List<ResultRow> rows,
+      Function<ResultRow, Mark> toMark) {
     if (rows.isEmpty()) {
       return;
     }
     List<Mark> marks = rows.stream().map(toMark).toList();
-    long total = Row.total(rows);
+    long total = ResultRow.total(rows);
     String detail =
         kind.equals("runs")
             ? tally(marks, "good", "passed", "bad", "failed")
@@ -193,7 +197,7 @@ final class ChangeTimeline {
             .toList());
   }
 
-  private Mark review(Row review) {
+  private Mark review(ResultRow review) {
     Instant at = review.firstTime("submitted_at");
     String state = review.text("state");
     String text = REVIEWS.getOrDefault(state, "Reviewed");
@@ -206,7 +210,7 @@ final class ChangeTimeline {
   }
 
   /** A run without an end is drawn as a moment: its last event may never come. */
-  private Mark run(Row run) {
+  private Mark run(ResultRow run) {
     Instant from = run.firstTime("started_at");
     Instant to = run.firstTime("finished_at", "started_at");
     String conclusion = run.text("conclusion");
@@ -230,7 +234,7 @@ final class ChangeTimeline {
   private void addRevert() {
     Instant at = records.change().time("reverted_at");
     if (at != null) {
-      Row revert = records.revert();
+      ResultRow revert = records.revert();
       Label label =
           revert.exists()
               ? new Label(
@@ -247,7 +251,7 @@ final class ChangeTimeline {
 
   /** Says what is unknown, guessed or out of order. */
   private void addDoubts(List<Wait> waits) {
-    Row any = records.any();
+    ResultRow any = records.any();
     Instant firstCommit = any.time("first_commit_at");
     if (firstCommit == null) {
       timeline.addNote(
@@ -273,10 +277,10 @@ final class ChangeTimeline {
       timeline.addNote(
           "Time as a draft or closed counts as coding, also after it was ready. So some times differ from their bars.");
     }
-    if (Row.total(records.tickets()) > records.tickets().size()) {
+    if (ResultRow.total(records.tickets()) > records.tickets().size()) {
       timeline.addNote(
           "Only the oldest %d of its %d tickets are shown."
-              .formatted(records.tickets().size(), Row.total(records.tickets())));
+              .formatted(records.tickets().size(), ResultRow.total(records.tickets())));
     }
     if (Collections.max(
             List.of(any.texts("deployment_keys").size(), any.texts("pending_services").size()))

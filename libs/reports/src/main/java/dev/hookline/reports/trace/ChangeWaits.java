@@ -1,6 +1,6 @@
 package dev.hookline.reports.trace;
 
-import dev.hookline.reports.trace.Timeline.Label;
+import dev.hookline.reports.trace.TimelineBuilder.Label;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -49,7 +49,7 @@ final class ChangeWaits {
     return Collections.max(waits, Comparator.comparingLong(Wait::seconds));
   }
 
-  private void addRequest(Row request) {
+  private void addRequest(ResultRow request) {
     Instant end = records.endedAt();
     String last = end == null ? "now" : records.change().exists() ? "merged" : "closed";
     Instant ready = request.time("ready_at");
@@ -97,7 +97,7 @@ final class ChangeWaits {
 
   private void addDeployments(Instant mergedAt) {
     String merged = records.request().exists() ? "merged" : "pushed";
-    for (Row deployment : records.deployments()) {
+    for (ResultRow deployment : records.deployments()) {
       Instant to =
           Collections.max(List.of(mergedAt, deployment.firstTime("succeeded_at", "created_at")));
       addDeployment(

@@ -1,6 +1,6 @@
 package dev.hookline.reports.trace;
 
-import dev.hookline.reports.trace.Timeline.Label;
+import dev.hookline.reports.trace.TimelineBuilder.Label;
 import dev.hookline.reports.trace.TracePage.Item;
 import dev.hookline.reports.trace.TracePage.Property;
 import dev.hookline.reports.trace.TracePage.Section;
@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 
 /** The page of a deployment: what it shipped, and what went wrong after it. */
-record DeploymentPage(FactRows facts, Row deployment, Words words) {
+record DeploymentPage(FactRows facts, ResultRow deployment, Words words) {
   private static final Map<String, String> METHODS =
       Map.of(
           "deployment_status", "A deployment status",
@@ -22,19 +22,19 @@ record DeploymentPage(FactRows facts, Row deployment, Words words) {
           "api", "A report to the API");
 
   TracePage page() {
-    Pending<Row> previous = Pending.start(() -> facts.neighbour(deployment, false));
-    Pending<Row> next = Pending.start(() -> facts.neighbour(deployment, true));
+    Pending<ResultRow> previous = Pending.start(() -> facts.neighbour(deployment, false));
+    Pending<ResultRow> next = Pending.start(() -> facts.neighbour(deployment, true));
     boolean isRepeat = deployment.text("why_not").equals("same rollout");
-    Row first = isRepeat ? facts.firstOfRollout(deployment) : Row.NONE;
-    Row rollout = first.exists() ? first : deployment;
-    List<Row> changes = facts.changesOf(rollout);
-    List<Row> incidents = facts.incidentsOf(List.of(rollout));
+    ResultRow first = isRepeat ? facts.firstOfRollout(deployment) : ResultRow.NONE;
+    ResultRow rollout = first.exists() ? first : deployment;
+    List<ResultRow> changes = facts.changesOf(rollout);
+    List<ResultRow> incidents = facts.incidentsOf(List.of(rollout));
     Items items = new Items(words);
     return new TracePage(
         "Deployment of " + deployment.text("service"),
         "%s to %s".formatted(deployment.text("service"), deployment.text("environment")),
         Items.statusOfDeployment(deployment),
-        answer(Row.total(changes)) + doubt(incidents),
+        answer(ResultRow.total(changes)) + doubt(incidents),
         Words.url(deployment),
         deployment.text("entity_id"),
         properties(first),
@@ -77,7 +77,7 @@ record DeploymentPage(FactRows facts, Row deployment, Words words) {
   }
 
   /** Says so if the failure rests only on incidents that do not name the deployment. */
-  private String doubt(List<Row> incidents) {
+  private String doubt(List<ResultRow> incidents) {
     boolean isByTime =
         deployment.text("failure").equals("incident")
             && !incidents.isEmpty()
@@ -85,8 +85,8 @@ record DeploymentPage(FactRows facts, Row deployment, Words words) {
     return isByTime ? " The link was found by time, so it is only the likely cause." : "";
   }
 
-  private Timeline.Drawing timeline(List<Row> incidents) {
-    Timeline timeline = new Timeline(words);
+  private TimelineBuilder.Drawing timeline(List<ResultRow> incidents) {
+    TimelineBuilder timeline = new TimelineBuilder(words);
     Instant created = deployment.firstTime("created_at");
     Instant live = deployment.time("succeeded_at");
     timeline.focusOn(created);
@@ -103,7 +103,7 @@ record DeploymentPage(FactRows facts, Row deployment, Words words) {
     }
     Failures.addIncidentSteps(timeline, incidents);
     Failures.addTo(timeline, deployment);
-    for (Row incident : incidents) {
+    for (ResultRow incident : incidents) {
       Label label =
           new Label(
               Words.incidentTitle(incident),
@@ -116,7 +116,7 @@ record DeploymentPage(FactRows facts, Row deployment, Words words) {
     return timeline.draw();
   }
 
-  private List<Property> properties(Row firstOfRollout) {
+  private List<Property> properties(ResultRow firstOfRollout) {
     String service = deployment.text("service");
     String method = deployment.text("method");
     String sha = deployment.text("sha");
@@ -135,11 +135,11 @@ record DeploymentPage(FactRows facts, Row deployment, Words words) {
             Items.link(firstOfRollout)));
   }
 
-  private Section neighbours(Items items, Row previous, Row next) {
+  private Section neighbours(Items items, ResultRow previous, ResultRow next) {
     List<Item> found = new ArrayList<>();
     List<String> missing = new ArrayList<>();
     for (String name : List.of("Previous", "Next")) {
-      Row other = name.equals("Next") ? next : previous;
+      ResultRow other = name.equals("Next") ? next : previous;
       if (other.exists()) {
         found.add(items.deployment(name, other));
       } else {

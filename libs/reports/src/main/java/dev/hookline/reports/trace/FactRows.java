@@ -64,23 +64,23 @@ record FactRows(ClickHouseClient clickhouse, String org) {
       resolved_at, deployment_key, link_method, counted, why_not, url, entity_id""";
   private static final String DEPLOYED = "(ifNull(succeeded_at, created_at), deployment_key)";
 
-  Row change(String key) {
+  ResultRow change(String key) {
     return byKey("fact_changes", CHANGE, "change_key", key);
   }
 
-  Row pullRequest(String key) {
+  ResultRow pullRequest(String key) {
     return byKey("fact_pull_requests", PULL_REQUEST, "change_key", key);
   }
 
-  Row deployment(String key) {
+  ResultRow deployment(String key) {
     return byKey("fact_deployments", DEPLOYMENT, "deployment_key", key);
   }
 
-  Row incident(String key) {
+  ResultRow incident(String key) {
     return byKey("fact_incidents", INCIDENT, "incident_key", key);
   }
 
-  List<Row> deploymentsOf(Row change) {
+  List<ResultRow> deploymentsOf(ResultRow change) {
     List<String> keys = change.texts("deployment_keys");
     return keys.isEmpty()
         ? List.of()
@@ -90,14 +90,14 @@ record FactRows(ClickHouseClient clickhouse, String org) {
             Map.of("scope", change.text("scope"), "keys", json(keys)));
   }
 
-  List<Row> changesOf(Row deployment) {
+  List<ResultRow> changesOf(ResultRow deployment) {
     return lookUp(
         new Query("fact_changes", LISTED_CHANGE, "merged_at DESC, change_key", MAX_LISTED),
         "scope = {scope:String} AND has(deployment_keys, {deployment_key:String})",
         values(deployment, "scope", "deployment_key"));
   }
 
-  List<Row> incidentsOf(List<Row> deployments) {
+  List<ResultRow> incidentsOf(List<ResultRow> deployments) {
     List<String> keys =
         deployments.stream()
             .filter(one -> !one.text("incidents").equals("0"))
@@ -114,7 +114,7 @@ record FactRows(ClickHouseClient clickhouse, String org) {
   /**
    * Returns the service's deployment before or after this one, to production or its environment.
    */
-  Row neighbour(Row deployment, boolean isNext) {
+  ResultRow neighbour(ResultRow deployment, boolean isNext) {
     Map<String, String> values = values(deployment, "service", "environment", "deployment_key");
     values.put("at", millis(deployment.firstTime("succeeded_at", "created_at")));
     return first(
@@ -131,7 +131,7 @@ record FactRows(ClickHouseClient clickhouse, String org) {
   }
 
   /** Returns the first success of a deployment's rollout, which has its changes and incidents. */
-  Row firstOfRollout(Row deployment) {
+  ResultRow firstOfRollout(ResultRow deployment) {
     return first(
         lookUp(
             new Query("fact_deployments", DEPLOYMENT, DEPLOYED, 1),
@@ -139,7 +139,7 @@ record FactRows(ClickHouseClient clickhouse, String org) {
             values(deployment, "scope", "service", "rollout_id")));
   }
 
-  List<Row> reviewsOf(Row request) {
+  List<ResultRow> reviewsOf(ResultRow request) {
     return scan(
         new Query("fact_reviews", "submitted_at, state, person", "submitted_at, id", MAX_MARKS),
         "scope = {scope:String} AND repo_id = {repo_id:UInt64} AND number = {number:UInt64}",
@@ -150,8 +150,8 @@ record FactRows(ClickHouseClient clickhouse, String org) {
    * Returns the runs for a change's commits, and for its branch between two times. A branch name is
    * used again later, and a fork's branch may have the name of the base.
    */
-  List<Row> runsOf(Row change, Row request, Instant from, Instant to) {
-    Row any = request.exists() ? request : change;
+  List<ResultRow> runsOf(ResultRow change, ResultRow request, Instant from, Instant to) {
+    ResultRow any = request.exists() ? request : change;
     String branch = request.text("head_ref");
     List<String> shas = new ArrayList<>(request.texts("commit_shas"));
     shas.addAll(List.of(request.text("head_sha"), change.text("sha")));
@@ -175,7 +175,7 @@ record FactRows(ClickHouseClient clickhouse, String org) {
             "to", millis(to)));
   }
 
-  List<Row> tickets(List<String> keys) {
+  List<ResultRow> tickets(List<String> keys) {
     return keys.isEmpty()
         ? List.of()
         : lookUp(
@@ -189,7 +189,7 @@ record FactRows(ClickHouseClient clickhouse, String org) {
   }
 
   /** Returns the transitions of tickets into a status that means "in progress", oldest first. */
-  List<Row> startsOf(List<Row> tickets) {
+  List<ResultRow> startsOf(List<ResultRow> tickets) {
     return tickets.isEmpty()
         ? List.of()
         : scan(
@@ -200,7 +200,7 @@ record FactRows(ClickHouseClient clickhouse, String org) {
   }
 
   /** Returns the login of each reviewer, by the column {@code person}. */
-  Map<String, String> loginsOf(List<Row> reviews, String source) {
+  Map<String, String> loginsOf(List<ResultRow> reviews, String source) {
     if (reviews.isEmpty()) {
       return Map.of();
     }
@@ -214,7 +214,7 @@ record FactRows(ClickHouseClient clickhouse, String org) {
 
   private record Query(String table, String columns, String order, int limit) {}
 
-  private Row byKey(String table, String columns, String keyColumn, String key) {
+  private ResultRow byKey(String table, String columns, String keyColumn, String key) {
     return first(
         lookUp(
             new Query(table, columns, "version DESC", 1),
@@ -222,24 +222,24 @@ record FactRows(ClickHouseClient clickhouse, String org) {
             Map.of("key", key)));
   }
 
-  private List<Row> lookUp(Query query, String condition, Map<String, String> values) {
+  private List<ResultRow> lookUp(Query query, String condition, Map<String, String> values) {
     return query(
         LOOKUP.formatted(query.table, query.columns, condition, query.order, query.limit), values);
   }
 
-  private List<Row> scan(Query query, String condition, Map<String, String> values) {
+  private List<ResultRow> scan(Query query, String condition, Map<String, String> values) {
     return query(
         SCAN.formatted(query.table, query.columns, condition, query.order, query.limit), values);
   }
 
-  private List<Row> query(String sql, Map<String, String> values) {
+  private List<ResultRow> query(String sql, Map<String, String> values) {
     Map<String, String> parameters = new HashMap<>(values);
     parameters.put("org", org);
     return clickhouse
         .query(sql + " SETTINGS date_time_output_format = 'iso'", parameters)
         .path("data")
         .valueStream()
-        .map(Row::new)
+        .map(ResultRow::new)
         .toList();
   }
 
@@ -254,13 +254,13 @@ record FactRows(ClickHouseClient clickhouse, String org) {
     return array.toString();
   }
 
-  private static Map<String, String> values(Row row, String... columns) {
+  private static Map<String, String> values(ResultRow row, String... columns) {
     Map<String, String> values = new HashMap<>();
     List.of(columns).forEach(column -> values.put(column, row.text(column)));
     return values;
   }
 
-  private static String json(List<Row> rows, String column) {
+  private static String json(List<ResultRow> rows, String column) {
     return json(rows.stream().map(row -> row.text(column)).toList());
   }
 
@@ -268,7 +268,7 @@ record FactRows(ClickHouseClient clickhouse, String org) {
     return Long.toString(time.toEpochMilli());
   }
 
-  private static Row first(List<Row> rows) {
-    return rows.isEmpty() ? Row.NONE : rows.get(0);
+  private static ResultRow first(List<ResultRow> rows) {
+    return rows.isEmpty() ? ResultRow.NONE : rows.get(0);
   }
 }

@@ -1,6 +1,6 @@
 package dev.hookline.reports.trace;
 
-import dev.hookline.reports.trace.Timeline.Label;
+import dev.hookline.reports.trace.TimelineBuilder.Label;
 import java.time.Instant;
 import java.util.List;
 
@@ -9,7 +9,7 @@ final class Failures {
   private Failures() {}
 
   /** Completes the sentence "It ...". */
-  static String phrase(Row deployment) {
+  static String phrase(ResultRow deployment) {
     return switch (deployment.text("failure")) {
       case "incident" ->
           deployment.text("incidents").equals("1") ? "had an incident" : "had incidents";
@@ -20,7 +20,7 @@ final class Failures {
   }
 
   /** Adds the recovery time of a deployment, if it failed. */
-  static void addTo(Timeline timeline, Row deployment) {
+  static void addTo(TimelineBuilder timeline, ResultRow deployment) {
     if (!deployment.is("failed")) {
       return;
     }
@@ -39,8 +39,8 @@ final class Failures {
         new Label(service + " recovered", "its deployment " + phrase(deployment), ""));
   }
 
-  static void addIncidentSteps(Timeline timeline, List<Row> incidents) {
-    for (Row incident : incidents) {
+  static void addIncidentSteps(TimelineBuilder timeline, List<ResultRow> incidents) {
+    for (ResultRow incident : incidents) {
       String link = "incident:" + incident.text("incident_key");
       timeline.addStep(
           incident.time("opened_at"),

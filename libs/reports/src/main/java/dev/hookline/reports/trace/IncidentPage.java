@@ -1,17 +1,17 @@
 package dev.hookline.reports.trace;
 
-import dev.hookline.reports.trace.Timeline.Label;
+import dev.hookline.reports.trace.TimelineBuilder.Label;
 import dev.hookline.reports.trace.TracePage.Property;
 import dev.hookline.reports.trace.TracePage.Section;
 import java.time.Instant;
 import java.util.List;
 
 /** The page of an incident: the deployment that it is linked to, its changes, and the recovery. */
-record IncidentPage(FactRows facts, Row incident, Words words) {
+record IncidentPage(FactRows facts, ResultRow incident, Words words) {
 
   TracePage page() {
     String key = incident.text("deployment_key");
-    Row cause = key.isEmpty() ? Row.NONE : facts.deployment(key);
+    ResultRow cause = key.isEmpty() ? ResultRow.NONE : facts.deployment(key);
     return new TracePage(
         Words.incidentTitle(incident),
         incident.text("title"),
@@ -24,7 +24,7 @@ record IncidentPage(FactRows facts, Row incident, Words words) {
         cause.exists() ? sections(cause) : List.of());
   }
 
-  private String answer(Row cause) {
+  private String answer(ResultRow cause) {
     Instant opened = incident.firstTime("opened_at");
     Instant resolved = incident.time("resolved_at");
     String state =
@@ -46,8 +46,8 @@ record IncidentPage(FactRows facts, Row incident, Words words) {
     return incident.text("link_method").equals("named");
   }
 
-  private Timeline.Drawing timeline(Row cause) {
-    Timeline timeline = new Timeline(words);
+  private TimelineBuilder.Drawing timeline(ResultRow cause) {
+    TimelineBuilder timeline = new TimelineBuilder(words);
     Instant opened = incident.firstTime("opened_at");
     Instant resolved = incident.time("resolved_at");
     timeline.focusOn(opened);
@@ -78,7 +78,7 @@ record IncidentPage(FactRows facts, Row incident, Words words) {
     return timeline.draw();
   }
 
-  private List<Property> properties(Row cause) {
+  private List<Property> properties(ResultRow cause) {
     String service = incident.text("service");
     return List.of(
         service.isEmpty()
@@ -88,7 +88,7 @@ record IncidentPage(FactRows facts, Row incident, Words words) {
         Property.of("In the metrics", Words.counted(incident)));
   }
 
-  private static String recovery(Row cause) {
+  private static String recovery(ResultRow cause) {
     if (!cause.is("failed")) {
       return "";
     }
@@ -99,7 +99,7 @@ record IncidentPage(FactRows facts, Row incident, Words words) {
             + " from the deployment";
   }
 
-  private List<Section> sections(Row cause) {
+  private List<Section> sections(ResultRow cause) {
     Items items = new Items(words);
     return List.of(
         items.changes(

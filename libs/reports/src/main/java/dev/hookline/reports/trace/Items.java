@@ -10,11 +10,11 @@ import java.util.function.Function;
 /** Lists changes, deployments and incidents on the page of another object. */
 record Items(Words words) {
 
-  static String link(Row deployment) {
+  static String link(ResultRow deployment) {
     return "deployment:" + deployment.text("deployment_key");
   }
 
-  static Status statusOfDeployment(Row deployment) {
+  static Status statusOfDeployment(ResultRow deployment) {
     if (deployment.is("failed")) {
       return new Status("Failed", "bad");
     }
@@ -29,13 +29,13 @@ record Items(Words words) {
     };
   }
 
-  static Status statusOfIncident(Row incident) {
+  static Status statusOfIncident(ResultRow incident) {
     return incident.time("resolved_at") == null
         ? new Status("Open", "bad")
         : new Status("Resolved", "");
   }
 
-  Item deployment(String name, Row deployment) {
+  Item deployment(String name, ResultRow deployment) {
     return new Item(
         name,
         link(deployment),
@@ -44,7 +44,7 @@ record Items(Words words) {
         words.time(deployment.firstTime("succeeded_at", "created_at")));
   }
 
-  Section changes(String title, List<Row> changes, Row deployment, String ifEmpty) {
+  Section changes(String title, List<ResultRow> changes, ResultRow deployment, String ifEmpty) {
     Instant live = deployment.firstTime("succeeded_at", "created_at");
     return section(
         title,
@@ -65,11 +65,11 @@ record Items(Words words) {
                         Words.duration(change.firstTime("merged_at"), live))));
   }
 
-  Section incidents(List<Row> incidents, String ifEmpty) {
+  Section incidents(List<ResultRow> incidents, String ifEmpty) {
     return section("Incidents", incidents, ifEmpty, this::incident);
   }
 
-  private Item incident(Row incident) {
+  private Item incident(ResultRow incident) {
     Instant opened = incident.firstTime("opened_at");
     Instant resolved = incident.time("resolved_at");
     return new Item(
@@ -83,8 +83,8 @@ record Items(Words words) {
   }
 
   private static Section section(
-      String title, List<Row> rows, String ifEmpty, Function<Row, Item> item) {
-    long total = Row.total(rows);
+      String title, List<ResultRow> rows, String ifEmpty, Function<ResultRow, Item> item) {
+    long total = ResultRow.total(rows);
     String note = total > rows.size() ? "Listed: %d of %d.".formatted(rows.size(), total) : "";
     return new Section(title, rows.stream().map(item).toList(), rows.isEmpty() ? ifEmpty : note);
   }

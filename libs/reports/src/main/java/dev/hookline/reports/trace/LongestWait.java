@@ -29,15 +29,15 @@ public record LongestWait(String part, String label, long seconds, boolean ongoi
     pending.forEach(change.putArray("pending_services")::add);
     ChangeRecords records =
         new ChangeRecords(
-            row.hasNonNull("merged_at") ? new Row(change) : Row.NONE,
-            row.hasNonNull("number") ? new Row(row) : Row.NONE,
-            Row.NONE,
+            row.hasNonNull("merged_at") ? new ResultRow(change) : ResultRow.NONE,
+            row.hasNonNull("number") ? new ResultRow(row) : ResultRow.NONE,
+            ResultRow.NONE,
             List.of(),
             List.of(),
             List.of(),
             Map.of(),
             List.of(),
-            deployments.stream().map(Row::new).toList(),
+            deployments.stream().map(ResultRow::new).toList(),
             List.of());
     ChangeWaits.Wait wait = ChangeWaits.longest(ChangeWaits.of(records, now));
     String label = wait.kind().equals("deploy") ? "for the deployment" : wait.phrase();

@@ -57,21 +57,21 @@ record TimeAxis(Instant from, Instant to, ZoneId zone) {
   }
 
   /** Returns each Saturday and Sunday on the axis as one range; none if they are not shaded. */
-  List<Timeline.Range> weekends() {
-    List<Timeline.Range> weekends = new ArrayList<>();
+  List<TimelineBuilder.Range> weekends() {
+    List<TimelineBuilder.Range> weekends = new ArrayList<>();
     LocalDate saturday =
         LocalDate.ofInstant(from, zone).with(TemporalAdjusters.previousOrSame(DayOfWeek.SATURDAY));
     for (; shadesWeekends() && startOf(saturday).isBefore(to); saturday = saturday.plusWeeks(1)) {
       Instant monday = startOf(saturday.plusDays(2));
       if (monday.isAfter(from)) {
-        weekends.add(new Timeline.Range(position(startOf(saturday)), position(monday)));
+        weekends.add(new TimelineBuilder.Range(position(startOf(saturday)), position(monday)));
       }
     }
     return weekends;
   }
 
   /** Returns labels at round local times. Between hours, midnight has the name of its day. */
-  List<Timeline.Tick> ticks() {
+  List<TimelineBuilder.Tick> ticks() {
     Interval interval =
         INTERVALS.stream()
             .filter(one -> one.length().multipliedBy(MAX_TICKS).compareTo(length()) >= 0)
@@ -85,14 +85,14 @@ record TimeAxis(Instant from, Instant to, ZoneId zone) {
               default -> day;
             })
             .atStartOfDay();
-    List<Timeline.Tick> ticks = new ArrayList<>();
+    List<TimelineBuilder.Tick> ticks = new ArrayList<>();
     for (; at.atZone(zone).toInstant().isBefore(to); at = at.plus(interval.amount, interval.unit)) {
       Instant time = at.atZone(zone).toInstant();
       boolean isNewDay = interval.unit.isTimeBased() && at.toLocalTime().toSecondOfDay() == 0;
       if (!time.isBefore(from)) {
         String pattern = isNewDay ? "EEE d" : interval.pattern;
         ticks.add(
-            new Timeline.Tick(
+            new TimelineBuilder.Tick(
                 position(time), DateTimeFormatter.ofPattern(pattern, Locale.US).format(at)));
       }
     }

@@ -21,7 +21,7 @@ public record TracePage(
     String url,
     String entity,
     List<Property> properties,
-    Timeline.Drawing timeline,
+    TimelineBuilder.Drawing timeline,
     List<Section> sections) {
 
   /** A state in a word or two. */

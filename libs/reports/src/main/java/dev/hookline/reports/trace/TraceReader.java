@@ -1,7 +1,7 @@
 package dev.hookline.reports.trace;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.reports.panel.People;
+import dev.hookline.reports.panel.PeopleVisibility;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.Optional;
@@ -12,7 +12,7 @@ import java.util.Optional;
  */
 public final class TraceReader {
   private final FactRows facts;
-  private final People people;
+  private final PeopleVisibility people;
   private final Words words;
 
   /**
@@ -22,7 +22,7 @@ public final class TraceReader {
    * @param now where a wait that still runs ends
    */
   public TraceReader(
-      ClickHouseClient clickhouse, String org, People people, ZoneId zone, Instant now) {
+      ClickHouseClient clickhouse, String org, PeopleVisibility people, ZoneId zone, Instant now) {
     this.facts = new FactRows(clickhouse, org);
     this.people = people;
     this.words = new Words(zone, now);
@@ -37,14 +37,14 @@ public final class TraceReader {
   /** Reads a deployment by its {@code deployment_key}. */
   public Optional<TracePage> deployment(String key) {
     return Optional.of(facts.deployment(key))
-        .filter(Row::exists)
+        .filter(ResultRow::exists)
         .map(row -> new DeploymentPage(facts, row, words).page());
   }
 
   /** Reads an incident by its {@code incident_key}. */
   public Optional<TracePage> incident(String key) {
     return Optional.of(facts.incident(key))
-        .filter(Row::exists)
+        .filter(ResultRow::exists)
         .map(row -> new IncidentPage(facts, row, words).page());
   }
 }

@@ -62,12 +62,12 @@ record Words(ZoneId zone, Instant now) {
   }
 
   /** Says whether the metrics count a row, and why not. */
-  static String counted(Row row) {
+  static String counted(ResultRow row) {
     String reason = row.text("why_not");
     return row.is("counted") ? "Counted" : "Not counted: " + REASONS.getOrDefault(reason, reason);
   }
 
-  static String changeName(Row change) {
+  static String changeName(ResultRow change) {
     return change.text("repo_name")
         + (change.number("number") == null
             ? "@" + shortSha(change.text("id"))
@@ -75,12 +75,12 @@ record Words(ZoneId zone, Instant now) {
   }
 
   /** An incident of the API has only its sender's id, which may be a UUID. */
-  static String incidentName(Row incident) {
+  static String incidentName(ResultRow incident) {
     String key = incident.text("issue_key");
     return key.isEmpty() || GENERATED_ID.matcher(key).find() ? "Incident" : key;
   }
 
-  static String incidentTitle(Row incident) {
+  static String incidentTitle(ResultRow incident) {
     String name = incidentName(incident);
     return name.equals("Incident") ? name : "Incident " + name;
   }
@@ -90,7 +90,7 @@ record Words(ZoneId zone, Instant now) {
   }
 
   /** Returns a row's URL at the provider, or nothing if that is no HTTP URL. */
-  static String url(Row row) {
+  static String url(ResultRow row) {
     String url = row.text("url");
     return url.startsWith("https://") || url.startsWith("http://") ? url : "";
   }

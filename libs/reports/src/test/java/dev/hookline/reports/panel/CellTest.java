@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.hookline.schema.Unit;
+import dev.hookline.schema.ColumnUnit;
 import java.time.ZoneId;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,7 +30,7 @@ class CellTest {
     "12, NUMBER, 12",
     "1234567, NUMBER, '1,234,567'"
   })
-  void writesNumbersAsPeopleDo(double value, Unit unit, String text) {
+  void writesNumbersAsPeopleDo(double value, ColumnUnit unit, String text) {
     assertThat(Cell.number(value, unit)).isEqualTo(text);
   }
 
@@ -66,12 +66,12 @@ class CellTest {
     "null, 0.2, SHARE, 100, –"
   })
   void aChangeOfAShareIsInPointsAndFewObjectsGiveNone(
-      String value, String before, Unit unit, long sample, String text) throws Exception {
+      String value, String before, ColumnUnit unit, long sample, String text) throws Exception {
     assertThat(Cell.change(json(value), json(before), unit, sample).text()).isEqualTo(text);
   }
 
   private static String text(String value, String type) throws Exception {
-    return Cell.of(json(value), type, Unit.NUMBER, KOLKATA).text();
+    return Cell.of(json(value), type, ColumnUnit.NUMBER, KOLKATA).text();
   }
 
   private static JsonNode json(String text) throws Exception {

@@ -65,7 +65,7 @@ class DoraSummaryTest {
 
   @Test
   void deploymentsWithoutChangesNameTheNextStep() throws IOException {
-    Table table = summary("2025-01-01", "2026-03-30", "").table();
+    ResultTable table = summary("2025-01-01", "2026-03-30", "").table();
     assertThat(table.rows().get(1).get(2).text()).isEqualTo("no changes");
     assertThat(table.notes()).anyMatch(note -> note.contains("needs its repository and commit"));
   }

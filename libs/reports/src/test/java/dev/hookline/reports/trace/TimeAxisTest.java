@@ -15,7 +15,7 @@ class TimeAxisTest {
     Instant friday = Instant.parse("2026-03-27T13:00:00Z");
 
     assertThat(new TimeAxis(friday, friday.plus(Duration.ofHours(100)), BERLIN).weekends())
-        .containsExactly(new Timeline.Range(0.10, 0.57));
+        .containsExactly(new TimelineBuilder.Range(0.10, 0.57));
   }
 
   @Test
@@ -23,7 +23,7 @@ class TimeAxisTest {
     Instant sunday = Instant.parse("2026-03-08T13:00:00Z");
 
     assertThat(new TimeAxis(sunday, sunday.plus(Duration.ofHours(20)), BERLIN).weekends())
-        .containsExactly(new Timeline.Range(0, 0.5));
+        .containsExactly(new TimelineBuilder.Range(0, 0.5));
   }
 
   @Test

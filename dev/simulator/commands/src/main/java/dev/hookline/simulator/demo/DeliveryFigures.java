@@ -13,11 +13,11 @@ import dev.hookline.clients.progress.FactProgress;
 import dev.hookline.reports.panel.Cell;
 import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.panel.PanelReader;
-import dev.hookline.reports.panel.People;
-import dev.hookline.reports.panel.Table;
+import dev.hookline.reports.panel.PeopleVisibility;
+import dev.hookline.reports.panel.ResultTable;
+import dev.hookline.schema.ColumnUnit;
 import dev.hookline.schema.Panel;
 import dev.hookline.schema.Panels;
-import dev.hookline.schema.Unit;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
@@ -33,7 +33,7 @@ import java.util.Map;
  *
  * @param leadTime the mean of each stage in seconds; JSON null without changes
  */
-record DeliveryFigures(PanelFilter filter, Table weeks, JsonNode leadTime) {
+record DeliveryFigures(PanelFilter filter, ResultTable weeks, JsonNode leadTime) {
 
   private static final Panel BY_WEEK = Panels.all().get("dora-over-time");
   private static final ZoneId UTC = ZoneId.of("UTC");
@@ -73,7 +73,7 @@ record DeliveryFigures(PanelFilter filter, Table weeks, JsonNode leadTime) {
     ClickHouseClient analyst = installation.analyst();
     return new DeliveryFigures(
         filter,
-        new PanelReader(analyst, People.HIDDEN).panel(BY_WEEK, filter),
+        new PanelReader(analyst, PeopleVisibility.HIDDEN).panel(BY_WEEK, filter),
         analyst.query(LEAD_TIME, filter.parameters()).at("/data/0"));
   }
 
@@ -111,6 +111,6 @@ record DeliveryFigures(PanelFilter filter, Table weeks, JsonNode leadTime) {
   }
 
   private String text(String stage) {
-    return Cell.number(leadTime.path(stage).asDouble(), Unit.SECONDS);
+    return Cell.number(leadTime.path(stage).asDouble(), ColumnUnit.SECONDS);
   }
 }

@@ -16,8 +16,8 @@ import dev.hookline.importer.git.Remote;
 import dev.hookline.reports.panel.KnownNames;
 import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.panel.PanelReader;
-import dev.hookline.reports.panel.People;
-import dev.hookline.reports.panel.Table;
+import dev.hookline.reports.panel.PeopleVisibility;
+import dev.hookline.reports.panel.ResultTable;
 import dev.hookline.schema.Panel;
 import dev.hookline.schema.Panels;
 import dev.hookline.standalone.supervisor.Supervisor;
@@ -80,7 +80,8 @@ public record GitDemo(CliContext context, Terminal terminal, GitClone git) {
             days.valueStream().map(row -> LocalDate.parse(row.get("day").asText())).toList());
     if (!days.isEmpty()) {
       Panel dora = Panels.all().get("dora");
-      Table table = new PanelReader(installation.analyst(), People.HIDDEN).panel(dora, filter);
+      ResultTable table =
+          new PanelReader(installation.analyst(), PeopleVisibility.HIDDEN).panel(dora, filter);
       terminal.print("");
       terminal.print(dora.title() + " · " + filter);
       terminal.print(TextTable.of(table));

@@ -8,8 +8,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** A row of a query result. A column that it does not have reads as NULL. */
-record Row(JsonNode json) {
-  static final Row NONE = new Row(MissingNode.getInstance());
+record ResultRow(JsonNode json) {
+  static final ResultRow NONE = new ResultRow(MissingNode.getInstance());
 
   boolean exists() {
     return !json.isMissingNode();
@@ -46,7 +46,7 @@ record Row(JsonNode json) {
   }
 
   /** Returns how many rows a query of {@link FactRows} found before its limit. */
-  static long total(List<Row> rows) {
+  static long total(List<ResultRow> rows) {
     return rows.isEmpty() ? 0 : rows.get(0).json.path("total").asLong();
   }
 }

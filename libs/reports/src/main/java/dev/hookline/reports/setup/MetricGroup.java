@@ -1,7 +1,7 @@
 package dev.hookline.reports.setup;
 
 /** A group of numbers that need the same events. */
-enum Metric {
+enum MetricGroup {
   FREQUENCY(
       "Deployment frequency",
       "v_deployments",
@@ -32,7 +32,7 @@ enum Metric {
   private final String view;
   private final String condition;
 
-  Metric(String title, String view, String condition, String advice) {
+  MetricGroup(String title, String view, String condition, String advice) {
     this.title = title;
     this.view = view;
     this.condition = condition;

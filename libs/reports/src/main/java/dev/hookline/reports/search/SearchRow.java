@@ -7,9 +7,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A row of a query. A column that it lacks reads as NULL. */
-record Row(JsonNode json) {
+record SearchRow(JsonNode json) {
 
-  static final Row MISSING = new Row(MissingNode.getInstance());
+  static final SearchRow MISSING = new SearchRow(MissingNode.getInstance());
 
   boolean has(String column) {
     return json.hasNonNull(column);

@@ -1,7 +1,7 @@
 package dev.hookline.schema;
 
 /** The unit of a numeric column. */
-public enum Unit {
+public enum ColumnUnit {
 
   /** A count, or any number without a unit of its own. */
   NUMBER,
@@ -17,7 +17,7 @@ public enum Unit {
    *
    * @param column such as {@code lead_seconds} or {@code merged_share}
    */
-  public static Unit ofColumn(String column) {
+  public static ColumnUnit ofColumn(String column) {
     if (column.endsWith("_seconds")) {
       return SECONDS;
     }

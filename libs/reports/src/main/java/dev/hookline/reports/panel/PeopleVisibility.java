@@ -1,7 +1,7 @@
 package dev.hookline.reports.panel;
 
 /** Whether logins and payloads may be shown. */
-public enum People {
+public enum PeopleVisibility {
   HIDDEN,
   VISIBLE;
 

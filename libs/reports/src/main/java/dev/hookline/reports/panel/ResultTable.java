@@ -1,7 +1,7 @@
 package dev.hookline.reports.panel;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.hookline.schema.Unit;
+import dev.hookline.schema.ColumnUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -16,18 +16,18 @@ import org.jspecify.annotations.Nullable;
  * @param notes what a reader should know, such as which data is missing
  * @param running whether the last period of its rows or trends has not ended
  */
-public record Table(
+public record ResultTable(
     List<Column> columns, List<List<Cell>> rows, List<String> notes, boolean running) {
 
   private static final String ALL_ROWS = "all_rows";
 
   /** Creates a table without a running period. */
-  public Table(List<Column> columns, List<List<Cell>> rows, List<String> notes) {
+  public ResultTable(List<Column> columns, List<List<Cell>> rows, List<String> notes) {
     this(columns, rows, notes, false);
   }
 
   /** Creates a table without notes. */
-  public Table(List<Column> columns, List<List<Cell>> rows) {
+  public ResultTable(List<Column> columns, List<List<Cell>> rows) {
     this(columns, rows, List.of());
   }
 
@@ -38,18 +38,18 @@ public record Table(
    * @param label display name
    * @param unit the unit of its numbers; null if it has none
    */
-  public record Column(String name, String label, @Nullable Unit unit) {
+  public record Column(String name, String label, @Nullable ColumnUnit unit) {
     static Column text(String name) {
       return new Column(name, name, null);
     }
 
     static Column number(String name) {
-      return new Column(name, name, Unit.NUMBER);
+      return new Column(name, name, ColumnUnit.NUMBER);
     }
   }
 
   /** Formats a query result and drops the hidden columns. */
-  static Table of(JsonNode result, PanelFilter filter, People people) {
+  static ResultTable of(JsonNode result, PanelFilter filter, PeopleVisibility people) {
     List<Column> columns = new ArrayList<>();
     Map<String, String> types = new HashMap<>();
     for (JsonNode column : result.path("meta")) {
@@ -61,7 +61,7 @@ public record Table(
             new Column(
                 name,
                 name.equals("period_start") ? filter.period() : label(name),
-                isNumber ? Unit.ofColumn(name) : null));
+                isNumber ? ColumnUnit.ofColumn(name) : null));
       }
     }
     List<List<Cell>> rows = new ArrayList<>();
@@ -73,11 +73,11 @@ public record Table(
     }
     long all = result.at("/data/0").path(ALL_ROWS).asLong();
     return all > rows.size()
-        ? new Table(
+        ? new ResultTable(
             columns,
             rows,
             List.of("Listed: " + rows.size() + " of " + Cell.count(all, "row") + "."))
-        : new Table(columns, rows);
+        : new ResultTable(columns, rows);
   }
 
   /** Derives the display name of a column. */

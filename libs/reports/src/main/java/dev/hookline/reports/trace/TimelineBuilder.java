@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the waits and steps of an object, and lays them out on one axis. */
-public final class Timeline {
+public final class TimelineBuilder {
   private static final Duration MIN_LENGTH = Duration.ofMinutes(2);
 
   /** Context may add this multiple of the main time on each side. More is cut off. */
@@ -78,7 +78,7 @@ public final class Timeline {
   private final List<String> notes = new ArrayList<>();
   private final List<Instant> mainTimes = new ArrayList<>();
 
-  Timeline(Words words) {
+  TimelineBuilder(Words words) {
     this.words = words;
   }
 

@@ -1,12 +1,9 @@
-package dev.hookline.console;
+package dev.hookline.reports.panel;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.hookline.reports.panel.PanelFilter;
-import dev.hookline.reports.panel.PanelReader;
-import dev.hookline.reports.panel.Table;
 import dev.hookline.schema.Panel;
 import dev.hookline.schema.Panels;
 import java.io.IOException;
@@ -33,9 +30,9 @@ public final class HtmlReport {
    * @throws dev.hookline.clients.clickhouse.ClickHouseException if ClickHouse gives no result
    */
   public static String of(PanelReader reader, PanelFilter filter) {
-    Map<String, List<PanelApi.PanelHeader>> pages = PanelApi.pages();
+    Map<String, List<PanelHeader>> pages = PanelHeader.byPage();
     pages.keySet().retainAll(PAGES);
-    Map<String, Table> tables = new LinkedHashMap<>();
+    Map<String, ResultTable> tables = new LinkedHashMap<>();
     for (Panel panel : Panels.all().values()) {
       if (PAGES.contains(panel.page())) {
         tables.put(panel.name(), reader.panel(panel, filter));
