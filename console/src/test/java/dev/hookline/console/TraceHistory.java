@@ -4,14 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.factstore.FactStore;
-import dev.hookline.simulator.organisation.Commit;
 import dev.hookline.simulator.organisation.JiraIssue;
 import dev.hookline.simulator.organisation.JiraProject;
 import dev.hookline.simulator.organisation.JiraStatus;
-import dev.hookline.simulator.organisation.Organisation;
-import dev.hookline.simulator.organisation.PullRequest;
-import dev.hookline.simulator.organisation.PullRequest.MergeMethod;
-import dev.hookline.simulator.organisation.Repository;
+import dev.hookline.simulator.organisation.SimulatedCommit;
+import dev.hookline.simulator.organisation.SimulatedOrganisation;
+import dev.hookline.simulator.organisation.SimulatedPullRequest;
+import dev.hookline.simulator.organisation.SimulatedPullRequest.MergeMethod;
+import dev.hookline.simulator.organisation.SimulatedRepository;
 import dev.hookline.simulator.organisation.User;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
@@ -40,10 +40,10 @@ final class TraceHistory {
   private final LocalDate monday =
       LocalDate.now(ZoneOffset.UTC).with(DayOfWeek.MONDAY).minusWeeks(3);
   private final List<Webhook> webhooks = new ArrayList<>();
-  private final Organisation acme = new Organisation("acme", 1, webhooks::add);
+  private final SimulatedOrganisation acme = new SimulatedOrganisation("acme", 1, webhooks::add);
   private final User author = acme.user("secret-author");
   private final User reviewer = acme.user("secret-reviewer");
-  private final Repository shop = acme.repository("shop");
+  private final SimulatedRepository shop = acme.repository("shop");
   private final JiraProject project = acme.jiraProject("SHOP");
 
   private TraceHistory() {}
@@ -75,13 +75,13 @@ final class TraceHistory {
     deploy("web", at(0, "09:00"));
     JiraIssue ticket = project.issue(author, at(-365, "10:00"), "Story", "High");
     ticket.transition(author, at(1, "09:00"), JiraStatus.IN_PROGRESS);
-    Commit first = commit(at(2, "10:00"), "libs/b", "SHOP-1 Round prices half to even");
-    Commit assisted =
+    SimulatedCommit first = commit(at(2, "10:00"), "libs/b", "SHOP-1 Round prices half to even");
+    SimulatedCommit assisted =
         commit(
             at(2, "10:05"),
             "libs/b",
             "Add tests\n\nCo-Authored-By: Claude <noreply@anthropic.com>");
-    PullRequest request =
+    SimulatedPullRequest request =
         shop.draftPullRequest(author, at(2, "10:10"), "secret-author/rounding", first, assisted);
     var run =
         shop.workflowRun(author, at(2, "10:11"), "tests", "pull_request", "secret-author/rounding");
@@ -101,7 +101,7 @@ final class TraceHistory {
   /** shop#2 for SHOP-2 goes live, and shop#3 reverts it. */
   private void addRevert() {
     project.issue(author, at(10, "08:00"), "Story", "High");
-    Commit cache = commit(at(10, "09:00"), "cart/a", "Cache the basket");
+    SimulatedCommit cache = commit(at(10, "09:00"), "cart/a", "Cache the basket");
     shop.pullRequest(author, at(10, "11:00"), "shop-2-cache", cache)
         .merge(reviewer, at(10, "11:20"), MergeMethod.SQUASH);
     String revert = "Revert \"Cache the basket (#2)\"\n\nThis reverts commit " + shop.head() + ".";
@@ -117,7 +117,7 @@ final class TraceHistory {
 
   /** shop#4 still waits for web, shop#5 has 200 reviews and runs, and shop#6 is closed. */
   private void addUnfinished() {
-    PullRequest partly =
+    SimulatedPullRequest partly =
         shop.pullRequest(
             author,
             at(15, "09:00"),
@@ -126,8 +126,9 @@ final class TraceHistory {
     partly.review(reviewer, at(15, "15:00"), "approved");
     partly.merge(reviewer, at(16, "09:00"), MergeMethod.SQUASH);
     deploy("cart", at(16, "13:00"));
-    Commit fromTheFuture = commit(at(16, "10:00"), "web/a", "Rewrite the checkout");
-    PullRequest busy = shop.pullRequest(author, at(16, "09:00"), "checkout", fromTheFuture);
+    SimulatedCommit fromTheFuture = commit(at(16, "10:00"), "web/a", "Rewrite the checkout");
+    SimulatedPullRequest busy =
+        shop.pullRequest(author, at(16, "09:00"), "checkout", fromTheFuture);
     for (int i = 1; i <= 200; i++) {
       Instant at = at(16, "11:00").plusSeconds(i * 1_500L);
       busy.review(reviewer, at, i % 9 == 0 ? "changes_requested" : "commented");
@@ -140,9 +141,10 @@ final class TraceHistory {
   }
 
   private void addHostile() {
-    Repository hostile = acme.repository("hostile");
-    Commit commit = hostile.commit(author, at(3, "09:00"), "a").message(HOSTILE);
-    PullRequest request = hostile.pullRequest(author, at(3, "10:00"), "b".repeat(250), commit);
+    SimulatedRepository hostile = acme.repository("hostile");
+    SimulatedCommit commit = hostile.commit(author, at(3, "09:00"), "a").message(HOSTILE);
+    SimulatedPullRequest request =
+        hostile.pullRequest(author, at(3, "10:00"), "b".repeat(250), commit);
     hostile
         .workflowRun(author, at(3, "10:01"), HOSTILE, "pull_request", "b".repeat(250))
         .complete(at(3, "10:09"), "success");
@@ -158,7 +160,7 @@ final class TraceHistory {
         });
   }
 
-  private Commit commit(Instant at, String file, String message) {
+  private SimulatedCommit commit(Instant at, String file, String message) {
     return shop.commit(author, at, file).message(message);
   }
 

@@ -10,7 +10,7 @@ import dev.hookline.config.ConnectionStore;
 import dev.hookline.importer.EventTables;
 import dev.hookline.importer.Importer;
 import dev.hookline.importer.standin.ApiStandIn;
-import dev.hookline.simulator.organisation.Organisation;
+import dev.hookline.simulator.organisation.SimulatedOrganisation;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.standalone.servers.LoopbackPort;
 import dev.hookline.standalone.servers.ServerType;
@@ -48,7 +48,7 @@ class WorkerIT {
   void factsAndReconcileRunWithoutPostgresAndRecoverFromAFailure(@TempDir Path directory)
       throws Exception {
     List<Webhook> webhooks = new ArrayList<>();
-    Organisation acme = new Organisation("acme", 1, webhooks::add);
+    SimulatedOrganisation acme = new SimulatedOrganisation("acme", 1, webhooks::add);
     acme.repository("shop").issue(acme.user("ada"), api.now(), "Bug");
     api.hooks.attempt(webhooks.get(0), 503);
     api.sleep(Duration.ofMinutes(11));
@@ -97,7 +97,7 @@ class WorkerIT {
             object("secrets", List.of("s")),
             "api",
             object("url", api.url(), "token", ApiStandIn.TOKEN)));
-    Organisation acme = new Organisation("acme", 1, api::apply);
+    SimulatedOrganisation acme = new SimulatedOrganisation("acme", 1, api::apply);
     var shop = acme.repository("shop");
     shop.issue(acme.user("ada"), api.now().minus(Duration.ofHours(5)), "First");
     try (EventTables tables = new EventTables(SERVERS.clickHouse(), "scheduled")) {

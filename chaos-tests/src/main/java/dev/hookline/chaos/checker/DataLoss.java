@@ -3,7 +3,7 @@ package dev.hookline.chaos.checker;
 import dev.hookline.clients.gateway.Outcome;
 import dev.hookline.simulator.traffic.Attempt;
 import dev.hookline.simulator.traffic.DeliverySpec;
-import dev.hookline.simulator.traffic.History;
+import dev.hookline.simulator.traffic.SenderHistory;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,7 +34,7 @@ public record DataLoss(
    * Returns the history with an unknown outcome for each attempt whose record may be gone. The
    * checkers then allow its row, but do not require it.
    */
-  public History weaken(History history) {
+  public SenderHistory weaken(SenderHistory history) {
     List<Attempt> attempts = new ArrayList<>();
     for (DeliverySpec spec : history.specs()) {
       List<Attempt> all = history.attempts(spec.identity());
@@ -48,7 +48,7 @@ public record DataLoss(
         attempts.add(gone ? unknown(attempt) : attempt);
       }
     }
-    return History.of(history.specs(), attempts);
+    return SenderHistory.of(history.specs(), attempts);
   }
 
   private boolean mayBeGone(Attempt attempt) {

@@ -3,7 +3,7 @@ package dev.hookline.chaos.checker;
 import dev.hookline.simulator.traffic.Attempt;
 import dev.hookline.simulator.traffic.DeliverySpec;
 import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
-import dev.hookline.simulator.traffic.History;
+import dev.hookline.simulator.traffic.SenderHistory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -25,7 +25,7 @@ public final class DrainedInTime implements Checker {
    * Finds valid deliveries that were retried after the last fault and still not accepted. No other
    * checker sees this, because a gateway that accepts nothing loses nothing.
    */
-  public List<Violation> neverAccepted(History history) {
+  public List<Violation> neverAccepted(SenderHistory history) {
     Set<String> acknowledged = history.acknowledged();
     List<Violation> violations = new ArrayList<>();
     for (DeliverySpec spec : history.specs()) {

@@ -4,7 +4,7 @@ import dev.hookline.clients.gateway.Outcome;
 import dev.hookline.simulator.traffic.Attempt;
 import dev.hookline.simulator.traffic.DeliverySpec;
 import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
-import dev.hookline.simulator.traffic.History;
+import dev.hookline.simulator.traffic.SenderHistory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +22,7 @@ public final class NoLoss implements Checker {
 
   @Override
   public List<Violation> check(Observations observed) {
-    History history = observed.history();
+    SenderHistory history = observed.history();
     Set<String> readable = Tables.identities(observed.tables().events());
     List<Violation> violations = new ArrayList<>();
     for (String identity : history.acknowledged()) {

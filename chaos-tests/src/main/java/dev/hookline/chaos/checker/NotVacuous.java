@@ -2,7 +2,7 @@ package dev.hookline.chaos.checker;
 
 import dev.hookline.simulator.traffic.DeliverySpec;
 import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
-import dev.hookline.simulator.traffic.History;
+import dev.hookline.simulator.traffic.SenderHistory;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -11,7 +11,7 @@ public final class NotVacuous implements Checker {
 
   @Override
   public List<Violation> check(Observations observed) {
-    History history = observed.history();
+    SenderHistory history = observed.history();
     List<Violation> violations = new ArrayList<>();
     boolean acknowledged =
         history.acknowledged().stream()

@@ -1,7 +1,7 @@
 package dev.hookline.chaos.checker;
 
 import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
-import dev.hookline.simulator.traffic.History;
+import dev.hookline.simulator.traffic.SenderHistory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -11,7 +11,7 @@ public final class NothingInvented implements Checker {
 
   @Override
   public List<Violation> check(Observations observed) {
-    History history = observed.history();
+    SenderHistory history = observed.history();
     Tables tables = observed.tables();
     Set<String> stored = Tables.identities(tables.events());
     stored.addAll(Tables.identities(tables.physical()));
@@ -35,11 +35,11 @@ public final class NothingInvented implements Checker {
     return violations;
   }
 
-  private static boolean isInvalid(History history, String identity) {
+  private static boolean isInvalid(SenderHistory history, String identity) {
     return history.spec(identity).orElseThrow().expectation() == Expectation.REFUSED;
   }
 
-  private Violation violation(History history, String identity, String text) {
+  private Violation violation(SenderHistory history, String identity, String text) {
     return violation(identity, text + ": " + history.attempts(identity));
   }
 }

@@ -1,6 +1,6 @@
 package dev.hookline.chaos.checker;
 
-import dev.hookline.simulator.traffic.History;
+import dev.hookline.simulator.traffic.SenderHistory;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -10,20 +10,20 @@ import java.util.stream.Stream;
  * @param history already {@link DataLoss#weaken weakened} by the losses
  */
 public record Observations(
-    History history,
+    SenderHistory history,
     Tables tables,
     Measurements measurements,
     List<ObjectsAgree.Comparison> objects,
     List<DataLoss> losses) {
 
   /** Creates observations without object tables and without a loss of data. */
-  public Observations(History history, Tables tables, Measurements measurements) {
+  public Observations(SenderHistory history, Tables tables, Measurements measurements) {
     this(history, tables, measurements, List.of(), List.of());
   }
 
   /** Creates observations with these object tables and without a loss of data. */
   public Observations(
-      History history,
+      SenderHistory history,
       Tables tables,
       Measurements measurements,
       List<ObjectsAgree.Comparison> objects) {

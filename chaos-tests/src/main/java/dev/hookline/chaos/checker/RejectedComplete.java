@@ -5,7 +5,7 @@ import dev.hookline.clients.gateway.Outcome;
 import dev.hookline.simulator.traffic.Attempt;
 import dev.hookline.simulator.traffic.DeliverySpec;
 import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
-import dev.hookline.simulator.traffic.History;
+import dev.hookline.simulator.traffic.SenderHistory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,7 +31,7 @@ public final class RejectedComplete implements Checker {
 
   @Override
   public List<Violation> check(Observations observed) {
-    History history = observed.history();
+    SenderHistory history = observed.history();
     Map<String, List<RejectedRow>> unmatched = new TreeMap<>();
     for (RejectedRow row : observed.tables().rejected()) {
       unmatched.computeIfAbsent(row.identity(), key -> new ArrayList<>()).add(row);

@@ -10,10 +10,10 @@ import dev.hookline.contract.WireRecord;
 import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.simulator.traffic.DeliverySpec;
 import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
-import dev.hookline.simulator.traffic.History;
 import dev.hookline.simulator.traffic.HistoryLog;
 import dev.hookline.simulator.traffic.Polling;
 import dev.hookline.simulator.traffic.Sender;
+import dev.hookline.simulator.traffic.SenderHistory;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.LoopbackPort;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
@@ -128,7 +128,7 @@ final class GatewayTrials {
                         ping.request(EmbeddedGateway.SECRET)));
   }
 
-  private static boolean isAttempted(History history) {
+  private static boolean isAttempted(SenderHistory history) {
     return history.specs().stream().noneMatch(spec -> history.attempts(spec.identity()).isEmpty());
   }
 

@@ -13,7 +13,7 @@ import dev.hookline.provider.WebhookNormalizer;
 import dev.hookline.provider.github.GitHubProvider;
 import dev.hookline.simulator.traffic.Attempt;
 import dev.hookline.simulator.traffic.DeliverySpec;
-import dev.hookline.simulator.traffic.History;
+import dev.hookline.simulator.traffic.SenderHistory;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -93,7 +93,7 @@ final class Pings {
     return events;
   }
 
-  History history() {
-    return History.of(specs, attempts);
+  SenderHistory history() {
+    return SenderHistory.of(specs, attempts);
   }
 }

@@ -12,7 +12,7 @@ import dev.hookline.jobs.rows.EventRows;
 import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
-import dev.hookline.simulator.traffic.History;
+import dev.hookline.simulator.traffic.SenderHistory;
 import dev.hookline.sink.clickhouse.ClickHouseSink;
 import dev.hookline.sink.clickhouse.ClickHouseSinkBuilder;
 import dev.hookline.sink.clickhouse.DeliveryMode;
@@ -82,7 +82,7 @@ final class TrialDatabase implements AutoCloseable {
   }
 
   /** Runs the checkers on this database. */
-  List<Violation> check(History history) {
+  List<Violation> check(SenderHistory history) {
     return Checkers.check(
         Checkers.ofData(),
         new Observations(history, new TablesReader(client, TablesReader.MAX_ROWS).read(), NONE));

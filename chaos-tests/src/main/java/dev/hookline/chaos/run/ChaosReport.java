@@ -9,7 +9,7 @@ import dev.hookline.chaos.mutants.Trial;
 import dev.hookline.chaos.nemesis.FaultResult;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
-import dev.hookline.simulator.traffic.History;
+import dev.hookline.simulator.traffic.SenderHistory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -69,7 +69,7 @@ public final class ChaosReport {
 
   record Deliveries(long sent, long acknowledged, long unknown, long redelivered) {
 
-    static Deliveries of(History history) {
+    static Deliveries of(SenderHistory history) {
       long acknowledged = history.acknowledged().size();
       long unknown = history.possible().size() - acknowledged;
       return new Deliveries(history.sent().size(), acknowledged, unknown, history.redelivered());

@@ -16,10 +16,10 @@ import dev.hookline.chaos.stack.StackPlan;
 import dev.hookline.chaos.tables.ObjectsReader;
 import dev.hookline.chaos.tables.TablesReader;
 import dev.hookline.chaos.workload.ChaosWorkload;
-import dev.hookline.simulator.traffic.History;
 import dev.hookline.simulator.traffic.HistoryLog;
 import dev.hookline.simulator.traffic.Polling;
 import dev.hookline.simulator.traffic.Sender;
+import dev.hookline.simulator.traffic.SenderHistory;
 import dev.hookline.simulator.traffic.Traffic;
 import dev.hookline.standalone.servers.ManagedService;
 import java.io.IOException;
@@ -193,7 +193,7 @@ final class ScheduleRun {
     JobCatchUp.await(stack, DRAIN_TIMEOUT)
         .ifPresent(reason -> violations.add(new Violation("DrainedInTime", "drain", reason)));
     Duration drain = Duration.between(start, Instant.now());
-    History history = log.history();
+    SenderHistory history = log.history();
     violations.addAll(new DrainedInTime().neverAccepted(history));
     Tables tables = new TablesReader(stack.sql(), TablesReader.MAX_ROWS).read();
     result.newRows = tables.events().size() - rowsBefore;

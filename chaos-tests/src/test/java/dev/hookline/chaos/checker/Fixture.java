@@ -10,7 +10,7 @@ import dev.hookline.clients.gateway.Outcome;
 import dev.hookline.simulator.traffic.Attempt;
 import dev.hookline.simulator.traffic.DeliverySpec;
 import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
-import dev.hookline.simulator.traffic.History;
+import dev.hookline.simulator.traffic.SenderHistory;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -43,7 +43,7 @@ final class Fixture {
 
   Observations observations() {
     return new Observations(
-        History.of(specs, attempts),
+        SenderHistory.of(specs, attempts),
         new Tables(physical, events, ledger, hours, windows, averages, eventsByHour, rejected),
         new Measurements(drainSeconds, 60, sizes, limits));
   }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hookline.clients.gateway.Outcome;
 import dev.hookline.simulator.traffic.Attempt;
 import dev.hookline.simulator.traffic.DeliverySpec;
-import dev.hookline.simulator.traffic.History;
+import dev.hookline.simulator.traffic.SenderHistory;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -44,9 +44,12 @@ class MeasurementsTest extends HandWrittenHistory {
     Attempt acknowledged = new Attempt(spec.identity(), 1, 1, 1, 2, Outcome.OK, 202, "");
     Attempt unanswered = new Attempt(spec.identity(), 1, 1, 1, 2, Outcome.UNKNOWN, 503, "");
 
-    assertThat(new DrainedInTime().neverAccepted(History.of(List.of(spec), List.of(acknowledged))))
+    assertThat(
+            new DrainedInTime()
+                .neverAccepted(SenderHistory.of(List.of(spec), List.of(acknowledged))))
         .isEmpty();
-    assertThat(new DrainedInTime().neverAccepted(History.of(List.of(spec), List.of(unanswered))))
+    assertThat(
+            new DrainedInTime().neverAccepted(SenderHistory.of(List.of(spec), List.of(unanswered))))
         .extracting(Violation::checker)
         .containsExactly("DrainedInTime");
   }

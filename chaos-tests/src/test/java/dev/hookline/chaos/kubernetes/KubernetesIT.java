@@ -16,10 +16,10 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.simulator.traffic.Attempt;
 import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
-import dev.hookline.simulator.traffic.History;
 import dev.hookline.simulator.traffic.HistoryLog;
 import dev.hookline.simulator.traffic.ScheduledDelivery;
 import dev.hookline.simulator.traffic.Sender;
+import dev.hookline.simulator.traffic.SenderHistory;
 import dev.hookline.simulator.traffic.Traffic;
 import dev.hookline.standalone.servers.FileTree;
 import dev.hookline.standalone.servers.process.ChildProcess;
@@ -192,7 +192,7 @@ class KubernetesIT {
     report("recovered a stopped job");
   }
 
-  private void assertExact(History history, ClickHouseClient sql) {
+  private void assertExact(SenderHistory history, ClickHouseClient sql) {
     Observations observed =
         new Observations(
             history,
@@ -208,7 +208,7 @@ class KubernetesIT {
   }
 
   /** GitHub does not retry. So no valid delivery may meet a closed port, or an empty Service. */
-  private void assertAGatewayAlwaysResponded(History history) {
+  private void assertAGatewayAlwaysResponded(SenderHistory history) {
     List<Attempt> failed =
         history.specs().stream()
             .filter(spec -> spec.expectation() != Expectation.REFUSED)

@@ -7,7 +7,7 @@ import dev.hookline.chaos.checker.Observations;
 import dev.hookline.chaos.checker.StateBounded;
 import dev.hookline.chaos.checker.Tables;
 import dev.hookline.chaos.checker.Violation;
-import dev.hookline.simulator.traffic.History;
+import dev.hookline.simulator.traffic.SenderHistory;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -31,7 +31,7 @@ class ResourceUsageTest {
         new Tables(
             List.of(), List.of(), List.of(), Map.of(), Map.of(), Map.of(), Map.of(), List.of());
     return new StateBounded()
-        .check(new Observations(History.of(List.of(), List.of()), nothing, measurements));
+        .check(new Observations(SenderHistory.of(List.of(), List.of()), nothing, measurements));
   }
 
   /**

@@ -24,7 +24,7 @@ import dev.hookline.contract.EventIdentity;
 import dev.hookline.provider.EventLoader;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
-import dev.hookline.simulator.traffic.History;
+import dev.hookline.simulator.traffic.SenderHistory;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.testsupport.junit.ServersExtension;
@@ -132,7 +132,9 @@ class TablesReaderIT {
   private static List<Violation> check(Checker checker, Tables tables) {
     return checker.check(
         new Observations(
-            History.of(List.of(), List.of()), tables, new Measurements(0, 1, Map.of(), Map.of())));
+            SenderHistory.of(List.of(), List.of()),
+            tables,
+            new Measurements(0, 1, Map.of(), Map.of())));
   }
 
   private long parts() {
@@ -308,7 +310,7 @@ class TablesReaderIT {
 
   private Observations withObjects() {
     return new Observations(
-        History.of(List.of(), List.of()),
+        SenderHistory.of(List.of(), List.of()),
         read(),
         new Measurements(0, 1, Map.of(), Map.of()),
         ObjectsReader.read(analyst));

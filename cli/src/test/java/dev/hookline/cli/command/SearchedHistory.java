@@ -1,10 +1,10 @@
 package dev.hookline.cli.command;
 
-import dev.hookline.simulator.organisation.Commit;
 import dev.hookline.simulator.organisation.JiraProject;
-import dev.hookline.simulator.organisation.Organisation;
-import dev.hookline.simulator.organisation.PullRequest;
-import dev.hookline.simulator.organisation.Repository;
+import dev.hookline.simulator.organisation.SimulatedCommit;
+import dev.hookline.simulator.organisation.SimulatedOrganisation;
+import dev.hookline.simulator.organisation.SimulatedPullRequest;
+import dev.hookline.simulator.organisation.SimulatedRepository;
 import dev.hookline.simulator.organisation.User;
 import dev.hookline.simulator.organisation.Webhook;
 import java.time.Duration;
@@ -18,12 +18,12 @@ final class SearchedHistory {
   static final String HOSTILE = "100% of a_b \\n 'x' \"y\" {org:String} Größe";
 
   final List<Webhook> webhooks = new ArrayList<>();
-  private final Organisation team = new Organisation("acme", 1, webhooks::add);
+  private final SimulatedOrganisation team = new SimulatedOrganisation("acme", 1, webhooks::add);
   private final User ada = team.user("ada");
-  private final Repository shop = team.repository("shop");
+  private final SimulatedRepository shop = team.repository("shop");
 
   /** A commit of pull request 1 that the squash left on its branch. */
-  final Commit inside = commit(0, "Round prices");
+  final SimulatedCommit inside = commit(0, "Round prices");
 
   SearchedHistory() {
     JiraProject jira = team.jiraProject("SHOP");
@@ -34,10 +34,11 @@ final class SearchedHistory {
     for (int i = 0; i < 51; i++) {
       jira.titledIssue(ada, hour(1), "Follow up on SHOP-2", "Story", "High");
     }
-    PullRequest live = shop.pullRequest(ada, hour(1), "shop-1-prices", inside, commit(1, "Test"));
+    SimulatedPullRequest live =
+        shop.pullRequest(ada, hour(1), "shop-1-prices", inside, commit(1, "Test"));
     live.review(team.user("bob"), hour(49), "approved");
     deploy(merge(live, 50), 51);
-    PullRequest bad = open(52, "SHOP-1 Cache prices");
+    SimulatedPullRequest bad = open(52, "SHOP-1 Cache prices");
     deploy(merge(bad, 53), 56);
     deploy(merge(open(57, "Undo\n\nThis reverts commit " + bad.mergeCommitSha()), 58), 59);
     merge(open(60, "SHOP-1 Show prices"), 61);
@@ -55,29 +56,29 @@ final class SearchedHistory {
 
   /** In a repository of its own, so that the deployments bring no other change. */
   private void rollBack() {
-    Repository cart = team.repository("cart");
-    Commit good = cart.commit(ada, hour(1), "a");
-    Commit bad = cart.commit(ada, hour(2), "a").message("SHOP-3 Drop a column");
+    SimulatedRepository cart = team.repository("cart");
+    SimulatedCommit good = cart.commit(ada, hour(1), "a");
+    SimulatedCommit bad = cart.commit(ada, hour(2), "a").message("SHOP-3 Drop a column");
     cart.push(ada, hour(1), "main", good);
     cart.push(ada, hour(2), "main", bad);
     int hour = 3;
-    for (Commit commit : List.of(good, bad, good)) {
+    for (SimulatedCommit commit : List.of(good, bad, good)) {
       cart.deploy(hour(hour), "production", commit.sha()).status(hour(hour++), "success");
     }
   }
 
   /** No event tells what the deployed commit contains. */
   private void guess() {
-    Repository web = team.repository("web\nforged line");
+    SimulatedRepository web = team.repository("web\nforged line");
     web.push(ada, hour(1), "main", web.commit(ada, hour(1), "a").message("SHOP-13 Sell vouchers"));
     web.deploy(hour(2), "production", "f".repeat(40)).status(hour(2), "success");
   }
 
-  private PullRequest open(int hour, String message) {
+  private SimulatedPullRequest open(int hour, String message) {
     return shop.pullRequest(ada, hour(hour), "topic" + hour, commit(hour, message));
   }
 
-  private Commit commit(int hour, String message) {
+  private SimulatedCommit commit(int hour, String message) {
     return shop.commit(ada, hour(hour), "a").message(message);
   }
 
@@ -85,8 +86,8 @@ final class SearchedHistory {
     return Instant.parse("2025-03-03T00:00:00Z").plus(Duration.ofHours(hour));
   }
 
-  private String merge(PullRequest request, int hour) {
-    request.merge(ada, hour(hour), PullRequest.MergeMethod.SQUASH);
+  private String merge(SimulatedPullRequest request, int hour) {
+    request.merge(ada, hour(hour), SimulatedPullRequest.MergeMethod.SQUASH);
     return request.mergeCommitSha();
   }
 

@@ -17,7 +17,7 @@ import dev.hookline.maintenance.recovery.JobControl;
 import dev.hookline.maintenance.recovery.Recovery;
 import dev.hookline.provider.EventLoader;
 import dev.hookline.provider.json.FieldReader;
-import dev.hookline.simulator.organisation.Organisation;
+import dev.hookline.simulator.organisation.SimulatedOrganisation;
 import dev.hookline.standalone.servers.Password;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -116,7 +116,7 @@ class StaysErasedIT extends AuditedLog {
   @Test
   void afterAnImport() {
     erase();
-    Organisation acme = new Organisation("acme", 1, api::apply);
+    SimulatedOrganisation acme = new SimulatedOrganisation("acme", 1, api::apply);
     acme.repository("shop")
         .issue(acme.user("abbott"), Instant.parse("2024-04-01T10:00:00Z"), "Bug");
 

@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.facts.TestObjects.Delivery;
 import dev.hookline.facts.row.ChangeFact;
+import dev.hookline.facts.shipping.Shipped;
+import dev.hookline.facts.shipping.Way;
 import dev.hookline.simulator.organisation.Webhook;
-import dev.hookline.simulator.shipping.Shipped;
-import dev.hookline.simulator.shipping.Way;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 

@@ -10,9 +10,9 @@ import dev.hookline.config.Secret;
 import dev.hookline.importer.github.GitHubImport;
 import dev.hookline.importer.jira.JiraImport;
 import dev.hookline.importer.standin.ApiDescriptions;
-import dev.hookline.simulator.organisation.Issue;
 import dev.hookline.simulator.organisation.JiraIssue;
-import dev.hookline.simulator.organisation.PullRequest;
+import dev.hookline.simulator.organisation.SimulatedIssue;
+import dev.hookline.simulator.organisation.SimulatedPullRequest;
 import dev.hookline.testsupport.junit.RecordingGateway;
 import java.io.IOException;
 import java.net.URI;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 class ImporterIT extends SmallOrganisation {
 
-  private PullRequest pullRequest(int days) {
+  private SimulatedPullRequest pullRequest(int days) {
     return shop.pullRequest(ada, daysAgo(days), "b" + days, shop.commit(ada, daysAgo(days), "a"));
   }
 
@@ -40,7 +40,7 @@ class ImporterIT extends SmallOrganisation {
 
   @Test
   void anImportThatDiesAfterEachEventSendsEachOnceAndRepeatsNoFinishedStep() throws IOException {
-    PullRequest change = pullRequest(9);
+    SimulatedPullRequest change = pullRequest(9);
     change.dismiss(ada, daysAgo(7), change.review(acme.user("ghost"), daysAgo(8), "approved"));
     shop.release(ada, daysAgo(6), "v1");
     for (int death = 0; death < 5; death++) {
@@ -138,7 +138,7 @@ class ImporterIT extends SmallOrganisation {
 
   @Test
   void aPullRequestThatChangesBetweenTwoPagesIsNotLost() throws IOException {
-    PullRequest oldest = pullRequest(9);
+    SimulatedPullRequest oldest = pullRequest(9);
     pullRequest(8);
     pullRequest(7);
     api.pageSize = 1;
@@ -182,7 +182,7 @@ class ImporterIT extends SmallOrganisation {
 
   @Test
   void aWebhookDatedSecondsLaterMatchesOneTransition() throws IOException {
-    Issue issue = shop.issue(ada, daysAgo(9), "Bug");
+    SimulatedIssue issue = shop.issue(ada, daysAgo(9), "Bug");
     issue.close(ada, daysAgo(8));
     issue.reopen(ada, daysAgo(8).plusSeconds(1));
     issue.close(ada, daysAgo(8).plusSeconds(2));

@@ -3,8 +3,8 @@ package dev.hookline.importer;
 import dev.hookline.importer.github.GitHubImport;
 import dev.hookline.importer.standin.ApiStandIn;
 import dev.hookline.provider.EventKey;
-import dev.hookline.simulator.organisation.Organisation;
-import dev.hookline.simulator.organisation.Repository;
+import dev.hookline.simulator.organisation.SimulatedOrganisation;
+import dev.hookline.simulator.organisation.SimulatedRepository;
 import dev.hookline.simulator.organisation.User;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.standalone.servers.ServerType;
@@ -37,8 +37,8 @@ public abstract class SmallOrganisation {
   protected final String org = UUID.randomUUID().toString();
   protected final List<Webhook> webhooks = new ArrayList<>();
   protected final List<String> sent = new ArrayList<>();
-  protected final Organisation acme =
-      new Organisation(
+  protected final SimulatedOrganisation acme =
+      new SimulatedOrganisation(
           "acme",
           1,
           webhook -> {
@@ -46,7 +46,7 @@ public abstract class SmallOrganisation {
             api.apply(webhook);
           });
   protected final User ada = acme.user("ada");
-  protected final Repository shop = acme.repository("shop");
+  protected final SimulatedRepository shop = acme.repository("shop");
 
   @TempDir protected Path directory;
 

@@ -1,21 +1,21 @@
 package dev.hookline.provider;
 
-import static dev.hookline.simulator.organisation.PullRequest.MergeMethod.SQUASH;
+import static dev.hookline.simulator.organisation.SimulatedPullRequest.MergeMethod.SQUASH;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.simulator.organisation.Deployment;
-import dev.hookline.simulator.organisation.Issue;
 import dev.hookline.simulator.organisation.JiraIssue;
 import dev.hookline.simulator.organisation.JiraProject;
 import dev.hookline.simulator.organisation.JiraStatus;
-import dev.hookline.simulator.organisation.Organisation;
 import dev.hookline.simulator.organisation.OrganisationHistory;
-import dev.hookline.simulator.organisation.PullRequest;
-import dev.hookline.simulator.organisation.Repository;
+import dev.hookline.simulator.organisation.SimulatedDeployment;
+import dev.hookline.simulator.organisation.SimulatedIssue;
+import dev.hookline.simulator.organisation.SimulatedOrganisation;
+import dev.hookline.simulator.organisation.SimulatedPullRequest;
+import dev.hookline.simulator.organisation.SimulatedRepository;
+import dev.hookline.simulator.organisation.SimulatedWorkflowRun;
 import dev.hookline.simulator.organisation.Team;
 import dev.hookline.simulator.organisation.User;
 import dev.hookline.simulator.organisation.Webhook;
-import dev.hookline.simulator.organisation.WorkflowRun;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -33,14 +33,14 @@ class SimulatedWebhooksTest {
   private static final Set<String> WITHOUT_TIME = Set.of("membership", "team", "repository");
 
   private final List<Webhook> webhooks = new ArrayList<>();
-  private final Organisation acme = new Organisation("acme", 1, webhooks::add);
+  private final SimulatedOrganisation acme = new SimulatedOrganisation("acme", 1, webhooks::add);
   private final User ada = acme.user("ada");
   private final User bob = acme.user("bob");
   private Instant now = Instant.parse("2026-03-02T06:00:00Z");
 
   @BeforeEach
   void changeEverything() {
-    Repository shop = acme.repository("shop");
+    SimulatedRepository shop = acme.repository("shop");
     changePullRequests(shop);
     changeRuns(shop);
     changeIssues(shop);
@@ -117,38 +117,39 @@ class SimulatedWebhooksTest {
     assertThat(credited).hasSizeGreaterThan(10).doesNotContain("Copilot");
   }
 
-  private void changePullRequests(Repository shop) {
-    PullRequest merged = shop.draftPullRequest(ada, next(), "fix", shop.commit(ada, now, "a"));
+  private void changePullRequests(SimulatedRepository shop) {
+    SimulatedPullRequest merged =
+        shop.draftPullRequest(ada, next(), "fix", shop.commit(ada, now, "a"));
     merged.readyForReview(ada, next());
     merged.requestReview(ada, next(), bob);
-    PullRequest.Review review = merged.review(bob, next(), "changes_requested");
+    SimulatedPullRequest.Review review = merged.review(bob, next(), "changes_requested");
     merged.reviewComment(bob, next());
     merged.comment(ada, next());
     merged.dismiss(ada, next(), review);
     merged.edit(ada, next(), "Fix the \"cart\"");
     merged.merge(bob, next(), SQUASH);
-    PullRequest closed = shop.pullRequest(ada, next(), "try", shop.commit(ada, now, "a"));
+    SimulatedPullRequest closed = shop.pullRequest(ada, next(), "try", shop.commit(ada, now, "a"));
     closed.convertToDraft(ada, next());
     closed.changeBase(ada, next(), "release");
     closed.close(bob, next());
   }
 
-  private void changeRuns(Repository shop) {
-    WorkflowRun run = shop.workflowRun(ada, next(), "ci", "push", "main");
+  private void changeRuns(SimulatedRepository shop) {
+    SimulatedWorkflowRun run = shop.workflowRun(ada, next(), "ci", "push", "main");
     run.start(next());
-    WorkflowRun.Job job = run.job(next(), "test");
+    SimulatedWorkflowRun.Job job = run.job(next(), "test");
     job.start(next());
     job.complete(next(), "failure");
     run.complete(next(), "failure");
     run.rerun(next());
     run.complete(next(), "success");
-    Deployment deployment = shop.deploy(next(), "production", shop.head());
+    SimulatedDeployment deployment = shop.deploy(next(), "production", shop.head());
     deployment.status(next(), "in_progress");
     deployment.status(next(), "success");
   }
 
-  private void changeIssues(Repository shop) {
-    Issue issue = shop.issue(ada, next(), "Bug", "incident");
+  private void changeIssues(SimulatedRepository shop) {
+    SimulatedIssue issue = shop.issue(ada, next(), "Bug", "incident");
     issue.label(bob, next(), "urgent");
     issue.assign(bob, next(), bob);
     issue.comment(bob, next());

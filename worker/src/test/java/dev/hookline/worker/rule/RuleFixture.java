@@ -2,8 +2,8 @@ package dev.hookline.worker.rule;
 
 import dev.hookline.config.Settings;
 import dev.hookline.outbox.TestOutbox;
-import dev.hookline.simulator.organisation.Organisation;
-import dev.hookline.simulator.organisation.Repository;
+import dev.hookline.simulator.organisation.SimulatedOrganisation;
+import dev.hookline.simulator.organisation.SimulatedRepository;
 import dev.hookline.simulator.organisation.User;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.standalone.servers.ServerType;
@@ -59,9 +59,9 @@ abstract class RuleFixture {
   final Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
   final String org = UUID.randomUUID().toString();
   final List<Webhook> webhooks = new ArrayList<>();
-  final Organisation acme = new Organisation("acme", 1, webhooks::add);
+  final SimulatedOrganisation acme = new SimulatedOrganisation("acme", 1, webhooks::add);
   final User ada = acme.user("ada");
-  final Repository shop = acme.repository("shop");
+  final SimulatedRepository shop = acme.repository("shop");
 
   RuleFixture() throws IOException {}
 

@@ -3,7 +3,7 @@ package dev.hookline.worker.rule;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.hookline.simulator.organisation.Issue;
+import dev.hookline.simulator.organisation.SimulatedIssue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
@@ -168,7 +168,7 @@ class RuleRunnerIT extends RuleFixture {
   @Test
   void aReopenedIncidentIsReportedAgain() throws Exception {
     shipped("incident");
-    Issue incident = shop.issue(ada, minutesAgo(30), "Bug", "incident");
+    SimulatedIssue incident = shop.issue(ada, minutesAgo(30), "Bug", "incident");
     for (Runnable step :
         List.<Runnable>of(
             () -> incident.close(ada, minutesAgo(20)),

@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.hookline.contract.Topics;
 import dev.hookline.outbox.Message;
 import dev.hookline.outbox.TestOutbox;
-import dev.hookline.simulator.organisation.PullRequest;
+import dev.hookline.simulator.organisation.SimulatedPullRequest;
 import dev.hookline.worker.WorkerConfig;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -69,7 +69,8 @@ class WaitingRulesIT extends RuleFixture {
   @Test
   void aReviewDuringAnOutageGivesNoReminderAndSilenceGivesOne() throws Exception {
     Instant opened = now.minus(Duration.ofDays(5));
-    PullRequest reviewed = shop.pullRequest(ada, opened, "one", shop.commit(ada, opened, "a"));
+    SimulatedPullRequest reviewed =
+        shop.pullRequest(ada, opened, "one", shop.commit(ada, opened, "a"));
     shop.pullRequest(ada, opened, "two", shop.commit(ada, opened, "b"));
     shop.pullRequest(ada, minutesAgo(47 * 60), "young", shop.commit(ada, opened, "c"));
     views.insert(org, webhooks);

@@ -2,10 +2,10 @@ package dev.hookline.bench.analytics;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.hookline.simulator.organisation.Commit;
-import dev.hookline.simulator.organisation.Organisation;
-import dev.hookline.simulator.organisation.PullRequest;
-import dev.hookline.simulator.organisation.Repository;
+import dev.hookline.simulator.organisation.SimulatedCommit;
+import dev.hookline.simulator.organisation.SimulatedOrganisation;
+import dev.hookline.simulator.organisation.SimulatedPullRequest;
+import dev.hookline.simulator.organisation.SimulatedRepository;
 import dev.hookline.simulator.organisation.User;
 import dev.hookline.simulator.organisation.Webhook;
 import java.time.Duration;
@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 final class TrunkRepository {
 
   private final List<Webhook> webhooks = new ArrayList<>();
-  private final Repository repository;
+  private final SimulatedRepository repository;
   private final User author;
   private final User reviewer;
   private final int services;
@@ -27,8 +27,8 @@ final class TrunkRepository {
 
   /** Creates a repository. Those with different small {@code number}s share no id. */
   TrunkRepository(String name, int number, int services) {
-    Organisation organisation =
-        new Organisation(
+    SimulatedOrganisation organisation =
+        new SimulatedOrganisation(
             GeneratedHistory.ORG, number, webhook -> webhooks.add(withOwnBot(webhook, name)));
     this.repository = organisation.repository(name);
     this.author = organisation.user(name + "-author");
@@ -68,10 +68,12 @@ final class TrunkRepository {
   List<Webhook> merge(Instant at) {
     pullRequests++;
     Instant opened = at.minusSeconds(120);
-    Commit commit = repository.commit(author, opened, "s" + pullRequests % services + "/Main.java");
-    PullRequest request = repository.pullRequest(author, opened, "change-" + pullRequests, commit);
+    SimulatedCommit commit =
+        repository.commit(author, opened, "s" + pullRequests % services + "/Main.java");
+    SimulatedPullRequest request =
+        repository.pullRequest(author, opened, "change-" + pullRequests, commit);
     request.review(reviewer, at.minusSeconds(60), "approved");
-    request.merge(author, at, PullRequest.MergeMethod.SQUASH);
+    request.merge(author, at, SimulatedPullRequest.MergeMethod.SQUASH);
     return drain();
   }
 

@@ -2,12 +2,12 @@ package dev.hookline.factstore.history;
 
 import static dev.hookline.factstore.history.GoldenHistory.at;
 
-import dev.hookline.simulator.organisation.Commit;
-import dev.hookline.simulator.organisation.Deployment;
-import dev.hookline.simulator.organisation.Issue;
-import dev.hookline.simulator.organisation.PullRequest;
-import dev.hookline.simulator.organisation.PullRequest.MergeMethod;
-import dev.hookline.simulator.organisation.WorkflowRun;
+import dev.hookline.simulator.organisation.SimulatedCommit;
+import dev.hookline.simulator.organisation.SimulatedDeployment;
+import dev.hookline.simulator.organisation.SimulatedIssue;
+import dev.hookline.simulator.organisation.SimulatedPullRequest;
+import dev.hookline.simulator.organisation.SimulatedPullRequest.MergeMethod;
+import dev.hookline.simulator.organisation.SimulatedWorkflowRun;
 
 /** Which deployments count, which failed, and when they recovered. */
 final class DeploymentHistories {
@@ -87,7 +87,7 @@ final class DeploymentHistories {
         h -> {
           String older = h.push("2 09:00");
           String newer = h.push("2 10:00");
-          Deployment slow = h.shop.deploy(at("2 10:05"), "production", older);
+          SimulatedDeployment slow = h.shop.deploy(at("2 10:05"), "production", older);
           h.deploy("2 10:10", newer);
           slow.status(at("2 10:30"), "success");
           h.expect(FAILURES, "2 10:15 false - false", "2 10:30 false - false");
@@ -104,8 +104,8 @@ final class DeploymentHistories {
     histories.add(
         "a branch that was deployed before its merge has no place on the default branch",
         h -> {
-          Commit commit = h.shop.commit(h.ada, at("2 08:30"), "README");
-          PullRequest change = h.shop.pullRequest(h.ada, at("2 09:00"), "fix", commit);
+          SimulatedCommit commit = h.shop.commit(h.ada, at("2 08:30"), "README");
+          SimulatedPullRequest change = h.shop.pullRequest(h.ada, at("2 09:00"), "fix", commit);
           String older = h.push("2 09:10");
           h.deploy("2 09:20", commit.sha());
           h.deploy("2 09:30", older);
@@ -118,7 +118,7 @@ final class DeploymentHistories {
     histories.add(
         "a deployment that fails after its success is fixed by the next one",
         h -> {
-          Deployment broken = h.deploy("2 09:00", h.push("2 08:00"));
+          SimulatedDeployment broken = h.deploy("2 09:00", h.push("2 08:00"));
           broken.status(at("2 09:30"), "failure");
           h.deploy("2 11:00", h.push("2 10:30"));
           h.expect(FAILURES, "2 09:05 true 2 11:05 false", "2 11:05 false - true");
@@ -129,7 +129,7 @@ final class DeploymentHistories {
     histories.add(
         "a deployment that fails after its success may fix itself",
         h -> {
-          Deployment broken = h.deploy("2 09:00", h.push("2 08:00"));
+          SimulatedDeployment broken = h.deploy("2 09:00", h.push("2 08:00"));
           broken.status(at("2 09:30"), "error");
           broken.status(at("2 10:05"), "success");
           h.deploy("2 11:00", h.push("2 10:30"));
@@ -155,7 +155,7 @@ final class DeploymentHistories {
     histories.add(
         "inactive comes later and moves nothing",
         h -> {
-          Deployment first = h.deploy("2 09:00", h.push("2 08:00"));
+          SimulatedDeployment first = h.deploy("2 09:00", h.push("2 08:00"));
           h.deploy("3 09:00", h.push("3 08:00"));
           first.status(at("3 09:06"), "inactive");
           h.expect(
@@ -185,8 +185,8 @@ final class DeploymentHistories {
         "two incidents on one deployment are one failure, which ends with the second one",
         h -> {
           h.deploy("2 09:00", h.push("2 08:00"));
-          Issue first = h.shop.issue(h.bob, at("2 10:00"), "Bug", "incident");
-          Issue second = h.shop.issue(h.bob, at("2 10:30"), null, "Incident", "urgent");
+          SimulatedIssue first = h.shop.issue(h.bob, at("2 10:00"), "Bug", "incident");
+          SimulatedIssue second = h.shop.issue(h.bob, at("2 10:30"), null, "Incident", "urgent");
           first.close(h.bob, at("2 11:00"));
           second.close(h.bob, at("2 13:05"));
           h.deploy("2 14:00", h.push("2 13:30"));
@@ -211,7 +211,7 @@ final class DeploymentHistories {
     histories.add(
         "an incident belongs to the deployment that its text names",
         h -> {
-          Deployment guilty = h.deploy("2 09:00", h.push("2 08:00"));
+          SimulatedDeployment guilty = h.deploy("2 09:00", h.push("2 08:00"));
           h.deploy("2 10:00", h.push("2 09:30"));
           h.describe(
               h.shop.issue(h.bob, at("2 11:00"), null, "incident"),
@@ -228,7 +228,7 @@ final class DeploymentHistories {
         "an incident belongs to the first deployment of its rollout",
         h -> {
           String sha = h.push("2 08:00");
-          Deployment first = h.deploy("2 09:00", sha, "prod-eu");
+          SimulatedDeployment first = h.deploy("2 09:00", sha, "prod-eu");
           h.deploy("2 09:00", sha, "prod-us");
           h.deploy("2 09:00", sha, "prod-asia");
           h.shop.issue(h.bob, at("2 10:00"), null, "incident");
@@ -237,8 +237,8 @@ final class DeploymentHistories {
     histories.add(
         "an incident during a deployment never gives a negative recovery",
         h -> {
-          Deployment deployment = h.deploy("2 09:00", h.push("2 08:00"));
-          Issue incident = h.shop.issue(h.bob, at("2 09:01"), null, "incident");
+          SimulatedDeployment deployment = h.deploy("2 09:00", h.push("2 08:00"));
+          SimulatedIssue incident = h.shop.issue(h.bob, at("2 09:01"), null, "incident");
           incident.close(h.bob, at("2 09:03"));
           h.describe(incident, "deployment: " + deployment.id());
           h.expect(FAILURES, "2 09:05 true 2 09:05 false");
@@ -287,7 +287,8 @@ final class DeploymentHistories {
         h -> {
           h.catalog("{'deployments': [{'by': 'workflow', 'name': 'ship'}]}");
           h.push("2 08:00");
-          WorkflowRun run = h.shop.workflowRun(h.ada, at("2 09:00"), "ship", "push", "main");
+          SimulatedWorkflowRun run =
+              h.shop.workflowRun(h.ada, at("2 09:00"), "ship", "push", "main");
           run.complete(at("2 09:10"), "failure");
           run.rerun(at("2 09:20"));
           run.complete(at("2 09:30"), "success");

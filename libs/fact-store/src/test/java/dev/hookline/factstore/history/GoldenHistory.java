@@ -11,13 +11,13 @@ import dev.hookline.provider.EventTimeSource;
 import dev.hookline.provider.NormalizeResult;
 import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.schema.Panels;
-import dev.hookline.simulator.organisation.Commit;
-import dev.hookline.simulator.organisation.Deployment;
-import dev.hookline.simulator.organisation.Issue;
-import dev.hookline.simulator.organisation.Organisation;
-import dev.hookline.simulator.organisation.PullRequest;
-import dev.hookline.simulator.organisation.PullRequest.MergeMethod;
-import dev.hookline.simulator.organisation.Repository;
+import dev.hookline.simulator.organisation.SimulatedCommit;
+import dev.hookline.simulator.organisation.SimulatedDeployment;
+import dev.hookline.simulator.organisation.SimulatedIssue;
+import dev.hookline.simulator.organisation.SimulatedOrganisation;
+import dev.hookline.simulator.organisation.SimulatedPullRequest;
+import dev.hookline.simulator.organisation.SimulatedPullRequest.MergeMethod;
+import dev.hookline.simulator.organisation.SimulatedRepository;
 import dev.hookline.simulator.organisation.User;
 import dev.hookline.simulator.organisation.Webhook;
 import java.time.Duration;
@@ -40,12 +40,12 @@ final class GoldenHistory {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyy-MM-d HH:mm").withZone(ZoneOffset.UTC);
 
-  final Organisation company;
+  final SimulatedOrganisation company;
   final User ada;
   final User bob;
   final User dependabot;
   final User copilot;
-  final Repository shop;
+  final SimulatedRepository shop;
 
   private final String org;
   private final List<Webhook> webhooks = new ArrayList<>();
@@ -59,7 +59,7 @@ final class GoldenHistory {
    */
   GoldenHistory(String org, long id) {
     this.org = org;
-    this.company = new Organisation(org, id, webhooks::add);
+    this.company = new SimulatedOrganisation(org, id, webhooks::add);
     this.ada = company.user("ada");
     this.bob = company.user("bob");
     this.dependabot = company.bot("dependabot[bot]");
@@ -84,30 +84,30 @@ final class GoldenHistory {
   }
 
   /** Opens a pull request whose commit was written an hour before, and pushed at once. */
-  PullRequest open(String at, String branch, String... files) {
+  SimulatedPullRequest open(String at, String branch, String... files) {
     return shop.pullRequest(ada, at(at), branch, commit(at, files));
   }
 
   /** The same as a draft. */
-  PullRequest openDraft(String at, String branch) {
+  SimulatedPullRequest openDraft(String at, String branch) {
     return shop.draftPullRequest(ada, at(at), branch, commit(at));
   }
 
   /** Opens and merges a pull request. */
-  PullRequest merged(String openedAt, String mergedAt, String branch, String... files) {
-    PullRequest pullRequest = open(openedAt, branch, files);
+  SimulatedPullRequest merged(String openedAt, String mergedAt, String branch, String... files) {
+    SimulatedPullRequest pullRequest = open(openedAt, branch, files);
     pullRequest.merge(bob, at(mergedAt), MergeMethod.SQUASH);
     return pullRequest;
   }
 
   /** Deploys a commit to production; this succeeds after 5 minutes. */
-  Deployment deploy(String at, String sha) {
+  SimulatedDeployment deploy(String at, String sha) {
     return deploy(at, sha, "production");
   }
 
   /** Deploys a commit; this succeeds after 5 minutes. */
-  Deployment deploy(String at, String sha, String environment) {
-    Deployment deployment = shop.deploy(at(at), environment, sha);
+  SimulatedDeployment deploy(String at, String sha, String environment) {
+    SimulatedDeployment deployment = shop.deploy(at(at), environment, sha);
     deployment.status(at(at).plus(Duration.ofMinutes(5)), "success");
     return deployment;
   }
@@ -124,7 +124,7 @@ final class GoldenHistory {
   }
 
   /** Gives an issue a text in all webhooks so far. */
-  void describe(Issue issue, String text) {
+  void describe(SimulatedIssue issue, String text) {
     String url = "\"html_url\":\"" + issue.url() + "\"";
     replace(url, url + ",\"body\":\"" + text + "\"");
   }
@@ -260,7 +260,7 @@ final class GoldenHistory {
     return Bodies.event(normalize(organisation, webhook, receivedAt));
   }
 
-  private Commit commit(String at, String... files) {
+  private SimulatedCommit commit(String at, String... files) {
     return shop.commit(
         ada, at(at).minus(Duration.ofHours(1)), files.length > 0 ? files : new String[] {"README"});
   }

@@ -2,10 +2,10 @@ package dev.hookline.factstore.history;
 
 import static dev.hookline.factstore.history.GoldenHistory.at;
 
-import dev.hookline.simulator.organisation.Issue;
 import dev.hookline.simulator.organisation.JiraIssue;
 import dev.hookline.simulator.organisation.JiraStatus;
-import dev.hookline.simulator.organisation.WorkflowRun;
+import dev.hookline.simulator.organisation.SimulatedIssue;
+import dev.hookline.simulator.organisation.SimulatedWorkflowRun;
 
 /** Issues of GitHub and Jira, and runs of workflows. */
 final class IssueHistories {
@@ -25,7 +25,7 @@ final class IssueHistories {
     histories.add(
         "an issue that was reopened twice is resolved by its last end",
         h -> {
-          Issue issue = h.shop.issue(h.ada, at("2 09:00"), "Bug");
+          SimulatedIssue issue = h.shop.issue(h.ada, at("2 09:00"), "Bug");
           for (int day = 3; day <= 4; day++) {
             issue.close(h.bob, at(day + " 09:00"));
             issue.reopen(h.ada, at(day + " 10:00"));
@@ -47,7 +47,7 @@ final class IssueHistories {
     histories.add(
         "an open issue has no resolution",
         h -> {
-          Issue issue = h.shop.issue(h.ada, at("2 09:00"), null);
+          SimulatedIssue issue = h.shop.issue(h.ada, at("2 09:00"), null);
           issue.close(h.bob, at("2 10:00"));
           issue.reopen(h.ada, at("2 11:00"));
           h.expect(ISSUES, "new - 1 -");
@@ -114,7 +114,8 @@ final class IssueHistories {
         h -> {
           h.push("2 08:00");
           for (String first : new String[] {"failure", "timed_out", "cancelled", "success"}) {
-            WorkflowRun run = h.shop.workflowRun(h.ada, at("2 09:00"), "ci", "push", "main");
+            SimulatedWorkflowRun run =
+                h.shop.workflowRun(h.ada, at("2 09:00"), "ci", "push", "main");
             run.complete(at("2 09:05"), first);
             run.rerun(at("2 10:00"));
             run.complete(at("2 10:05"), "success");
@@ -125,8 +126,8 @@ final class IssueHistories {
         "a skipped job does not end the wait for a machine",
         h -> {
           h.push("2 08:00");
-          WorkflowRun run = h.shop.workflowRun(h.ada, at("2 09:00"), "ci", "push", "main");
-          WorkflowRun.Job skipped = run.job(at("2 09:00"), "publish");
+          SimulatedWorkflowRun run = h.shop.workflowRun(h.ada, at("2 09:00"), "ci", "push", "main");
+          SimulatedWorkflowRun.Job skipped = run.job(at("2 09:00"), "publish");
           skipped.start(at("2 09:00"));
           skipped.complete(at("2 09:00"), "skipped");
           run.job(at("2 09:00"), "test").start(at("2 09:10"));
@@ -137,8 +138,8 @@ final class IssueHistories {
         "a re-run that passes is another attempt",
         h -> {
           h.push("2 08:00");
-          WorkflowRun run = h.shop.workflowRun(h.ada, at("2 09:00"), "ci", "push", "main");
-          WorkflowRun.Job job = run.job(at("2 09:00"), "test");
+          SimulatedWorkflowRun run = h.shop.workflowRun(h.ada, at("2 09:00"), "ci", "push", "main");
+          SimulatedWorkflowRun.Job job = run.job(at("2 09:00"), "test");
           job.start(at("2 09:01"));
           job.complete(at("2 09:05"), "failure");
           run.complete(at("2 09:06"), "failure");

@@ -3,7 +3,7 @@ package dev.hookline.factstore.history;
 import static dev.hookline.factstore.history.GoldenHistory.at;
 
 import dev.hookline.provider.Bodies;
-import dev.hookline.simulator.organisation.PullRequest.MergeMethod;
+import dev.hookline.simulator.organisation.SimulatedPullRequest.MergeMethod;
 import dev.hookline.simulator.organisation.User;
 import dev.hookline.simulator.organisation.Webhook;
 import java.util.List;

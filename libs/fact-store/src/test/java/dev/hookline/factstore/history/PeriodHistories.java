@@ -2,7 +2,7 @@ package dev.hookline.factstore.history;
 
 import static dev.hookline.factstore.history.GoldenHistory.at;
 
-import dev.hookline.simulator.organisation.Repository;
+import dev.hookline.simulator.organisation.SimulatedRepository;
 
 /** The DORA metrics of days and weeks. */
 final class PeriodHistories {
@@ -72,7 +72,7 @@ final class PeriodHistories {
     histories.add(
         "the metrics of a team are about its changes",
         h -> {
-          Repository other = h.company.repository("blog");
+          SimulatedRepository other = h.company.repository("blog");
           h.company.team("core").add(h.ada, at("1 08:00"));
           h.merged("2 09:00", "2 10:00", "one");
           h.deploy("2 11:00", h.shop.head());

@@ -2,9 +2,9 @@ package dev.hookline.factstore.history;
 
 import static dev.hookline.factstore.history.GoldenHistory.at;
 
-import dev.hookline.simulator.organisation.Deployment;
-import dev.hookline.simulator.organisation.PullRequest;
-import dev.hookline.simulator.organisation.PullRequest.MergeMethod;
+import dev.hookline.simulator.organisation.SimulatedDeployment;
+import dev.hookline.simulator.organisation.SimulatedPullRequest;
+import dev.hookline.simulator.organisation.SimulatedPullRequest.MergeMethod;
 import dev.hookline.simulator.organisation.Team;
 import dev.hookline.simulator.organisation.User;
 
@@ -29,7 +29,7 @@ final class PullRequestHistories {
     histories.add(
         "the four parts add up to the lead time",
         h -> {
-          PullRequest change = h.openDraft("2 09:00", "fix");
+          SimulatedPullRequest change = h.openDraft("2 09:00", "fix");
           change.readyForReview(h.ada, at("2 10:00"));
           change.review(h.bob, at("2 13:00"), "approved");
           change.merge(h.bob, at("2 13:30"), MergeMethod.SQUASH);
@@ -47,11 +47,11 @@ final class PullRequestHistories {
     histories.add(
         "the first end of a draft counts",
         h -> {
-          PullRequest draft = h.openDraft("2 09:00", "a");
+          SimulatedPullRequest draft = h.openDraft("2 09:00", "a");
           draft.readyForReview(h.ada, at("2 10:00"));
           draft.convertToDraft(h.ada, at("2 11:00"));
           draft.readyForReview(h.ada, at("2 12:00"));
-          PullRequest ready = h.open("2 09:00", "b");
+          SimulatedPullRequest ready = h.open("2 09:00", "b");
           ready.convertToDraft(h.ada, at("2 11:00"));
           ready.readyForReview(h.ada, at("2 12:00"));
           h.openDraft("2 09:00", "c");
@@ -66,12 +66,12 @@ final class PullRequestHistories {
     histories.add(
         "the last end of a pull request counts",
         h -> {
-          PullRequest change = h.open("2 09:00", "a");
+          SimulatedPullRequest change = h.open("2 09:00", "a");
           change.close(h.ada, at("2 10:00"));
           change.reopen(h.ada, at("2 11:00"));
           change.merge(h.bob, at("2 12:00"), MergeMethod.REBASE);
           h.open("2 09:00", "b").close(h.ada, at("2 10:00"));
-          PullRequest open = h.open("2 09:00", "c");
+          SimulatedPullRequest open = h.open("2 09:00", "c");
           open.close(h.ada, at("2 10:00"));
           open.reopen(h.ada, at("2 11:00"));
           h.expect(
@@ -105,7 +105,7 @@ final class PullRequestHistories {
     histories.add(
         "a rebase does not change when the first commit was written",
         h -> {
-          PullRequest change = h.open("2 09:00", "fix");
+          SimulatedPullRequest change = h.open("2 09:00", "fix");
           h.shop.forcePush(
               h.ada, at("2 11:00"), "fix", h.shop.commit(h.ada, at("2 10:30"), "README"));
           change.merge(h.bob, at("2 12:00"), MergeMethod.REBASE);
@@ -118,7 +118,7 @@ final class PullRequestHistories {
         "only another human's review before the merge is the first one",
         h -> {
           User carla = h.company.user("carla");
-          PullRequest change = h.openDraft("2 09:00", "fix");
+          SimulatedPullRequest change = h.openDraft("2 09:00", "fix");
           change.comment(carla, at("2 09:30"));
           change.readyForReview(h.ada, at("2 10:00"));
           change.comment(h.ada, at("2 10:10"));
@@ -136,7 +136,7 @@ final class PullRequestHistories {
     histories.add(
         "without a review pickup ends at the merge",
         h -> {
-          PullRequest change = h.open("2 09:00", "fix");
+          SimulatedPullRequest change = h.open("2 09:00", "fix");
           change.merge(h.ada, at("2 10:00"), MergeMethod.SQUASH);
           change.review(h.bob, at("2 11:00"), "approved");
           h.open("2 09:00", "waiting");
@@ -148,7 +148,7 @@ final class PullRequestHistories {
     histories.add(
         "an approved draft was reviewed, but nobody waited for that",
         h -> {
-          PullRequest draft = h.openDraft("2 09:00", "fix");
+          SimulatedPullRequest draft = h.openDraft("2 09:00", "fix");
           draft.review(h.bob, at("2 10:00"), "approved");
           draft.readyForReview(h.ada, at("2 11:00"));
           draft.merge(h.ada, at("2 11:10"), MergeMethod.SQUASH);
@@ -160,7 +160,7 @@ final class PullRequestHistories {
     histories.add(
         "a comment on a closed pull request is no first review",
         h -> {
-          PullRequest change = h.open("2 09:00", "fix");
+          SimulatedPullRequest change = h.open("2 09:00", "fix");
           change.close(h.ada, at("2 10:00"));
           change.comment(h.bob, at("20 10:00"));
           h.expect("SELECT first_review_at, pickup_seconds FROM v_pull_requests", "- -");
@@ -168,7 +168,7 @@ final class PullRequestHistories {
     histories.add(
         "replies of the author are no review load",
         h -> {
-          PullRequest change = h.open("2 09:00", "fix");
+          SimulatedPullRequest change = h.open("2 09:00", "fix");
           change.review(h.bob, at("2 10:00"), "changes_requested");
           change.review(h.ada, at("2 11:00"), "commented");
           h.expect("SELECT submitted_at FROM v_reviews", "2 10:00");
@@ -176,7 +176,7 @@ final class PullRequestHistories {
     histories.add(
         "a dismissed approval is a review",
         h -> {
-          PullRequest change = h.open("2 09:00", "fix");
+          SimulatedPullRequest change = h.open("2 09:00", "fix");
           change.dismiss(h.ada, at("2 11:00"), change.review(h.bob, at("2 10:00"), "approved"));
           h.expect(
               "SELECT first_review_at, approved_at, reviews FROM v_pull_requests", "2 10:00 - 1");
@@ -212,7 +212,7 @@ final class PullRequestHistories {
           String older = h.shop.head();
           h.merged("2 09:00", "2 10:10", "two");
           h.deploy("2 11:00", older);
-          Deployment second = h.deploy("2 12:00", h.shop.head());
+          SimulatedDeployment second = h.deploy("2 12:00", h.shop.head());
           h.deploy("2 13:00", older);
           h.expect(LINKS, "2 11:05 commit", "2 12:05 commit");
           h.expect("SELECT deployment_id FROM v_pull_requests WHERE number = 2", "" + second.id());
@@ -221,7 +221,7 @@ final class PullRequestHistories {
         "the deployment that succeeds first delivers",
         h -> {
           h.merged("2 09:00", "2 10:00", "one");
-          Deployment slow = h.shop.deploy(at("2 10:10"), "production", h.shop.head());
+          SimulatedDeployment slow = h.shop.deploy(at("2 10:10"), "production", h.shop.head());
           h.merged("2 09:00", "2 10:20", "two");
           h.deploy("2 10:30", h.shop.head());
           slow.status(at("2 12:00"), "success");
@@ -245,7 +245,7 @@ final class PullRequestHistories {
           h.merged("2 09:00", "2 10:00", "one");
           h.deploy("2 10:30", h.shop.head());
           h.merged("2 09:00", "2 11:00", "two");
-          Deployment slow = h.shop.deploy(at("2 11:10"), "production", h.shop.head());
+          SimulatedDeployment slow = h.shop.deploy(at("2 11:10"), "production", h.shop.head());
           h.deploy("2 11:20", h.shop.head());
           slow.status(at("2 13:00"), "success");
           h.withoutEvents("push");
@@ -258,7 +258,7 @@ final class PullRequestHistories {
         "a release branch does not deliver the default branch",
         h -> {
           h.deploy("2 08:00", h.push("2 07:00"));
-          PullRequest fix = h.open("2 09:00", "fix");
+          SimulatedPullRequest fix = h.open("2 09:00", "fix");
           fix.changeBase(h.ada, at("2 09:10"), "release");
           fix.merge(h.bob, at("2 10:00"), MergeMethod.SQUASH);
           h.merged("2 09:00", "2 10:30", "feature");

@@ -12,9 +12,9 @@ import dev.hookline.clients.gateway.WebhookClient;
 import dev.hookline.outbox.OutboxAdmin;
 import dev.hookline.outbox.OutboxDatabase;
 import dev.hookline.provider.github.GitHubProvider;
-import dev.hookline.simulator.organisation.Commit;
-import dev.hookline.simulator.organisation.Organisation;
-import dev.hookline.simulator.organisation.Repository;
+import dev.hookline.simulator.organisation.SimulatedCommit;
+import dev.hookline.simulator.organisation.SimulatedOrganisation;
+import dev.hookline.simulator.organisation.SimulatedRepository;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.simulator.receiver.Receiver;
 import dev.hookline.simulator.traffic.Polling;
@@ -142,9 +142,9 @@ public final class AlertsDemo implements AutoCloseable {
   private static void failDeployment(Installation installation) {
     Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
     List<Webhook> webhooks = new ArrayList<>();
-    Organisation acme = new Organisation(ORG, 7, webhooks::add);
-    Repository repository = acme.repository(REPOSITORY);
-    Commit commit = repository.commit(acme.user("ada"), now.minusSeconds(600), "README");
+    SimulatedOrganisation acme = new SimulatedOrganisation(ORG, 7, webhooks::add);
+    SimulatedRepository repository = acme.repository(REPOSITORY);
+    SimulatedCommit commit = repository.commit(acme.user("ada"), now.minusSeconds(600), "README");
     repository.deploy(now.minusSeconds(60), "production", commit.sha()).status(now, "failure");
     String secret = installation.webhookSecret(ORG, GitHubProvider.NAME, System.getenv());
     WebhookClient gateway = new WebhookClient(installation.gateway());

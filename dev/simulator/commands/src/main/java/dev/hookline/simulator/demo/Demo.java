@@ -18,11 +18,11 @@ import dev.hookline.provider.github.GitHubProvider;
 import dev.hookline.provider.jira.JiraProvider;
 import dev.hookline.simulator.acme.AcmeHistory;
 import dev.hookline.simulator.traffic.Attempt;
-import dev.hookline.simulator.traffic.History;
 import dev.hookline.simulator.traffic.HistoryLog;
 import dev.hookline.simulator.traffic.InvalidRequest;
 import dev.hookline.simulator.traffic.ScheduledDelivery;
 import dev.hookline.simulator.traffic.Sender;
+import dev.hookline.simulator.traffic.SenderHistory;
 import dev.hookline.simulator.traffic.Traffic;
 import dev.hookline.standalone.supervisor.Supervisor;
 import java.io.IOException;
@@ -187,7 +187,7 @@ public final class Demo {
       throws IOException, InterruptedException {
     DemoWorkload workload = workload(installation);
     Instant start = Instant.now();
-    History history = send(installation, workload, monitor);
+    SenderHistory history = send(installation, workload, monitor);
     AuditReport audit =
         audit(installation, remote.isPresent() ? start.minus(MAX_CLOCK_SKEW) : start, auditSteps);
     HistoryCheck check = HistoryCheck.read(history, installation.analyst(), start);
@@ -222,7 +222,7 @@ public final class Demo {
         DemoWorkload.missing(installation.analyst(), Instant.now()), events, secrets);
   }
 
-  private History send(
+  private SenderHistory send(
       Installation installation, DemoWorkload workload, @Nullable StackMonitor monitor)
       throws IOException, InterruptedException {
     try (HistoryLog log = new HistoryLog(context.home().resolve("demo-history.jsonl"));

@@ -2,7 +2,7 @@ package dev.hookline.simulator.demo;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.simulator.traffic.History;
+import dev.hookline.simulator.traffic.SenderHistory;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -32,7 +32,7 @@ record HistoryCheck(
       """;
 
   /** Compares the history with the rows that were received since {@code start}. */
-  static HistoryCheck read(History history, ClickHouseClient analyst, Instant start) {
+  static HistoryCheck read(SenderHistory history, ClickHouseClient analyst, Instant start) {
     Map<String, Long> rows = new HashMap<>();
     long windowed = 0;
     long late = 0;
@@ -45,7 +45,8 @@ record HistoryCheck(
     return compare(history, rows, windowed, late);
   }
 
-  static HistoryCheck compare(History history, Map<String, Long> rows, long windowed, long late) {
+  static HistoryCheck compare(
+      SenderHistory history, Map<String, Long> rows, long windowed, long late) {
     List<String> lost = new ArrayList<>(history.acknowledged());
     lost.removeIf(rows::containsKey);
     Set<String> possible = history.possible();

@@ -86,8 +86,8 @@ public final class HistoryLog implements AutoCloseable {
     write("fault", mapper.valueToTree(fields));
   }
 
-  public synchronized History history() {
-    return History.of(List.copyOf(specs.values()), attempts);
+  public synchronized SenderHistory history() {
+    return SenderHistory.of(List.copyOf(specs.values()), attempts);
   }
 
   private void write(String kind, ObjectNode fields) {

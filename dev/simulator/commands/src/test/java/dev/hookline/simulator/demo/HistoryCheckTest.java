@@ -7,7 +7,7 @@ import dev.hookline.clients.gateway.OutgoingDelivery;
 import dev.hookline.simulator.traffic.Attempt;
 import dev.hookline.simulator.traffic.DeliverySpec;
 import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
-import dev.hookline.simulator.traffic.History;
+import dev.hookline.simulator.traffic.SenderHistory;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -17,8 +17,8 @@ class HistoryCheckTest {
   private static final String ROW = "acme:github:row";
   private static final String REFUSED = "acme:github:refused";
   private static final String UNKNOWN = "acme:github:unknown";
-  private static final History HISTORY =
-      History.of(
+  private static final SenderHistory HISTORY =
+      SenderHistory.of(
           List.of(spec("row"), spec("refused"), spec("unknown")),
           List.of(
               new Attempt(ROW, 1, 1, 1, 2, Outcome.OK, 202, ""),

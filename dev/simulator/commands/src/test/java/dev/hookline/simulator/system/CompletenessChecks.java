@@ -11,8 +11,8 @@ import dev.hookline.config.Secret;
 import dev.hookline.importer.EventTables;
 import dev.hookline.importer.GatewaySender;
 import dev.hookline.importer.standin.ApiStandIn;
-import dev.hookline.simulator.organisation.Organisation;
-import dev.hookline.simulator.organisation.Repository;
+import dev.hookline.simulator.organisation.SimulatedOrganisation;
+import dev.hookline.simulator.organisation.SimulatedRepository;
 import dev.hookline.simulator.organisation.User;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.standalone.servers.process.ChildProcess;
@@ -101,8 +101,8 @@ abstract class CompletenessChecks {
 
   private static List<Webhook> issues(long id, String repository, Instant at) {
     List<Webhook> webhooks = new ArrayList<>();
-    Organisation acme = new Organisation("acme", id, webhooks::add);
-    Repository created = acme.repository(repository);
+    SimulatedOrganisation acme = new SimulatedOrganisation("acme", id, webhooks::add);
+    SimulatedRepository created = acme.repository(repository);
     User author = acme.user(repository);
     IntStream.range(0, 40).forEach(i -> created.issue(author, at, "Bug"));
     return webhooks;

@@ -73,7 +73,7 @@ class HistoryLogTest {
       log.attempt(SECOND);
       log.attempt(new Attempt("acme:github:unknown", 1, 1, 1, 2, Outcome.UNKNOWN, 503, ""));
       log.attempt(new Attempt("acme:github:refused", 1, 1, 1, 2, Outcome.FAIL, 401, ""));
-      History history = log.history();
+      SenderHistory history = log.history();
 
       assertThat(history.specs()).hasSize(4);
       assertThat(history.sent()).hasSize(3);
@@ -110,7 +110,7 @@ class HistoryLogTest {
 
   @Test
   void anAttemptWithoutItsSpecIsAnError() {
-    assertThatThrownBy(() -> History.of(List.of(), List.of(FIRST)))
+    assertThatThrownBy(() -> SenderHistory.of(List.of(), List.of(FIRST)))
         .hasMessageContaining("an attempt without a spec");
   }
 }

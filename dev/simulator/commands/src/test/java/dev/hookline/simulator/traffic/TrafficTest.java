@@ -92,7 +92,7 @@ class TrafficTest {
       assertThat(one.requests()).isPositive();
       assertThat(two.requests()).isPositive();
     }
-    History history = log.history();
+    SenderHistory history = log.history();
     assertThat(history.acknowledged()).hasSize(50 * Repeat.values().length);
     assertThat(history.redelivered()).isEqualTo(50 * (Repeat.values().length - 1));
     for (String identity : history.sent()) {
@@ -118,7 +118,7 @@ class TrafficTest {
       traffic.start();
       assertThat(traffic.awaitResponses(TIMEOUT)).isZero();
     }
-    History history = log.history();
+    SenderHistory history = log.history();
     assertThat(history.acknowledged()).hasSize(40);
     assertThat(history.attempts()).hasSize(90);
     assertThat(history.attempts())

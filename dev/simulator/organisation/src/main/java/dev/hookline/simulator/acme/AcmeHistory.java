@@ -2,8 +2,8 @@ package dev.hookline.simulator.acme;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.hookline.simulator.organisation.Organisation;
-import dev.hookline.simulator.organisation.Timeline;
+import dev.hookline.simulator.organisation.Scheduler;
+import dev.hookline.simulator.organisation.SimulatedOrganisation;
 import dev.hookline.simulator.organisation.Webhook;
 import java.time.DayOfWeek;
 import java.time.Instant;
@@ -45,7 +45,7 @@ public final class AcmeHistory {
 
   /** Returns the history in which a repository or project has this id; empty if there is none. */
   public static Optional<AcmeHistory> ofRepository(long id) {
-    long day = Organisation.ownerOf(id);
+    long day = SimulatedOrganisation.ownerOf(id);
     return day > 0 && day < 100_000
         ? Optional.of(new AcmeHistory(LocalDate.ofEpochDay(day)))
         : Optional.empty();
@@ -54,9 +54,9 @@ public final class AcmeHistory {
   /** Returns the webhooks before a moment, oldest first. */
   public List<Webhook> until(Instant end) {
     List<Webhook> webhooks = new ArrayList<>();
-    Timeline time = new Timeline(SEED, end);
-    Organisation organisation =
-        new Organisation(
+    Scheduler time = new Scheduler(SEED, end);
+    SimulatedOrganisation organisation =
+        new SimulatedOrganisation(
             ORG,
             monday.toEpochDay(),
             webhook -> {
@@ -65,7 +65,7 @@ public final class AcmeHistory {
               }
             });
     Instant start = monday.minusWeeks(WEEKS).atStartOfDay(ZoneOffset.UTC).toInstant();
-    new Script(new Company(organisation, time), start).plan();
+    new Script(new AcmeCompany(organisation, time), start).plan();
     while (time.runNext()) {
       // Each step sends its webhooks.
     }

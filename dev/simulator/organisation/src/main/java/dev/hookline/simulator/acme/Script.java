@@ -1,6 +1,6 @@
 package dev.hookline.simulator.acme;
 
-import dev.hookline.simulator.organisation.Timeline;
+import dev.hookline.simulator.organisation.Scheduler;
 import dev.hookline.simulator.organisation.User;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,18 +34,18 @@ final class Script {
   private static final List<String> LIBRARIES =
       List.of("opentelemetry", "protobuf", "grpc", "sentry", "aws-sdk", "redis");
 
-  private final Company company;
-  private final Timeline time;
+  private final AcmeCompany company;
+  private final Scheduler time;
   private final Instant start;
 
-  Script(Company company, Instant start) {
+  Script(AcmeCompany company, Instant start) {
     this.company = company;
     this.time = company.time;
     this.start = start;
   }
 
   void plan() {
-    for (Service service : company.services.values()) {
+    for (AcmeService service : company.services.values()) {
       work(service, start, new ArrayList<>());
     }
     INCIDENTS.lines().forEach(this::planIncident);
@@ -55,26 +55,26 @@ final class Script {
   }
 
   /** Starts tasks evenly, so that each quarter has about as many. */
-  private void work(Service service, Instant from, List<Topic> topics) {
+  private void work(AcmeService service, Instant from, List<Topic> topics) {
     int seconds = (int) (WORKING_WEEK.toSeconds() / service.profile.tasksPerWeek());
     if (topics.isEmpty()) {
       topics.addAll(Topic.allOf(service));
     }
     Topic topic = topics.remove(time.below(topics.size()));
     time.at(
-        Timeline.plusWork(from, Duration.ofSeconds(time.below(seconds))),
+        Scheduler.plusWork(from, Duration.ofSeconds(time.below(seconds))),
         at -> startTask(service, topic, at));
     time.at(
-        Timeline.plusWork(from, Duration.ofSeconds(seconds)), next -> work(service, next, topics));
+        Scheduler.plusWork(from, Duration.ofSeconds(seconds)), next -> work(service, next, topics));
   }
 
-  private void startTask(Service service, Topic topic, Instant at) {
+  private void startTask(AcmeService service, Topic topic, Instant at) {
     if (time.chance(0.04)) {
       int minor = (int) Duration.between(start, at).toDays() / 7;
       String bump =
           "Bump %s from 2.%d.0 to 2.%d.0".formatted(time.any(LIBRARIES), minor, minor + 1);
       Topic update = new Topic("Task", bump, List.of(bump), "dependencies");
-      new Task(time, update, List.of(service), company.dependabot).start(at);
+      new WorkItem(time, update, List.of(service), company.dependabot).start(at);
       return;
     }
     User author =
@@ -83,7 +83,7 @@ final class Script {
             : service.team.get(time.below(service.team.size()));
     boolean shared =
         List.of("cart", "checkout").contains(service.profile.name()) && time.chance(0.15);
-    Task task = new Task(time, topic, shared ? pricingUsers() : List.of(service), author);
+    WorkItem task = new WorkItem(time, topic, shared ? pricingUsers() : List.of(service), author);
     if (topic.changes().size() == 1 && time.chance(0.65)) {
       task.start(at);
       return;
@@ -95,17 +95,17 @@ final class Script {
     }
   }
 
-  private List<Service> pricingUsers() {
+  private List<AcmeService> pricingUsers() {
     return List.of(company.service("cart"), company.service("checkout"));
   }
 
   private void planIncident(String line) {
     String[] cells = line.split(" \\| ", -1);
-    Incident incident =
-        new Incident(
+    Outage incident =
+        new Outage(
             time,
             company.service(cells[1]),
-            Incident.Recovery.valueOf(cells[2]),
+            Outage.Recovery.valueOf(cells[2]),
             cells[3],
             cells[4],
             cells[5]);
@@ -114,7 +114,7 @@ final class Script {
 
   /** Priya reviews nearly all of payments. When she leaves, Tomas inherits that beside his work. */
   private void planStory() {
-    Service payments = company.service("payments");
+    AcmeService payments = company.service("payments");
     User priya = payments.team.get(0);
     User tomas = payments.team.get(1);
     payments.codeOwner = priya;
@@ -135,7 +135,7 @@ final class Script {
 
   /** Plans {@link AcmeHistory#TICKET}. */
   private void planTicket() {
-    List<Service> services = pricingUsers();
+    List<AcmeService> services = pricingUsers();
     planTask(
         during(AcmeHistory.WEEKS - 2, 3),
         "Story | Let customers pay with gift cards | Subtract gift cards from the order total"
@@ -146,7 +146,7 @@ final class Script {
 
   /** So some changes are merged and not yet live, whenever the demo runs. */
   private void planFreeze() {
-    Service warehouse = company.service("warehouse");
+    AcmeService warehouse = company.service("warehouse");
     Instant from = during(AcmeHistory.WEEKS - 1, 1);
     Instant until = during(AcmeHistory.WEEKS + 1, 0);
     time.at(from, at -> warehouse.frozenUntil = until);
@@ -157,8 +157,8 @@ final class Script {
         warehouse.team.get(0));
   }
 
-  private void planTask(Instant at, String topic, List<Service> services, User author) {
-    Task task = new Task(time, Topic.parse(topic, "settings"), services, author);
+  private void planTask(Instant at, String topic, List<AcmeService> services, User author) {
+    WorkItem task = new WorkItem(time, Topic.parse(topic, "settings"), services, author);
     time.at(at, task::report);
     time.afterWork(at, Duration.ofHours(2), task::start);
   }

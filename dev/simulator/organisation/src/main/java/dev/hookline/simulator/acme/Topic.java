@@ -59,7 +59,7 @@ record Topic(String type, String summary, List<String> changes, String part) {
       """;
 
   /** Returns each kind of work for each part of a service. */
-  static List<Topic> allOf(Service service) {
+  static List<Topic> allOf(AcmeService service) {
     List<Topic> topics = new ArrayList<>();
     for (String part : service.profile.parts()) {
       String lines = (service.isInMonorepo() ? FRONTEND : BACKEND).replace("*", part);

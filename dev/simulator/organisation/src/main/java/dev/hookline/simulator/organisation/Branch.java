@@ -13,10 +13,10 @@ final class Branch {
   String head = NO_COMMIT;
 
   /** What is not merged yet; always empty on the default branch. */
-  List<Commit> commits = new ArrayList<>();
+  List<SimulatedCommit> commits = new ArrayList<>();
 
   /** The last pull request from this branch, or null. */
-  @Nullable PullRequest pullRequest;
+  @Nullable SimulatedPullRequest pullRequest;
 
   Branch(String name) {
     this.name = name;

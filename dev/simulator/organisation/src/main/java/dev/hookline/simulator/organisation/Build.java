@@ -6,13 +6,13 @@ import java.time.Instant;
 /** A workflow run with its jobs. Some attempts fail, and the next one passes the same commit. */
 final class Build {
 
-  private final WorkflowRun run;
-  private final Timeline time;
+  private final SimulatedWorkflowRun run;
+  private final Scheduler time;
   private final int jobs;
   private int running;
   private String conclusion;
 
-  Build(WorkflowRun run, Timeline time, int jobs) {
+  Build(SimulatedWorkflowRun run, Scheduler time, int jobs) {
     this.run = run;
     this.time = time;
     this.jobs = jobs;
@@ -23,12 +23,12 @@ final class Build {
     conclusion = time.chance(0.1) ? "failure" : "success";
     running = jobs;
     for (int i = 1; i <= jobs; i++) {
-      WorkflowRun.Job job = run.job(at, "test-" + i);
+      SimulatedWorkflowRun.Job job = run.job(at, "test-" + i);
       time.after(at, Duration.ofSeconds(30), started -> run(job, started));
     }
   }
 
-  private void run(WorkflowRun.Job job, Instant at) {
+  private void run(SimulatedWorkflowRun.Job job, Instant at) {
     job.start(at);
     time.after(
         at,

@@ -6,9 +6,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** What GitHub's issues and pull requests have in common: a number, a title, labels, comments. */
-public abstract sealed class Conversation permits Issue, PullRequest {
+public abstract sealed class Conversation permits SimulatedIssue, SimulatedPullRequest {
 
-  final Repository repository;
+  final SimulatedRepository repository;
   final long issueId;
   final User author;
   String title;
@@ -21,7 +21,7 @@ public abstract sealed class Conversation permits Issue, PullRequest {
   private @Nullable Instant closedAt;
   private int comments;
 
-  Conversation(Repository repository, User author, Instant at, String title) {
+  Conversation(SimulatedRepository repository, User author, Instant at, String title) {
     this.repository = repository;
     this.issueId = repository.organisation.nextId();
     this.number = repository.nextNumber();

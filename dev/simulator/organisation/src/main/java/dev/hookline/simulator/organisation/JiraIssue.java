@@ -14,7 +14,7 @@ public final class JiraIssue {
 
   private static final String RESOLUTION_ID = "10000";
 
-  private final Organisation organisation;
+  private final SimulatedOrganisation organisation;
   private final long id;
   private final String key;
   private final Json fields;
@@ -27,7 +27,8 @@ public final class JiraIssue {
    *
    * @param fields those that never change
    */
-  JiraIssue(Organisation organisation, User reporter, Instant at, String key, Json fields) {
+  JiraIssue(
+      SimulatedOrganisation organisation, User reporter, Instant at, String key, Json fields) {
     this.organisation = organisation;
     this.id = organisation.nextId();
     this.key = key;

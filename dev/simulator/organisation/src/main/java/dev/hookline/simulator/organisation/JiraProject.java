@@ -6,12 +6,12 @@ import java.util.List;
 /** A project in Jira Cloud. */
 public final class JiraProject {
 
-  private final Organisation organisation;
+  private final SimulatedOrganisation organisation;
   private final String key;
   private final long id;
   private long lastNumber;
 
-  JiraProject(Organisation organisation, String key) {
+  JiraProject(SimulatedOrganisation organisation, String key) {
     this.organisation = organisation;
     this.key = key;
     this.id = organisation.nextId();

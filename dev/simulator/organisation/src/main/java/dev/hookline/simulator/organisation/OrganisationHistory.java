@@ -119,11 +119,13 @@ public final class OrganisationHistory {
   }
 
   private Stream<Webhook> play(Period early, Period late) {
-    Timeline time = new Timeline(seed, end);
+    Scheduler time = new Scheduler(seed, end);
     List<Webhook> sent = new ArrayList<>();
-    long id = new SplittableRandom(seed ^ end.getEpochSecond()).nextLong(Organisation.MAX_ID);
-    Organisation organisation = new Organisation("acme", id, sent::add);
-    Company company = new Company(organisation, time, early.from, people, repositories, jobs);
+    long id =
+        new SplittableRandom(seed ^ end.getEpochSecond()).nextLong(SimulatedOrganisation.MAX_ID);
+    SimulatedOrganisation organisation = new SimulatedOrganisation("acme", id, sent::add);
+    PlayedCompany company =
+        new PlayedCompany(organisation, time, early.from, people, repositories, jobs);
     for (Period period : List.of(early, late)) {
       double changesPerHour = period.changes / workingHours(period.from, period.to);
       time.at(period.from, at -> company.work(at, period.to, changesPerHour));
@@ -146,7 +148,7 @@ public final class OrganisationHistory {
 
   private static double workingHours(Instant from, Instant to) {
     return Stream.iterate(from, hour -> hour.isBefore(to), hour -> hour.plus(1, HOURS))
-        .filter(Timeline::isWorkingHour)
+        .filter(Scheduler::isWorkingHour)
         .count();
   }
 

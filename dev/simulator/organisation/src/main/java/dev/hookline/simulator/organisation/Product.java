@@ -11,11 +11,11 @@ final class Product {
   /** Every 12th deployment to production is faulty. */
   private static final int FAULTY_EVERY = 12;
 
-  final Repository repository;
+  final SimulatedRepository repository;
   final JiraProject jira;
   final List<User> team;
 
-  private final Timeline time;
+  private final Scheduler time;
   private final int jobs;
   private String deployedSha;
   private boolean deploying;
@@ -23,7 +23,8 @@ final class Product {
   /** Starts here so that a short history has a faulty one too: the 4th. */
   private int deployments = 8;
 
-  Product(Repository repository, JiraProject jira, List<User> team, Timeline time, int jobs) {
+  Product(
+      SimulatedRepository repository, JiraProject jira, List<User> team, Scheduler time, int jobs) {
     this.repository = repository;
     this.jira = jira;
     this.team = team;
@@ -53,17 +54,17 @@ final class Product {
 
   private void deployToStaging(Instant at) {
     String sha = repository.head();
-    Deployment staging = repository.deploy(at, "staging", sha);
+    SimulatedDeployment staging = repository.deploy(at, "staging", sha);
     Consumer<Instant> next = tested -> deployToProduction(tested, sha);
     run(staging, at, staged -> time.atWork(staged, Duration.ofMinutes(40), next));
   }
 
   private void deployToProduction(Instant at, String sha) {
-    Deployment production = repository.deploy(at, "production", sha);
+    SimulatedDeployment production = repository.deploy(at, "production", sha);
     run(production, at, succeeded -> watch(production, succeeded));
   }
 
-  private void run(Deployment deployment, Instant at, Consumer<Instant> next) {
+  private void run(SimulatedDeployment deployment, Instant at, Consumer<Instant> next) {
     deployment.status(at, "in_progress");
     boolean succeeds = time.chance(0.97);
     time.after(
@@ -76,7 +77,7 @@ final class Product {
   }
 
   /** Finds out within an hour that a deployment is faulty: by an incident, or by itself. */
-  private void watch(Deployment production, Instant at) {
+  private void watch(SimulatedDeployment production, Instant at) {
     String shaBefore = deployedSha;
     deployedSha = production.sha();
     deployments++;
@@ -90,14 +91,14 @@ final class Product {
     }
   }
 
-  private void rollBack(Deployment production, Instant at, String shaBefore) {
+  private void rollBack(SimulatedDeployment production, Instant at, String shaBefore) {
     production.status(at, "failure");
     deployToProduction(at, shaBefore);
   }
 
   private void handleIncident(Instant at) {
     User who = time.any(team);
-    Issue incident = repository.issue(who, at, "Bug", "incident");
+    SimulatedIssue incident = repository.issue(who, at, "Bug", "incident");
     time.after(
         at,
         Duration.ofHours(2),

@@ -5,11 +5,11 @@ import java.time.Instant;
 /** A team at GitHub. Its webhooks have no time of their own. */
 public final class Team {
 
-  private final Organisation organisation;
+  private final SimulatedOrganisation organisation;
   private final long id;
   private final String slug;
 
-  Team(Organisation organisation, String slug) {
+  Team(SimulatedOrganisation organisation, String slug) {
     this.organisation = organisation;
     this.id = organisation.nextId();
     this.slug = slug;

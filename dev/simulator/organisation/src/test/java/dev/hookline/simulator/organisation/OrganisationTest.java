@@ -1,14 +1,14 @@
 package dev.hookline.simulator.organisation;
 
-import static dev.hookline.simulator.organisation.PullRequest.MergeMethod.MERGE;
-import static dev.hookline.simulator.organisation.PullRequest.MergeMethod.REBASE;
-import static dev.hookline.simulator.organisation.PullRequest.MergeMethod.SQUASH;
+import static dev.hookline.simulator.organisation.SimulatedPullRequest.MergeMethod.MERGE;
+import static dev.hookline.simulator.organisation.SimulatedPullRequest.MergeMethod.REBASE;
+import static dev.hookline.simulator.organisation.SimulatedPullRequest.MergeMethod.SQUASH;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.hookline.simulator.organisation.PullRequest.MergeMethod;
+import dev.hookline.simulator.organisation.SimulatedPullRequest.MergeMethod;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
@@ -25,16 +25,16 @@ class OrganisationTest {
   private static final Instant MONDAY = Instant.parse("2026-03-02T09:00:00Z");
 
   private final List<Webhook> webhooks = new ArrayList<>();
-  private final Organisation acme = new Organisation("acme", 1, webhooks::add);
+  private final SimulatedOrganisation acme = new SimulatedOrganisation("acme", 1, webhooks::add);
   private final User ada = acme.user("ada");
   private final User bob = acme.user("bob");
-  private final Repository shop = acme.repository("shop");
+  private final SimulatedRepository shop = acme.repository("shop");
 
   @Test
   void openingAPullRequestPushesItsBranchFirst() {
-    Commit commit = shop.commit(ada, MONDAY, "src/Cart.java");
+    SimulatedCommit commit = shop.commit(ada, MONDAY, "src/Cart.java");
 
-    PullRequest pullRequest = shop.pullRequest(ada, hour(2), "fix-cart", commit);
+    SimulatedPullRequest pullRequest = shop.pullRequest(ada, hour(2), "fix-cart", commit);
 
     assertThat(types()).containsExactly("push", "pull_request opened");
     assertThat(body(0).at("/head_commit/id").asText()).isEqualTo(commit.sha());
@@ -51,7 +51,7 @@ class OrganisationTest {
   @ParameterizedTest
   @EnumSource(MergeMethod.class)
   void mergingPushesTheMergeCommitToTheBaseBranch(MergeMethod method) {
-    PullRequest pullRequest =
+    SimulatedPullRequest pullRequest =
         shop.pullRequest(
             ada, hour(1), "fix", shop.commit(ada, MONDAY, "a"), shop.commit(ada, hour(1), "b"));
     webhooks.clear();
@@ -75,7 +75,8 @@ class OrganisationTest {
 
   @Test
   void aPushToTheBranchOfAnOpenPullRequestChangesItToo() {
-    PullRequest pullRequest = shop.pullRequest(ada, hour(1), "fix", shop.commit(ada, MONDAY, "a"));
+    SimulatedPullRequest pullRequest =
+        shop.pullRequest(ada, hour(1), "fix", shop.commit(ada, MONDAY, "a"));
     shop.push(ada, hour(2), "fix", shop.commit(ada, hour(2), "b"));
     shop.forcePush(ada, hour(3), "fix", shop.commit(ada, MONDAY, "a"));
     pullRequest.close(ada, hour(4));
@@ -99,7 +100,8 @@ class OrganisationTest {
 
   @Test
   void aReviewCarriesAPullRequestWithoutMergedAndSizes() {
-    PullRequest pullRequest = shop.pullRequest(ada, hour(1), "fix", shop.commit(ada, MONDAY, "a"));
+    SimulatedPullRequest pullRequest =
+        shop.pullRequest(ada, hour(1), "fix", shop.commit(ada, MONDAY, "a"));
     pullRequest.review(bob, hour(2), "approved");
 
     JsonNode review = body(2);
@@ -111,7 +113,8 @@ class OrganisationTest {
 
   @Test
   void rejectsAHistoryThatRunsBackwards() {
-    PullRequest pullRequest = shop.pullRequest(ada, hour(2), "fix", shop.commit(ada, MONDAY, "a"));
+    SimulatedPullRequest pullRequest =
+        shop.pullRequest(ada, hour(2), "fix", shop.commit(ada, MONDAY, "a"));
 
     assertThatThrownBy(() -> pullRequest.review(bob, hour(1), "approved"))
         .isInstanceOf(IllegalArgumentException.class)

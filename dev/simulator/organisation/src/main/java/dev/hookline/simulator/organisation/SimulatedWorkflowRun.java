@@ -4,9 +4,9 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /** A run of a workflow at GitHub Actions. A re-run keeps its id and counts attempts. */
-public final class WorkflowRun {
+public final class SimulatedWorkflowRun {
 
-  private final Repository repository;
+  private final SimulatedRepository repository;
   private final User actor;
   private final String workflow;
   private final long id;
@@ -15,8 +15,13 @@ public final class WorkflowRun {
   private int attempt = 1;
   private Instant startedAt;
 
-  WorkflowRun(
-      Repository repository, User actor, Instant at, String workflow, String event, String branch) {
+  SimulatedWorkflowRun(
+      SimulatedRepository repository,
+      User actor,
+      Instant at,
+      String workflow,
+      String event,
+      String branch) {
     this.repository = repository;
     this.actor = actor;
     this.workflow = workflow;

@@ -1,11 +1,11 @@
 /**
  * The ways in which teams ship, each with its right answer. Start at {@link
- * dev.hookline.simulator.shipping.Way}.
+ * dev.hookline.facts.shipping.Way}.
  *
  * <p>The answer comes from a model of git in which a commit knows the changes that its files hold.
  * It uses nothing of the delivery rules, which see only the webhooks.
  */
 @NullMarked
-package dev.hookline.simulator.shipping;
+package dev.hookline.facts.shipping;
 
 import org.jspecify.annotations.NullMarked;

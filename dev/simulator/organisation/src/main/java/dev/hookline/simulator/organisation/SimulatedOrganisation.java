@@ -10,7 +10,7 @@ import java.util.function.Consumer;
  * A company with an organisation at GitHub and a Jira. All ids come from one counter, so the same
  * calls give the same bytes. Not thread-safe.
  */
-public final class Organisation {
+public final class SimulatedOrganisation {
 
   /** Above 32 bits, as GitHub's newer ids are. */
   private static final long FIRST_ID = 5_000_000_000L;
@@ -39,7 +39,7 @@ public final class Organisation {
    * @param id from 0 to 10 million; organisations with different ids share no id of any object
    * @param webhooks gets each webhook when its change is made
    */
-  public Organisation(String name, long id, Consumer<Webhook> webhooks) {
+  public SimulatedOrganisation(String name, long id, Consumer<Webhook> webhooks) {
     this.name = name;
     this.webhooks = webhooks;
     this.lastId = FIRST_ID + id * IDS_PER_ORGANISATION;
@@ -68,8 +68,8 @@ public final class Organisation {
   }
 
   /** Adds a repository whose default branch is {@code main}. */
-  public Repository repository(String repositoryName) {
-    return new Repository(this, repositoryName);
+  public SimulatedRepository repository(String repositoryName) {
+    return new SimulatedRepository(this, repositoryName);
   }
 
   public JiraProject jiraProject(String key) {

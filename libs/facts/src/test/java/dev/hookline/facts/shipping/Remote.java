@@ -1,6 +1,6 @@
-package dev.hookline.simulator.shipping;
+package dev.hookline.facts.shipping;
 
-import static dev.hookline.simulator.shipping.Journal.JSON;
+import static dev.hookline.facts.shipping.Journal.JSON;
 import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;

@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A pull request at GitHub, from a branch of the same repository. */
-public final class PullRequest extends Conversation {
+public final class SimulatedPullRequest extends Conversation {
 
   public enum MergeMethod {
     /** The branch's commits and a merge commit. */
@@ -23,7 +23,7 @@ public final class PullRequest extends Conversation {
   private final long id;
   private final String description;
   private final Branch branch;
-  private final List<Commit> commits;
+  private final List<SimulatedCommit> commits;
   private final List<Json> requestedReviewers = new ArrayList<>();
   private String base;
   private String baseSha;
@@ -33,7 +33,8 @@ public final class PullRequest extends Conversation {
   private @Nullable Json mergedBy;
   private int reviewComments;
 
-  PullRequest(Repository repository, User author, Instant at, Branch branch, boolean draft) {
+  SimulatedPullRequest(
+      SimulatedRepository repository, User author, Instant at, Branch branch, boolean draft) {
     super(repository, author, at, branch.commits.get(0).message.split("\n", 2)[0]);
     this.description = branch.commits.get(0).message.substring(title.length()).strip();
     this.id = repository.organisation.nextId();
@@ -41,7 +42,7 @@ public final class PullRequest extends Conversation {
     this.commits = branch.commits;
     this.draft = draft;
     branch.pullRequest = this;
-    setBase(Repository.DEFAULT_BRANCH);
+    setBase(SimulatedRepository.DEFAULT_BRANCH);
     change(author, at, "opened");
     // From now on GitHub shows the commit of a merge that it has only tried.
     mergeCommitSha = repository.organisation.nextSha();
@@ -118,13 +119,13 @@ public final class PullRequest extends Conversation {
   /** Merges it, which also pushes to the base branch. */
   public void merge(User who, Instant at, MergeMethod method) {
     requireOpen();
-    List<Commit> merged = commitsOf(method, at, who);
+    List<SimulatedCommit> merged = commitsOf(method, at, who);
     mergeCommitSha = merged.get(merged.size() - 1).sha();
     mergedAt = at;
     mergedBy = who.json();
     close(who, at);
     branch.commits = new ArrayList<>();
-    repository.push(who, at, base, merged.toArray(Commit[]::new));
+    repository.push(who, at, base, merged.toArray(SimulatedCommit[]::new));
   }
 
   /** Called after a push to the branch. */
@@ -186,8 +187,8 @@ public final class PullRequest extends Conversation {
     return commits.stream().flatMap(c -> c.files.stream()).distinct().toArray(String[]::new);
   }
 
-  private List<Commit> commitsOf(MergeMethod method, Instant at, User who) {
-    List<Commit> merged = new ArrayList<>();
+  private List<SimulatedCommit> commitsOf(MergeMethod method, Instant at, User who) {
+    List<SimulatedCommit> merged = new ArrayList<>();
     switch (method) {
       case MERGE -> {
         merged.addAll(commits);

@@ -1,4 +1,4 @@
-package dev.hookline.simulator.shipping;
+package dev.hookline.facts.shipping;
 
 import java.util.ArrayList;
 import java.util.List;

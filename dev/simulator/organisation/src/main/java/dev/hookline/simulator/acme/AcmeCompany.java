@@ -1,9 +1,9 @@
 package dev.hookline.simulator.acme;
 
 import dev.hookline.simulator.organisation.JiraProject;
-import dev.hookline.simulator.organisation.Organisation;
-import dev.hookline.simulator.organisation.Repository;
-import dev.hookline.simulator.organisation.Timeline;
+import dev.hookline.simulator.organisation.Scheduler;
+import dev.hookline.simulator.organisation.SimulatedOrganisation;
+import dev.hookline.simulator.organisation.SimulatedRepository;
 import dev.hookline.simulator.organisation.User;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /** The people, bots and services. */
-final class Company {
+final class AcmeCompany {
 
   private static final Map<String, String> TEAMS =
       Map.of(
@@ -55,17 +55,17 @@ final class Company {
       bounce import, unsubscribe API
       """;
 
-  final Timeline time;
+  final Scheduler time;
   final User dependabot;
   final List<User> agents;
-  final Map<String, Service> services = new LinkedHashMap<>();
+  final Map<String, AcmeService> services = new LinkedHashMap<>();
 
-  private final Organisation organisation;
+  private final SimulatedOrganisation organisation;
   private final Map<String, List<User>> teams = new HashMap<>();
-  private final Map<String, Repository> repositories = new HashMap<>();
+  private final Map<String, SimulatedRepository> repositories = new HashMap<>();
   private final Map<String, JiraProject> projects = new HashMap<>();
 
-  Company(Organisation organisation, Timeline time) {
+  AcmeCompany(SimulatedOrganisation organisation, Scheduler time) {
     this.organisation = organisation;
     this.time = time;
     this.dependabot = organisation.bot("dependabot[bot]");
@@ -73,7 +73,7 @@ final class Company {
     SERVICES.lines().forEach(this::addService);
   }
 
-  Service service(String name) {
+  AcmeService service(String name) {
     return Objects.requireNonNull(services.get(name), name);
   }
 
@@ -81,8 +81,8 @@ final class Company {
     String[] halves = line.split(": ", 2);
     String[] cells = halves[0].split(" ", -1);
     String repository = cells[1].equals("shop") ? AcmeHistory.MONOREPO : cells[0];
-    Service.Profile profile =
-        new Service.Profile(
+    AcmeService.Profile profile =
+        new AcmeService.Profile(
             cells[0],
             cells[3],
             Double.parseDouble(cells[4]),
@@ -90,7 +90,7 @@ final class Company {
             List.of(halves[1].split(", ", -1)));
     services.put(
         profile.name(),
-        new Service(
+        new AcmeService(
             profile,
             time,
             repositories.computeIfAbsent(repository, organisation::repository),

@@ -10,18 +10,18 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** A sender's deliveries and attempts. Immutable. */
-public final class History {
+public final class SenderHistory {
 
   private final Map<String, DeliverySpec> specs;
   private final Map<String, List<Attempt>> attempts;
 
-  private History(Map<String, DeliverySpec> specs, Map<String, List<Attempt>> attempts) {
+  private SenderHistory(Map<String, DeliverySpec> specs, Map<String, List<Attempt>> attempts) {
     this.specs = specs;
     this.attempts = attempts;
   }
 
   /** Creates a history. Each identity needs exactly one spec. */
-  public static History of(List<DeliverySpec> specs, List<Attempt> attempts) {
+  public static SenderHistory of(List<DeliverySpec> specs, List<Attempt> attempts) {
     Map<String, DeliverySpec> byIdentity = new LinkedHashMap<>();
     for (DeliverySpec spec : specs) {
       if (byIdentity.put(spec.identity(), spec) != null) {
@@ -35,7 +35,7 @@ public final class History {
       }
       attemptsOf.computeIfAbsent(attempt.identity(), any -> new ArrayList<>()).add(attempt);
     }
-    return new History(byIdentity, attemptsOf);
+    return new SenderHistory(byIdentity, attemptsOf);
   }
 
   /** Empty if the identity was never sent. */

@@ -4,12 +4,12 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /** An issue at GitHub. */
-public final class Issue extends Conversation {
+public final class SimulatedIssue extends Conversation {
 
   private final @Nullable String type;
 
-  Issue(
-      Repository repository,
+  SimulatedIssue(
+      SimulatedRepository repository,
       User reporter,
       Instant at,
       String title,

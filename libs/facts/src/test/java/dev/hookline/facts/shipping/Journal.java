@@ -1,4 +1,4 @@
-package dev.hookline.simulator.shipping;
+package dev.hookline.facts.shipping;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;

@@ -1,4 +1,4 @@
-package dev.hookline.simulator.shipping;
+package dev.hookline.facts.shipping;
 
 import java.time.Instant;
 import java.util.HashSet;

@@ -6,7 +6,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 
 /** A commit, unknown to GitHub until it is pushed. */
-public final class Commit {
+public final class SimulatedCommit {
 
   /** GitHub shows a commit's time with its author's offset. */
   private static final DateTimeFormatter TIME =
@@ -22,7 +22,7 @@ public final class Commit {
   private final Instant authoredAt;
   private boolean pushed;
 
-  Commit(String sha, User author, Instant authoredAt, List<String> files) {
+  SimulatedCommit(String sha, User author, Instant authoredAt, List<String> files) {
     this.sha = sha;
     this.author = author;
     this.authoredAt = authoredAt;
@@ -32,13 +32,13 @@ public final class Commit {
   }
 
   /** Sets the message, by default that the first file changed. */
-  public Commit message(String newMessage) {
+  public SimulatedCommit message(String newMessage) {
     message = newMessage;
     return this;
   }
 
   /** Sets the changed lines, by default 10 added and 2 deleted for each file. */
-  public Commit lines(int added, int deleted) {
+  public SimulatedCommit lines(int added, int deleted) {
     additions = added;
     deletions = deleted;
     return this;
@@ -50,8 +50,8 @@ public final class Commit {
   }
 
   /** The same change under another id, as a rebase makes it. */
-  Commit copy(String newSha) {
-    return new Commit(newSha, author, authoredAt, files)
+  SimulatedCommit copy(String newSha) {
+    return new SimulatedCommit(newSha, author, authoredAt, files)
         .message(message)
         .lines(additions, deletions);
   }

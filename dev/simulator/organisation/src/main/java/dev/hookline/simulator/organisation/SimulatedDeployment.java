@@ -3,16 +3,16 @@ package dev.hookline.simulator.organisation;
 import java.time.Instant;
 
 /** A deployment at GitHub, made by GitHub Actions. */
-public final class Deployment {
+public final class SimulatedDeployment {
 
-  private final Repository repository;
+  private final SimulatedRepository repository;
   private final User actions;
   private final Instant createdAt;
   private final String environment;
   private final String sha;
   private final long id;
 
-  Deployment(Repository repository, Instant at, String environment, String sha) {
+  SimulatedDeployment(SimulatedRepository repository, Instant at, String environment, String sha) {
     this.repository = repository;
     this.actions = repository.organisation.actions;
     this.createdAt = at;
@@ -46,7 +46,7 @@ public final class Deployment {
 
   private void send(String eventType, Instant at, Json body) {
     Json deployment =
-        Json.of("id", id, "sha", sha, "ref", Repository.DEFAULT_BRANCH, "task", "deploy")
+        Json.of("id", id, "sha", sha, "ref", SimulatedRepository.DEFAULT_BRANCH, "task", "deploy")
             .put("original_environment", environment, "environment", environment)
             .put("production_environment", environment.equals("production"))
             .put("creator", actions.json(), "created_at", createdAt, "updated_at", at);

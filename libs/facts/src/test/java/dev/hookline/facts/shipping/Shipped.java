@@ -1,4 +1,4 @@
-package dev.hookline.simulator.shipping;
+package dev.hookline.facts.shipping;
 
 import dev.hookline.simulator.organisation.Webhook;
 import java.time.Instant;

@@ -1,13 +1,13 @@
 package dev.hookline.simulator.organisation;
 
-import dev.hookline.simulator.organisation.PullRequest.MergeMethod;
+import dev.hookline.simulator.organisation.SimulatedPullRequest.MergeMethod;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The life of one change: perhaps a Jira issue, then commits, a pull request, reviews, a merge. */
-final class Change {
+final class PlayedChange {
 
   private static final List<String> TYPES = List.of("Story", "Bug", "Task");
   private static final List<String> PRIORITIES = List.of("Medium", "High", "Low", "Highest");
@@ -15,15 +15,15 @@ final class Change {
       List.of(MergeMethod.SQUASH, MergeMethod.MERGE, MergeMethod.REBASE);
 
   private final Product product;
-  private final Timeline time;
+  private final Scheduler time;
   private final User author;
   private final User reviewBot;
   private String branch;
   private @Nullable JiraIssue issue;
   private Instant begunAt;
-  private PullRequest pullRequest;
+  private SimulatedPullRequest pullRequest;
 
-  Change(Product product, Timeline time, User author, User reviewBot, String branch) {
+  PlayedChange(Product product, Scheduler time, User author, User reviewBot, String branch) {
     this.product = product;
     this.time = time;
     this.author = author;
@@ -53,7 +53,7 @@ final class Change {
   }
 
   private void open(Instant at) {
-    Commit first = commit(begunAt).message(branch.replace('/', ' '));
+    SimulatedCommit first = commit(begunAt).message(branch.replace('/', ' '));
     if (time.chance(0.2)) {
       pullRequest = product.repository.draftPullRequest(author, at, branch, first, commit(at));
       time.atWork(at, Duration.ofHours(4), this::readyForReview);
@@ -124,7 +124,7 @@ final class Change {
   private void merge(Instant at) {
     User who = product.colleague(author);
     pullRequest.merge(who, at, time.any(METHODS));
-    product.build(at, who, Repository.DEFAULT_BRANCH);
+    product.build(at, who, SimulatedRepository.DEFAULT_BRANCH);
     product.merged(at);
     if (issue != null) {
       issue.resolve(author, at);
@@ -139,9 +139,10 @@ final class Change {
     time.atWork(at, Duration.ofHours(5), t -> issue.resolve(author, t));
   }
 
-  private Commit commit(Instant authoredAt) {
+  private SimulatedCommit commit(Instant authoredAt) {
     int lines = 1 + time.below(40) * time.below(10);
-    Commit commit = product.repository.commit(author, authoredAt, "src/" + branch + ".java");
+    SimulatedCommit commit =
+        product.repository.commit(author, authoredAt, "src/" + branch + ".java");
     return commit.lines(lines, lines / 3);
   }
 }

@@ -1,11 +1,11 @@
 package dev.hookline.simulator.acme;
 
-import dev.hookline.simulator.organisation.Deployment;
 import dev.hookline.simulator.organisation.JiraProject;
-import dev.hookline.simulator.organisation.Repository;
-import dev.hookline.simulator.organisation.Timeline;
+import dev.hookline.simulator.organisation.Scheduler;
+import dev.hookline.simulator.organisation.SimulatedDeployment;
+import dev.hookline.simulator.organisation.SimulatedRepository;
+import dev.hookline.simulator.organisation.SimulatedWorkflowRun;
 import dev.hookline.simulator.organisation.User;
-import dev.hookline.simulator.organisation.WorkflowRun;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A service with its team, its CI and its deployments. */
-final class Service {
+final class AcmeService {
 
   /**
    * What sets a service apart.
@@ -27,7 +27,7 @@ final class Service {
       String name, String language, double tasksPerWeek, int deployHours, List<String> parts) {}
 
   final Profile profile;
-  final Repository repository;
+  final SimulatedRepository repository;
   final List<User> team;
 
   /** Null if the team uses GitHub's issues. */
@@ -42,15 +42,15 @@ final class Service {
   /** No planned deployment starts before it. */
   Instant frozenUntil = Instant.MIN;
 
-  private final Timeline time;
+  private final Scheduler time;
   private final Duration buildTime;
   private String liveSha;
   private boolean deploymentPlanned;
 
-  Service(
+  AcmeService(
       Profile profile,
-      Timeline time,
-      Repository repository,
+      Scheduler time,
+      SimulatedRepository repository,
       @Nullable JiraProject jira,
       List<User> team) {
     this.profile = profile;
@@ -90,8 +90,8 @@ final class Service {
     attempt(repository.workflowRun(who, at, workflow, "pull_request", branch), at, 0.07);
   }
 
-  private void attempt(WorkflowRun run, Instant at, double flakiness) {
-    WorkflowRun.Job job = run.job(at, "test");
+  private void attempt(SimulatedWorkflowRun run, Instant at, double flakiness) {
+    SimulatedWorkflowRun.Job job = run.job(at, "test");
     Instant started = at.plus(time.around(Duration.ofSeconds(25)));
     job.start(started);
     time.at(
@@ -126,7 +126,7 @@ final class Service {
     }
     deploymentPlanned = false;
     if (time.chance(0.02)) {
-      Deployment broken = repository.deploy(at, environment(), repository.head());
+      SimulatedDeployment broken = repository.deploy(at, environment(), repository.head());
       time.at(at.plusSeconds(90), ended -> broken.status(ended, "failure"));
       merged(at);
     } else if (!repository.head().equals(liveSha)) {
@@ -136,7 +136,7 @@ final class Service {
 
   /** Deploys a commit now, and goes on when it is live. */
   void deploy(Instant at, String sha, Consumer<Instant> next) {
-    Deployment deployment = repository.deploy(at, environment(), sha);
+    SimulatedDeployment deployment = repository.deploy(at, environment(), sha);
     liveSha = sha;
     time.at(
         at.plusSeconds(240 + time.below(120)),

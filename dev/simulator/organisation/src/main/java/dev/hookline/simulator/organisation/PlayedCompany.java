@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 
 /** The people, bots and products of a played history, and the changes that they start. */
-final class Company {
+final class PlayedCompany {
 
   private static final List<String> TOPICS =
       List.of("shop", "search", "payments", "accounts", "shipping", "stock", "prices", "mail");
@@ -18,16 +18,16 @@ final class Company {
 
   private static final int PEOPLE_PER_TEAM = 6;
 
-  private final Timeline time;
+  private final Scheduler time;
   private final List<Product> products = new ArrayList<>();
   private final List<User> agents;
   private final User reviewBot;
   private double due = 0.5;
   private long changes;
 
-  Company(
-      Organisation organisation,
-      Timeline time,
+  PlayedCompany(
+      SimulatedOrganisation organisation,
+      Scheduler time,
       Instant at,
       int people,
       int repositories,
@@ -53,7 +53,7 @@ final class Company {
       projects.add(organisation.jiraProject(name(TOPICS, i).toUpperCase(Locale.ROOT)));
     }
     for (int i = 0; i < repositories; i++) {
-      Repository repository = organisation.repository(name(TOPICS, i));
+      SimulatedRepository repository = organisation.repository(name(TOPICS, i));
       int team = i % teams;
       products.add(new Product(repository, projects.get(team), members.get(team), time, jobs));
     }
@@ -62,7 +62,7 @@ final class Company {
   /** Starts changes evenly over the working hours of a period. */
   void work(Instant at, Instant end, double changesPerHour) {
     if (at.isBefore(end)) {
-      due += Timeline.isWorkingHour(at) ? changesPerHour : 0;
+      due += Scheduler.isWorkingHour(at) ? changesPerHour : 0;
       for (; due >= 1; due--) {
         time.at(at.plusSeconds(time.below(3600)), this::startChange);
       }
@@ -75,10 +75,10 @@ final class Company {
     Product product = time.any(products);
     User author = time.any(time.chance(0.15) ? agents : product.team);
     String branch = time.any(TASKS) + "-" + ++changes;
-    new Change(product, time, author, reviewBot, branch).start(at);
+    new PlayedChange(product, time, author, reviewBot, branch).start(at);
     if (time.chance(0.15)) {
       User reporter = time.any(product.team);
-      Issue issue = product.repository.issue(reporter, at, "Bug");
+      SimulatedIssue issue = product.repository.issue(reporter, at, "Bug");
       User who = product.colleague(reporter);
       time.atWork(at, Duration.ofHours(5), t -> issue.comment(who, t));
       time.atWork(at, Duration.ofDays(3), t -> issue.close(who, t));

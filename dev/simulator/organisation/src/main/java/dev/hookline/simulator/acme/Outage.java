@@ -1,8 +1,8 @@
 package dev.hookline.simulator.acme;
 
-import dev.hookline.simulator.organisation.Issue;
-import dev.hookline.simulator.organisation.PullRequest;
-import dev.hookline.simulator.organisation.Timeline;
+import dev.hookline.simulator.organisation.Scheduler;
+import dev.hookline.simulator.organisation.SimulatedIssue;
+import dev.hookline.simulator.organisation.SimulatedPullRequest;
 import dev.hookline.simulator.organisation.User;
 import java.time.Instant;
 import java.util.function.Consumer;
@@ -14,8 +14,13 @@ import java.util.function.Consumer;
  * @param symptom the title of the incident
  * @param fix the title of the change that repairs it; unused for a revert
  */
-record Incident(
-    Timeline time, Service service, Recovery recovery, String cause, String symptom, String fix) {
+record Outage(
+    Scheduler time,
+    AcmeService service,
+    Recovery recovery,
+    String cause,
+    String symptom,
+    String fix) {
 
   enum Recovery {
     ROLLBACK,
@@ -36,8 +41,8 @@ record Incident(
             });
   }
 
-  private void respond(User who, Instant at, PullRequest faulty, String goodSha) {
-    Issue issue =
+  private void respond(User who, Instant at, SimulatedPullRequest faulty, String goodSha) {
+    SimulatedIssue issue =
         service.repository.titledIssue(who, at, symptom, null, "incident", service.profile.name());
     Consumer<Instant> close = live -> time.at(live.plusSeconds(300), t -> issue.close(who, t));
     String revert =
@@ -61,8 +66,8 @@ record Incident(
     time.at(at, t -> service.deploy(t, service.repository.head(), next));
   }
 
-  private Change change(User who, String message) {
-    String branch = Service.slug(message.split("\n", 2)[0]);
-    return new Change(time, service, who, branch, message, service.file("main"));
+  private CodeChange change(User who, String message) {
+    String branch = AcmeService.slug(message.split("\n", 2)[0]);
+    return new CodeChange(time, service, who, branch, message, service.file("main"));
   }
 }

@@ -1,9 +1,9 @@
 package dev.hookline.simulator.acme;
 
-import dev.hookline.simulator.organisation.Issue;
 import dev.hookline.simulator.organisation.JiraIssue;
 import dev.hookline.simulator.organisation.JiraStatus;
-import dev.hookline.simulator.organisation.Timeline;
+import dev.hookline.simulator.organisation.Scheduler;
+import dev.hookline.simulator.organisation.SimulatedIssue;
 import dev.hookline.simulator.organisation.User;
 import java.time.Duration;
 import java.time.Instant;
@@ -12,24 +12,24 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /** The pull requests about one topic, one after the other, and perhaps a ticket for them. */
-final class Task {
+final class WorkItem {
 
   private static final List<String> PRIORITIES = List.of("Medium", "High", "Low");
 
-  private final Timeline time;
+  private final Scheduler time;
   private final Topic topic;
-  private final List<Service> services;
-  private final Service service;
+  private final List<AcmeService> services;
+  private final AcmeService service;
   private final User author;
   private @Nullable JiraIssue ticket;
-  private @Nullable Issue issue;
+  private @Nullable SimulatedIssue issue;
 
   /**
    * Prepares a task.
    *
    * @param services more than one if it changes their shared library
    */
-  Task(Timeline time, Topic topic, List<Service> services, User author) {
+  WorkItem(Scheduler time, Topic topic, List<AcmeService> services, User author) {
     this.time = time;
     this.topic = topic;
     this.services = services;
@@ -60,7 +60,7 @@ final class Task {
   private void write(Instant at, int index) {
     boolean isLast = index == topic.changes().size() - 1;
     String message = topic.changes().get(index);
-    String branch = Service.slug(message);
+    String branch = AcmeService.slug(message);
     if (ticket != null && time.chance(0.65)) {
       message = ticket.key() + ": " + message;
     } else if (ticket != null) {
@@ -70,9 +70,9 @@ final class Task {
     }
     String file =
         services.size() > 1
-            ? "libs/pricing/" + Service.slug(topic.part()) + ".ts"
+            ? "libs/pricing/" + AcmeService.slug(topic.part()) + ".ts"
             : service.file(topic.part());
-    new Change(time, service, author.isBot() ? author : owner(), branch, message, file)
+    new CodeChange(time, service, author.isBot() ? author : owner(), branch, message, file)
         .start(
             at,
             ready -> {

@@ -13,7 +13,7 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
 /** Runs planned steps in order of time and keeps only those that are still to come. */
-public final class Timeline {
+public final class Scheduler {
 
   private record Step(Instant at, long order, Consumer<Instant> action) {}
 
@@ -23,7 +23,7 @@ public final class Timeline {
   private final Instant end;
   private long planned;
 
-  public Timeline(long seed, Instant end) {
+  public Scheduler(long seed, Instant end) {
     this.random = new SplittableRandom(seed);
     this.end = end;
   }

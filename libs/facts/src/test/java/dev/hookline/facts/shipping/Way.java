@@ -1,4 +1,4 @@
-package dev.hookline.simulator.shipping;
+package dev.hookline.facts.shipping;
 
 /** A way of shipping. */
 public enum Way {

@@ -8,13 +8,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** A repository at GitHub. */
-public final class Repository {
+public final class SimulatedRepository {
 
   static final String DEFAULT_BRANCH = "main";
 
   private static final Instant CREATED = Instant.parse("2020-01-01T00:00:00Z");
 
-  final Organisation organisation;
+  final SimulatedOrganisation organisation;
 
   private final long id;
   private final Map<String, Branch> branches = new HashMap<>();
@@ -22,7 +22,7 @@ public final class Repository {
   private Instant pushedAt = CREATED;
   private long lastNumber;
 
-  Repository(Organisation organisation, String name) {
+  SimulatedRepository(SimulatedOrganisation organisation, String name) {
     this.organisation = organisation;
     this.id = organisation.nextId();
     this.name = name;
@@ -52,17 +52,17 @@ public final class Repository {
    *
    * @param files at least one
    */
-  public Commit commit(User author, Instant authoredAt, String... files) {
-    return new Commit(organisation.nextSha(), author, authoredAt, List.of(files));
+  public SimulatedCommit commit(User author, Instant authoredAt, String... files) {
+    return new SimulatedCommit(organisation.nextSha(), author, authoredAt, List.of(files));
   }
 
   /** Pushes commits, to a new branch too. If it has an open pull request, that changes as well. */
-  public void push(User who, Instant at, String branch, Commit... commits) {
+  public void push(User who, Instant at, String branch, SimulatedCommit... commits) {
     push(who, at, branch(branch), false, commits);
   }
 
   /** Replaces a branch's commits, as after a rebase. */
-  public void forcePush(User who, Instant at, String branch, Commit... commits) {
+  public void forcePush(User who, Instant at, String branch, SimulatedCommit... commits) {
     branch(branch).commits.clear();
     push(who, at, branch(branch), true, commits);
   }
@@ -79,11 +79,13 @@ public final class Repository {
    *
    * @param commits are pushed first; none if the branch has been pushed
    */
-  public PullRequest pullRequest(User author, Instant at, String branch, Commit... commits) {
+  public SimulatedPullRequest pullRequest(
+      User author, Instant at, String branch, SimulatedCommit... commits) {
     return open(author, at, branch, false, commits);
   }
 
-  public PullRequest draftPullRequest(User author, Instant at, String branch, Commit... commits) {
+  public SimulatedPullRequest draftPullRequest(
+      User author, Instant at, String branch, SimulatedCommit... commits) {
     return open(author, at, branch, true, commits);
   }
 
@@ -92,22 +94,22 @@ public final class Repository {
    *
    * @param type such as Bug; null if the organisation has no issue types
    */
-  public Issue issue(User reporter, Instant at, @Nullable String type, String... labels) {
+  public SimulatedIssue issue(User reporter, Instant at, @Nullable String type, String... labels) {
     String title = (type == null ? "Question" : type) + " in " + name;
     return titledIssue(reporter, at, title, type, labels);
   }
 
   /** Opens an issue with this title. */
-  public Issue titledIssue(
+  public SimulatedIssue titledIssue(
       User reporter, Instant at, String title, @Nullable String type, String... labels) {
-    Issue issue = new Issue(this, reporter, at, title, type, labels);
+    SimulatedIssue issue = new SimulatedIssue(this, reporter, at, title, type, labels);
     issue.change(reporter, at, "opened");
     return issue;
   }
 
   /** Starts a deployment, which has no status yet. */
-  public Deployment deploy(Instant at, String environment, String sha) {
-    return new Deployment(this, at, environment, sha);
+  public SimulatedDeployment deploy(Instant at, String environment, String sha) {
+    return new SimulatedDeployment(this, at, environment, sha);
   }
 
   /**
@@ -115,9 +117,9 @@ public final class Repository {
    *
    * @param event what caused it, such as {@code push}
    */
-  public WorkflowRun workflowRun(
+  public SimulatedWorkflowRun workflowRun(
       User who, Instant at, String workflow, String event, String branch) {
-    return new WorkflowRun(this, who, at, workflow, event, branch);
+    return new SimulatedWorkflowRun(this, who, at, workflow, event, branch);
   }
 
   /** Publishes a release, about which GitHub sends three events. */
@@ -176,17 +178,19 @@ public final class Repository {
     return branches.computeIfAbsent(branch, Branch::new);
   }
 
-  private PullRequest open(User who, Instant at, String branch, boolean draft, Commit... commits) {
+  private SimulatedPullRequest open(
+      User who, Instant at, String branch, boolean draft, SimulatedCommit... commits) {
     if (commits.length > 0) {
       push(who, at, branch, commits);
     }
-    return new PullRequest(this, who, at, branch(branch), draft);
+    return new SimulatedPullRequest(this, who, at, branch(branch), draft);
   }
 
-  private void push(User who, Instant at, Branch branch, boolean forced, Commit... commits) {
+  private void push(
+      User who, Instant at, Branch branch, boolean forced, SimulatedCommit... commits) {
     String before = branch.head;
     List<Json> pushed = new ArrayList<>();
-    for (Commit commit : commits) {
+    for (SimulatedCommit commit : commits) {
       pushed.add(commit.pushed(url()));
       branch.head = commit.sha();
       if (!branch.name.equals(DEFAULT_BRANCH)) {
