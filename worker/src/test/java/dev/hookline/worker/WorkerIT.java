@@ -9,7 +9,7 @@ import dev.hookline.clients.status.Health;
 import dev.hookline.config.ConnectionStore;
 import dev.hookline.importer.EventTables;
 import dev.hookline.importer.Importer;
-import dev.hookline.importer.standin.ApiStandIn;
+import dev.hookline.importer.fake.FakeApiServer;
 import dev.hookline.simulator.organisation.SimulatedOrganisation;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.standalone.servers.LoopbackPort;
@@ -40,7 +40,7 @@ class WorkerIT {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
-  @AutoClose private final ApiStandIn api = new ApiStandIn(Instant.now());
+  @AutoClose private final FakeApiServer api = new FakeApiServer(Instant.now());
   private final URI address = URI.create("http://127.0.0.1:" + LoopbackPort.free());
 
   @Test
@@ -96,7 +96,7 @@ class WorkerIT {
             "webhook",
             object("secrets", List.of("s")),
             "api",
-            object("url", api.url(), "token", ApiStandIn.TOKEN)));
+            object("url", api.url(), "token", FakeApiServer.TOKEN)));
     SimulatedOrganisation acme = new SimulatedOrganisation("acme", 1, api::apply);
     var shop = acme.repository("shop");
     shop.issue(acme.user("ada"), api.now().minus(Duration.ofHours(5)), "First");
@@ -160,7 +160,7 @@ class WorkerIT {
     EmbeddedClickHouse clickHouse = SERVERS.clickHouse();
     Files.writeString(
         directory.resolve("apis.yaml"),
-        "{org: acme, github: {url: '%s', token: %s}}".formatted(api.url(), ApiStandIn.TOKEN));
+        "{org: acme, github: {url: '%s', token: %s}}".formatted(api.url(), FakeApiServer.TOKEN));
     Path file =
         Files.writeString(
             directory.resolve("worker.yaml"),

@@ -1,6 +1,6 @@
 package dev.hookline.chaos.checker;
 
-import dev.hookline.clients.gateway.Outcome;
+import dev.hookline.clients.gateway.AttemptOutcome;
 import dev.hookline.simulator.traffic.Attempt;
 import dev.hookline.simulator.traffic.DeliverySpec;
 import dev.hookline.simulator.traffic.SenderHistory;
@@ -53,7 +53,7 @@ public record DataLoss(
 
   private boolean mayBeGone(Attempt attempt) {
     return missing.isPresent()
-        && attempt.outcome() != Outcome.FAIL
+        && attempt.outcome() != AttemptOutcome.FAIL
         && attempt.status() != DUPLICATE
         && attempt.startMillis() <= lostAt.toEpochMilli()
         && attempt.startMillis() <= missing.get().until().toEpochMilli()
@@ -67,7 +67,7 @@ public record DataLoss(
         attempt.gateway(),
         attempt.startMillis(),
         attempt.endMillis(),
-        Outcome.UNKNOWN,
+        AttemptOutcome.UNKNOWN,
         0,
         "had status " + attempt.status() + " before Kafka was lost");
   }

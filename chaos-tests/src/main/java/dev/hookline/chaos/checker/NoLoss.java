@@ -1,6 +1,6 @@
 package dev.hookline.chaos.checker;
 
-import dev.hookline.clients.gateway.Outcome;
+import dev.hookline.clients.gateway.AttemptOutcome;
 import dev.hookline.simulator.traffic.Attempt;
 import dev.hookline.simulator.traffic.DeliverySpec;
 import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
@@ -61,6 +61,7 @@ public final class NoLoss implements Checker {
   }
 
   private static boolean isPermanentFailure(Attempt attempt) {
-    return attempt.outcome() == Outcome.FAIL && !RETRYABLE_STATUSES.contains(attempt.status());
+    return attempt.outcome() == AttemptOutcome.FAIL
+        && !RETRYABLE_STATUSES.contains(attempt.status());
   }
 }

@@ -1,7 +1,7 @@
 package dev.hookline.chaos.checker;
 
 import dev.hookline.chaos.checker.Tables.RejectedRow;
-import dev.hookline.clients.gateway.Outcome;
+import dev.hookline.clients.gateway.AttemptOutcome;
 import dev.hookline.simulator.traffic.Attempt;
 import dev.hookline.simulator.traffic.DeliverySpec;
 import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
@@ -61,8 +61,9 @@ public final class RejectedComplete implements Checker {
   private Optional<Violation> checkCount(
       String identity, List<Attempt> attempts, List<RejectedRow> rows) {
     long accepted = attempts.stream().filter(each -> each.status() == ACCEPTED).count();
-    long unknown = attempts.stream().filter(each -> each.outcome() == Outcome.UNKNOWN).count();
-    boolean acknowledged = attempts.stream().anyMatch(each -> each.outcome() == Outcome.OK);
+    long unknown =
+        attempts.stream().filter(each -> each.outcome() == AttemptOutcome.UNKNOWN).count();
+    boolean acknowledged = attempts.stream().anyMatch(each -> each.outcome() == AttemptOutcome.OK);
     long min = Math.max(accepted, acknowledged ? 1 : 0);
     long max = Math.max(min, accepted + unknown);
     long receipts = rows.stream().map(RejectedRow::receivedMillis).distinct().count();

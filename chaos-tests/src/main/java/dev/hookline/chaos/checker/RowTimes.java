@@ -1,7 +1,7 @@
 package dev.hookline.chaos.checker;
 
 import dev.hookline.chaos.checker.Tables.EventRow;
-import dev.hookline.clients.gateway.Outcome;
+import dev.hookline.clients.gateway.AttemptOutcome;
 import dev.hookline.simulator.traffic.Attempt;
 import dev.hookline.simulator.traffic.DeliverySpec;
 import java.time.Instant;
@@ -36,7 +36,8 @@ final class RowTimes {
           "late is %s, but it happened %s and was received %s"
               .formatted(row.late(), time(eventTime), time(received)));
     }
-    List<Attempt> possible = attempts.stream().filter(a -> a.outcome() != Outcome.FAIL).toList();
+    List<Attempt> possible =
+        attempts.stream().filter(a -> a.outcome() != AttemptOutcome.FAIL).toList();
     // NothingInvented reports a row without any possible attempt.
     if (!possible.isEmpty() && possible.stream().noneMatch(attempt -> covers(attempt, received))) {
       errors.add("received at " + received + ", when no attempt was in flight: " + possible);
@@ -45,7 +46,7 @@ final class RowTimes {
   }
 
   private static boolean covers(Attempt attempt, long received) {
-    long grace = attempt.outcome() == Outcome.UNKNOWN ? MAX_READ_DELAY_MILLIS : 0;
+    long grace = attempt.outcome() == AttemptOutcome.UNKNOWN ? MAX_READ_DELAY_MILLIS : 0;
     return received >= attempt.startMillis() && received <= attempt.endMillis() + grace;
   }
 

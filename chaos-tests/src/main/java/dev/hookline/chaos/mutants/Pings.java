@@ -2,7 +2,7 @@ package dev.hookline.chaos.mutants;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.hookline.clients.gateway.Outcome;
+import dev.hookline.clients.gateway.AttemptOutcome;
 import dev.hookline.clients.gateway.OutgoingDelivery;
 import dev.hookline.contract.ContentHash;
 import dev.hookline.contract.ContentType;
@@ -75,7 +75,7 @@ final class Pings {
               1,
               start.toEpochMilli(),
               start.toEpochMilli() + 1,
-              Outcome.OK,
+              AttemptOutcome.OK,
               202,
               ""));
       WebhookRecord record =

@@ -1,6 +1,6 @@
 package dev.hookline.chaos.nemesis;
 
-import dev.hookline.clients.gateway.Outcome;
+import dev.hookline.clients.gateway.AttemptOutcome;
 import dev.hookline.simulator.traffic.Attempt;
 import java.util.HashSet;
 import java.util.List;
@@ -29,10 +29,10 @@ record InFlightRecords(int gateway, long killMillis) {
       if (attempt.startMillis() > killMillis || !written.contains(attempt.identity())) {
         continue;
       }
-      if (attempt.gateway() != gateway || attempt.outcome() == Outcome.OK) {
+      if (attempt.gateway() != gateway || attempt.outcome() == AttemptOutcome.OK) {
         // This attempt may have written the record. Another gateway can do so even after a timeout.
         excluded.add(attempt.identity());
-      } else if (attempt.outcome() == Outcome.UNKNOWN
+      } else if (attempt.outcome() == AttemptOutcome.UNKNOWN
           && attempt.status() == NO_RESPONSE
           && attempt.endMillis() >= killMillis) {
         inFlight.add(attempt.identity());

@@ -3,7 +3,7 @@ package dev.hookline.chaos.nemesis;
 import dev.hookline.chaos.stack.ChaosStack;
 import dev.hookline.chaos.stack.JobCluster;
 import dev.hookline.clients.flink.FlinkClient;
-import dev.hookline.clients.flink.FlinkClient.Task;
+import dev.hookline.clients.flink.FlinkClient.Subtask;
 import dev.hookline.clients.flink.SavepointOutcome;
 import dev.hookline.clients.flink.SavepointOutcome.End;
 import dev.hookline.clients.kafka.WebhookLog;
@@ -160,7 +160,7 @@ final class JobInjectors {
       stack.job().start(parallelism);
       Await.reply("the job to run again", stack.flink()::runningJob);
       String restored = awaitRestore(stack.flink());
-      List<Task> tasks = Await.reply("the job's tasks", stack.flink()::tasks);
+      List<Subtask> tasks = Await.reply("the job's tasks", stack.flink()::tasks);
       int actual = tasks.stream().mapToInt(task -> task.subtask() + 1).max().orElse(0);
       if (actual != parallelism) {
         throw new FaultHadNoEffectException("parallelism is " + actual + ", not " + parallelism);

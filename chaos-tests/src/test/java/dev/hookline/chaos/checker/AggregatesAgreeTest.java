@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.chaos.checker.Tables.PersonCell;
 import dev.hookline.chaos.checker.Tables.TypeCell;
-import dev.hookline.clients.gateway.Outcome;
+import dev.hookline.clients.gateway.AttemptOutcome;
 import dev.hookline.simulator.traffic.DeliverySpec;
 import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
 import java.util.Map;
@@ -75,8 +75,8 @@ class AggregatesAgreeTest extends HandWrittenHistory {
   void anAverageIsOverAllMeasuredReviewsOfTheHour() {
     PersonCell cell = Fixture.cell(REVIEW, HOUR, "review_latency_avg_ms");
     assertThat(fixture.averages).containsEntry(cell, 5_000.0);
-    fixture.event(review("acme:github:second", HOUR, -1_000L), false, Outcome.OK);
-    fixture.event(review("acme:github:third", HOUR, 1_000L), false, Outcome.OK);
+    fixture.event(review("acme:github:second", HOUR, -1_000L), false, AttemptOutcome.OK);
+    fixture.event(review("acme:github:third", HOUR, 1_000L), false, AttemptOutcome.OK);
     fixture.averages.put(cell, 5_000.0 / 3);
     assertThat(violations()).isEmpty();
     fixture.averages.put(cell, 1_666.0);
@@ -89,7 +89,7 @@ class AggregatesAgreeTest extends HandWrittenHistory {
 
   @Test
   void anAverageOfZeroIsNotNull() {
-    fixture.event(review("acme:github:second", HOUR, -5_000L), false, Outcome.OK);
+    fixture.event(review("acme:github:second", HOUR, -5_000L), false, AttemptOutcome.OK);
     PersonCell cell = Fixture.cell(REVIEW, HOUR, "review_latency_avg_ms");
     assertThat(fixture.averages).containsEntry(cell, 0.0);
     assertThat(violations()).isEmpty();
@@ -115,7 +115,7 @@ class AggregatesAgreeTest extends HandWrittenHistory {
 
   @Test
   void aLateReviewCountsInTheAverageOfItsHour() {
-    fixture.event(review("acme:github:late-review", OLD_HOUR, 3_000L), true, Outcome.OK);
+    fixture.event(review("acme:github:late-review", OLD_HOUR, 3_000L), true, AttemptOutcome.OK);
     assertThat(violations()).isEmpty();
     fixture.averages.put(Fixture.cell(LATE, OLD_HOUR, "review_latency_avg_ms"), Double.NaN);
     assertViolated("AggregatesAgree");

@@ -8,7 +8,7 @@ import dev.hookline.chaos.checker.Tables.PersonCell;
 import dev.hookline.chaos.checker.Tables.RejectedRow;
 import dev.hookline.chaos.checker.Tables.TypeCell;
 import dev.hookline.chaos.checker.Tables.TypeCount;
-import dev.hookline.clients.gateway.Outcome;
+import dev.hookline.clients.gateway.AttemptOutcome;
 import dev.hookline.simulator.traffic.DeliverySpec;
 import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
 import java.util.ArrayList;
@@ -67,23 +67,24 @@ class CheckersPropertyTest {
   private static Fixture fixture(Random random, int size) {
     Fixture fixture = new Fixture();
     for (int i = 0; i < size; i++) {
-      Outcome outcome = i > 0 && random.nextInt(5) == 0 ? Outcome.UNKNOWN : Outcome.OK;
+      AttemptOutcome outcome =
+          i > 0 && random.nextInt(5) == 0 ? AttemptOutcome.UNKNOWN : AttemptOutcome.OK;
       boolean late = i > 0 && random.nextInt(4) == 0;
       DeliverySpec spec = spec(random, i, late);
       fixture.event(spec, late, outcome);
       if (random.nextInt(10) == 0) {
-        fixture.attempt(spec.identity(), Outcome.OK, 200);
+        fixture.attempt(spec.identity(), AttemptOutcome.OK, 200);
       }
     }
     for (int i = 0; i < random.nextInt(4); i++) {
       DeliverySpec refused =
           Fixture.spec("acme:github:bad" + i, Expectation.REFUSED, 0, "", Map.of());
       fixture.specs.add(refused);
-      fixture.attempt(refused.identity(), Outcome.FAIL, 401);
+      fixture.attempt(refused.identity(), AttemptOutcome.FAIL, 401);
       DeliverySpec rejected =
           Fixture.spec("acme:github:odd" + i, Expectation.REJECTED, 0, "", Map.of());
       fixture.specs.add(rejected);
-      fixture.attempt(rejected.identity(), Outcome.OK, 202);
+      fixture.attempt(rejected.identity(), AttemptOutcome.OK, 202);
       fixture.rejected.add(HandWrittenHistory.rejectOf(rejected));
     }
     return fixture;

@@ -2,7 +2,7 @@ package dev.hookline.chaos.checker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.clients.gateway.Outcome;
+import dev.hookline.clients.gateway.AttemptOutcome;
 import org.junit.jupiter.api.Test;
 
 class CheckersTest extends HandWrittenHistory {
@@ -30,7 +30,8 @@ class CheckersTest extends HandWrittenHistory {
   @Test
   void aHistoryWithoutAnAcknowledgedEventFails() {
     fixture.attempts.removeIf(
-        each -> each.outcome() == Outcome.OK && !each.identity().equals(UNREADABLE.identity()));
+        each ->
+            each.outcome() == AttemptOutcome.OK && !each.identity().equals(UNREADABLE.identity()));
     assertThat(violations()).anyMatch(each -> each.checker().equals("NotVacuous"));
   }
 }

@@ -3,7 +3,7 @@ package dev.hookline.chaos.checker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.chaos.checker.DataLoss.Span;
-import dev.hookline.clients.gateway.Outcome;
+import dev.hookline.clients.gateway.AttemptOutcome;
 import dev.hookline.simulator.traffic.Attempt;
 import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
 import java.time.Instant;
@@ -75,7 +75,7 @@ class DataLossTest extends HandWrittenHistory {
       fixture.specs.add(Fixture.spec(GONE, Expectation.ROW, HOUR, "", Map.of()));
     }
     long start = at(second).toEpochMilli();
-    fixture.attempts.add(new Attempt(GONE, 1, 1, start, start + 10, Outcome.OK, status, ""));
+    fixture.attempts.add(new Attempt(GONE, 1, 1, start, start + 10, AttemptOutcome.OK, status, ""));
   }
 
   private List<String> violated(DataLoss loss) {

@@ -6,7 +6,7 @@ import dev.hookline.chaos.checker.Tables.PersonCell;
 import dev.hookline.chaos.checker.Tables.RejectedRow;
 import dev.hookline.chaos.checker.Tables.TypeCell;
 import dev.hookline.chaos.checker.Tables.TypeCount;
-import dev.hookline.clients.gateway.Outcome;
+import dev.hookline.clients.gateway.AttemptOutcome;
 import dev.hookline.simulator.traffic.Attempt;
 import dev.hookline.simulator.traffic.DeliverySpec;
 import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
@@ -69,16 +69,16 @@ final class Fixture {
         contributions);
   }
 
-  Fixture attempt(String identity, Outcome outcome, int status) {
+  Fixture attempt(String identity, AttemptOutcome outcome, int status) {
     int number = (int) attempts.stream().filter(o -> o.identity().equals(identity)).count() + 1;
     attempts.add(new Attempt(identity, number, 1, NOW - 10, NOW + number, outcome, status, ""));
     return this;
   }
 
   /** Adds a delivery with one attempt and its row. */
-  Fixture event(DeliverySpec spec, boolean late, Outcome outcome) {
+  Fixture event(DeliverySpec spec, boolean late, AttemptOutcome outcome) {
     specs.add(spec);
-    attempt(spec.identity(), outcome, outcome == Outcome.OK ? 202 : 0);
+    attempt(spec.identity(), outcome, outcome == AttemptOutcome.OK ? 202 : 0);
     return row(spec, late, "block-1");
   }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.chaos.checker.Tables.EventRow;
 import dev.hookline.chaos.checker.Tables.RejectedRow;
-import dev.hookline.clients.gateway.Outcome;
+import dev.hookline.clients.gateway.AttemptOutcome;
 import dev.hookline.simulator.traffic.DeliverySpec;
 import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
 import java.util.List;
@@ -59,21 +59,21 @@ abstract class HandWrittenHistory {
   @BeforeEach
   void createCorrectData() {
     fixture
-        .event(OPENED, false, Outcome.OK)
-        .attempt(OPENED.identity(), Outcome.OK, 200)
-        .event(REVIEW, false, Outcome.OK)
-        .event(LATE, true, Outcome.OK)
-        .event(OTHER_ORG, false, Outcome.OK)
-        .event(UNKNOWN_STORED, false, Outcome.UNKNOWN)
-        .event(WITHOUT_TIME, false, Outcome.OK)
-        .event(BOT, false, Outcome.OK);
+        .event(OPENED, false, AttemptOutcome.OK)
+        .attempt(OPENED.identity(), AttemptOutcome.OK, 200)
+        .event(REVIEW, false, AttemptOutcome.OK)
+        .event(LATE, true, AttemptOutcome.OK)
+        .event(OTHER_ORG, false, AttemptOutcome.OK)
+        .event(UNKNOWN_STORED, false, AttemptOutcome.UNKNOWN)
+        .event(WITHOUT_TIME, false, AttemptOutcome.OK)
+        .event(BOT, false, AttemptOutcome.OK);
     fixture.specs.addAll(List.of(UNKNOWN_NOT_STORED, UNREADABLE, FORGED, THROTTLED));
     fixture
-        .attempt(UNKNOWN_NOT_STORED.identity(), Outcome.UNKNOWN, 503)
-        .attempt(UNREADABLE.identity(), Outcome.UNKNOWN, 0)
-        .attempt(UNREADABLE.identity(), Outcome.OK, 202)
-        .attempt(FORGED.identity(), Outcome.FAIL, 401)
-        .attempt(THROTTLED.identity(), Outcome.FAIL, 429);
+        .attempt(UNKNOWN_NOT_STORED.identity(), AttemptOutcome.UNKNOWN, 503)
+        .attempt(UNREADABLE.identity(), AttemptOutcome.UNKNOWN, 0)
+        .attempt(UNREADABLE.identity(), AttemptOutcome.OK, 202)
+        .attempt(FORGED.identity(), AttemptOutcome.FAIL, 401)
+        .attempt(THROTTLED.identity(), AttemptOutcome.FAIL, 429);
     fixture.rejected.add(rejectOf(UNREADABLE));
   }
 

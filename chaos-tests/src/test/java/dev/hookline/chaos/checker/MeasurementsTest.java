@@ -2,7 +2,7 @@ package dev.hookline.chaos.checker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.clients.gateway.Outcome;
+import dev.hookline.clients.gateway.AttemptOutcome;
 import dev.hookline.simulator.traffic.Attempt;
 import dev.hookline.simulator.traffic.DeliverySpec;
 import dev.hookline.simulator.traffic.SenderHistory;
@@ -41,8 +41,8 @@ class MeasurementsTest extends HandWrittenHistory {
   @Test
   void detectsADeliveryThatWasNeverAccepted() {
     DeliverySpec spec = fixture.specs.get(0);
-    Attempt acknowledged = new Attempt(spec.identity(), 1, 1, 1, 2, Outcome.OK, 202, "");
-    Attempt unanswered = new Attempt(spec.identity(), 1, 1, 1, 2, Outcome.UNKNOWN, 503, "");
+    Attempt acknowledged = new Attempt(spec.identity(), 1, 1, 1, 2, AttemptOutcome.OK, 202, "");
+    Attempt unanswered = new Attempt(spec.identity(), 1, 1, 1, 2, AttemptOutcome.UNKNOWN, 503, "");
 
     assertThat(
             new DrainedInTime()

@@ -3,17 +3,17 @@ package dev.hookline.chaos.checker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.chaos.checker.Tables.TypeCell;
-import dev.hookline.clients.gateway.Outcome;
+import dev.hookline.clients.gateway.AttemptOutcome;
 import org.junit.jupiter.api.Test;
 
 class NoLossTest extends HandWrittenHistory {
 
   @Test
   void detectsAPermanentlyRejectedValidDelivery() {
-    fixture.attempt(THROTTLED.identity(), Outcome.FAIL, 408);
+    fixture.attempt(THROTTLED.identity(), AttemptOutcome.FAIL, 408);
     assertThat(violations()).as("408 and 429 are retryable").isEmpty();
 
-    fixture.attempt(THROTTLED.identity(), Outcome.FAIL, 401);
+    fixture.attempt(THROTTLED.identity(), AttemptOutcome.FAIL, 401);
     assertViolated("NoLoss");
   }
 

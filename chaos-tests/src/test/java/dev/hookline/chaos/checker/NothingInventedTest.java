@@ -1,6 +1,6 @@
 package dev.hookline.chaos.checker;
 
-import dev.hookline.clients.gateway.Outcome;
+import dev.hookline.clients.gateway.AttemptOutcome;
 import dev.hookline.simulator.traffic.DeliverySpec;
 import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
 import java.util.Map;
@@ -23,7 +23,7 @@ class NothingInventedTest extends HandWrittenHistory {
 
   @Test
   void detectsAnAcknowledgedInvalidDelivery() {
-    fixture.attempt(FORGED.identity(), Outcome.OK, 202);
+    fixture.attempt(FORGED.identity(), AttemptOutcome.OK, 202);
     assertViolated("NothingInvented");
   }
 

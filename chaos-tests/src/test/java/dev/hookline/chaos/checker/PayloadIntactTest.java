@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hookline.chaos.checker.Tables.EventRow;
 import dev.hookline.chaos.checker.Tables.TypeCell;
 import dev.hookline.chaos.checker.Tables.TypeCount;
-import dev.hookline.clients.gateway.Outcome;
+import dev.hookline.clients.gateway.AttemptOutcome;
 import dev.hookline.simulator.traffic.DeliverySpec;
 import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
 import java.util.Map;
@@ -84,7 +84,7 @@ class PayloadIntactTest extends HandWrittenHistory {
             Expectation.ROW,
             "",
             Map.of());
-    fixture.event(large, false, Outcome.OK);
+    fixture.event(large, false, AttemptOutcome.OK);
     assertViolated("PayloadIntact");
     UnaryOperator<EventRow> without = row -> with(row, row.contentHash(), "", row.late());
     change(fixture.events, large, without);

@@ -3,7 +3,7 @@ package dev.hookline.chaos.checker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.chaos.checker.Tables.RejectedRow;
-import dev.hookline.clients.gateway.Outcome;
+import dev.hookline.clients.gateway.AttemptOutcome;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -38,7 +38,7 @@ class RejectedCompleteTest extends HandWrittenHistory {
 
   @Test
   void aRejectThatWasAcceptedTwiceMustBeReportedTwice() {
-    fixture.attempt(UNREADABLE.identity(), Outcome.OK, 202);
+    fixture.attempt(UNREADABLE.identity(), AttemptOutcome.OK, 202);
     assertViolated("RejectedComplete");
     fixture.rejected.add(rejectOf(UNREADABLE));
     assertThat(violations()).isEmpty();

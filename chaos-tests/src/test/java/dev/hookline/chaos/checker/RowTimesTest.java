@@ -3,7 +3,7 @@ package dev.hookline.chaos.checker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.chaos.checker.Tables.EventRow;
-import dev.hookline.clients.gateway.Outcome;
+import dev.hookline.clients.gateway.AttemptOutcome;
 import dev.hookline.simulator.traffic.Attempt;
 import dev.hookline.simulator.traffic.DeliverySpec;
 import org.junit.jupiter.api.Test;
@@ -30,8 +30,8 @@ class RowTimesTest extends HandWrittenHistory {
                 row.ingestBlock()));
   }
 
-  private void attempt(DeliverySpec spec, long start, long end, Outcome outcome) {
-    int status = outcome == Outcome.OK ? 202 : outcome == Outcome.FAIL ? 429 : 0;
+  private void attempt(DeliverySpec spec, long start, long end, AttemptOutcome outcome) {
+    int status = outcome == AttemptOutcome.OK ? 202 : outcome == AttemptOutcome.FAIL ? 429 : 0;
     fixture.attempts.add(new Attempt(spec.identity(), 9, 2, start, end, outcome, status, ""));
   }
 
@@ -72,7 +72,7 @@ class RowTimesTest extends HandWrittenHistory {
   @Test
   void anyPossiblyAcceptedAttemptExplainsARow() {
     long later = Fixture.NOW + 600 * SECOND;
-    attempt(UNKNOWN_STORED, later, later + SECOND, Outcome.OK);
+    attempt(UNKNOWN_STORED, later, later + SECOND, AttemptOutcome.OK);
     receive(UNKNOWN_STORED, Fixture.NOW);
     assertThat(violations()).isEmpty();
     receive(UNKNOWN_STORED, later + SECOND);
@@ -84,7 +84,7 @@ class RowTimesTest extends HandWrittenHistory {
   @Test
   void aFailedAttemptExplainsNoRow() {
     long before = Fixture.NOW - 600 * SECOND;
-    attempt(OPENED, before, before + SECOND, Outcome.FAIL);
+    attempt(OPENED, before, before + SECOND, AttemptOutcome.FAIL);
     assertThat(violations()).isEmpty();
     receive(OPENED, before);
     assertViolated("AggregatesAgree");

@@ -222,12 +222,12 @@ class KubernetesIT {
   }
 
   private void assertParallelism(int expected) {
-    List<FlinkClient.Task> tasks =
+    List<FlinkClient.Subtask> tasks =
         patiently("the tasks")
             .until(flink::tasks, read -> read.value().isPresent())
             .value()
             .orElseThrow();
-    assertThat(tasks.stream().mapToInt(FlinkClient.Task::subtask).max()).hasValue(expected - 1);
+    assertThat(tasks.stream().mapToInt(FlinkClient.Subtask::subtask).max()).hasValue(expected - 1);
   }
 
   private void assertRestoredAtLeast(long checkpoint) {

@@ -10,7 +10,7 @@ import dev.hookline.cli.CommandRun;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.contract.ContentType;
 import dev.hookline.contract.EventIdentity;
-import dev.hookline.importer.standin.ApiStandIn;
+import dev.hookline.importer.fake.FakeApiServer;
 import dev.hookline.maintenance.backup.Backup;
 import dev.hookline.maintenance.erasure.Erasures;
 import dev.hookline.maintenance.recovery.JobControl;
@@ -41,7 +41,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A backup and a provider still know Abbott, the author of the events of {@link AuditedLog}. */
 class StaysErasedIT extends AuditedLog {
 
-  private final ApiStandIn api = new ApiStandIn(Instant.now());
+  private final FakeApiServer api = new FakeApiServer(Instant.now());
 
   @TempDir private Path home;
   private HttpServer gateway;
@@ -204,7 +204,7 @@ class StaysErasedIT extends AuditedLog {
         Map.of(
             "HOOKLINE_INSTALLATION", home.resolve("installation.yaml").toString(),
             "HOOKLINE_GITHUB_URL", api.url().toString(),
-            "HOOKLINE_GITHUB_TOKEN", ApiStandIn.TOKEN);
+            "HOOKLINE_GITHUB_TOKEN", FakeApiServer.TOKEN);
     CommandRun run = CommandRun.of(home, environment, arguments);
     assertThat(run.exitCode()).as(run.out() + run.err()).isZero();
     return run.out();

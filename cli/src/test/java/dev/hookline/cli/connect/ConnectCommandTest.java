@@ -11,8 +11,8 @@ import dev.hookline.clients.Sleeper;
 import dev.hookline.config.ConnectionStore;
 import dev.hookline.importer.api.ApiConfig;
 import dev.hookline.importer.api.GitHubAppApi;
-import dev.hookline.importer.standin.ApiStandIn;
-import dev.hookline.importer.standin.GitHubManifests;
+import dev.hookline.importer.fake.FakeApiServer;
+import dev.hookline.importer.fake.GitHubManifests;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -40,7 +40,7 @@ class ConnectCommandTest {
   private static final ConnectionStore.Key KEY = new ConnectionStore.Key("acme", "github");
   private static final String NOWHERE = "http://127.0.0.1:1";
 
-  @AutoClose private final ApiStandIn api = new ApiStandIn(Instant.now());
+  @AutoClose private final FakeApiServer api = new FakeApiServer(Instant.now());
   @AutoClose private final GitHubManifests github = new GitHubManifests(api, 0);
   private final AppManifest manifest = new AppManifest(github.url(), "acme", false, NOWHERE + "/x");
   @TempDir private Path home;

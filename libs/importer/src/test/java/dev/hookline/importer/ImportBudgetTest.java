@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.facts.catalog.Catalog;
+import dev.hookline.importer.fake.FakeApiServer;
+import dev.hookline.importer.fake.RecordedApi;
 import dev.hookline.importer.github.GitHubImport;
-import dev.hookline.importer.standin.ApiStandIn;
-import dev.hookline.importer.standin.RecordedApi;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -45,7 +45,7 @@ class ImportBudgetTest {
     for (int id = 1; id <= REPOSITORIES; id++) {
       listed.set("acme/" + id, object("id", id, "pushed_at", END));
     }
-    try (ApiStandIn server = new ApiStandIn(END.plus(Duration.ofDays(2)))) {
+    try (FakeApiServer server = new FakeApiServer(END.plus(Duration.ofDays(2)))) {
       RecordedApi api = new RecordedApi(server, object("repos", listed), this::repository);
       server.fault = api;
       ImportPlan plan =

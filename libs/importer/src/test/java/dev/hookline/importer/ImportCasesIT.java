@@ -12,10 +12,10 @@ import dev.hookline.facts.shipping.Shipped;
 import dev.hookline.facts.shipping.Way;
 import dev.hookline.importer.api.ApiConfig;
 import dev.hookline.importer.api.GitHubApi;
+import dev.hookline.importer.fake.FakeApiServer;
+import dev.hookline.importer.fake.RecordedApi;
 import dev.hookline.importer.github.GitHubImport;
 import dev.hookline.importer.jira.JiraImport;
-import dev.hookline.importer.standin.ApiStandIn;
-import dev.hookline.importer.standin.RecordedApi;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
@@ -127,7 +127,7 @@ class ImportCasesIT {
   private static void importCase(String name) throws IOException {
     JsonNode given = read(name);
     applyCatalog(name, given.path("catalog"));
-    try (ApiStandIn api = new ApiStandIn(NOW.minus(WEEK))) {
+    try (FakeApiServer api = new FakeApiServer(NOW.minus(WEEK))) {
       api.pageSize = 2;
       if (given.has("earlier")) {
         api.fault = new RecordedApi(api, given.get("earlier"));
@@ -141,7 +141,7 @@ class ImportCasesIT {
     }
   }
 
-  private static ImportPlan plan(ApiStandIn api, JsonNode given) {
+  private static ImportPlan plan(FakeApiServer api, JsonNode given) {
     if (given.get("world").has("issues")) {
       return JiraImport.plan(api.jira.client(), List.of("FERN"), LocalDate.EPOCH);
     }
@@ -164,7 +164,7 @@ class ImportCasesIT {
     for (String org : List.of("-hooked", "-imported", "-repeated")) {
       applyCatalog(name + org, new YAMLMapper().readTree(shipped.catalog()));
     }
-    try (ApiStandIn api = new ApiStandIn(shipped.webhooks().get(0).at())) {
+    try (FakeApiServer api = new FakeApiServer(shipped.webhooks().get(0).at())) {
       int left = shipped.webhooks().size();
       for (Webhook webhook : shipped.webhooks()) {
         api.sleep(Duration.between(api.now(), webhook.at()));
@@ -200,7 +200,7 @@ class ImportCasesIT {
     }
   }
 
-  private static void importAll(ApiStandIn api, String org) throws IOException {
+  private static void importAll(FakeApiServer api, String org) throws IOException {
     ImportPlan plan = GitHubImport.plan(api.client(System.out::println), List.of(), Instant.EPOCH);
     assertThat(tables.runImport(org, plan, directory, any -> {}).skipped()).isEmpty();
   }

@@ -3,10 +3,10 @@ package dev.hookline.importer;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hookline.importer.fake.ApiDescriptions;
+import dev.hookline.importer.fake.FakeApiServer;
 import dev.hookline.importer.github.GitHubImport;
 import dev.hookline.importer.jira.JiraImport;
-import dev.hookline.importer.standin.ApiDescriptions;
-import dev.hookline.importer.standin.ApiStandIn;
 import dev.hookline.reports.panel.Cell;
 import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.panel.PanelReader;
@@ -49,12 +49,12 @@ class ImportedNumbersIT {
   private static final List<String> ORGS = List.of("imported", "mixed");
 
   @TempDir private static Path directory;
-  private static ApiStandIn api;
+  private static FakeApiServer api;
   private static EventTables tables;
 
   @BeforeAll
   static void importTheHistory() throws IOException {
-    api = new ApiStandIn(Instant.now());
+    api = new FakeApiServer(Instant.now());
     api.pageSize = Math.min(100, REPOSITORIES);
     api.graphQl.maxPageSize = 20;
     api.requestsPerHour = Math.min(5_000, WEBHOOKS / 10);
@@ -187,7 +187,7 @@ class ImportedNumbersIT {
     assertThat(ApiDescriptions.restViolations(api.exchanges)).isEmpty();
     assertThat(ApiDescriptions.graphQlViolations(api.exchanges)).isEmpty();
     var invalid =
-        new ApiStandIn.Exchange(
+        new FakeApiServer.Exchange(
             "GET /orgs/{org}",
             Set.of("since"),
             "",

@@ -1,7 +1,7 @@
 package dev.hookline.importer;
 
+import dev.hookline.importer.fake.FakeApiServer;
 import dev.hookline.importer.github.GitHubImport;
-import dev.hookline.importer.standin.ApiStandIn;
 import dev.hookline.provider.EventKey;
 import dev.hookline.simulator.organisation.SimulatedOrganisation;
 import dev.hookline.simulator.organisation.SimulatedRepository;
@@ -23,7 +23,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** For each test a repository at the stand-in, and an organisation of its own in real tables. */
+/** For each test a repository at the fake server, and an organisation of its own in real tables. */
 public abstract class SmallOrganisation {
   @RegisterExtension
   static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
@@ -31,8 +31,8 @@ public abstract class SmallOrganisation {
   protected static EventTables tables;
 
   /** Its clock is seven minutes ahead. */
-  protected final ApiStandIn api =
-      new ApiStandIn(Instant.now().plusSeconds(420).truncatedTo(ChronoUnit.SECONDS));
+  protected final FakeApiServer api =
+      new FakeApiServer(Instant.now().plusSeconds(420).truncatedTo(ChronoUnit.SECONDS));
 
   protected final String org = UUID.randomUUID().toString();
   protected final List<Webhook> webhooks = new ArrayList<>();

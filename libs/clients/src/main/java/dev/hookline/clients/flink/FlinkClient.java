@@ -86,7 +86,7 @@ public final class FlinkClient {
    * @param state Flink's name, such as {@code RUNNING} or {@code INITIALIZING}
    * @param taskManager the resource id of the TaskManager that has it; empty while none has
    */
-  public record Task(int subtask, String state, String taskManager) {}
+  public record Subtask(int subtask, String state, String taskManager) {}
 
   /**
    * A failure that restarted the job.
@@ -100,7 +100,7 @@ public final class FlinkClient {
    *
    * @param group the operator's name, and any metric groups below it
    */
-  public record Metric(String group, String name, String value) {}
+  public record SubtaskMetric(String group, String name, String value) {}
 
   private interface Call<T> {
     T run() throws IOException;
@@ -184,16 +184,16 @@ public final class FlinkClient {
   }
 
   /** Returns the job's tasks, one for each vertex and subtask. */
-  public FlinkResult<List<Task>> tasks() {
+  public FlinkResult<List<Subtask>> tasks() {
     return attempt(
         () -> {
-          List<Task> tasks = new ArrayList<>();
+          List<Subtask> tasks = new ArrayList<>();
           String job = jobPath();
           for (JsonNode vertex : get(job).path("vertices")) {
             String path = job + "/vertices/" + vertex.path("id").asText();
             for (JsonNode one : get(path).path("subtasks")) {
               tasks.add(
-                  new Task(
+                  new Subtask(
                       one.path("subtask").asInt(),
                       one.path("status").asText(),
                       one.path("taskmanager-id").asText("").replace("(unassigned)", "")));
@@ -238,7 +238,7 @@ public final class FlinkClient {
 
   /** Returns the resource id of a TaskManager that runs a task of the job. */
   public FlinkResult<String> workingTaskManager() {
-    FlinkResult<List<Task>> tasks = tasks();
+    FlinkResult<List<Subtask>> tasks = tasks();
     return tasks.value().orElse(List.of()).stream()
         .filter(task -> task.state().equals("RUNNING"))
         .findFirst()
@@ -262,10 +262,10 @@ public final class FlinkClient {
    * Returns these metrics of all sinks. Flink fetches metrics after a request, so the values are
    * those of the previous request.
    */
-  public FlinkResult<List<Metric>> sinkMetrics(Set<String> names) {
+  public FlinkResult<List<SubtaskMetric>> sinkMetrics(Set<String> names) {
     return attempt(
         () -> {
-          List<Metric> metrics = new ArrayList<>();
+          List<SubtaskMetric> metrics = new ArrayList<>();
           String job = jobPath();
           for (JsonNode vertex : get(job).path("vertices")) {
             if (SINK.matcher(vertex.path("name").asText()).find()) {
@@ -278,20 +278,21 @@ public final class FlinkClient {
   }
 
   /** The id of an operator's metric is subtask.group.name. */
-  private List<Metric> metrics(String path, Set<String> names) throws IOException {
+  private List<SubtaskMetric> metrics(String path, Set<String> names) throws IOException {
     List<String> ids =
         get(path).findValuesAsText("id").stream()
             .filter(id -> names.contains(id.substring(id.lastIndexOf('.') + 1)))
             .map(id -> URLEncoder.encode(id, StandardCharsets.UTF_8))
             .toList();
-    List<Metric> metrics = new ArrayList<>();
+    List<SubtaskMetric> metrics = new ArrayList<>();
     for (int from = 0; from < ids.size(); from += MAX_METRICS_PER_REQUEST) {
       List<String> some = ids.subList(from, Math.min(ids.size(), from + MAX_METRICS_PER_REQUEST));
       for (JsonNode metric : get(path + "?get=" + String.join(",", some))) {
         String id = metric.path("id").asText();
         int name = id.lastIndexOf('.');
         String group = id.substring(id.indexOf('.') + 1, name);
-        metrics.add(new Metric(group, id.substring(name + 1), metric.path("value").asText()));
+        metrics.add(
+            new SubtaskMetric(group, id.substring(name + 1), metric.path("value").asText()));
       }
     }
     return metrics;

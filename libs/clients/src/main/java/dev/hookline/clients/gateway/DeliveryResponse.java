@@ -15,11 +15,11 @@ public record DeliveryResponse(int status, String body) {
 
   /** Whether the delivery counts as received: 2xx. */
   public boolean isAcknowledged() {
-    return Outcome.of(status) == Outcome.OK;
+    return AttemptOutcome.of(status) == AttemptOutcome.OK;
   }
 
   /** Whether the same delivery would be rejected again: 4xx other than 408 and 429. */
   public boolean isPermanentFailure() {
-    return Outcome.of(status) == Outcome.FAIL && status != 408 && status != 429;
+    return AttemptOutcome.of(status) == AttemptOutcome.FAIL && status != 408 && status != 429;
   }
 }

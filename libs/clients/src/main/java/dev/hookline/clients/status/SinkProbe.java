@@ -2,7 +2,7 @@ package dev.hookline.clients.status;
 
 import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.clients.flink.FlinkClient.Failure;
-import dev.hookline.clients.flink.FlinkClient.Metric;
+import dev.hookline.clients.flink.FlinkClient.SubtaskMetric;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -29,7 +29,7 @@ record SinkProbe(FlinkClient flink) {
 
   /** Call it after ClickHouse and the job have been read. */
   void readInto(Status status) {
-    Optional<List<Metric>> metrics = flink.sinkMetrics(Set.of(RETRYING, SKIPPED)).value();
+    Optional<List<SubtaskMetric>> metrics = flink.sinkMetrics(Set.of(RETRYING, SKIPPED)).value();
     metrics.ifPresent(all -> readSkipped(all, status));
     Health clickHouse = status.components().get(Component.CLICKHOUSE);
     if (clickHouse.state() == Health.State.DOWN) {
@@ -51,13 +51,13 @@ record SinkProbe(FlinkClient flink) {
         });
   }
 
-  private static Optional<String> retried(List<Metric> metrics, Instant checkpoint) {
+  private static Optional<String> retried(List<SubtaskMetric> metrics, Instant checkpoint) {
     if (checkpoint.plus(MAX_CHECKPOINT_AGE).isAfter(Instant.now())) {
       return Optional.empty();
     }
     return metrics.stream()
         .filter(metric -> metric.name().equals(RETRYING) && !metric.value().isEmpty())
-        .map(Metric::value)
+        .map(SubtaskMetric::value)
         .findFirst();
   }
 
@@ -75,7 +75,7 @@ record SinkProbe(FlinkClient flink) {
   }
 
   /** The subtasks of a sink count the files of the same directory. */
-  private static void readSkipped(List<Metric> metrics, Status status) {
+  private static void readSkipped(List<SubtaskMetric> metrics, Status status) {
     Map<String, Long> bySink = new HashMap<>();
     metrics.stream()
         .filter(metric -> metric.name().equals(SKIPPED))

@@ -94,7 +94,7 @@ class FlinkClientTest {
 
     assertThat(client.sinkMetrics(Set.of("wanted")).value().orElseThrow())
         .hasSize(26)
-        .containsOnly(new FlinkClient.Metric("sink.t", "wanted", "7"));
+        .containsOnly(new FlinkClient.SubtaskMetric("sink.t", "wanted", "7"));
   }
 
   private static String metrics(Stream<String> ids) {

@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param branch the name of the default branch
  * @param tip its newest commit
  */
-public record GitClone(Repository repository, Remote remote, String branch, ObjectId tip)
+public record GitClone(
+    Repository repository, RepositoryIdentity remote, String branch, ObjectId tip)
     implements AutoCloseable {
 
   private static final List<String> USUAL_BRANCHES = List.of("main", "master", "trunk");
@@ -119,18 +120,19 @@ public record GitClone(Repository repository, Remote remote, String branch, Obje
     return ref == null ? null : ref.getObjectId();
   }
 
-  private static Remote identify(
+  private static RepositoryIdentity identify(
       Repository repository, String remote, String url, ObjectId tip, Consumer<String> warnings)
       throws IOException {
     String example = "--url https://git.example.org/acme/shop";
     // No error quotes a URL, which may have a password.
     if (!url.isEmpty()) {
-      return Remote.parse(url)
+      return RepositoryIdentity.parse(url)
           .orElseThrow(
               () -> HooklineException.error("--url needs a host and a path, as in " + example));
     }
     String[] urls = repository.getConfig().getStringList("remote", remote, "url");
-    Optional<Remote> parsed = urls.length == 0 ? Optional.empty() : Remote.parse(urls[0]);
+    Optional<RepositoryIdentity> parsed =
+        urls.length == 0 ? Optional.empty() : RepositoryIdentity.parse(urls[0]);
     if (parsed.isPresent()) {
       return parsed.get();
     }
@@ -144,7 +146,7 @@ public record GitClone(Repository repository, Remote remote, String branch, Obje
     File named =
         directory.getName().equals(Constants.DOT_GIT) ? directory.getParentFile() : directory;
     try (CommitReader commits = new CommitReader(repository)) {
-      return Remote.of(
+      return RepositoryIdentity.of(
           commits.newAncestors(tip).get(0).name(), named.getName().replaceFirst("\\.git$", ""));
     }
   }

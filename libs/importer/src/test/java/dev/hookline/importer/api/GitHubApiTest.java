@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hookline.config.Settings;
-import dev.hookline.importer.standin.ApiStandIn;
+import dev.hookline.importer.fake.FakeApiServer;
 import io.javalin.http.Context;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class GitHubApiTest {
   private final Instant start = Instant.now().minusSeconds(420).truncatedTo(ChronoUnit.SECONDS);
-  private final ApiStandIn server = new ApiStandIn(start);
+  private final FakeApiServer server = new FakeApiServer(start);
   private final List<String> log = new ArrayList<>();
   private final GitHubApi api = server.client(log::add);
 

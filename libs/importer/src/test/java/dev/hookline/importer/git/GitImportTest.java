@@ -32,7 +32,8 @@ class GitImportTest {
 
   @Test
   void everyFormOfAUrlIsOneRepository() {
-    Remote shop = Remote.parse("https://example.org/acme/shop").orElseThrow();
+    RepositoryIdentity shop =
+        RepositoryIdentity.parse("https://example.org/acme/shop").orElseThrow();
 
     assertThat(shop.name()).isEqualTo("acme/shop");
     assertThat(
@@ -41,12 +42,13 @@ class GitImportTest {
                 "example.org:/acme/shop",
                 "ssh://git@Example.org:22/acme/shop.git/",
                 "http://ci:p@s/s#@example.org/acme/shop.git?token=1"))
-        .allSatisfy(url -> assertThat(Remote.parse(url)).contains(shop));
-    assertThat(Remote.parse("https://example.com/acme/shop").orElseThrow()).isNotEqualTo(shop);
+        .allSatisfy(url -> assertThat(RepositoryIdentity.parse(url)).contains(shop));
+    assertThat(RepositoryIdentity.parse("https://example.com/acme/shop").orElseThrow())
+        .isNotEqualTo(shop);
     assertThat(
             List.of(
                 "/srv/shop.git", "../a:b", "file:///srv/shop", "C:/shop", "https://ci:p/w@host"))
-        .allSatisfy(url -> assertThat(Remote.parse(url)).isEmpty());
+        .allSatisfy(url -> assertThat(RepositoryIdentity.parse(url)).isEmpty());
   }
 
   @Test

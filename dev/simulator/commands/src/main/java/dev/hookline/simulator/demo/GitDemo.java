@@ -12,7 +12,7 @@ import dev.hookline.cli.command.ImportGitCommand;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.importer.git.GitClone;
 import dev.hookline.importer.git.GitImport;
-import dev.hookline.importer.git.Remote;
+import dev.hookline.importer.git.RepositoryIdentity;
 import dev.hookline.reports.panel.KnownNames;
 import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.panel.PanelReader;
@@ -68,7 +68,7 @@ public record GitDemo(CliContext context, Terminal terminal, GitClone git) {
       progress.setStep("for the worker to link the commits to the tags");
       DeliveryFigures.awaitFacts(installation);
     }
-    Remote repository = countedAs(installation);
+    RepositoryIdentity repository = countedAs(installation);
     JsonNode days =
         installation
             .analyst()
@@ -101,17 +101,17 @@ public record GitDemo(CliContext context, Terminal terminal, GitClone git) {
   /**
    * The clone counts as the provider's repository of its name, or as another clone of that name.
    */
-  private Remote countedAs(Installation installation) {
+  private RepositoryIdentity countedAs(Installation installation) {
     return new KnownNames(installation.analyst())
         .repositories(ORG).entrySet().stream()
             .filter(known -> known.getKey().equalsIgnoreCase(git.remote().name()))
-            .map(known -> new Remote(known.getValue(), known.getKey()))
-            .min(Comparator.comparingLong(Remote::id))
+            .map(known -> new RepositoryIdentity(known.getValue(), known.getKey()))
+            .min(Comparator.comparingLong(RepositoryIdentity::id))
             .orElse(git.remote());
   }
 
   /** Covers the deployments, and at least 90 days. It ends with the last one if that is old. */
-  private PanelFilter filter(Remote repository, List<LocalDate> newestFirst) {
+  private PanelFilter filter(RepositoryIdentity repository, List<LocalDate> newestFirst) {
     LocalDate to = LocalDate.now(UTC).plusDays(1);
     if (!newestFirst.isEmpty() && newestFirst.get(0).isBefore(to.minusDays(90))) {
       to = Collections.max(List.of(MIN_DAY, newestFirst.get(0))).plusDays(1);

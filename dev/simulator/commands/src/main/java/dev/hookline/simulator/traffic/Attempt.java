@@ -1,6 +1,6 @@
 package dev.hookline.simulator.traffic;
 
-import dev.hookline.clients.gateway.Outcome;
+import dev.hookline.clients.gateway.AttemptOutcome;
 
 /**
  * One attempt to send a delivery, and its outcome.
@@ -20,6 +20,6 @@ public record Attempt(
     int gateway,
     long startMillis,
     long endMillis,
-    Outcome outcome,
+    AttemptOutcome outcome,
     int status,
     String detail) {}

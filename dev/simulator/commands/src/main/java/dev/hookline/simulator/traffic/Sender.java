@@ -1,7 +1,7 @@
 package dev.hookline.simulator.traffic;
 
+import dev.hookline.clients.gateway.AttemptOutcome;
 import dev.hookline.clients.gateway.DeliveryResponse;
-import dev.hookline.clients.gateway.Outcome;
 import dev.hookline.clients.gateway.Request;
 import dev.hookline.clients.gateway.WebhookClient;
 import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
@@ -104,8 +104,8 @@ public final class Sender implements AutoCloseable {
 
   private static Attempt attempt(
       DeliverySpec spec, int number, int gateway, long start, DeliveryResponse response) {
-    Outcome outcome = Outcome.of(response.status());
-    String body = outcome == Outcome.OK ? "" : response.body();
+    AttemptOutcome outcome = AttemptOutcome.of(response.status());
+    String body = outcome == AttemptOutcome.OK ? "" : response.body();
     return new Attempt(
         spec.identity(),
         number,

@@ -1,6 +1,6 @@
 package dev.hookline.simulator.traffic;
 
-import dev.hookline.clients.gateway.Outcome;
+import dev.hookline.clients.gateway.AttemptOutcome;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -65,13 +65,13 @@ public final class SenderHistory {
 
   /** Identities with at least one 2xx: each must be counted. */
   public Set<String> acknowledged() {
-    return having(Outcome.OK);
+    return having(AttemptOutcome.OK);
   }
 
   /** Identities that may have been accepted: with a 2xx or an unknown outcome. */
   public Set<String> possible() {
-    Set<String> possible = having(Outcome.OK);
-    possible.addAll(having(Outcome.UNKNOWN));
+    Set<String> possible = having(AttemptOutcome.OK);
+    possible.addAll(having(AttemptOutcome.UNKNOWN));
     return possible;
   }
 
@@ -80,7 +80,7 @@ public final class SenderHistory {
     return attempts.values().stream().mapToInt(List::size).sum() - attempts.size();
   }
 
-  private Set<String> having(Outcome outcome) {
+  private Set<String> having(AttemptOutcome outcome) {
     Set<String> found = new TreeSet<>();
     attempts.forEach(
         (identity, all) -> {

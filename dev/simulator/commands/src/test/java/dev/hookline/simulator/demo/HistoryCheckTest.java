@@ -2,7 +2,7 @@ package dev.hookline.simulator.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.clients.gateway.Outcome;
+import dev.hookline.clients.gateway.AttemptOutcome;
 import dev.hookline.clients.gateway.OutgoingDelivery;
 import dev.hookline.simulator.traffic.Attempt;
 import dev.hookline.simulator.traffic.DeliverySpec;
@@ -21,9 +21,9 @@ class HistoryCheckTest {
       SenderHistory.of(
           List.of(spec("row"), spec("refused"), spec("unknown")),
           List.of(
-              new Attempt(ROW, 1, 1, 1, 2, Outcome.OK, 202, ""),
-              new Attempt(REFUSED, 1, 1, 1, 2, Outcome.FAIL, 401, ""),
-              new Attempt(UNKNOWN, 1, 1, 1, 2, Outcome.UNKNOWN, 0, "timeout")));
+              new Attempt(ROW, 1, 1, 1, 2, AttemptOutcome.OK, 202, ""),
+              new Attempt(REFUSED, 1, 1, 1, 2, AttemptOutcome.FAIL, 401, ""),
+              new Attempt(UNKNOWN, 1, 1, 1, 2, AttemptOutcome.UNKNOWN, 0, "timeout")));
 
   private static DeliverySpec spec(String id) {
     return DeliverySpec.of(

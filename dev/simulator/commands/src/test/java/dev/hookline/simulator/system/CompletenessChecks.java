@@ -10,7 +10,7 @@ import dev.hookline.clients.gateway.WebhookClient;
 import dev.hookline.config.Secret;
 import dev.hookline.importer.EventTables;
 import dev.hookline.importer.GatewaySender;
-import dev.hookline.importer.standin.ApiStandIn;
+import dev.hookline.importer.fake.FakeApiServer;
 import dev.hookline.simulator.organisation.SimulatedOrganisation;
 import dev.hookline.simulator.organisation.SimulatedRepository;
 import dev.hookline.simulator.organisation.User;
@@ -37,7 +37,7 @@ abstract class CompletenessChecks {
 
   private final Path home;
   private final Installation target;
-  private final ApiStandIn api = new ApiStandIn(Instant.now());
+  private final FakeApiServer api = new FakeApiServer(Instant.now());
   private final Map<String, String> environment;
 
   CompletenessChecks(Path home) {
@@ -50,7 +50,7 @@ abstract class CompletenessChecks {
             "HOOKLINE_GITHUB_URL",
             api.url().toString(),
             "HOOKLINE_GITHUB_TOKEN",
-            ApiStandIn.TOKEN);
+            FakeApiServer.TOKEN);
   }
 
   @AfterEach

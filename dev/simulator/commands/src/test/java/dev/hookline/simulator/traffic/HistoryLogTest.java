@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.hookline.clients.gateway.Outcome;
+import dev.hookline.clients.gateway.AttemptOutcome;
 import dev.hookline.clients.gateway.OutgoingDelivery;
 import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
 import java.io.IOException;
@@ -23,9 +23,9 @@ import org.junit.jupiter.api.io.TempDir;
 class HistoryLogTest {
 
   private static final Attempt FIRST =
-      new Attempt("acme:github:a", 1, 2, 10, 10_010, Outcome.UNKNOWN, 0, "no\nanswer");
+      new Attempt("acme:github:a", 1, 2, 10, 10_010, AttemptOutcome.UNKNOWN, 0, "no\nanswer");
   private static final Attempt SECOND =
-      new Attempt("acme:github:a", 2, 1, 10_300, 10_320, Outcome.OK, 202, "");
+      new Attempt("acme:github:a", 2, 1, 10_300, 10_320, AttemptOutcome.OK, 202, "");
 
   @TempDir Path directory;
   private Path file;
@@ -71,8 +71,8 @@ class HistoryLogTest {
       List.of("a", "unknown", "refused", "unsent").forEach(id -> log.spec(spec(id)));
       log.attempt(FIRST);
       log.attempt(SECOND);
-      log.attempt(new Attempt("acme:github:unknown", 1, 1, 1, 2, Outcome.UNKNOWN, 503, ""));
-      log.attempt(new Attempt("acme:github:refused", 1, 1, 1, 2, Outcome.FAIL, 401, ""));
+      log.attempt(new Attempt("acme:github:unknown", 1, 1, 1, 2, AttemptOutcome.UNKNOWN, 503, ""));
+      log.attempt(new Attempt("acme:github:refused", 1, 1, 1, 2, AttemptOutcome.FAIL, 401, ""));
       SenderHistory history = log.history();
 
       assertThat(history.specs()).hasSize(4);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.hookline.clients.gateway.Outcome;
+import dev.hookline.clients.gateway.AttemptOutcome;
 import dev.hookline.clients.gateway.OutgoingDelivery;
 import dev.hookline.clients.gateway.Request;
 import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
@@ -124,8 +124,10 @@ class TrafficTest {
     assertThat(history.attempts())
         .filteredOn(one -> one.status() == 503 || one.status() == 0)
         .hasSize(20)
-        .allSatisfy(one -> assertThat(one.outcome()).isEqualTo(Outcome.UNKNOWN));
-    assertThat(history.attempts()).filteredOn(one -> one.outcome() == Outcome.FAIL).hasSize(30);
+        .allSatisfy(one -> assertThat(one.outcome()).isEqualTo(AttemptOutcome.UNKNOWN));
+    assertThat(history.attempts())
+        .filteredOn(one -> one.outcome() == AttemptOutcome.FAIL)
+        .hasSize(30);
   }
 
   @Test

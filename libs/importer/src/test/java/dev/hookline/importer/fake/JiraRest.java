@@ -1,4 +1,4 @@
-package dev.hookline.importer.standin;
+package dev.hookline.importer.fake;
 
 import static dev.hookline.importer.Payloads.object;
 import static dev.hookline.importer.api.ApiFields.copy;
@@ -32,13 +32,13 @@ public final class JiraRest {
 
   public volatile boolean cloud = true;
 
-  private final ApiStandIn server;
+  private final FakeApiServer server;
   private final Map<String, JsonNode> issues = new LinkedHashMap<>();
   private final Map<String, List<JsonNode>> lists = new HashMap<>();
   private final Set<JsonNode> statuses = new HashSet<>();
   private final Set<JsonNode> projects = new LinkedHashSet<>();
 
-  JiraRest(ApiStandIn server) {
+  JiraRest(FakeApiServer server) {
     this.server = server;
   }
 
@@ -51,7 +51,7 @@ public final class JiraRest {
                 "url",
                 server.url().toString(),
                 "token",
-                ApiStandIn.TOKEN,
+                FakeApiServer.TOKEN,
                 "user",
                 cloud ? "ada" : "")),
         server,
@@ -83,13 +83,13 @@ public final class JiraRest {
     return lists.computeIfAbsent(kind + issue, any -> new ArrayList<>());
   }
 
-  void register(ApiStandIn.Routes routes) {
+  void register(FakeApiServer.Routes routes) {
     BiConsumer<String, Function<Context, JsonNode>> get =
         (path, response) -> routes.add("GET /rest/api/2" + path, response);
     get.accept("/myself", request -> object());
     get.accept("/serverInfo", request -> object("deploymentType", cloud ? "Cloud" : "DataCenter"));
-    get.accept("/status", request -> ApiStandIn.JSON.valueToTree(statuses));
-    get.accept("/project", request -> only(!cloud, ApiStandIn.JSON.valueToTree(projects)));
+    get.accept("/status", request -> FakeApiServer.JSON.valueToTree(statuses));
+    get.accept("/project", request -> only(!cloud, FakeApiServer.JSON.valueToTree(projects)));
     get.accept("/project/search", request -> only(cloud, page(request, "values", projects)));
     get.accept(
         "/issue/{id}/changelog",
@@ -114,7 +114,7 @@ public final class JiraRest {
     ObjectNode page =
         slice(
                 "issues",
-                ApiStandIn.number(request, position, 0),
+                FakeApiServer.number(request, position, 0),
                 server.pageSize,
                 issues.values().stream()
                     .filter(
@@ -140,7 +140,7 @@ public final class JiraRest {
   }
 
   private JsonNode page(Context request, String field, Collection<JsonNode> items) {
-    return slice(field, ApiStandIn.number(request, "startAt", 0), server.pageSize, items);
+    return slice(field, FakeApiServer.number(request, "startAt", 0), server.pageSize, items);
   }
 
   private static ObjectNode slice(String field, int start, int size, Collection<JsonNode> items) {

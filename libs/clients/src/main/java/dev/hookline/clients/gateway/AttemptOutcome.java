@@ -1,7 +1,7 @@
 package dev.hookline.clients.gateway;
 
 /** What a sender knows about one attempt. After a timeout the outcome is unknown. */
-public enum Outcome {
+public enum AttemptOutcome {
   /** 2xx: the delivery must be counted. */
   OK,
   /** 4xx: this attempt was not accepted. */
@@ -14,7 +14,7 @@ public enum Outcome {
    *
    * @param status 0 when there was no response
    */
-  public static Outcome of(int status) {
+  public static AttemptOutcome of(int status) {
     if (status >= 200 && status < 300) {
       return OK;
     }

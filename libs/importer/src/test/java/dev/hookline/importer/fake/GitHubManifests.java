@@ -1,4 +1,4 @@
-package dev.hookline.importer.standin;
+package dev.hookline.importer.fake;
 
 import static dev.hookline.importer.Payloads.object;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -34,7 +34,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
  * An Enterprise Server that creates one App from a manifest, installs it, and really sends its
- * deliveries. It confirms each page at once. Other requests go on to an {@link ApiStandIn}.
+ * deliveries. It confirms each page at once. Other requests go on to an {@link FakeApiServer}.
  */
 public final class GitHubManifests implements AutoCloseable {
   private static final String API = "/api/v3";
@@ -45,7 +45,7 @@ public final class GitHubManifests implements AutoCloseable {
   private final List<JsonNode> attempts = new CopyOnWriteArrayList<>();
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-  private final ApiStandIn api;
+  private final FakeApiServer api;
   private final KeyPair keys = KeyPairGenerator.getInstance("RSA").generateKeyPair();
   private final Javalin server;
   private volatile String code = "";
@@ -54,7 +54,7 @@ public final class GitHubManifests implements AutoCloseable {
   private volatile String secret = "";
   private volatile boolean installed;
 
-  public GitHubManifests(ApiStandIn api, int port) throws GeneralSecurityException {
+  public GitHubManifests(FakeApiServer api, int port) throws GeneralSecurityException {
     this.api = api;
     server =
         Javalin.create(
@@ -93,7 +93,7 @@ public final class GitHubManifests implements AutoCloseable {
 
   /** Serves a simulated organisation {@code acme} at the port in the first argument. */
   public static void main(String[] arguments) throws GeneralSecurityException {
-    ApiStandIn api = new ApiStandIn(Instant.now());
+    FakeApiServer api = new FakeApiServer(Instant.now());
     api.requestsPerHour = 1_000_000;
     new OrganisationHistory(1, Instant.now().minusSeconds(3_600))
         .span(Duration.ofDays(28))
@@ -118,12 +118,13 @@ public final class GitHubManifests implements AutoCloseable {
         request ->
             reply(
                 request,
-                object("token", ApiStandIn.TOKEN, "expires_at", Instant.now().plusSeconds(3_600))),
+                object(
+                    "token", FakeApiServer.TOKEN, "expires_at", Instant.now().plusSeconds(3_600))),
         "GET /app/hook/config",
         request -> reply(request, object("url", hookUrl)),
         "PATCH /app/hook/config",
         request -> {
-          JsonNode config = ApiStandIn.json(request.bodyAsBytes());
+          JsonNode config = FakeApiServer.json(request.bodyAsBytes());
           hookUrl = config.path("url").asText();
           secret = config.path("secret").asText();
           reply(request, object("url", hookUrl));
@@ -143,7 +144,7 @@ public final class GitHubManifests implements AutoCloseable {
   }
 
   private void create(Context request) {
-    JsonNode manifest = ApiStandIn.json(request.formParam("manifest").getBytes(UTF_8));
+    JsonNode manifest = FakeApiServer.json(request.formParam("manifest").getBytes(UTF_8));
     manifests.add(manifest);
     owner = request.pathParamMap().getOrDefault("org", "acme");
     hookUrl = manifest.at("/hook_attributes/url").asText();
@@ -236,7 +237,7 @@ public final class GitHubManifests implements AutoCloseable {
   }
 
   private static void reply(Context request, Object json) {
-    request.result(ApiStandIn.JSON.valueToTree(json).toString());
+    request.result(FakeApiServer.JSON.valueToTree(json).toString());
   }
 
   @Override

@@ -1,4 +1,4 @@
-package dev.hookline.importer.standin;
+package dev.hookline.importer.fake;
 
 import static dev.hookline.importer.Payloads.object;
 import static dev.hookline.importer.api.ApiFields.id;
@@ -24,12 +24,12 @@ import java.util.function.Predicate;
 
 /** The REST endpoints of an organisation and its repositories. */
 public final class GitHubRest {
-  private final ApiStandIn server;
+  private final FakeApiServer server;
   private final Map<String, RepositoryState> byId = new LinkedHashMap<>();
   private final Map<String, String> idsOfAllNames = new HashMap<>();
   private final Map<JsonNode, Set<JsonNode>> teams = new LinkedHashMap<>();
 
-  GitHubRest(ApiStandIn server) {
+  GitHubRest(FakeApiServer server) {
     this.server = server;
   }
 
@@ -56,7 +56,7 @@ public final class GitHubRest {
     return Optional.ofNullable(byId.get(nodeId));
   }
 
-  void register(ApiStandIn.Routes routes) {
+  void register(FakeApiServer.Routes routes) {
     routes.add("GET /orgs/{org}", request -> object("login", request.pathParam("org")));
     routes.add(
         "GET /orgs/{org}/repos",

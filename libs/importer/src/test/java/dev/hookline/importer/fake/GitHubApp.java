@@ -1,4 +1,4 @@
-package dev.hookline.importer.standin;
+package dev.hookline.importer.fake;
 
 import static dev.hookline.importer.Payloads.object;
 import static dev.hookline.importer.api.ApiFields.id;
@@ -22,11 +22,11 @@ import java.util.Map;
 public final class GitHubApp {
   static final long INSTALLATION = 11;
 
-  private final ApiStandIn server;
+  private final FakeApiServer server;
   private final Map<String, Instant> expiries = new HashMap<>();
   private volatile KeyPair keys;
 
-  GitHubApp(ApiStandIn server) {
+  GitHubApp(FakeApiServer server) {
     this.server = server;
   }
 
@@ -49,7 +49,7 @@ public final class GitHubApp {
         line -> {});
   }
 
-  void register(ApiStandIn.Routes routes) {
+  void register(FakeApiServer.Routes routes) {
     routes.add("GET /orgs/{org}/installation", request -> object("id", INSTALLATION));
     routes.add(
         "POST /app/installations/{installation_id}/access_tokens",
@@ -67,7 +67,7 @@ public final class GitHubApp {
 
   boolean isSigned(String token) {
     String[] parts = token.split("\\.", -1);
-    JsonNode claims = ApiStandIn.json(Base64.getUrlDecoder().decode(parts[1]));
+    JsonNode claims = FakeApiServer.json(Base64.getUrlDecoder().decode(parts[1]));
     long now = server.now().getEpochSecond();
     try {
       Signature signature = Signature.getInstance("SHA256withRSA");

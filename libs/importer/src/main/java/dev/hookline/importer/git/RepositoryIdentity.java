@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  * @param id positive, and the same for every form of its URL
  * @param name the path of its URL, such as {@code acme/shop}
  */
-public record Remote(long id, String name) {
+public record RepositoryIdentity(long id, String name) {
 
   /** A password may hold any character, so the host follows the last at sign. */
   private static final Pattern URL =
@@ -24,7 +24,7 @@ public record Remote(long id, String name) {
   private static final Pattern SCP = Pattern.compile("(?:[^/]*@)?([^/:@]{2,}):/?([^@]+)");
 
   /** Parses a URL, also in the form of scp; empty for a local path. */
-  static Optional<Remote> parse(String url) {
+  static Optional<RepositoryIdentity> parse(String url) {
     Matcher parts = (url.contains("://") ? URL : SCP).matcher(url.strip());
     if (!parts.matches()) {
       return Optional.empty();
@@ -34,8 +34,8 @@ public record Remote(long id, String name) {
   }
 
   /** The id has 52 bits, so that JavaScript reads it exactly. */
-  static Remote of(String identity, String name) {
-    return new Remote(
+  static RepositoryIdentity of(String identity, String name) {
+    return new RepositoryIdentity(
         1 + HexFormat.fromHexDigitsToLong(ContentHash.of(identity.getBytes(UTF_8)), 0, 13), name);
   }
 }

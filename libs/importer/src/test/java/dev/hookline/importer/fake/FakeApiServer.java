@@ -1,4 +1,4 @@
-package dev.hookline.importer.standin;
+package dev.hookline.importer.fake;
 
 import static dev.hookline.importer.Payloads.object;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -36,7 +36,7 @@ import java.util.stream.Stream;
  * The APIs of GitHub and Jira for the objects that webhooks have described. It has a clock of its
  * own, which the client's sleeps advance. {@link ApiDescriptions} checks its responses.
  */
-public final class ApiStandIn implements Sleeper, AutoCloseable {
+public final class FakeApiServer implements Sleeper, AutoCloseable {
   public static final String TOKEN = "a-token";
   static final ObjectMapper JSON = new ObjectMapper();
 
@@ -72,7 +72,7 @@ public final class ApiStandIn implements Sleeper, AutoCloseable {
     void add(String route, Function<Context, JsonNode> response);
   }
 
-  public ApiStandIn(Instant now) {
+  public FakeApiServer(Instant now) {
     this.now = now;
     server =
         Javalin.create(

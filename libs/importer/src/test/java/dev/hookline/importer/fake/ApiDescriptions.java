@@ -1,4 +1,4 @@
-package dev.hookline.importer.standin;
+package dev.hookline.importer.fake;
 
 import static dev.hookline.importer.api.ApiFields.text;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /**
  * Compares requests and responses with GitHub's OpenAPI description and its GraphQL schema. The
- * stand-in may leave fields of a REST response out. It may not have a path, parameter, status,
+ * fake server may leave fields of a REST response out. It may not have a path, parameter, status,
  * field or type that GitHub does not have.
  */
 public final class ApiDescriptions {
@@ -61,14 +61,15 @@ public final class ApiDescriptions {
 
   private static JsonNode read() {
     try {
-      return ApiStandIn.JSON.readTree(OPENAPI.fetch().resolve(OPENAPI.path()).toFile());
+      return FakeApiServer.JSON.readTree(OPENAPI.fetch().resolve(OPENAPI.path()).toFile());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
   /** Returns the violations of the GraphQL schema, or an empty string. */
-  public static String graphQlViolations(List<ApiStandIn.Exchange> exchanges) throws IOException {
+  public static String graphQlViolations(List<FakeApiServer.Exchange> exchanges)
+      throws IOException {
     var queries =
         exchanges.stream().filter(exchange -> exchange.route().endsWith("/graphql")).toList();
     assertThat(queries).isNotEmpty();
@@ -84,12 +85,12 @@ public final class ApiDescriptions {
                 SCHEMA.fetch().resolve(SCHEMA.path()).toString())
             .redirectErrorStream(true)
             .start();
-    ApiStandIn.JSON.writeValue(node.getOutputStream(), queries);
+    FakeApiServer.JSON.writeValue(node.getOutputStream(), queries);
     return new String(node.getInputStream().readAllBytes(), UTF_8);
   }
 
   /** Returns the violations of the OpenAPI description. */
-  public static List<String> restViolations(List<ApiStandIn.Exchange> exchanges) {
+  public static List<String> restViolations(List<FakeApiServer.Exchange> exchanges) {
     return exchanges.stream()
         .filter(exchange -> !exchange.route().matches("\\w+ /(graphql|rest/.*)"))
         .flatMap(ApiDescriptions::violations)
@@ -97,7 +98,7 @@ public final class ApiDescriptions {
         .toList();
   }
 
-  private static Stream<String> violations(ApiStandIn.Exchange exchange) {
+  private static Stream<String> violations(FakeApiServer.Exchange exchange) {
     String[] route = exchange.route().split(" ", 2);
     JsonNode operation = REST.path("paths").path(route[1]).path(route[0].toLowerCase(Locale.ROOT));
     List<String> parameters =

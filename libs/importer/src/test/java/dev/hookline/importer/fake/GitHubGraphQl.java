@@ -1,4 +1,4 @@
-package dev.hookline.importer.standin;
+package dev.hookline.importer.fake;
 
 import static dev.hookline.importer.Payloads.object;
 import static dev.hookline.importer.api.ApiFields.copy;
@@ -34,17 +34,17 @@ public final class GitHubGraphQl {
   /** A query for more pull requests is too slow. */
   public volatile int maxPageSize = 100;
 
-  private final ApiStandIn server;
+  private final FakeApiServer server;
 
-  GitHubGraphQl(ApiStandIn server) {
+  GitHubGraphQl(FakeApiServer server) {
     this.server = server;
   }
 
-  void register(ApiStandIn.Routes routes) {
+  void register(FakeApiServer.Routes routes) {
     routes.add(
         "POST /graphql",
         request -> {
-          JsonNode variables = ApiStandIn.json(request.bodyAsBytes()).get("variables");
+          JsonNode variables = FakeApiServer.json(request.bodyAsBytes()).get("variables");
           if (variables.has("ids")) {
             return object(
                 "data",

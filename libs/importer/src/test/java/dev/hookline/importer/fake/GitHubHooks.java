@@ -1,4 +1,4 @@
-package dev.hookline.importer.standin;
+package dev.hookline.importer.fake;
 
 import static dev.hookline.importer.Payloads.object;
 import static dev.hookline.importer.api.ApiFields.time;
@@ -31,11 +31,11 @@ public final class GitHubHooks {
   /** The redeliveries that were requested. The test makes them. */
   public final Queue<Webhook> requested = new ConcurrentLinkedQueue<>();
 
-  private final ApiStandIn server;
+  private final FakeApiServer server;
   private final List<JsonNode> attempts = new CopyOnWriteArrayList<>();
   private final List<Webhook> webhooks = new CopyOnWriteArrayList<>();
 
-  GitHubHooks(ApiStandIn server) {
+  GitHubHooks(FakeApiServer server) {
     this.server = server;
   }
 
@@ -58,7 +58,7 @@ public final class GitHubHooks {
     webhooks.add(webhook);
   }
 
-  void register(ApiStandIn.Routes routes) {
+  void register(FakeApiServer.Routes routes) {
     routes.add("GET /app/hook/config", request -> config(OF_APP));
     for (String list : List.of(OF_ORGANISATION, OF_REPOSITORY)) {
       routes.add(
@@ -93,7 +93,7 @@ public final class GitHubHooks {
       routes.add(
           "GET " + hook + "/deliveries/{delivery_id}",
           request ->
-              object("request", object("payload", ApiStandIn.json(webhook(request).body()))));
+              object("request", object("payload", FakeApiServer.json(webhook(request).body()))));
       routes.add(
           "POST " + hook + "/deliveries/{delivery_id}/attempts",
           request -> {

@@ -1,4 +1,4 @@
-package dev.hookline.importer.standin;
+package dev.hookline.importer.fake;
 
 import static dev.hookline.importer.Payloads.object;
 import static dev.hookline.importer.api.ApiFields.copy;
@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers in the stand-in's place, from lists that a test gives. Set it as {@link
- * ApiStandIn#fault}. The files in resources/cases show the lists of a repository.
+ * Answers in the fake server's place, from lists that a test gives. Set it as {@link
+ * FakeApiServer#fault}. The files in resources/cases show the lists of a repository.
  */
 public final class RecordedApi implements Predicate<Context> {
   /** GitHub has one budget for REST requests, and another for GraphQL's points. */
@@ -26,17 +26,18 @@ public final class RecordedApi implements Predicate<Context> {
 
   public final AtomicInteger graphQlPoints = new AtomicInteger();
 
-  private final ApiStandIn server;
+  private final FakeApiServer server;
   private final JsonNode world;
   private final Function<String, JsonNode> repositories;
 
   /** Serves a world that has all its lists. */
-  public RecordedApi(ApiStandIn server, JsonNode world) {
+  public RecordedApi(FakeApiServer server, JsonNode world) {
     this(server, world, name -> world.path("repos").path(name));
   }
 
   /** Serves a world whose repositories have only their ids. The function gives their lists. */
-  public RecordedApi(ApiStandIn server, JsonNode world, Function<String, JsonNode> repositories) {
+  public RecordedApi(
+      FakeApiServer server, JsonNode world, Function<String, JsonNode> repositories) {
     this.server = server;
     this.world = world;
     this.repositories = repositories;
@@ -55,7 +56,7 @@ public final class RecordedApi implements Predicate<Context> {
   private JsonNode respond(Context request) {
     String path = request.path();
     if (path.equals("/graphql")) {
-      return graphQl(ApiStandIn.json(request.bodyAsBytes()));
+      return graphQl(FakeApiServer.json(request.bodyAsBytes()));
     }
     restRequests.incrementAndGet();
     if (path.startsWith("/rest/")) {
@@ -71,7 +72,7 @@ public final class RecordedApi implements Predicate<Context> {
       return server.page(
           request, world.get("repos").propertyStream().map(one -> about(one.getKey())));
     }
-    return path.matches("/orgs/[^/]+") ? object() : ApiStandIn.JSON.createArrayNode();
+    return path.matches("/orgs/[^/]+") ? object() : FakeApiServer.JSON.createArrayNode();
   }
 
   private JsonNode about(String name) {

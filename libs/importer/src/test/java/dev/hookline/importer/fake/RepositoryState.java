@@ -1,4 +1,4 @@
-package dev.hookline.importer.standin;
+package dev.hookline.importer.fake;
 
 import static dev.hookline.importer.Payloads.object;
 import static dev.hookline.importer.api.ApiFields.copy;
