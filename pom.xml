@@ -138,6 +138,7 @@
       <dependency><groupId>dev.hookline</groupId><artifactId>providers</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>facts</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>outbox</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>dev.hookline</groupId><artifactId>clickhouse-schema</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>audit</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>importer</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>cli</artifactId><version>${project.version}</version><type>test-jar</type></dependency>

@@ -22,6 +22,7 @@
 
   <dependencies>
     <dependency><groupId>dev.hookline</groupId><artifactId>simulator-commands</artifactId></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>clickhouse-schema</artifactId><scope>test</scope><type>test-jar</type></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>test-support</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>maintenance</artifactId></dependency>
     <dependency><groupId>org.awaitility</groupId><artifactId>awaitility</artifactId><scope>compile</scope></dependency>

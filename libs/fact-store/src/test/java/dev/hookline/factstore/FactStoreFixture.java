@@ -9,17 +9,12 @@ import dev.hookline.model.ModelObject;
 import dev.hookline.model.Origin;
 import dev.hookline.model.Repository;
 import dev.hookline.provider.EventLoader;
-import dev.hookline.schema.MigrationSettings;
-import dev.hookline.schema.Migrator;
+import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
-import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.testsupport.junit.ServersExtension;
-import java.net.URI;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -29,37 +24,19 @@ abstract class FactStoreFixture {
   @RegisterExtension
   static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
-  private static final String DATABASE = "fact_store";
   static final String TITLES = "SELECT title FROM fact_issues FINAL ORDER BY id";
   static final Instant TIME = Instant.parse("2026-01-05T10:00:00Z");
 
   static ClickHouseClient writer;
 
   final List<String> steps = new ArrayList<>();
-  final FactStore store = new FactStore(writer, steps::add);
+  FactStore store;
   long version;
-
-  @BeforeAll
-  static void migrate() {
-    EmbeddedClickHouse server = STACK.clickHouse();
-    URI url = URI.create(server.httpUrl());
-    MigrationSettings settings =
-        MigrationSettings.of(url, server.user(), server.password(), server.analystPassword());
-    new Migrator(settings.withDatabase(DATABASE)).migrate();
-    writer =
-        new ClickHouseClient(url, EmbeddedClickHouse.WRITER, server.writerPassword(), DATABASE);
-  }
-
-  @AfterAll
-  static void drop() {
-    run("DROP DATABASE " + DATABASE);
-  }
 
   @BeforeEach
   void start() {
-    run("SELECT name FROM system.tables WHERE database = currentDatabase() AND total_rows > 0"
-            + " AND endsWith(engine, 'MergeTree') AND name <> 'schema_migrations'")
-        .forEach(table -> run("TRUNCATE TABLE " + table));
+    writer = MigratedDatabase.empty(STACK.clickHouse()).writer();
+    store = new FactStore(writer, steps::add);
     insert(repository("acme/shop"), issue(1, 7, "first"));
     store.update();
     assertThat(run(TITLES)).containsExactly("first");

@@ -21,7 +21,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -75,12 +74,7 @@ class BrokenPayloadsIT {
 
   @BeforeAll
   static void migrate() {
-    database = new EventDatabase(STACK.clickHouse(), "broken");
-  }
-
-  @AfterAll
-  static void drop() {
-    database.drop();
+    database = new EventDatabase(STACK.clickHouse());
   }
 
   @Test

@@ -7,8 +7,7 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.factstore.FactStore;
 import dev.hookline.provider.EventLoader;
 import dev.hookline.provider.NormalizedEvent;
-import dev.hookline.schema.MigrationSettings;
-import dev.hookline.schema.Migrator;
+import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -28,18 +27,10 @@ public final class EventDatabase {
   private final EmbeddedClickHouse server;
   private final String name;
 
-  /** Creates the database and migrates it. */
-  public EventDatabase(EmbeddedClickHouse server, String name) {
+  /** Starts with an empty database. */
+  public EventDatabase(EmbeddedClickHouse server) {
     this.server = server;
-    this.name = name;
-    new Migrator(
-            MigrationSettings.of(
-                    URI.create(server.httpUrl()),
-                    EmbeddedClickHouse.WRITER,
-                    server.writerPassword(),
-                    server.analystPassword())
-                .withDatabase(name))
-        .migrate();
+    this.name = MigratedDatabase.empty(server).name();
   }
 
   /** Inserts events and their objects, as one block for each table. */
@@ -62,11 +53,6 @@ public final class EventDatabase {
             EmbeddedClickHouse.WRITER,
             server.writerPassword(),
             name));
-  }
-
-  /** Drops the database. */
-  public void drop() {
-    run("DROP DATABASE " + name);
   }
 
   /** Runs a statement and returns its lines, with blanks between the columns and - for NULL. */

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -40,7 +39,7 @@ class MetricsOfHistoriesIT {
 
   @BeforeAll
   static void insertAll() {
-    database = new EventDatabase(STACK.clickHouse(), "histories");
+    database = new EventDatabase(STACK.clickHouse());
     List<NormalizedEvent> events = new ArrayList<>();
     List<String> catalogs = new ArrayList<>();
     for (GoldenHistory history : HISTORIES.values()) {
@@ -64,11 +63,6 @@ class MetricsOfHistoriesIT {
     }
     database.insert("catalogs", catalogs);
     database.updateFacts();
-  }
-
-  @AfterAll
-  static void drop() {
-    database.drop();
   }
 
   @TestFactory

@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.assertj.core.data.Offset;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -55,7 +54,7 @@ class PanelsOfHistoryIT {
 
   @BeforeAll
   static void insertHistory() {
-    database = new EventDatabase(STACK.clickHouse(), "panels");
+    database = new EventDatabase(STACK.clickHouse());
     database.insert(
         new OrganisationHistory(1, Instant.parse("2026-02-26T12:00:00Z"))
             .span(Duration.ofDays(60))
@@ -66,11 +65,6 @@ class PanelsOfHistoryIT {
             .map(Bodies::event)
             .toList());
     database.updateFacts();
-  }
-
-  @AfterAll
-  static void drop() {
-    database.drop();
   }
 
   @Test
