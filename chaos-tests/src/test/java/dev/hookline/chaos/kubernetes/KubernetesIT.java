@@ -43,8 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The Helm chart on the cluster of KUBECONFIG. It runs only by {@code ./hookline test
- * --kubernetes}; docs/install/kubernetes.md lists what it needs. The logs stay in {@code
- * target/kubernetes}.
+ * --kubernetes}; CONTRIBUTING.md lists what it needs. The logs stay in {@code target/kubernetes}.
  */
 @EnabledIfSystemProperty(
     named = "hookline.kubernetes",
@@ -322,9 +321,7 @@ class KubernetesIT {
 
   private static String variable(String name, String pattern, String meaning) {
     String value = System.getenv().getOrDefault(name, "");
-    assertThat(value)
-        .as("set %s to %s; see docs/install/kubernetes.md", name, meaning)
-        .matches(pattern);
+    assertThat(value).as("set %s to %s; see CONTRIBUTING.md", name, meaning).matches(pattern);
     return value;
   }
 }

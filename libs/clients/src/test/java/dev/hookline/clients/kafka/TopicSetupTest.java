@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The bounds of docs/reference/kafka.md; {@code WebhookLogIT} tests them on a real broker. */
+/** The bounds of docs/install/servers.md; {@code WebhookLogIT} tests them on a real broker. */
 class TopicSetupTest {
 
   private static Map<String, String> corrections(int replicas, String setting, String value) {
