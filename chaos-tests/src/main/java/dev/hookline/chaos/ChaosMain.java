@@ -102,6 +102,9 @@ public final class ChaosMain implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
+    if (mutants) {
+      rejectOptionsOfSchedules();
+    }
     ChaosSettings settings = settings();
     DirectoryLock lock = lock(settings.directory());
     try (lock) {
@@ -113,6 +116,15 @@ public final class ChaosMain implements Callable<Integer> {
       save(report);
       spec.commandLine().getOut().println(json ? report.json() : report.text().stripTrailing());
       return report.exitCode();
+    }
+  }
+
+  private void rejectOptionsOfSchedules() {
+    for (String option : List.of("--schedules", "--minutes", "--faults")) {
+      if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
+        throw HooklineException.error(
+            "--mutants runs no schedule; remove " + option + " or --mutants");
+      }
     }
   }
 

@@ -35,9 +35,11 @@ class ChaosMainTest {
           --minutes=-1             | --minutes must be 1 to 10080; got -1
           --seed=x                 | --seed
           --nonsense               | --nonsense
+          --mutants --schedules=2  | --mutants runs no schedule; remove --schedules
+          --minutes=1 --mutants    | --mutants runs no schedule; remove --minutes
           """)
-  void badArgumentsGetOneClearLine(String argument, String message) {
-    int code = run(argument);
+  void badArgumentsGetOneClearLine(String arguments, String message) {
+    int code = run(arguments.split(" "));
 
     assertThat(code).isEqualTo(2);
     assertThat(err.toString()).startsWith("hookline: ").contains(message).hasLineCount(1);

@@ -28,8 +28,6 @@ public record Schedule(long seed, int brokers, List<Step> steps) {
 
   private static final double P_CONCURRENT = 0.4;
   private static final double P_AWAIT_RECOVERY = 0.6;
-  private static final int MAX_CONCURRENT = 3;
-  private static final double SHORT_FRACTION = 0.2;
   private static final int FIRST_MILLIS = 4_000;
   private static final int GAP_MILLIS = 8_000;
 
@@ -70,25 +68,6 @@ public record Schedule(long seed, int brokers, List<Step> steps) {
     return new Schedule(seed, threeBrokers ? 3 : 1, steps);
   }
 
-  /** Generates one short fault of each kind, in order and up to three at a time, on one broker. */
-  public static Schedule ofEach(long seed, List<FaultKind> kinds) {
-    Random random = new Random(seed);
-    List<FaultKind> remaining = new ArrayList<>(kinds);
-    List<Step> steps = new ArrayList<>();
-    while (!remaining.isEmpty()) {
-      List<FaultKind> together = new ArrayList<>(List.of(remaining.remove(0)));
-      for (FaultKind other : List.copyOf(remaining)) {
-        if (together.size() < MAX_CONCURRENT && together.stream().allMatch(other::canRunWith)) {
-          together.add(other);
-          remaining.remove(other);
-        }
-      }
-      List<Fault> concurrent = together.stream().map(kind -> shortFault(kind, random)).toList();
-      steps.add(new Step(concurrent, false));
-    }
-    return new Schedule(seed, 1, steps);
-  }
-
   /** Returns the faults of all steps. */
   public List<Fault> faults() {
     return steps.stream().flatMap(step -> step.faults().stream()).toList();
@@ -107,11 +86,6 @@ public record Schedule(long seed, int brokers, List<Step> steps) {
     return new Schedule(seed, brokers, remaining);
   }
 
-  private static Fault shortFault(FaultKind kind, Random random) {
-    int choice = random.nextInt(Integer.MAX_VALUE);
-    return new Fault(kind, choice, Duration.ofMillis(FIRST_MILLIS), duration(kind, SHORT_FRACTION));
-  }
-
   private static Fault fault(FaultKind kind, int atMillis, Random random) {
     int choice = random.nextInt(Integer.MAX_VALUE);
     return new Fault(
@@ -119,7 +93,7 @@ public record Schedule(long seed, int brokers, List<Step> steps) {
   }
 
   /** Interpolates between a minimum and a maximum in seconds. */
-  private static Duration duration(FaultKind kind, double fraction) {
+  static Duration duration(FaultKind kind, double fraction) {
     int[] bounds =
         switch (kind) {
           case KILL_TASKMANAGER, KILL_JOBMANAGER -> new int[] {0, 3};

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.hookline.chaos.nemesis.Fault;
 import dev.hookline.chaos.nemesis.FaultKind;
 import dev.hookline.chaos.nemesis.FaultKind.Requirement;
-import dev.hookline.chaos.nemesis.Resource;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
@@ -37,16 +36,11 @@ class ScheduleTest {
   }
 
   @Test
-  void theShortSuitesInsertFaultsHitHoursAndRejects() {
-    List<Fault> faults = Schedule.ofEach(ChaosSuiteIT.SEED, ChaosSuiteIT.kinds()).faults();
-
-    assertThat(faults)
-        .filteredOn(
-            fault ->
-                fault.kind() == FaultKind.CUT_INSERT || fault.kind() == FaultKind.DROP_RESPONSE)
-        .extracting(fault -> fault.choose(4))
-        .as("indexes of hours and rejects in InsertInjector.TABLES")
-        .containsExactlyInAnyOrder(2, 3);
+  void theLongTestsInjectEveryKind() {
+    assertThat(List.of(EveryFaultIT.SCHEDULE, DataLossIT.SCHEDULE, KillLeaderIT.SCHEDULE))
+        .flatExtracting(Schedule::faults)
+        .extracting(Fault::kind)
+        .containsExactlyInAnyOrderElementsOf(ALL);
   }
 
   @Test
@@ -78,26 +72,8 @@ class ScheduleTest {
   }
 
   @Test
-  void ofEachHasEachKindOnce() {
-    List<FaultKind> kinds = ALL.stream().filter(kind -> kind != FaultKind.KILL_LEADER).toList();
-
-    Schedule schedule = Schedule.ofEach(3, kinds);
-
-    assertThat(schedule.faults().stream().map(Fault::kind))
-        .containsExactlyInAnyOrderElementsOf(kinds);
-    assertThat(schedule.steps()).anyMatch(step -> step.faults().size() == 3);
-    for (Step step : schedule.steps()) {
-      Set<Resource> touched = EnumSet.noneOf(Resource.class);
-      for (Fault fault : step.faults()) {
-        assertThat(touched).as("%s", step).doesNotContainAnyElementsOf(fault.kind().resources());
-        touched.addAll(fault.kind().resources());
-      }
-    }
-  }
-
-  @Test
   void withoutRemovesKinds() {
-    Schedule schedule = Schedule.ofEach(3, List.of(FaultKind.FULL_DISK, FaultKind.KILL_REDIS));
+    Schedule schedule = ShortSchedules.inSequence(3, FaultKind.FULL_DISK, FaultKind.KILL_REDIS);
 
     assertThat(schedule.without(Set.of(FaultKind.FULL_DISK)).faults())
         .extracting(Fault::kind)
