@@ -2,11 +2,8 @@ package dev.hookline.bench;
 
 import dev.hookline.bench.analytics.AnalyticsBench;
 import dev.hookline.bench.gateway.GatewayBench;
-import dev.hookline.bench.job.MonthsBench;
 import dev.hookline.bench.job.PipelineBench;
 import dev.hookline.bench.sink.SinkBench;
-import dev.hookline.cli.CliContext;
-import dev.hookline.cli.command.CommandFactory;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import picocli.CommandLine;
@@ -22,7 +19,6 @@ import picocli.CommandLine.Command;
       FreshnessBench.class,
       GatewayBench.class,
       PipelineBench.class,
-      MonthsBench.class,
       SinkBench.class,
       AnalyticsBench.class
     })
@@ -32,16 +28,15 @@ public final class BenchMain {
 
   /** Runs the command and exits. */
   public static void main(String[] arguments) {
-    CommandLine line =
-        new CommandLine(new BenchMain(), new CommandFactory(CliContext.fromSystem()));
-    line.setExecutionExceptionHandler(
+    CommandLine commandLine = new CommandLine(new BenchMain());
+    commandLine.setExecutionExceptionHandler(
         (failure, command, parsed) -> {
           command.getErr().println("hookline bench: " + failure.getMessage());
-          if (!(failure instanceof BenchException || failure instanceof HooklineException)) {
+          if (!(failure instanceof HooklineException)) {
             failure.printStackTrace(command.getErr());
           }
           return ExitCode.ERROR;
         });
-    System.exit(line.execute(arguments));
+    System.exit(commandLine.execute(arguments));
   }
 }

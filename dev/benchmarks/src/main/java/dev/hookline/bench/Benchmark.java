@@ -1,18 +1,22 @@
 package dev.hookline.bench;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hookline.cli.CliContext;
 import dev.hookline.clients.ExitCode;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.FileTree;
 import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.standalone.supervisor.Supervisor;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
-import org.awaitility.Awaitility;
-import org.awaitility.core.ConditionFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -68,16 +72,37 @@ public abstract class Benchmark implements Callable<Integer> {
   /** Validates the lower bound of an option. */
   protected static void requireAtLeast(String option, long value, long min) {
     if (value < min) {
-      throw new BenchException(option + " must be at least " + min + "; got " + value);
+      throw HooklineException.error(option + " must be at least " + min + "; got " + value);
     }
   }
 
-  /** Returns a wait that polls in the calling thread, and ignores other threads' exceptions. */
-  public static ConditionFactory poll(String what, Duration interval, Duration timeout) {
-    return Awaitility.await(what)
-        .atMost(timeout)
-        .pollInterval(interval)
-        .pollInSameThread()
-        .dontCatchUncaughtExceptions();
+  /** Starts the whole product, as {@code hookline up} does. */
+  protected static Supervisor startStack(DataDirectory directory) {
+    CliContext context =
+        new CliContext(System.getenv(), ROOT, DIST, directory.root(), System.err, System.err)
+            .withDefault("HOOKLINE_WORKER_HEAP", "1g"); // the goal, and the heap in a container
+    Supervisor stack =
+        Supervisor.start(context, ROOT.resolve("conf/demo.yaml"), context.terminal(false));
+    Optional<String> jobFailure = stack.jobFailure();
+    if (jobFailure.isPresent()) {
+      stack.close();
+      throw HooklineException.error("the job does not run: " + jobFailure.get());
+    }
+    return stack;
+  }
+
+  /** Runs a query whose result is one integer. */
+  public static long queryLong(ClickHouseClient clickHouse, Sql query) {
+    return Long.parseLong(clickHouse.text(query, "TSV").strip());
+  }
+
+  /** Returns the seconds since a {@link System#nanoTime}. */
+  public static double secondsSince(long startNanos) {
+    return (System.nanoTime() - startNanos) / 1e9;
+  }
+
+  /** Returns the value that {@code percent} of the values are below. There must be a value. */
+  public static double percentile(Collection<Double> values, int percent) {
+    return values.stream().sorted().toList().get(values.size() * percent / 100);
   }
 }

@@ -33,7 +33,7 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /** Deliveries with GitHub's published example bodies, moved to yesterday. Each is a new event. */
 public final class Deliveries {
-  private static final int NEAREST = 16;
+  private static final int NEAREST_EXAMPLES = 16;
   private final List<Body> bodies;
 
   /** One of the examples. */
@@ -48,7 +48,7 @@ public final class Deliveries {
     return new Deliveries(
         examples().stream()
             .sorted(Comparator.comparingInt(body -> Math.abs(body.bytes.length - bytes)))
-            .limit(NEAREST)
+            .limit(NEAREST_EXAMPLES)
             .toList());
   }
 
@@ -93,31 +93,17 @@ public final class Deliveries {
     return bodies.stream().mapToInt(body -> body.bytes.length).average().orElseThrow();
   }
 
-  /** Returns a random delivery id, without the cost of a secure generator. */
-  public static String newId() {
-    return new UUID(ThreadLocalRandom.current().nextLong(), ThreadLocalRandom.current().nextLong())
-        .toString();
-  }
-
   /** Returns a record as the gateway writes it. The number selects its body. */
   public ProducerRecord<byte[], byte[]> record(int number) {
-    return record("acme", bodies.get(number % bodies.size()));
-  }
-
-  /** Returns a record of an organisation, with the times of its body moved to a day. */
-  public ProducerRecord<byte[], byte[]> record(int number, String org, LocalDate day) {
     Body body = bodies.get(number % bodies.size());
-    Instant time = day.atStartOfDay(ZoneOffset.UTC).toInstant();
-    return record(org, movedTo(time, body.eventType, new String(body.bytes, UTF_8)));
-  }
-
-  private static ProducerRecord<byte[], byte[]> record(String org, Body body) {
-    String id = newId();
+    // UUID.randomUUID would add the cost of a secure generator to the baseline.
+    Random random = ThreadLocalRandom.current();
+    String id = new UUID(random.nextLong(), random.nextLong()).toString();
     return KafkaEventPublisher.kafkaRecord(
         new WebhookRecord(
-            new EventIdentity(org, "github", id),
-            "1",
-            id,
+            new EventIdentity(WebhookSender.ORG, "github", id),
+            /* hookId= */ "1",
+            /* deliveryId= */ id,
             body.eventType,
             ContentType.JSON,
             Instant.now().truncatedTo(ChronoUnit.MILLIS),

@@ -1,38 +1,26 @@
 package dev.hookline.bench.analytics;
 
-import static dev.hookline.bench.BenchDatabase.queryLong;
-import static dev.hookline.bench.analytics.GeneratedHistory.END;
 import static dev.hookline.bench.analytics.GeneratedHistory.ORG;
-import static dev.hookline.bench.analytics.GeneratedHistory.SPAN;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.hookline.bench.BenchException;
 import dev.hookline.bench.Benchmark;
 import dev.hookline.bench.CpuTimes;
+import dev.hookline.bench.GcLog;
+import dev.hookline.bench.WebhookSender;
 import dev.hookline.bench.sink.BareInserter;
-import dev.hookline.cli.CliContext;
 import dev.hookline.cli.installation.Installation;
+import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.clients.gateway.WebhookClient;
-import dev.hookline.provider.github.GitHubProvider;
-import dev.hookline.reports.panel.PanelFilter;
-import dev.hookline.reports.panel.PanelReader;
-import dev.hookline.reports.panel.PeopleVisibility;
-import dev.hookline.reports.search.Search;
-import dev.hookline.schema.Panel;
-import dev.hookline.schema.Panels;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.simulator.traffic.Polling;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.ManagedService;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.standalone.supervisor.Supervisor;
 import java.io.IOException;
 import java.time.Duration;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -46,16 +34,31 @@ import picocli.CommandLine.Option;
     })
 public final class AnalyticsBench extends Benchmark {
   private static final int SERVICES = 50;
-  private static final int READ_RUNS = 5;
-  private static final int READ_GOAL_MILLIS = 150;
+
   private static final int DEPLOYMENTS = 11;
 
-  /** As many as an average repository of the history has at the default size. */
+  /** The size of an average repository of the default history. */
   private static final int SMALL_PULL_REQUESTS = 750;
 
   private static final Duration IDLE_TIME = Duration.ofSeconds(20);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
   private static final Duration TIMEOUT = Duration.ofMinutes(15);
+
+  private static final Sql INSERT_CATALOG =
+      Sql.of(
+          "INSERT INTO catalogs (org, document, version) SELECT {org:String}, {document:String}, 1");
+  private static final Sql FACTS_NEWER_THAN =
+      Sql.of(
+          "SELECT count() FROM fact_progress WHERE toUnixTimestamp64Micro(current_at) > {micros:Int64}");
+  private static final Sql FAILED_SCOPES =
+      Sql.of("SELECT count() FROM fact_scopes FINAL WHERE state = 'failed'");
+  private static final Sql SCOPE_WRITTEN_SINCE =
+      Sql.of(
+          """
+          SELECT count() FROM fact_scopes FINAL
+          WHERE scope = {scope:String} AND state = 'written' AND version > {micros:UInt64}""");
+  private static final Sql DEPLOYED_CHANGES =
+      Sql.of("SELECT count(deployed_at) FROM v_changes WHERE repo_id = {repository:UInt64}");
 
   @Option(names = "--events", paramLabel = "N", description = "Approximate number of events.")
   private long events = 10_500_000;
@@ -63,7 +66,7 @@ public final class AnalyticsBench extends Benchmark {
   @Option(names = "--monorepo", paramLabel = "N", description = "Pull requests of the monorepo.")
   private long monorepoSize = 100_000;
 
-  private final TrunkRepository small = new TrunkRepository("small", 1, 1);
+  private final TrunkRepository smallRepository = new TrunkRepository("small", 1, 1);
   private final TrunkRepository monorepo = new TrunkRepository("monorepo", 2, SERVICES);
   private ClickHouseClient writer;
   private ClickHouseClient analyst;
@@ -73,29 +76,24 @@ public final class AnalyticsBench extends Benchmark {
   protected void measure(DataDirectory directory) throws IOException, InterruptedException {
     requireAtLeast("--events", events, 10_000);
     requireAtLeast("--monorepo", monorepoSize, 2);
-    CliContext context =
-        new CliContext(System.getenv(), ROOT, DIST, directory.root(), System.err, System.err)
-            .withDefault("HOOKLINE_WORKER_HEAP", "1g"); // the goal, and the heap in a container
-    try (Supervisor stack =
-        Supervisor.start(context, ROOT.resolve("conf/demo.yaml"), context.terminal(false))) {
-      if (stack.jobFailure().isPresent()) {
-        throw new BenchException("the job does not run: " + stack.jobFailure().get());
-      }
+    try (Supervisor stack = startStack(directory)) {
       Installation installation = stack.installation();
       writer = installation.requireWriter();
       analyst = installation.analyst();
       worker =
-          stack.processes().stream().filter(p -> p.name().equals("worker")).findAny().orElseThrow();
-      String secret = installation.webhookSecret(ORG, GitHubProvider.NAME, context.environment());
+          stack.processes().stream()
+              .filter(process -> process.name().equals("worker"))
+              .findAny()
+              .orElseThrow();
       DeploymentProbe probe =
-          new DeploymentProbe(small, new WebhookClient(installation.gateway()), secret, analyst);
+          new DeploymentProbe(smallRepository, new WebhookSender(installation), analyst);
 
       worker.pause();
       load((EmbeddedClickHouse) stack.clickHouse());
       measureAllFacts();
-      measurePanels();
-      measureSearch();
-      measureTracePages();
+      progress("reading the panels, the search and the pages");
+      awaitMerges();
+      new ReadTimes(analyst, report).measure();
       measureFreshness(probe);
       measureIdle(stack.clickHouse().pid());
       measureMonorepo(probe, GcLog.start(worker.pid(), directory.log("worker-gc")));
@@ -109,89 +107,29 @@ public final class AnalyticsBench extends Benchmark {
       new GeneratedHistory(writer).load(events, inserter);
     }
     try (ObjectInserter objects = new ObjectInserter(writer, "")) {
-      small.shipUpTo(SMALL_PULL_REQUESTS, SMALL_PULL_REQUESTS, objects);
+      smallRepository.shipUpTo(SMALL_PULL_REQUESTS, SMALL_PULL_REQUESTS, objects);
       // A new repository or catalog changes all scopes, so both must be known from the start.
       monorepo.shipUpTo(1, monorepoSize, objects);
     }
-    writer.text(
-        "INSERT INTO catalogs (org, document, version) SELECT '%s', '%s', 1"
-            .formatted(ORG, monorepo.catalog()),
-        "TSV");
+    writer.execute(INSERT_CATALOG.bind("org", ORG).bind("document", monorepo.catalog()));
     awaitMerges();
-    report.add("events", (double) queryLong(writer, "SELECT count() FROM normalized_events"));
+    report.add("events", (double) countRows(writer, "normalized_events"));
   }
 
-  /** Kills the paused worker. The time includes its restart by the stack. */
+  /** Kills the paused worker. The time includes the worker's restart. */
   private void measureAllFacts() {
     progress("computing all facts");
-    long loaded = clickHouseMicros();
+    long loadedMicros = clickHouseMicros();
     long start = System.nanoTime();
     worker.kill();
-    await(
-        "all facts",
-        "SELECT count() FROM fact_progress WHERE toUnixTimestamp64Micro(current_at) > " + loaded);
+    await("all facts", FACTS_NEWER_THAN.bind("micros", loadedMicros));
     report.atMost("all facts from nothing, s", secondsSince(start), 120);
-    if (queryLong(writer, "SELECT count() FROM fact_scopes FINAL WHERE state = 'failed'") > 0) {
-      throw new BenchException("some facts cannot be computed; see " + worker.log());
+    if (queryLong(writer, FAILED_SCOPES) > 0) {
+      throw HooklineException.error("some facts cannot be computed; see " + worker.log());
     }
     for (String view : List.of("v_pull_requests", "v_deployments", "v_workflow_runs")) {
-      report.add("rows of " + view, (double) queryLong(analyst, "SELECT count() FROM " + view));
+      report.add("rows of " + view, (double) countRows(analyst, view));
     }
-  }
-
-  /** Reads each panel over the whole history, with the client of the web page. */
-  private void measurePanels() {
-    progress("reading the panels");
-    awaitMerges();
-    PanelFilter filter =
-        new PanelFilter(ORG, "", 0, "", END.minus(SPAN), END, "week", ZoneId.of("UTC"));
-    PanelReader reader = new PanelReader(analyst, PeopleVisibility.HIDDEN);
-    for (Panel panel : Panels.all().values()) {
-      measureRead("panel " + panel.name(), () -> reader.panel(panel, filter));
-    }
-  }
-
-  /** Searches for a deployed pull request in each way, and for what most titles have. */
-  private void measureSearch() {
-    progress("searching");
-    JsonNode change =
-        analyst
-            .query(
-                "SELECT issue_keys, repo_name, number, sha, title FROM v_changes WHERE is_live AND number > 0"
-                    + " AND notEmpty(issue_keys) AND sha <> '' ORDER BY merged_at DESC, change_key LIMIT 1",
-                Map.of())
-            .at("/data/0");
-    if (change.isMissingNode()) {
-      throw new BenchException("no live pull request names an issue; raise --events");
-    }
-    Map<String, String> searches = new LinkedHashMap<>();
-    searches.put("an issue key", change.at("/issue_keys/0").asText());
-    searches.put("a pull request", change.get("repo_name").asText() + "#" + change.get("number"));
-    searches.put("a commit", change.get("sha").asText().substring(0, 7));
-    searches.put("a title", change.get("title").asText());
-    searches.put("a frequent letter", "e");
-    searches.forEach((kind, text) -> measureRead("search for " + kind, () -> search(text)));
-  }
-
-  private void search(String text) {
-    if (Search.find(analyst, ORG, text, ZoneId.of("UTC"), END).changes().isEmpty()) {
-      throw new BenchException("the search for '" + text + "' finds no change");
-    }
-  }
-
-  private void measureTracePages() {
-    progress("reading the pages of a change, a deployment and an incident");
-    TraceCalls.of(analyst).forEach((page, call) -> measureRead("page of one " + page, call));
-  }
-
-  private void measureRead(String name, Runnable read) {
-    List<Double> seconds = new ArrayList<>();
-    while (seconds.size() < READ_RUNS) {
-      long start = System.nanoTime();
-      read.run();
-      seconds.add(secondsSince(start));
-    }
-    report.atMost(name + ", median ms", median(seconds) * 1e3, READ_GOAL_MILLIS);
   }
 
   private void measureFreshness(DeploymentProbe probe) throws InterruptedException {
@@ -201,7 +139,7 @@ public final class AnalyticsBench extends Benchmark {
     while (seconds.size() < DEPLOYMENTS) {
       seconds.add(probe.measure());
     }
-    report.atMost("from a deployment's 2xx to v_changes, median, s", median(seconds), 3);
+    report.atMost("from a deployment's 2xx to v_changes, median, s", percentile(seconds, 50), 3);
     report.add("from a deployment's 2xx to v_changes, slowest, s", Collections.max(seconds));
   }
 
@@ -209,18 +147,20 @@ public final class AnalyticsBench extends Benchmark {
     progress("waiting without events");
     awaitMerges();
     long start = System.nanoTime();
-    long workerBefore = CpuTimes.nanos(worker.pid());
-    long clickHouseBefore = CpuTimes.nanos(clickHousePid);
+    long workerStartNanos = CpuTimes.nanos(worker.pid());
+    long clickHouseStartNanos = CpuTimes.nanos(clickHousePid);
     Thread.sleep(IDLE_TIME.toMillis());
     double onePercent = (System.nanoTime() - start) / 100.0;
-    double ofWorker = (CpuTimes.nanos(worker.pid()) - workerBefore) / onePercent;
-    double ofClickHouse = (CpuTimes.nanos(clickHousePid) - clickHouseBefore) / onePercent;
-    report.add("without events: CPU of the worker, % of a core", ofWorker);
-    report.add("without events: CPU of ClickHouse, % of a core", ofClickHouse);
-    report.atMost("without events: CPU of both, % of a core", ofWorker + ofClickHouse, 5);
+    double workerPercent = (CpuTimes.nanos(worker.pid()) - workerStartNanos) / onePercent;
+    double clickHousePercent = (CpuTimes.nanos(clickHousePid) - clickHouseStartNanos) / onePercent;
+    report.add("without events: CPU of the worker, % of a core", workerPercent);
+    report.add("without events: CPU of ClickHouse, % of a core", clickHousePercent);
+    report.atMost("without events: CPU of both, % of a core", workerPercent + clickHousePercent, 5);
   }
 
-  /** Lets the worker find the whole monorepo at once, and deploys the small one meanwhile. */
+  /**
+   * Lets the worker find the whole monorepo at once, and deploys the small repository meanwhile.
+   */
   private void measureMonorepo(DeploymentProbe probe, GcLog gcLog)
       throws IOException, InterruptedException {
     progress("loading the monorepo");
@@ -231,12 +171,13 @@ public final class AnalyticsBench extends Benchmark {
     }
     awaitMerges();
     progress("computing the monorepo");
-    String written =
-        "SELECT count() FROM fact_scopes FINAL WHERE scope = 'delivery/github:%d' AND state = 'written' AND version > %d"
-            .formatted(monorepo.id(), clickHouseMicros());
+    Sql written =
+        SCOPE_WRITTEN_SINCE
+            .bind("scope", "delivery/github:" + monorepo.id())
+            .bind("micros", clickHouseMicros());
     long start = System.nanoTime();
     worker.resume();
-    CompletableFuture<Double> took =
+    CompletableFuture<Double> monorepoSeconds =
         CompletableFuture.supplyAsync(
             () -> {
               await("the facts of the monorepo", written);
@@ -247,39 +188,38 @@ public final class AnalyticsBench extends Benchmark {
     do {
       seconds.add(probe.measure());
       if (!worker.isAlive() || worker.pid() != pid) {
-        throw new BenchException("the worker died of the monorepo; see " + worker.log());
+        throw HooklineException.error("the worker died of the monorepo; see " + worker.log());
       }
-    } while (!took.isDone());
-    report.atMost("monorepo: all its facts, s", took.join(), 15);
+    } while (!monorepoSeconds.isDone());
+    report.atMost("monorepo: all its facts, s", monorepoSeconds.join(), 15);
     gcLog
         .peakMebibytes()
         .ifPresent(heap -> report.atMost("monorepo: worker's heap, MiB", (double) heap, 1024));
-    report.atMost("monorepo: a small repository meanwhile, median, s", median(seconds), 3);
+    report.atMost("monorepo: a small repository meanwhile, median, s", percentile(seconds, 50), 3);
     report.add("monorepo: a small repository meanwhile, slowest, s", Collections.max(seconds));
-    String deployed = "SELECT count(deployed_at) FROM v_changes WHERE repo_id = " + monorepo.id();
+    Sql deployed = DEPLOYED_CHANGES.bind("repository", monorepo.id());
     report.atLeast(
         "monorepo: deployed changes", (double) queryLong(analyst, deployed), (double) monorepoSize);
   }
 
   private void awaitMerges() {
-    poll("the end of merges", POLL_INTERVAL, TIMEOUT)
+    Polling.await("the end of merges", TIMEOUT)
+        .pollInterval(POLL_INTERVAL)
         .during(Duration.ofSeconds(1))
-        .until(() -> queryLong(writer, "SELECT count() FROM system.merges") == 0);
+        .until(() -> queryLong(writer, Sql.of("SELECT count() FROM system.merges")) == 0);
   }
 
-  private void await(String what, String countQuery) {
-    poll(what, POLL_INTERVAL, TIMEOUT).until(() -> queryLong(writer, countQuery) > 0);
+  private void await(String what, Sql countQuery) {
+    Polling.await(what, TIMEOUT)
+        .pollInterval(POLL_INTERVAL)
+        .until(() -> queryLong(writer, countQuery) > 0);
+  }
+
+  private static long countRows(ClickHouseClient client, String table) {
+    return queryLong(client, Sql.of("SELECT count() FROM {table:Identifier}").bind("table", table));
   }
 
   private long clickHouseMicros() {
-    return queryLong(writer, "SELECT toUnixTimestamp64Micro(now64(6))");
-  }
-
-  private static double secondsSince(long startNanos) {
-    return (System.nanoTime() - startNanos) / 1e9;
-  }
-
-  private static double median(List<Double> values) {
-    return values.stream().sorted().toList().get(values.size() / 2);
+    return queryLong(writer, Sql.of("SELECT toUnixTimestamp64Micro(now64(6))"));
   }
 }

@@ -1,8 +1,10 @@
 package dev.hookline.bench.analytics;
 
+import dev.hookline.bench.WebhookSender;
 import dev.hookline.bench.rows.Blocks;
 import dev.hookline.bench.sink.BareInserter;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.jobs.rows.EventRows;
 import dev.hookline.model.ObjectTypes;
 import dev.hookline.simulator.organisation.OrganisationHistory;
@@ -22,7 +24,7 @@ import java.util.StringJoiner;
  */
 final class GeneratedHistory {
 
-  static final String ORG = "acme";
+  static final String ORG = WebhookSender.ORG;
   static final Duration SPAN = Duration.ofDays(730);
 
   /** A fixed end gives the same events in each run. */
@@ -35,9 +37,9 @@ final class GeneratedHistory {
   /** With 6 jobs in a build, 10 million events have about 150,000 pull requests. */
   private static final int JOBS_PER_BUILD = 6;
 
-  private static final String SEED = "seed_";
+  private static final String SEED_PREFIX = "seed_";
   private static final BlockLimits BLOCK_LIMITS = BlockLimits.of(10_000, 32_000_000);
-  private static final Set<String> NAMES =
+  private static final Set<String> NAME_COLUMNS =
       Set.of(
           "event_id",
           "delivery_id",
@@ -46,8 +48,14 @@ final class GeneratedHistory {
           "named_deployment",
           "repo_name",
           "team");
-  private static final String ACCOUNT =
+  private static final String ACCOUNT_COLUMNS =
       "(account|actor|assignee|author|person|pusher|reviewer)_id|.*login|author";
+
+  private static final Sql COLUMNS =
+      Sql.of(
+          """
+          SELECT name, type FROM system.columns
+          WHERE database = currentDatabase() AND table = {table:String} ORDER BY position""");
 
   private final ClickHouseClient writer;
 
@@ -58,10 +66,10 @@ final class GeneratedHistory {
   void load(long approximateEvents, BareInserter events) throws IOException, InterruptedException {
     List<String> tables = new ArrayList<>(List.of(EventRows.TABLE));
     ObjectTypes.all().forEach(type -> tables.add(type.table()));
-    tables.forEach(table -> run("CREATE TABLE %s%2$s AS %2$s".formatted(SEED, table)));
+    tables.forEach(table -> run("CREATE TABLE %s%2$s AS %2$s".formatted(SEED_PREFIX, table)));
     insertSeed(Math.max(1, approximateEvents / COPIES), events);
     tables.forEach(this::copy);
-    tables.forEach(table -> run("DROP TABLE " + SEED + table + " SYNC"));
+    tables.forEach(table -> run("DROP TABLE " + SEED_PREFIX + table + " SYNC"));
   }
 
   private void insertSeed(long count, BareInserter events)
@@ -71,10 +79,10 @@ final class GeneratedHistory {
             .span(SPAN)
             .size(SEED_PEOPLE, SEED_REPOSITORIES)
             .events(count, JOBS_PER_BUILD);
-    try (ObjectInserter objects = new ObjectInserter(writer, SEED)) {
+    try (ObjectInserter objects = new ObjectInserter(writer, SEED_PREFIX)) {
       Blocks blocks = new Blocks(history.webhooks().map(objects::add), BLOCK_LIMITS);
       for (SealedBlock block = blocks.next(); block != null; block = blocks.next()) {
-        events.insert(SEED + EventRows.TABLE, block.token().toString(), block.frame());
+        events.insert(SEED_PREFIX + EventRows.TABLE, block.token().toString(), block.frame());
       }
     }
   }
@@ -82,27 +90,28 @@ final class GeneratedHistory {
   private void copy(String table) {
     StringJoiner values = new StringJoiner(", ");
     writer.rows(
-        "SELECT name, type FROM system.columns WHERE database = currentDatabase() AND table = '%s' ORDER BY position"
-            .formatted(table),
-        column -> values.add(inCopy(table, column.get(0).asText(), column.get(1).asText())));
-    run(
+        COLUMNS.bind("table", table),
+        column -> values.add(valueInCopy(table, column.get(0).asText(), column.get(1).asText())));
+    String insert =
         """
         INSERT INTO %2$s
         WITH concat('X', toString(copy)) AS suffix,
             (SELECT groupArrayArray([account_id, login]) FROM %1$saccounts FINAL WHERE kind = 'bot') AS bots
-        SELECT %3$s FROM %1$s%2$s FINAL ARRAY JOIN range(%4$d) AS copy
+        SELECT %3$s FROM %1$s%2$s FINAL ARRAY JOIN range({copies:UInt8}) AS copy
         SETTINGS max_block_size = 2000, min_insert_block_size_rows = 400000, max_threads = 1"""
-            .formatted(SEED, table, values, COPIES));
+            .formatted(SEED_PREFIX, table, values);
+    writer.execute(Sql.of(insert).bind("copies", COPIES));
   }
 
   /** Returns the SQL for a column's value in one copy. All copies share the bots. */
-  private static String inCopy(String table, String column, String type) {
+  private static String valueInCopy(String table, String column, String type) {
     if (type.equals("UInt64") && column.matches("(.*_)?id")) {
       // Interleaved, so that ids still grow with time across all repositories.
-      return "if(%1$s = 0, 0, %1$s * %2$d + copy)".formatted(column, COPIES);
-    } else if (NAMES.contains(column) || (table + "." + column).equals("repositories.name")) {
+      return "if(%1$s = 0, 0, %1$s * {copies:UInt8} + copy)".formatted(column);
+    } else if (NAME_COLUMNS.contains(column)
+        || (table + "." + column).equals("repositories.name")) {
       return "if(%1$s = '', '', concat(%1$s, suffix))".formatted(column);
-    } else if (column.matches(ACCOUNT)) {
+    } else if (column.matches(ACCOUNT_COLUMNS)) {
       return "if(%1$s = '' OR has(bots, %1$s), %1$s, concat(%1$s, suffix))".formatted(column);
     }
     return switch (column) {
@@ -116,6 +125,6 @@ final class GeneratedHistory {
   }
 
   private void run(String sql) {
-    writer.text(sql, "TSV");
+    writer.execute(Sql.of(sql));
   }
 }

@@ -25,7 +25,7 @@ final class TrunkRepository {
   private final int services;
   private long pullRequests;
 
-  /** Creates a repository. Those with different small {@code number}s share no id. */
+  /** Creates a repository. Repositories with different small {@code number}s share no id. */
   TrunkRepository(String name, int number, int services) {
     SimulatedOrganisation organisation =
         new SimulatedOrganisation(
@@ -54,7 +54,7 @@ final class TrunkRepository {
         .collect(Collectors.joining(", ", "{\"services\": {", "}}"));
   }
 
-  /** Ships pull requests up to a number. {@code total} of them are spread evenly over two years. */
+  /** Merges and deploys pull requests up to a number. The {@code total} spans two years evenly. */
   void shipUpTo(long number, long total, ObjectInserter objects) {
     Duration interval = GeneratedHistory.SPAN.dividedBy(total);
     while (pullRequests < number) {
@@ -84,7 +84,7 @@ final class TrunkRepository {
     return drain();
   }
 
-  /** Two accounts with one login would take it from each other, which changes all scopes. */
+  /** Renames the bot. If two accounts share a login, each of their events changes all scopes. */
   private static Webhook withOwnBot(Webhook webhook, String name) {
     String body = new String(webhook.body(), UTF_8).replace("github-actions[", name + "-actions[");
     return new Webhook(
@@ -96,8 +96,8 @@ final class TrunkRepository {
   }
 
   private List<Webhook> drain() {
-    List<Webhook> made = List.copyOf(webhooks);
+    List<Webhook> drained = List.copyOf(webhooks);
     webhooks.clear();
-    return made;
+    return drained;
   }
 }

@@ -1,16 +1,17 @@
 package dev.hookline.bench.gateway;
 
+import static dev.hookline.bench.gateway.Load.UNLIMITED;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hookline.bench.Benchmark;
 import dev.hookline.bench.CpuTimes;
 import dev.hookline.bench.Deliveries;
-import dev.hookline.bench.gateway.OpenLoop.Result;
+import dev.hookline.bench.gateway.Load.Result;
+import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.kafka.TopicSetup;
 import dev.hookline.config.Secret;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.LoopbackPort;
-import dev.hookline.standalone.servers.ManagedService;
 import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.process.ChildProcess;
@@ -23,11 +24,14 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.net.URLConnection;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -36,27 +40,29 @@ import redis.clients.jedis.RedisClient;
 /** Compares the gateway with a bare HTTP server and a bare Kafka producer. */
 @Command(
     name = "gateway",
-    description = "Measure (a) a bare HTTP server, (b) a bare Kafka producer and (c) the gateway.")
+    description =
+        "Measure (a) a bare HTTP server, (b) a bare Kafka producer and (c) the gateway. Needs wrk.")
 public final class GatewayBench extends Benchmark {
   private static final Secret SECRET = new Secret("bench-secret");
-  private static final Duration BURST = Duration.ofMillis(300);
-  private static final double UNLIMITED = Double.POSITIVE_INFINITY;
+  private static final double MIN_WARM_UP_RATE = 100;
+  private static final Path SCRIPT = ROOT.resolve("dev/benchmarks/deliveries.lua");
 
   @Option(names = "--seconds", paramLabel = "N", description = "Duration of each measurement.")
   private int seconds = 8;
 
   @Option(names = "--warmup", paramLabel = "N", description = "Seconds before each variant.")
-  private int warmUp = 30;
+  private int warmUpSeconds = 30;
 
   private ServerGroup stack;
   private ServerProcess gateway;
-  private String admin;
+  private String adminUrl;
   private int barePort;
 
   @Override
   protected void measure(DataDirectory directory) throws IOException, InterruptedException {
     requireAtLeast("--seconds", seconds, 1);
-    requireAtLeast("--warmup", warmUp, 1);
+    requireAtLeast("--warmup", warmUpSeconds, 1);
+    requireWrk();
     barePort = LoopbackPort.free();
     try (ServerGroup servers =
             ServerGroup.builder(directory.root(), DIST)
@@ -69,73 +75,71 @@ public final class GatewayBench extends Benchmark {
       try (ServerProcess started = startGateway(directory);
           var producer = Deliveries.producer(stack.kafka().bootstrapServers())) {
         gateway = started;
-        compare(2, Duration.ofSeconds(warmUp), producer);
-        compare(20, Duration.ofSeconds(warmUp).dividedBy(6), producer);
+        compare(2, warmUpSeconds, producer);
+        compare(20, warmUpSeconds / 6, producer);
       }
     }
   }
 
-  private void compare(int kB, Duration warmupTime, KafkaProducer<byte[], byte[]> producer)
-      throws IOException, InterruptedException {
-    Deliveries deliveries = Deliveries.near(kB * 1000);
-    Duration time = Duration.ofSeconds(seconds);
-    String size = kB + " kB ";
-    report.add(size + "bodies, bytes", deliveries.averageBytes());
-
-    progress(size + "(a) bare HTTP server");
-    Result a;
-    try (HttpLoad http = new HttpLoad(barePort, deliveries, SECRET)) {
-      warmUp(http, warmupTime);
-      a = OpenLoop.run(http, UNLIMITED, time);
-    }
-    report.add(size + "(a) bare HTTP server, requests/s", a.perSecond());
-
-    progress(size + "(b) bare producer");
-    OpenLoop.Endpoint kafka =
-        (number, onResponse) -> {
-          var unused =
-              producer.send(
-                  deliveries.record(number), (metadata, error) -> onResponse.accept(error));
-        };
-    warmUp(kafka, warmupTime.dividedBy(2));
-    Result b = OpenLoop.run(kafka, UNLIMITED, time);
-    report.add(size + "(b) bare producer, records/s", b.perSecond());
-
-    progress(size + "(c) gateway");
-    try (HttpLoad http =
-        new HttpLoad(URI.create(gateway.endpoint()).getPort(), deliveries, SECRET)) {
-      warmUp(http, warmupTime.multipliedBy(3)); // the JIT has more code to compile
-      List<ManagedService> busy = List.of(gateway, stack.kafka(), stack.redis());
-      double withoutClaim = withoutClaim();
-      CpuTimes before = CpuTimes.of(busy);
-      Result c = OpenLoop.run(http, UNLIMITED, time);
-      report.add(size + "(c) gateway, requests/s", c.perSecond());
-      report.atLeast(
-          size + "c * (1/a + 1/b)", c.perSecond() * (1 / a.perSecond() + 1 / b.perSecond()), 0.6);
-      CpuTimes.of(busy).reportSince(before, c.requests(), size + "(c)", report);
-
-      Result half = OpenLoop.run(http, c.perSecond() / 2, time);
-      report.atMost(
-          size + "(c) requests without a claim, %",
-          100 * (withoutClaim() - withoutClaim) / (c.requests() + half.requests()),
-          1);
-      double producerMillis = OpenLoop.run(kafka, c.perSecond() / 2, time).p99Millis();
-      report.add(size + "(b) p99 at half the rate of (c), ms", producerMillis);
-      report.atMost(
-          size + "(c) p99 at half its rate, ms", half.p99Millis(), 3 * producerMillis + 2);
+  private static void requireWrk() {
+    if (Stream.of(System.getenv("PATH").split(":"))
+        .noneMatch(bin -> Files.isExecutable(Path.of(bin, "wrk")))) {
+      throw HooklineException.error("wrk is missing: install it (Debian: wrk)");
     }
   }
 
-  /**
-   * Alternates between full and light load. Under constant overload the JVM's compiler gets hardly
-   * any CPU, and a light load takes other paths, which it would compile during the measurement.
-   */
-  private void warmUp(OpenLoop.Endpoint endpoint, Duration time)
+  private void compare(int kilobytes, int warmUpTime, KafkaProducer<byte[], byte[]> producer)
       throws IOException, InterruptedException {
-    long end = System.nanoTime() + time.toNanos();
-    while (end - System.nanoTime() > 0) {
-      double maxRate = OpenLoop.run(endpoint, UNLIMITED, BURST).perSecond();
-      OpenLoop.run(endpoint, maxRate / 4, BURST.multipliedBy(2));
+    Deliveries deliveries = Deliveries.near(kilobytes * 1000);
+    String size = kilobytes + " kB ";
+    report.add(size + "bodies, bytes", deliveries.averageBytes());
+    Path requests = stack.directory().root();
+    Wrk.writeRequests(deliveries, SECRET, requests);
+    Load toBareServer = new Wrk("http://127.0.0.1:" + barePort, SCRIPT, requests);
+    Load toKafka = new ProducerLoad(producer, deliveries);
+    Load toGateway = new Wrk(gateway.endpoint(), SCRIPT, requests);
+
+    progress(size + "(a) bare HTTP server");
+    warmUp(toBareServer, warmUpTime);
+    double httpRate = toBareServer.run(UNLIMITED, seconds).perSecond();
+    report.add(size + "(a) bare HTTP server, requests/s", httpRate);
+
+    progress(size + "(b) bare producer");
+    warmUp(toKafka, warmUpTime / 2);
+    double kafkaRate = toKafka.run(UNLIMITED, seconds).perSecond();
+    report.add(size + "(b) bare producer, records/s", kafkaRate);
+
+    progress(size + "(c) gateway");
+    warmUp(toGateway, warmUpTime * 3); // the JIT has more code to compile
+    double unclaimedAtStart = requestsWithoutClaim();
+    CpuTimes cpu = CpuTimes.of(List.of(gateway, stack.kafka(), stack.redis()));
+    Result fullLoad = toGateway.run(UNLIMITED, seconds);
+    cpu.reportPerEvent(size + "(c)", fullLoad.requests(), report);
+    report.add(size + "(c) gateway, requests/s", fullLoad.perSecond());
+    report.atLeast(
+        size + "c * (1/a + 1/b)", fullLoad.perSecond() * (1 / httpRate + 1 / kafkaRate), 0.6);
+
+    Result halfLoad = toGateway.run(fullLoad.perSecond() / 2, seconds);
+    double unclaimed = requestsWithoutClaim() - unclaimedAtStart;
+    report.atMost(
+        size + "(c) requests without a claim, %",
+        100 * unclaimed / (fullLoad.requests() + halfLoad.requests()),
+        1);
+    report.add(size + "(c) at about half its rate, requests/s", halfLoad.perSecond());
+    double kafkaP99 = toKafka.run(halfLoad.perSecond(), seconds).p99Millis();
+    report.add(size + "(b) p99 at that rate, ms", kafkaP99);
+    report.atMost(size + "(c) p99 at that rate, ms", halfLoad.p99Millis(), 3 * kafkaP99 + 2);
+  }
+
+  /**
+   * Alternates between full and light load. Under constant overload the JIT compiler gets hardly
+   * any CPU. A light load takes other paths, which must not be compiled during the measurement.
+   */
+  private void warmUp(Load load, int minSeconds) throws IOException, InterruptedException {
+    long start = System.nanoTime();
+    while (secondsSince(start) < minSeconds) {
+      double maxRate = load.run(UNLIMITED, 1).perSecond();
+      load.run(Math.max(maxRate / 4, MIN_WARM_UP_RATE), 2);
       String login = "//:" + stack.password(Password.REDIS) + "@";
       try (RedisClient redis = RedisClient.create(stack.redis().url().replace("//", login))) {
         redis.flushAll(); // a full Redis rejects claims
@@ -144,8 +148,8 @@ public final class GatewayBench extends Benchmark {
   }
 
   /** A gateway that skips Redis after a timeout does less work, which would inflate its rate. */
-  private double withoutClaim() throws IOException {
-    URLConnection metrics = URI.create(admin + "/metrics").toURL().openConnection();
+  private double requestsWithoutClaim() throws IOException {
+    URLConnection metrics = URI.create(adminUrl + "/metrics").toURL().openConnection();
     metrics.setReadTimeout(60_000);
     try (InputStream in = metrics.getInputStream()) {
       Matcher count =
@@ -176,7 +180,7 @@ public final class GatewayBench extends Benchmark {
   private ServerProcess startGateway(DataDirectory directory) {
     int port = LoopbackPort.free();
     int adminPort = LoopbackPort.free();
-    admin = "http://127.0.0.1:" + adminPort;
+    adminUrl = "http://127.0.0.1:" + adminPort;
     Map<String, String> environment =
         Map.of(
             "HOOKLINE_GATEWAY_PORT",
@@ -199,7 +203,7 @@ public final class GatewayBench extends Benchmark {
             ROOT.resolve("conf/demo.yaml"),
             environment,
             "http://127.0.0.1:" + port,
-            admin,
+            adminUrl,
             directory.log("gateway")));
   }
 }

@@ -2,9 +2,9 @@ package dev.hookline.bench.job;
 
 import dev.hookline.audit.Audit;
 import dev.hookline.audit.AuditReport;
-import dev.hookline.bench.BenchException;
 import dev.hookline.bench.Report;
 import dev.hookline.cli.installation.Installation;
+import dev.hookline.clients.HooklineException;
 import dev.hookline.factstore.FactStore;
 import java.time.Duration;
 import java.util.Optional;
@@ -34,20 +34,20 @@ final class AuditCost {
 
   private static void audit(Installation installation, Report report) throws InterruptedException {
     AuditCost cost = new AuditCost();
-    long heapBefore = liveHeap();
+    long heapAtStart = liveHeap();
     long start = System.nanoTime();
     AuditReport audit =
         new Audit(installation.connections(), Optional.empty(), Duration.ofMinutes(5), cost::onStep)
             .run();
     double seconds = (System.nanoTime() - start) / 1e9;
     if (!audit.passed()) {
-      throw new BenchException("the audit failed: " + audit.toJson());
+      throw HooklineException.error("the audit failed: " + audit.toJson());
     }
     long records = audit.offsets().size();
     report.add("audit: exact, records", (double) records);
     report.atLeast("audit, records/s", records / seconds, 12_000);
     report.atMost(
-        "audit, bytes of heap/record", (double) (cost.heapBytes - heapBefore) / records, 200);
+        "audit, bytes of heap/record", (double) (cost.heapBytes - heapAtStart) / records, 200);
   }
 
   private void onStep(String step) {

@@ -1,12 +1,14 @@
 package dev.hookline.bench.job;
 
-import dev.hookline.bench.BenchException;
 import dev.hookline.bench.Benchmark;
+import dev.hookline.bench.CountSample;
 import dev.hookline.bench.CpuTimes;
 import dev.hookline.bench.Deliveries;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.cli.installation.Migrations;
+import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.flink.FlinkResult;
 import dev.hookline.clients.kafka.KafkaConfig;
 import dev.hookline.clients.kafka.WebhookLog;
@@ -36,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.apache.kafka.clients.admin.Admin;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -47,8 +50,8 @@ import picocli.CommandLine.Option;
         "Drain a backlog with (a) the sink alone, (b) the whole job and (c) the job without ClickHouse. Then fail over, and audit.")
 public final class PipelineBench extends Benchmark {
   private static final Path SETTINGS = ROOT.resolve("conf/job.yaml");
-  static final int BODY_BYTES = 8_500;
-  private static final Duration AFTER_FAILOVER = Duration.ofSeconds(30);
+  private static final int BODY_BYTES = 8_500;
+  private static final int SECONDS_AFTER_FAILOVER = 30;
 
   @Option(
       names = "--events",
@@ -60,9 +63,12 @@ public final class PipelineBench extends Benchmark {
   private Deliveries deliveries;
   private Installation installation;
 
+  /** Counts the records that checkpoints cover. The sink's limit keeps its inserts close behind. */
+  private LongSupplier committedRecords;
+
   @Override
   protected void measure(DataDirectory directory) throws IOException, InterruptedException {
-    requireAtLeast("--events", events, 100_000);
+    requireAtLeast("--events", events, 20_000);
 
     deliveries = Deliveries.averaging(BODY_BYTES);
     report.add("bodies, bytes", deliveries.averageBytes());
@@ -71,36 +77,37 @@ public final class PipelineBench extends Benchmark {
             .servers(List.of(ServerType.KAFKA, ServerType.CLICKHOUSE))
             .start()) {
       stack = servers;
-      installation = installation(stack);
+      installation = installation();
       Migrations.apply(installation);
       append(events);
       try (WebhookLog log = new WebhookLog(installation.kafka())) {
-        compare(() -> log.committed().values().stream().mapToLong(Long::longValue).sum());
+        committedRecords = () -> log.committed().values().stream().mapToLong(Long::longValue).sum();
+        compare();
       }
     }
   }
 
-  private void compare(LongSupplier committed) throws IOException, InterruptedException {
+  private void compare() throws IOException, InterruptedException {
 
-    try (FlinkCluster flink = start(stack, partialJob(PartialJobs.WITHOUT_CLICKHOUSE))) {
-      drain("(c) job without ClickHouse", flink, committed);
+    try (FlinkCluster flink = start(partialJob(PartialJobs.WITHOUT_CLICKHOUSE))) {
+      drain("(c) job without ClickHouse", flink);
     }
     reset();
-    double a;
-    try (FlinkCluster flink = start(stack, partialJob(PartialJobs.UNPARSED))) {
-      a = drain("(a) sink alone", flink, committed);
+    double sinkRate;
+    try (FlinkCluster flink = start(partialJob(PartialJobs.UNPARSED))) {
+      sinkRate = drain("(a) sink alone", flink);
     }
     reset();
-    try (FlinkCluster flink = start(stack, wholeJob())) {
-      double b = drain("(b) whole job", flink, committed);
-      report.atLeast("(b) / (a)", b / a, 0.5);
-      if (a >= 15_000) {
-        report.atLeast("(b) where (a) allows 15,000, events/s", b, 15_000);
+    try (FlinkCluster flink = start(wholeJob())) {
+      double jobRate = drain("(b) whole job", flink);
+      report.atLeast("(b) / (a)", jobRate / sinkRate, 0.5);
+      if (sinkRate >= 15_000) {
+        report.atLeast("(b) where (a) allows 15,000, events/s", jobRate, 15_000);
       }
-      failover(flink, committed);
+      failover(flink);
       progress("audit");
       AuditCost.measure(installation, report);
-      rebuild(b);
+      rebuild(jobRate);
     }
   }
 
@@ -110,51 +117,60 @@ public final class PipelineBench extends Benchmark {
         JobBarrier.of(installation.connections(), Duration.ofMinutes(5), Sleeper.SYSTEM);
     RebuildResult result = Rebuild.run(installation.requireWriter(), job, step -> {});
     if (result.corrected() != 0) {
-      throw new BenchException("the rebuild disagrees with the job: " + result);
+      throw HooklineException.error("the rebuild disagrees with the job: " + result);
     }
     report.add("rebuild, events/s", (double) result.eventsPerSecond());
     report.atLeast("rebuild / (b)", result.eventsPerSecond() / jobEventsPerSecond, 0.5);
   }
 
-  /** Progress is what checkpoints cover. The sink's limit keeps its inserts close behind. */
-  private double drain(String variant, FlinkCluster flink, LongSupplier committed) {
+  /** Returns the events per second between 50 % and 90 % of the backlog. */
+  private double drain(String variant, FlinkCluster flink) {
     progress(variant);
-    List<ManagedService> busy = new ArrayList<>(stack.services());
-    busy.addAll(flink.taskManagers());
-    Progress half = Progress.await(flink, committed, now -> now.events() >= events / 2);
-    CpuTimes before = CpuTimes.of(busy);
+    List<ManagedService> processes = new ArrayList<>(stack.services());
+    processes.addAll(flink.taskManagers());
+    CountSample half = await(flink, sample -> sample.count() >= events / 2);
+    CpuTimes cpu = CpuTimes.of(processes);
     // The source commits its last offsets some 10 s late, so the last tenth is not measured.
-    Progress end = Progress.await(flink, committed, now -> now.events() >= events * 0.9);
-    if (end.events() == events) {
-      throw new BenchException("the backlog was too short for this machine; use more --events");
+    CountSample end = await(flink, sample -> sample.count() >= events * 0.9);
+    if (end.count() == events) {
+      throw HooklineException.error(
+          "the backlog was too short for this machine; use more --events");
     }
     report.add(variant + ", events/s", end.perSecondSince(half));
-    CpuTimes.of(busy).reportSince(before, (double) (end.events() - half.events()), variant, report);
+    cpu.reportPerEvent(variant, end.count() - half.count(), report);
     progress(Math.round(end.perSecondSince(half)) + " events/s");
     return end.perSecondSince(half);
   }
 
   /** The worst failover: all of Flink is killed, so no JVM has compiled code. */
-  private void failover(FlinkCluster flink, LongSupplier committed) {
-    Progress.await(flink, committed, now -> now.events() == events);
+  private void failover(FlinkCluster flink) {
+    await(flink, sample -> sample.count() == events);
     flink.kill();
     append(events / 2);
-    long all = events + events / 2L;
+    long totalEvents = events + events / 2L;
     progress("(b) after a failover");
     long restarted = System.nanoTime();
     flink.restart();
     FlinkResult.await(Duration.ofMinutes(3), flink.rest()::runningJob);
-    Progress start = new Progress(events, System.nanoTime());
+    CountSample start = new CountSample(events, System.nanoTime());
     report.add("(b) from the restart until the job runs, s", (start.nanos() - restarted) / 1e9);
-    Progress later =
-        Progress.await(
+    CountSample later =
+        await(
             flink,
-            committed,
-            now ->
-                now.events() >= all - events / 15
-                    || now.nanos() - start.nanos() >= AFTER_FAILOVER.toNanos());
+            sample ->
+                sample.count() >= totalEvents - events / 15
+                    || sample.secondsSince(start) >= SECONDS_AFTER_FAILOVER);
     report.add("(b) first 30 s after a failover, events/s", later.perSecondSince(start));
-    Progress.await(flink, committed, now -> now.events() == all);
+    await(flink, sample -> sample.count() == totalEvents);
+  }
+
+  private CountSample await(FlinkCluster flink, Predicate<CountSample> condition) {
+    CountSample sample = CountSample.await(committedRecords, condition);
+    Optional<String> failure = flink.rest().latestFailure().value().map(latest -> latest.cause());
+    if (failure.isPresent()) {
+      throw HooklineException.error("the job has restarted: " + failure.get());
+    }
+    return sample;
   }
 
   private void append(int count) {
@@ -167,12 +183,12 @@ public final class PipelineBench extends Benchmark {
     }
   }
 
-  static FlinkJob wholeJob() {
+  private static FlinkJob wholeJob() {
     return FlinkJob.of(DIST.resolve("job/flink-jobs.jar"))
         .withArgs("--config", SETTINGS.toString());
   }
 
-  static FlinkCluster start(ServerGroup stack, FlinkJob job) {
+  private FlinkCluster start(FlinkJob job) {
     Map<String, String> environment =
         Map.of(
             "HOOKLINE_KAFKA",
@@ -200,14 +216,15 @@ public final class PipelineBench extends Benchmark {
           .join();
     }
     installation
-        .writer()
-        .orElseThrow()
-        .text("DROP DATABASE " + installation.clickhouse().database() + " SYNC", "TSV");
+        .requireWriter()
+        .execute(
+            Sql.of("DROP DATABASE {name:Identifier} SYNC")
+                .bind("name", installation.clickhouse().database()));
     Migrations.apply(installation);
   }
 
   /** The stack has no gateway, and the audit needs none. */
-  static Installation installation(ServerGroup stack) {
+  private Installation installation() {
     EmbeddedClickHouse server = stack.clickHouse();
     URI flink = URI.create("http://127.0.0.1:" + stack.directory().choosePort("flink", 0, ""));
     return new Installation(
@@ -241,12 +258,12 @@ public final class PipelineBench extends Benchmark {
 
   /** Returns one of the {@link PartialJobs}, with the classes of the real job's jar. */
   private static FlinkJob partialJob(String name) {
-    Path own =
+    Path benchmarksJar =
         Path.of(
             URI.create(
                 PartialJobs.class.getProtectionDomain().getCodeSource().getLocation().toString()));
     return new FlinkJob(
-        List.of(DIST.resolve("job/flink-jobs.jar"), own),
+        List.of(DIST.resolve("job/flink-jobs.jar"), benchmarksJar),
         PartialJobs.class.getName(),
         List.of(name, SETTINGS.toString()),
         Map.of(),

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.flink.api.common.JobID;
-import org.apache.flink.api.common.JobStatus;
 import org.apache.flink.api.connector.sink2.Sink;
 import org.apache.flink.configuration.CheckpointingOptions;
 import org.apache.flink.configuration.Configuration;
@@ -20,7 +19,6 @@ import org.apache.flink.core.execution.SavepointFormatType;
 import org.apache.flink.runtime.checkpoint.AbstractCheckpointStats;
 import org.apache.flink.runtime.checkpoint.CheckpointStatsSnapshot;
 import org.apache.flink.runtime.checkpoint.CompletedCheckpointStats;
-import org.apache.flink.runtime.executiongraph.ErrorInfo;
 import org.apache.flink.runtime.jobgraph.JobGraph;
 import org.apache.flink.runtime.minicluster.MiniCluster;
 import org.apache.flink.runtime.minicluster.MiniClusterConfiguration;
@@ -28,6 +26,7 @@ import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
 
 /** Runs a job with a source and a sink on a MiniCluster in this process. It never restarts. */
 final class FlinkWorkload implements Workload {
+  private static final double MIB = 1 << 20;
   private static final int CHECKPOINT_HISTORY_SIZE = 10_000;
 
   /** For each request to the cluster. */
@@ -72,56 +71,32 @@ final class FlinkWorkload implements Workload {
   }
 
   @Override
-  public void check() throws Exception {
-    JobStatus status = get(cluster.getJobStatus(job));
-    if (status.isTerminalState() || status == JobStatus.FAILING) {
-      throw failure(status);
-    }
-  }
-
-  @Override
-  public void finish() throws Exception {
+  public long finish() throws Exception {
     String savepoint = task.file("savepoint").toUri().toString();
     get(cluster.stopWithSavepoint(job, savepoint, true, SavepointFormatType.CANONICAL));
     if (!get(cluster.requestJobResult(job)).isSuccess()) {
-      throw failure(get(cluster.getJobStatus(job)));
+      throw new IllegalStateException("the job is " + get(cluster.getJobStatus(job)));
     }
-  }
-
-  @Override
-  public long rowsWritten() {
     return RowSource.ROWS.sum();
   }
 
   @Override
-  public List<VariantResult.Checkpoint> checkpoints(long sinceMillis) throws Exception {
+  public List<VariantTask.Checkpoint> checkpoints(long sinceMillis) throws Exception {
     CheckpointStatsSnapshot stats =
         get(cluster.getExecutionGraph(job)).getCheckpointStatsSnapshot();
-    List<VariantResult.Checkpoint> completed = new ArrayList<>();
+    List<VariantTask.Checkpoint> completed = new ArrayList<>();
     for (AbstractCheckpointStats checkpoint : stats.getHistory().getCheckpoints()) {
       if (checkpoint instanceof CompletedCheckpointStats done
           && done.getTriggerTimestamp() >= sinceMillis) {
         completed.add(
-            new VariantResult.Checkpoint(done.getEndToEndDuration(), done.getStateSize()));
+            new VariantTask.Checkpoint(
+                (double) done.getEndToEndDuration(), done.getStateSize() / MIB));
       }
     }
     return completed;
   }
 
-  @Override
-  public void close() {
-    if (cluster != null) {
-      cluster.closeAsync().orTimeout(1, TimeUnit.MINUTES).join();
-    }
-  }
-
   private static <T> T get(CompletableFuture<T> future) throws Exception {
     return future.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
-  }
-
-  private IllegalStateException failure(JobStatus status) throws Exception {
-    ErrorInfo error = get(cluster.getExecutionGraph(job)).getFailureInfo();
-    return new IllegalStateException(
-        "the job is " + status, error == null ? null : error.getException());
   }
 }

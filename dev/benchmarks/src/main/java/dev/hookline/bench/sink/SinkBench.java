@@ -1,30 +1,31 @@
 package dev.hookline.bench.sink;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.hookline.bench.BenchDatabase;
-import dev.hookline.bench.BenchException;
 import dev.hookline.bench.Benchmark;
+import dev.hookline.bench.GcLog;
+import dev.hookline.bench.sink.VariantTask.Checkpoint;
+import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.jobs.rows.EventRows;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.schema.MigrationSettings;
+import dev.hookline.schema.Migrator;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.FileTree;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.standalone.servers.process.ChildProcess;
 import dev.hookline.standalone.servers.process.Jvm;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * Runs the variants in turn, in several rounds, so that changes of the machine's speed affect all
- * of them. Each run has a new table and a new process. A lost or duplicate row fails the benchmark.
+ * Runs the variants in turn, each with a new table and a new process. A lost or duplicate row fails
+ * the benchmark.
  */
 @Command(
     name = "sink",
@@ -34,6 +35,12 @@ public final class SinkBench extends Benchmark {
   /** For the start, the preparation and the end of a run. */
   private static final Duration EXTRA_TIME = Duration.ofMinutes(8);
 
+  private static final Sql ALLOW_MANY_PARTS =
+      Sql.of(
+          """
+          ALTER TABLE bench_events
+          MODIFY SETTING parts_to_delay_insert = 1000000, parts_to_throw_insert = 1000000""");
+
   private static final ObjectMapper JSON = new ObjectMapper();
 
   @Option(names = "--seconds", paramLabel = "N", description = "Duration of each measurement.")
@@ -42,97 +49,109 @@ public final class SinkBench extends Benchmark {
   @Option(names = "--warmup", paramLabel = "N", description = "Seconds before each measurement.")
   private int warmup = 15;
 
-  @Option(names = "--rounds", paramLabel = "N", description = "Runs of each variant.")
-  private int rounds = 1;
-
   @Option(
-      names = "--variants",
-      paramLabel = "LETTERS",
-      split = ",",
-      description = {
-        "a: client-v2 with prepared blocks",
-        "b: exactly-once, with a checkpoint every 1 s and every 5 s",
-        "c: at-least-once",
-        "d: Flink's JDBC sink"
-      })
-  private List<String> variants = List.of("a", "b", "c", "d");
-
-  @Option(names = "--rate", paramLabel = "ROWS", description = "Rows per second; 0: no limit.")
+      names = "--rate",
+      paramLabel = "ROWS",
+      description =
+          "Measure only the checkpoints of the exactly-once sink, at this rate and with merges.")
   private long rate;
 
-  /** More than the sink's default, which would limit the throughput with a checkpoint every 5 s. */
-  @Option(names = "--uncommitted", paramLabel = "BYTES", description = "Sets maxUncommittedBytes.")
-  private long uncommitted = 128_000_000;
-
-  @Option(names = "--heap", paramLabel = "MIB", description = "Heap of the writing process.")
-  private int heap = 1024;
-
-  @Option(names = "--merges", description = "Allow merges, which slow down a fast variant more.")
-  private boolean merges;
+  private EmbeddedClickHouse server;
+  private ClickHouseClient writer;
 
   @Override
   protected void measure(DataDirectory directory) throws IOException, InterruptedException {
-    requireAtLeast("--rounds", rounds, 1);
-    requireAtLeast("--warmup", warmup, 0);
+    requireAtLeast("--warmup", warmup, 1);
     requireAtLeast("--seconds", seconds, 1);
-    requireAtLeast("--heap", heap, 64);
-    List<Variant> selected = Variant.ofLetters(variants);
-    Map<Variant, List<VariantResult>> results = new EnumMap<>(Variant.class);
-    try (EmbeddedClickHouse server =
+    try (EmbeddedClickHouse started =
         EmbeddedClickHouse.startForTests(directory.data("clickhouse"))) {
-      ClickHouseClient sql = BenchDatabase.create(server, VariantTask.DATABASE);
-      for (int round = 1; round <= rounds; round++) {
-        for (Variant variant : selected) {
-          progress("round %d of %d: %s".formatted(round, rounds, variant.label()));
-          Path files = directory.data(variant.label());
-          VariantTask task =
-              new VariantTask(
-                  variant,
-                  server.httpUrl(),
-                  server.writerPassword(),
-                  server.pid(),
-                  warmup,
-                  seconds,
-                  rate,
-                  uncommitted,
-                  files.toString());
-          results.computeIfAbsent(variant, key -> new ArrayList<>()).add(run(task, sql));
-          FileTree.delete(files);
-        }
+      server = started;
+      URI url = URI.create(server.httpUrl());
+      new Migrator(
+              MigrationSettings.of(url, server.user(), server.password(), server.analystPassword()))
+          .migrate();
+      writer = new ClickHouseClient(url, server.user(), server.password(), VariantTask.DATABASE);
+      if (rate > 0) {
+        run(Variant.EXACTLY_ONCE_1S, directory);
+        return;
       }
+      double client = run(Variant.CLIENT, directory);
+      double exactlyOnce =
+          Math.min(
+              run(Variant.EXACTLY_ONCE_1S, directory), run(Variant.EXACTLY_ONCE_5S, directory));
+      double atLeastOnce = run(Variant.AT_LEAST_ONCE, directory);
+      double jdbc = run(Variant.JDBC, directory);
+      report.atLeast("the slower exactly_once / client", exactlyOnce / client, 0.7);
+      report.atLeast("at_least_once / client", atLeastOnce / client, 0.75);
+      report.atLeast("the slower exactly_once / jdbc", exactlyOnce / jdbc, 3);
     }
-    SinkFigures.addTo(report, results);
   }
 
-  private VariantResult run(VariantTask task, ClickHouseClient sql)
+  /** Reports the figures of one variant, and returns its rows per second. */
+  private double run(Variant variant, DataDirectory directory)
       throws IOException, InterruptedException {
-    String table = VariantTask.TABLE;
-    sql.text("CREATE TABLE " + table + " AS " + EventRows.TABLE, "TSV");
-    if (!merges) {
-      sql.text("SYSTEM STOP MERGES " + table, "TSV");
-      String manyParts = "parts_to_delay_insert = 1000000, parts_to_throw_insert = 1000000";
-      sql.text("ALTER TABLE " + table + " MODIFY SETTING " + manyParts, "TSV");
+    progress(variant.label());
+    writer.execute(Sql.of("CREATE TABLE bench_events AS normalized_events"));
+    if (rate == 0) {
+      // Merges would slow down a fast variant more than a slow one.
+      writer.execute(Sql.of("SYSTEM STOP MERGES bench_events"));
+      writer.execute(ALLOW_MANY_PARTS);
     }
-    VariantResult result = runInChildProcess(task);
-    long rows = BenchDatabase.queryLong(sql, "SELECT count() FROM " + table);
-    long distinct = BenchDatabase.queryLong(sql, "SELECT uniqExact(event_id) FROM " + table);
-    if (rows != result.rowsWritten() || distinct != rows) {
-      throw new BenchException(
-          "%s wrote %d rows, but the table has %d, %d of them distinct"
-              .formatted(task.variant().label(), result.rowsWritten(), rows, distinct));
-    }
-    sql.text("DROP TABLE " + table + " SYNC", "TSV");
-    return result;
+    String files = directory.data(variant.label()).toString();
+    VariantTask task =
+        new VariantTask(
+            variant,
+            server.httpUrl(),
+            server.writerPassword(),
+            server.pid(),
+            warmup,
+            seconds,
+            rate,
+            files);
+    VariantTask.Result result = runInChildProcess(task);
+    verifyRows(variant, result.rowsWritten());
+    writer.execute(Sql.of("DROP TABLE bench_events SYNC"));
+    addFigures(variant.label() + ": ", result, new GcLog(task.file("gc.log")));
+    FileTree.delete(Path.of(files));
+    return result.rowsPerSecond();
   }
 
-  private VariantResult runInChildProcess(VariantTask task)
+  private void verifyRows(Variant variant, long rowsWritten) {
+    long rows = queryLong(writer, Sql.of("SELECT count() FROM bench_events"));
+    long distinct = queryLong(writer, Sql.of("SELECT uniqExact(event_id) FROM bench_events"));
+    // The client repeats its prepared rows.
+    if (rows != rowsWritten || (distinct != rows && variant != Variant.CLIENT)) {
+      throw HooklineException.error(
+          "%s wrote %d rows, but the table has %d, %d of them distinct"
+              .formatted(variant.label(), rowsWritten, rows, distinct));
+    }
+  }
+
+  private void addFigures(String prefix, VariantTask.Result result, GcLog gcLog)
+      throws IOException {
+    report.add(prefix + "rows/s", result.rowsPerSecond());
+    if (!result.checkpoints().isEmpty()) {
+      List<Double> millis = result.checkpoints().stream().map(Checkpoint::millis).toList();
+      List<Double> sizes = result.checkpoints().stream().map(Checkpoint::mebibytes).toList();
+      report.add(prefix + "median checkpoint, ms", percentile(millis, 50));
+      report.add(prefix + "median checkpoint, MiB", percentile(sizes, 50));
+    }
+    gcLog
+        .peakMebibytes()
+        .ifPresent(heap -> report.add(prefix + "max heap after GC, MiB", (double) heap));
+    report.add(prefix + "CPU of the writer, µs/row", result.writerMicrosPerRow());
+    report.add(prefix + "CPU of the server, µs/row", result.serverMicrosPerRow());
+  }
+
+  private VariantTask.Result runInChildProcess(VariantTask task)
       throws IOException, InterruptedException {
     Files.createDirectories(Path.of(task.directory()));
     JSON.writeValue(task.file("task.json").toFile(), task);
     List<String> command =
         List.of(
             Jvm.JAVA.toString(),
-            "-Xmx" + heap + "m",
+            "-Xmx1g",
+            "-Xlog:gc:file=" + task.file("gc.log"),
             "-XX:+UseSerialGC",
             "-XX:+ExitOnOutOfMemoryError",
             "--add-opens=java.base/java.util=ALL-UNNAMED",
@@ -144,12 +163,13 @@ public final class SinkBench extends Benchmark {
     try (ChildProcess process =
         ChildProcess.builder(name, command).log(task.file("process.log")).start()) {
       if (!process.awaitExit(EXTRA_TIME.plusSeconds(warmup).plusSeconds(seconds))) {
-        throw new BenchException(name + " timed out; see " + process.log());
+        throw HooklineException.error(name + " timed out; see " + process.log());
       }
       if (process.exitCode() != 0) {
-        throw new BenchException(name + " failed; see " + process.log() + "\n" + process.logTail());
+        throw HooklineException.error(
+            name + " failed; see " + process.log() + "\n" + process.logTail());
       }
     }
-    return JSON.readValue(task.file("result.json").toFile(), VariantResult.class);
+    return JSON.readValue(task.file("result.json").toFile(), VariantTask.Result.class);
   }
 }

@@ -21,6 +21,9 @@ final class Sinks {
   /** As in the job. */
   private static final int PARALLEL_INSERTS = 2;
 
+  /** The sink's default would limit the throughput with a checkpoint every 5 s. */
+  private static final long MAX_UNCOMMITTED_BYTES = 128_000_000;
+
   private static final Duration FLUSH_INTERVAL = Duration.ofSeconds(1);
 
   private Sinks() {}
@@ -37,7 +40,7 @@ final class Sinks {
         .partitionedBy(EventRows.PARTITION_BY, EventRows::partition)
         .flushInterval(FLUSH_INTERVAL)
         .parallelInserts(PARALLEL_INSERTS)
-        .maxUncommittedBytes(task.maxUncommittedBytes())
+        .maxUncommittedBytes(MAX_UNCOMMITTED_BYTES)
         .deliveryMode(mode)
         .build();
   }

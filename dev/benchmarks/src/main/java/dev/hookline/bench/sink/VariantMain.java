@@ -1,28 +1,19 @@
 package dev.hookline.bench.sink;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.hookline.bench.BenchDatabase;
 import dev.hookline.bench.Benchmark;
+import dev.hookline.bench.CountSample;
 import dev.hookline.bench.CpuTimes;
-import dev.hookline.bench.sink.Throughput.Sample;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.sink.clickhouse.DeliveryMode;
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import org.slf4j.LoggerFactory;
 
 /** Measures one variant in a new process, so that the variants do not affect each other. */
 final class VariantMain {
-
-  private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(100);
-
-  /** How much longer than planned a phase may take on a busy machine. */
-  private static final Duration GRACE = Duration.ofMinutes(2);
 
   private final VariantTask task;
   private final ClickHouseClient server;
@@ -47,37 +38,26 @@ final class VariantMain {
     }
   }
 
-  private VariantResult measure() throws Exception {
-    PeakHeap heap = new PeakHeap();
-    try (Workload workload = workload()) {
-      workload.start();
-      sample(workload, "the first row", 0, samples -> last(samples).rows() > 0);
-      sample(workload, "the warm-up", task.warmupSeconds(), samples -> true);
+  private VariantTask.Result measure() throws Exception {
+    Workload workload = workload();
+    workload.start();
+    CountSample first = CountSample.await(this::countRows, sample -> sample.count() > 0);
+    CountSample start =
+        CountSample.await(
+            this::countRows, sample -> sample.secondsSince(first) >= task.warmupSeconds());
 
-      long startMillis = System.currentTimeMillis();
-      long writerPid = ProcessHandle.current().pid();
-      long writerCpu = CpuTimes.nanos(writerPid);
-      long serverCpu = CpuTimes.nanos(task.serverPid());
-      Duration window = task.variant().window();
-      List<Sample> samples =
-          sample(
-              workload,
-              "a full window",
-              task.seconds(),
-              seen -> !Throughput.rates(seen, window).isEmpty());
-      writerCpu = CpuTimes.nanos(writerPid) - writerCpu;
-      serverCpu = CpuTimes.nanos(task.serverPid()) - serverCpu;
-      List<VariantResult.Checkpoint> checkpoints = workload.checkpoints(startMillis);
-      workload.finish();
-      return new VariantResult(
-          Throughput.rates(samples, window),
-          workload.rowsWritten(),
-          last(samples).rows() - samples.get(0).rows(),
-          checkpoints,
-          heap.bytes(),
-          writerCpu,
-          serverCpu);
-    }
+    long startMillis = System.currentTimeMillis();
+    long writerPid = ProcessHandle.current().pid();
+    long writerStartNanos = CpuTimes.nanos(writerPid);
+    long serverStartNanos = CpuTimes.nanos(task.serverPid());
+    CountSample end =
+        CountSample.await(this::countRows, sample -> sample.secondsSince(start) >= task.seconds());
+    long rows = end.count() - start.count();
+    double writerMicros = (CpuTimes.nanos(writerPid) - writerStartNanos) / 1e3 / rows;
+    double serverMicros = (CpuTimes.nanos(task.serverPid()) - serverStartNanos) / 1e3 / rows;
+    List<VariantTask.Checkpoint> checkpoints = workload.checkpoints(startMillis);
+    return new VariantTask.Result(
+        end.perSecondSince(start), workload.finish(), writerMicros, serverMicros, checkpoints);
   }
 
   private Workload workload() {
@@ -91,25 +71,7 @@ final class VariantMain {
     };
   }
 
-  /** Samples the table's row count for {@code minSeconds}, and then until there is enough. */
-  private List<Sample> sample(
-      Workload workload, String what, int minSeconds, Predicate<List<Sample>> enough) {
-    List<Sample> samples = new ArrayList<>();
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(minSeconds);
-    Benchmark.poll(what, SAMPLE_INTERVAL, GRACE.plusSeconds(minSeconds))
-        .pollDelay(Duration.ZERO)
-        .until(
-            () -> {
-              workload.check();
-              long rows =
-                  BenchDatabase.queryLong(server, "SELECT count() FROM " + VariantTask.TABLE);
-              samples.add(new Sample(System.nanoTime(), rows));
-              return last(samples).nanos() - end >= 0 && enough.test(samples);
-            });
-    return samples;
-  }
-
-  private static Sample last(List<Sample> samples) {
-    return samples.get(samples.size() - 1);
+  private long countRows() {
+    return Benchmark.queryLong(server, Sql.of("SELECT count() FROM bench_events"));
   }
 }

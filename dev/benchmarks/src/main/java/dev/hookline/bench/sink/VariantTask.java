@@ -3,6 +3,7 @@ package dev.hookline.bench.sink;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import java.nio.file.Path;
+import java.util.List;
 
 /**
  * The input of one measuring process.
@@ -18,12 +19,26 @@ record VariantTask(
     int warmupSeconds,
     int seconds,
     long rowsPerSecond,
-    long maxUncommittedBytes,
     String directory) {
 
   static final String USER = EmbeddedClickHouse.WRITER;
   static final String DATABASE = MigrationSettings.DEFAULT_DATABASE;
   static final String TABLE = "bench_events";
+
+  /**
+   * The result of the process. Only {@code rowsWritten} includes the warm-up.
+   *
+   * @param checkpoints the checkpoints that completed during the measurement
+   */
+  record Result(
+      double rowsPerSecond,
+      long rowsWritten,
+      double writerMicrosPerRow,
+      double serverMicrosPerRow,
+      List<Checkpoint> checkpoints) {}
+
+  /** Duration and size of a completed checkpoint. */
+  record Checkpoint(double millis, double mebibytes) {}
 
   Path file(String name) {
     return Path.of(directory, name);

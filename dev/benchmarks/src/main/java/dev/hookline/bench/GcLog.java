@@ -1,6 +1,6 @@
-package dev.hookline.bench.analytics;
+package dev.hookline.bench;
 
-import dev.hookline.bench.BenchException;
+import dev.hookline.clients.HooklineException;
 import dev.hookline.standalone.servers.process.Jvm;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,12 +10,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 /** The log of another JVM's garbage collections. */
-record GcLog(Path file) {
+public record GcLog(Path file) {
 
   private static final Pattern HEAP_AFTER = Pattern.compile("M->(\\d+)M");
 
-  /** Makes a running JVM start the log. */
-  static GcLog start(long pid, Path file) throws IOException, InterruptedException {
+  /** Makes a running JVM log its garbage collections into a file. */
+  public static GcLog start(long pid, Path file) throws IOException, InterruptedException {
     String jcmd = Jvm.JAVA.resolveSibling("jcmd").toString();
     Process process =
         new ProcessBuilder(jcmd, Long.toString(pid), "VM.log", "what=gc", "output=" + file)
@@ -24,7 +24,7 @@ record GcLog(Path file) {
             .start();
     if (!process.waitFor(1, TimeUnit.MINUTES) || !Files.exists(file)) {
       process.destroyForcibly();
-      throw new BenchException(jcmd + " did not start " + file);
+      throw HooklineException.error(jcmd + " did not start " + file);
     }
     return new GcLog(file);
   }
@@ -33,7 +33,7 @@ record GcLog(Path file) {
    * Returns the largest heap use after a collection, in MiB; empty if there was none. It is an
    * upper limit, because a young collection leaves garbage in the old generation.
    */
-  OptionalLong peakMebibytes() throws IOException {
+  public OptionalLong peakMebibytes() throws IOException {
     return HEAP_AFTER
         .matcher(Files.readString(file))
         .results()

@@ -1,0 +1,108 @@
+package dev.hookline.bench.analytics;
+
+import static dev.hookline.bench.WebhookSender.ORG;
+import static dev.hookline.bench.analytics.GeneratedHistory.END;
+import static dev.hookline.bench.analytics.GeneratedHistory.SPAN;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.bench.Benchmark;
+import dev.hookline.bench.Report;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.reports.panel.PanelFilter;
+import dev.hookline.reports.panel.PanelReader;
+import dev.hookline.reports.panel.PeopleVisibility;
+import dev.hookline.reports.search.Search;
+import dev.hookline.reports.trace.TracePage;
+import dev.hookline.reports.trace.TraceReader;
+import dev.hookline.schema.Panel;
+import dev.hookline.schema.Panels;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Measures what the web page reads: each panel, the search, and the pages of single objects. */
+record ReadTimes(ClickHouseClient analyst, Report report) {
+  private static final int RUNS = 5;
+  private static final int GOAL_MILLIS = 150;
+  private static final ZoneId UTC = ZoneId.of("UTC");
+
+  private static final String LATEST_LIVE_CHANGE =
+      """
+      SELECT issue_keys, repo_name, number, sha, title FROM v_changes
+      WHERE is_live AND number > 0 AND notEmpty(issue_keys) AND sha <> ''
+      ORDER BY merged_at DESC, change_key LIMIT 1""";
+
+  // Each of these selects the object whose page needs the most queries.
+  private static final String CHANGE_KEY =
+      """
+      SELECT change_key FROM v_changes
+      ORDER BY (notEmpty(issue_keys), failed, is_live, review_seconds) DESC LIMIT 1""";
+  private static final String DEPLOYMENT_KEY =
+      "SELECT deployment_key FROM v_deployments ORDER BY (incidents, changes) DESC LIMIT 1";
+  private static final String INCIDENT_KEY =
+      "SELECT incident_key FROM v_incidents ORDER BY (counted, opened_at) DESC LIMIT 1";
+
+  void measure() {
+    measurePanels();
+    measureSearches();
+    TraceReader pages = new TraceReader(analyst, ORG, PeopleVisibility.VISIBLE, UTC, Instant.now());
+    measurePage("change", CHANGE_KEY, pages::change);
+    measurePage("deployment", DEPLOYMENT_KEY, pages::deployment);
+    measurePage("incident", INCIDENT_KEY, pages::incident);
+  }
+
+  /** Reads each panel over the whole history. */
+  private void measurePanels() {
+    PanelFilter filter = new PanelFilter(ORG, "", 0, "", END.minus(SPAN), END, "week", UTC);
+    PanelReader reader = new PanelReader(analyst, PeopleVisibility.HIDDEN);
+    for (Panel panel : Panels.all().values()) {
+      measureRead("panel " + panel.name(), () -> reader.panel(panel, filter));
+    }
+  }
+
+  /** Searches for a deployed pull request in each way, and for a letter that most titles have. */
+  private void measureSearches() {
+    JsonNode change = analyst.query(Sql.of(LATEST_LIVE_CHANGE)).at("/data/0");
+    if (change.isMissingNode()) {
+      throw HooklineException.error("no live pull request names an issue; raise --events");
+    }
+    measureSearch("an issue key", change.at("/issue_keys/0").asText());
+    measureSearch("a pull request", change.get("repo_name").asText() + "#" + change.get("number"));
+    measureSearch("a commit", change.get("sha").asText().substring(0, 7));
+    measureSearch("a title", change.get("title").asText());
+    measureSearch("a frequent letter", "e");
+  }
+
+  private void measureSearch(String kind, String text) {
+    measureRead(
+        "search for " + kind,
+        () -> {
+          if (Search.find(analyst, ORG, text, UTC, END).changes().isEmpty()) {
+            throw HooklineException.error("the search for '" + text + "' finds no change");
+          }
+        });
+  }
+
+  private void measurePage(
+      String kind, String keyQuery, Function<String, Optional<TracePage>> page) {
+    String key = analyst.text(Sql.of(keyQuery), "TSVRaw").strip();
+    if (!key.isEmpty()) { // a small history may have no incident
+      measureRead("page of one " + kind, () -> page.apply(key).orElseThrow());
+    }
+  }
+
+  private void measureRead(String name, Runnable query) {
+    List<Double> seconds = new ArrayList<>();
+    while (seconds.size() < RUNS) {
+      long start = System.nanoTime();
+      query.run();
+      seconds.add(Benchmark.secondsSince(start));
+    }
+    report.atMost(name + ", median ms", Benchmark.percentile(seconds, 50) * 1e3, GOAL_MILLIS);
+  }
+}

@@ -1,0 +1,17 @@
+package dev.hookline.bench.gateway;
+
+import java.io.IOException;
+
+/** Sends deliveries to a system under test. One failed request ends the benchmark. */
+interface Load {
+
+  int MAX_IN_FLIGHT = 512;
+
+  /** The rate that keeps {@link #MAX_IN_FLIGHT} requests in flight. Latencies then mean nothing. */
+  double UNLIMITED = Double.POSITIVE_INFINITY;
+
+  /** The successful requests of one run. */
+  record Result(long requests, double perSecond, double p99Millis) {}
+
+  Result run(double perSecond, int seconds) throws IOException, InterruptedException;
+}
