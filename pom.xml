@@ -58,7 +58,7 @@
     <hookline.standalone>false</hookline.standalone>
     <!-- A failed test runs once more, and is listed as a flake if it then passes. Modules that test exactness set 0. -->
     <test.reruns>1</test.reruns>
-    <!-- Which integration tests run, as a tag expression of JUnit. `./hookline test` sets it to "long" for its long run. -->
+    <!-- Which integration tests run, as a tag expression of JUnit. The profile "long" runs the others. -->
     <it.tags>!long</it.tags>
     <test.heap>-Xmx512m</test.heap>
     <!-- The tests start some hundred JVMs. Verifying the same classes again takes a sixth of each start.
@@ -355,6 +355,20 @@
   </build>
 
   <profiles>
+    <!-- Only the integration tests with @Tag("long"): every fault, the mutants, the clusters and the upgrade. -->
+    <profile>
+      <id>long</id>
+      <properties><it.tags>long</it.tags></properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration><skip>true</skip></configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- The checks of a full build. `-Pfast` leaves them out while a class is being written. -->
     <profile>
       <id>checks</id>

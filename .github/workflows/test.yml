@@ -57,8 +57,10 @@ jobs:
         with:
           node-version: 22
       # As root, because ComposeIT kills the processes of containers.
-      - name: Run all tests, with the official images
+      - name: Run the checks and the tests, with the official images
         run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" ./hookline test --containers
+      - name: Run the long tests
+        run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" ./hookline test --long
       - if: failure()
         uses: actions/upload-artifact@v4
         with:

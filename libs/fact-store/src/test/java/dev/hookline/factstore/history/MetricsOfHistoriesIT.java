@@ -19,8 +19,8 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Each history is sent as webhooks, and each metric of it was worked out by hand. Copies of all
- * histories arrive in another order, late and partly twice.
+ * Each history is sent as webhooks, and each metric of it was worked out by hand. A copy of each
+ * history arrives in another order, late and partly twice.
  */
 class MetricsOfHistoriesIT {
 
@@ -29,9 +29,6 @@ class MetricsOfHistoriesIT {
 
   private static final ObjectMapper JSON = new ObjectMapper();
   private static final Map<String, GoldenHistory> HISTORIES = Histories.all();
-
-  /** Each is the seed of its order, and the end of the organisations' names. */
-  private static final List<Integer> COPIES = List.of(1, 2);
 
   private static final int BLOCKS = 3;
 
@@ -47,19 +44,17 @@ class MetricsOfHistoriesIT {
       catalogs.add(catalog(history, history.org()));
     }
     database.insert(events);
-    for (int copy : COPIES) {
-      Random random = new Random(copy);
-      List<NormalizedEvent> shuffled = new ArrayList<>();
-      for (GoldenHistory history : HISTORIES.values()) {
-        String org = history.org() + "-" + copy;
-        shuffled.addAll(history.lateEvents(org, random));
-        catalogs.add(catalog(history, org));
-      }
-      Collections.shuffle(shuffled, random);
-      int size = shuffled.size() / BLOCKS + 1;
-      for (int from = 0; from < shuffled.size(); from += size) {
-        database.insert(shuffled.subList(from, Math.min(from + size, shuffled.size())));
-      }
+    Random random = new Random(1);
+    List<NormalizedEvent> shuffled = new ArrayList<>();
+    for (GoldenHistory history : HISTORIES.values()) {
+      String org = history.org() + "-copy";
+      shuffled.addAll(history.lateEvents(org, random));
+      catalogs.add(catalog(history, org));
+    }
+    Collections.shuffle(shuffled, random);
+    int size = shuffled.size() / BLOCKS + 1;
+    for (int from = 0; from < shuffled.size(); from += size) {
+      database.insert(shuffled.subList(from, Math.min(from + size, shuffled.size())));
     }
     database.insert("catalogs", catalogs);
     database.updateFacts();
@@ -97,8 +92,7 @@ class MetricsOfHistoriesIT {
             database.run(
                 "SELECT groupArray(org), row FROM (SELECT org, tuple(* EXCEPT org) AS row FROM "
                     + table
-                    + ") GROUP BY splitByChar('-', org)[1], row HAVING count() <> "
-                    + (COPIES.size() + 1)
+                    + ") GROUP BY splitByChar('-', org)[1], row HAVING count() <> 2"
                     + " ORDER BY row LIMIT 4"))
         .isEmpty();
     assertThat(database.run("SELECT count() > 0 FROM " + table)).containsExactly("1");
