@@ -37,6 +37,7 @@
     <module>libs/maintenance</module>
     <module>libs/importer</module>
     <module>libs/reports</module>
+    <module>libs/alerts</module>
     <module>worker</module>
     <module>console</module>
     <module>cli</module>
@@ -53,7 +54,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <hookline.dist>${maven.multiModuleProjectDirectory}/target/dist</hookline.dist>
-    <!-- true in the modules that may depend on dev/ and on standalone/ -->
+    <!-- true in the modules that may depend on dev/, and on standalone/ and the processes -->
     <hookline.dev>false</hookline.dev>
     <hookline.standalone>false</hookline.standalone>
     <!-- A failed test runs once more, and is listed as a flake if it then passes. Modules that test exactness set 0. -->
@@ -130,6 +131,7 @@
       <dependency><groupId>dev.hookline</groupId><artifactId>fact-store</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>importer</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>reports</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hookline</groupId><artifactId>alerts</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>worker</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>console</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>cli</artifactId><version>${project.version}</version></dependency>
@@ -471,6 +473,20 @@
                 </configuration>
               </execution>
               <execution>
+                <id>no-process</id>
+                <goals><goal>enforce</goal></goals>
+                <configuration>
+                  <!-- The supervisor assembles all processes, and so do the tools that build on it. -->
+                  <skip>${hookline.standalone}</skip>
+                  <rules>
+                    <bannedDependencies>
+                      <excludes><exclude>dev.hookline:ingest-gateway</exclude><exclude>dev.hookline:flink-jobs</exclude><exclude>dev.hookline:worker</exclude><exclude>dev.hookline:console</exclude><exclude>dev.hookline:cli</exclude></excludes>
+                      <message>No process and no library depends on a process, not even in tests. Move shared code to libs/, and a test of two processes to standalone/supervisor.</message>
+                    </bannedDependencies>
+                  </rules>
+                </configuration>
+              </execution>
+              <execution>
                 <id>banned-imports</id>
                 <goals><goal>enforce</goal></goals>
                 <phase>process-sources</phase>
@@ -479,7 +495,7 @@
                     <RestrictImports>
                       <includeTestCode>false</includeTestCode>
                       <reason>These libraries do no I/O.</reason>
-                      <basePackages><basePackage>dev.hookline.contract.**</basePackage><basePackage>dev.hookline.model.**</basePackage><basePackage>dev.hookline.facts.**</basePackage><basePackage>dev.hookline.config.**</basePackage><basePackage>dev.hookline.provider.**</basePackage></basePackages>
+                      <basePackages><basePackage>dev.hookline.contract.**</basePackage><basePackage>dev.hookline.model.**</basePackage><basePackage>dev.hookline.facts.**</basePackage><basePackage>dev.hookline.config.**</basePackage><basePackage>dev.hookline.provider.**</basePackage><basePackage>dev.hookline.secrets.**</basePackage></basePackages>
                       <bannedImports><bannedImport>org.apache.kafka.**</bannedImport><bannedImport>org.apache.flink.**</bannedImport><bannedImport>com.clickhouse.**</bannedImport><bannedImport>io.javalin.**</bannedImport><bannedImport>redis.clients.**</bannedImport><bannedImport>java.net.http.**</bannedImport></bannedImports>
                     </RestrictImports>
                     <RestrictImports>
@@ -504,7 +520,7 @@
                     <RestrictImports>
                       <includeTestCode>false</includeTestCode>
                       <reason>Use libs/clients to reach Flink and ClickHouse. Other modules' internals are private.</reason>
-                      <basePackages><basePackage>dev.hookline.maintenance.**</basePackage><basePackage>dev.hookline.reports.**</basePackage><basePackage>dev.hookline.audit.**</basePackage><basePackage>dev.hookline.factstore.**</basePackage><basePackage>dev.hookline.importer.**</basePackage><basePackage>dev.hookline.worker.**</basePackage><basePackage>dev.hookline.console.**</basePackage><basePackage>dev.hookline.cli.**</basePackage><basePackage>dev.hookline.standalone.supervisor.**</basePackage><basePackage>dev.hookline.simulator.**</basePackage></basePackages>
+                      <basePackages><basePackage>dev.hookline.maintenance.**</basePackage><basePackage>dev.hookline.reports.**</basePackage><basePackage>dev.hookline.alerts.**</basePackage><basePackage>dev.hookline.audit.**</basePackage><basePackage>dev.hookline.factstore.**</basePackage><basePackage>dev.hookline.importer.**</basePackage><basePackage>dev.hookline.worker.**</basePackage><basePackage>dev.hookline.console.**</basePackage><basePackage>dev.hookline.cli.**</basePackage><basePackage>dev.hookline.standalone.supervisor.**</basePackage><basePackage>dev.hookline.simulator.**</basePackage></basePackages>
                       <bannedImports><bannedImport>org.apache.flink.**</bannedImport><bannedImport>com.clickhouse.**</bannedImport><bannedImport>redis.clients.**</bannedImport><bannedImport>dev.hookline.jobs.**</bannedImport><bannedImport>dev.hookline.sink.**</bannedImport><bannedImport>dev.hookline.schema.internal.**</bannedImport></bannedImports>
                     </RestrictImports>
                     <RestrictImports>

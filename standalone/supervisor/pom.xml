@@ -20,6 +20,8 @@
     <dependency><groupId>dev.hookline</groupId><artifactId>standalone-servers</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>cli</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>console</artifactId></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>ingest-gateway</artifactId></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>worker</artifactId></dependency>
     <!-- only for the build order: they fill target/dist -->
     <dependency>
       <groupId>dev.hookline</groupId><artifactId>flink-jars</artifactId><version>${project.version}</version><type>pom</type><scope>test</scope>

@@ -14,6 +14,7 @@ import dev.hookline.gateway.publish.OutboxFallbackPublisher;
 import dev.hookline.gateway.publish.OutboxPublisher;
 import dev.hookline.gateway.publish.PublishTimeouts;
 import dev.hookline.gateway.publish.TopicMonitor;
+import dev.hookline.secrets.PublicSecrets;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -74,7 +75,7 @@ public final class Gateway implements AutoCloseable {
   }
 
   private void assemble(Supplier<GatewayConfig> loader, Clock clock) throws StartException {
-    PublicSecrets.warn(config);
+    warnOfPublicSecrets(config);
     GatewayMetrics metrics = new GatewayMetrics();
     TopicMonitor topic = register("kafka.bootstrapServers", () -> new TopicMonitor(config.kafka()));
     KafkaEventPublisher kafka =
@@ -116,6 +117,14 @@ public final class Gateway implements AutoCloseable {
         port,
         config.admin().getHostString(),
         adminPort);
+  }
+
+  static void warnOfPublicSecrets(GatewayConfig config) {
+    for (String setting : PublicSecrets.find(config.organisations())) {
+      LOG.warn(
+          "{} has the demo's public secret: anyone who can reach this port can sign deliveries",
+          setting);
+    }
   }
 
   private <T extends AutoCloseable> T register(String setting, Supplier<T> factory)

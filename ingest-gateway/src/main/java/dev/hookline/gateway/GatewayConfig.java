@@ -1,5 +1,6 @@
 package dev.hookline.gateway;
 
+import dev.hookline.config.ConnectionStore;
 import dev.hookline.config.HostCheck;
 import dev.hookline.config.KafkaAccess;
 import dev.hookline.config.Secret;
@@ -8,13 +9,12 @@ import dev.hookline.config.SettingException;
 import dev.hookline.config.Size;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.outbox.OutboxConfig;
-import dev.hookline.provider.Provider;
-import dev.hookline.provider.Providers;
+import dev.hookline.secrets.ConnectedSecrets;
+import dev.hookline.secrets.OrganisationConfig;
+import dev.hookline.secrets.PublicSecrets;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
-import java.time.Instant;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,7 +42,7 @@ public record GatewayConfig(
     Kafka kafka,
     Optional<Redis> redis,
     Limits limits,
-    @Setting(min = "1") Map<String, Organisation> organisations) {
+    @Setting(min = "1") Map<String, OrganisationConfig> organisations) {
 
   /** Validates the ports, the outbox, and the organisations' names and secrets. */
   public GatewayConfig {
@@ -63,6 +63,21 @@ public record GatewayConfig(
     if (!demo) {
       PublicSecrets.reject(organisations);
     }
+  }
+
+  /** Returns these settings with the store's connections, and without public secrets. */
+  GatewayConfig withConnections(ConnectionStore store) {
+    return new GatewayConfig(
+        listen,
+        admin,
+        allowedHosts,
+        demo,
+        durability,
+        outbox,
+        kafka,
+        redis,
+        limits,
+        ConnectedSecrets.addTo(organisations, store));
   }
 
   /** The stores that can make an event durable. */
@@ -127,66 +142,4 @@ public record GatewayConfig(
       @Setting(value = "128MiB", min = "64MiB", max = "16GiB") Size maxInFlightBytes,
       @Setting(value = "1000", min = "1", max = "100000") int maxInFlightRequests,
       @Setting(value = "8s", min = "4s", max = "19s") Duration requestTimeout) {}
-
-  /**
-   * An organisation whose webhooks are accepted.
-   *
-   * @param secrets by source; a delivery may be signed with any secret of its source
-   * @param rateLimit empty: no limit
-   */
-  public record Organisation(
-      @Setting(min = "1") Map<String, List<WebhookSecret>> secrets, Optional<RateLimit> rateLimit) {
-
-    /** PagerDuty generates a secret for each subscription. */
-    private static final int MAX_SECRETS = 250;
-
-    /** Validates the sources and their secrets. */
-    public Organisation {
-      secrets.forEach(Organisation::validate);
-    }
-
-    private static void validate(String source, List<WebhookSecret> secrets) {
-      // In {github:secret}, without a space, YAML makes the secret part of the key.
-      String setting = "secrets." + source.replaceFirst("(?s)[^\\w-].*", "…");
-      Provider provider =
-          Providers.find(source)
-              .orElseThrow(
-                  () -> new SettingException(setting, "is unknown; known: " + Providers.names()));
-      if (secrets.isEmpty() || secrets.size() > MAX_SECRETS) {
-        throw new SettingException(setting, "must hold 1 to " + MAX_SECRETS + " secrets");
-      }
-      Set<String> names = new HashSet<>();
-      for (int i = 0; i < secrets.size(); i++) {
-        WebhookSecret secret = secrets.get(i);
-        Optional<String> error = provider.validateSecret(secret.value());
-        if (error.isPresent()) {
-          throw new SettingException(setting + "[" + i + "]", error.get());
-        }
-        if (secret.name().isPresent() && !names.add(secret.name().get())) {
-          throw new SettingException(setting + "[" + i + "].name", "is used twice; change one");
-        }
-      }
-    }
-
-    /**
-     * Returns a source's secrets that have not expired at that time; empty for an unconfigured
-     * source.
-     */
-    public List<Secret> secrets(String source, Instant time) {
-      return secrets.getOrDefault(source, List.of()).stream()
-          .filter(secret -> secret.isValidAt(time))
-          .map(WebhookSecret::value)
-          .toList();
-    }
-  }
-
-  /**
-   * A rate limit, applied as a token bucket.
-   *
-   * @param perSecond the average number of deliveries per second
-   * @param burst the bucket's capacity
-   */
-  public record RateLimit(
-      @Setting(min = "0.001", max = "1000000") double perSecond,
-      @Setting(min = "1", max = "1000000") int burst) {}
 }

@@ -36,9 +36,7 @@ public final class GatewayMain {
 
   static GatewayConfig load(Path file, Map<String, String> environment) {
     GatewayConfig config = Settings.load(file, GatewayConfig.class, environment);
-    return ConnectionStore.of(environment)
-        .map(store -> ConnectedSecrets.addTo(config, store))
-        .orElse(config);
+    return ConnectionStore.of(environment).map(config::withConnections).orElse(config);
   }
 
   private static Path file(List<String> args) {

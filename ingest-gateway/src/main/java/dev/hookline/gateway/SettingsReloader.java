@@ -97,7 +97,7 @@ final class SettingsReloader implements AutoCloseable {
   private State apply(GatewayConfig config) {
     organisations.replace(config.organisations());
     LOG.info("reloaded the settings of {} organisations", config.organisations().size());
-    PublicSecrets.warn(config);
+    Gateway.warnOfPublicSecrets(config);
     Map<String, Object> running = nonReloadableSections(initialConfig);
     Map<String, Object> changed = new TreeMap<>(nonReloadableSections(config));
     running.forEach(changed::remove);

@@ -9,6 +9,8 @@ import dev.hookline.config.SettingException;
 import dev.hookline.config.Settings;
 import dev.hookline.config.Size;
 import dev.hookline.outbox.OutboxConfig;
+import dev.hookline.secrets.OrganisationConfig;
+import dev.hookline.secrets.WebhookSecret;
 import dev.hookline.testsupport.docs.ConfigurationPage;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -84,13 +86,13 @@ class GatewayConfigTest {
                 new GatewayConfig.Limits(Size.parse("1GiB"), 7, Duration.ofSeconds(9)),
                 Map.of(
                     "acme",
-                    new GatewayConfig.Organisation(
+                    new OrganisationConfig(
                         Map.of(
                             "github",
                             WebhookSecret.listOf(new Secret("one"), new Secret("two")),
                             "jira",
                             WebhookSecret.listOf(new Secret("3"))),
-                        Optional.of(new GatewayConfig.RateLimit(0.5, 10))))));
+                        Optional.of(new OrganisationConfig.RateLimit(0.5, 10))))));
     assertThat(config.toString()).contains("acme", "rediss://r:6380").doesNotContain("a@b", "one");
   }
 
@@ -147,7 +149,7 @@ class GatewayConfigTest {
             Settings.load(file, GatewayConfig.class, Map.of("HOOKLINE_REDIS", "redis://r:1"))
                 .redis())
         .isPresent();
-    GatewayConfig.Organisation acme = config.organisations().get("acme");
+    OrganisationConfig acme = config.organisations().get("acme");
     assertThat(acme.secrets("github", Instant.EPOCH))
         .containsExactly(new Secret("demo-github-secret"));
     assertThat(acme.secrets("jira", Instant.EPOCH)).containsExactly(new Secret("demo-jira-secret"));

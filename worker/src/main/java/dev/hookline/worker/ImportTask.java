@@ -3,6 +3,7 @@ package dev.hookline.worker;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.config.ConnectionStore;
+import dev.hookline.importer.ImportCheckpoint;
 import dev.hookline.importer.ImportPlan;
 import dev.hookline.importer.Importer;
 import dev.hookline.importer.api.ApiConfig;

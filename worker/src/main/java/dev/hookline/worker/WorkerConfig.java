@@ -1,5 +1,7 @@
 package dev.hookline.worker;
 
+import dev.hookline.alerts.AlertConfig;
+import dev.hookline.alerts.DestinationConfig;
 import dev.hookline.clients.clickhouse.ClickHouseConfig;
 import dev.hookline.clients.kafka.KafkaConfig;
 import dev.hookline.config.HostCheck;
@@ -12,8 +14,6 @@ import dev.hookline.maintenance.backup.BackupConfig;
 import dev.hookline.maintenance.erasure.ErasureConfig;
 import dev.hookline.outbox.Message;
 import dev.hookline.outbox.OutboxConfig;
-import dev.hookline.worker.rule.BodyTemplate;
-import dev.hookline.worker.send.DestinationConfig;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
@@ -153,15 +153,12 @@ public record WorkerConfig(
                 read.reconcile.repositories),
             read.connections.map(path -> file.toAbsolutePath().resolveSibling(path).toString()),
             read.imports);
-    config.destinations.keySet().forEach(config::template);
+    config.destinations.keySet().forEach(config.alerts()::template);
     return config;
   }
 
-  /** Reads the template of a destination. */
-  public BodyTemplate template(String destination) {
-    return BodyTemplate.load(
-        "destinations." + destination + ".template",
-        destinations.get(destination).template(),
-        Path.of(rules));
+  /** Returns the settings that rules need. */
+  public AlertConfig alerts() {
+    return new AlertConfig(rules, destinations);
   }
 }

@@ -4,7 +4,6 @@ import dev.hookline.config.Secret;
 import dev.hookline.config.Settings;
 import dev.hookline.contract.WebhookRecord;
 import dev.hookline.gateway.GatewayConfig;
-import dev.hookline.gateway.WebhookSecret;
 import dev.hookline.gateway.http.GatewayMetrics;
 import dev.hookline.gateway.http.GatewayServer;
 import dev.hookline.gateway.idempotency.ClaimKey;
@@ -18,6 +17,8 @@ import dev.hookline.gateway.publish.PublishTimeouts;
 import dev.hookline.gateway.publish.TopicMonitor;
 import dev.hookline.outbox.OutboxConfig;
 import dev.hookline.provider.github.GitHubProvider;
+import dev.hookline.secrets.OrganisationConfig;
+import dev.hookline.secrets.WebhookSecret;
 import dev.hookline.simulator.traffic.Polling;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -71,7 +72,7 @@ final class EmbeddedGateway implements AutoCloseable {
             Settings.of(GatewayConfig.Limits.class, Map.of()),
             Map.of(
                 org,
-                new GatewayConfig.Organisation(
+                new OrganisationConfig(
                     Map.of(GitHubProvider.NAME, WebhookSecret.listOf(new Secret(SECRET))),
                     Optional.empty())));
     String topicId = topicId(config.kafka());

@@ -2,16 +2,15 @@ package dev.hookline.cli.command;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.hookline.alerts.AlertConfig;
+import dev.hookline.alerts.Rule;
+import dev.hookline.alerts.RuleQuery;
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.outbox.Message;
-import dev.hookline.worker.WorkerConfig;
-import dev.hookline.worker.rule.Rule;
-import dev.hookline.worker.rule.RuleQuery;
-import dev.hookline.worker.rule.RuleRunner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,26 +67,21 @@ public final class AlertsCommand {
     Instant now = Instant.now();
     Instant from = AuditCommand.parseSince(since, now);
     Installation installation = installationOption.load(context);
-    // The worker's file requires this password, though the rule runs with the installation's.
-    CliContext withPassword =
-        context
-            .with("HOOKLINE_ANALYST_PASSWORD", installation.clickhouse().analystPassword().reveal())
-            .with("HOOKLINE_ANALYST_PASSWORD_FILE", "");
-    WorkerConfig config =
-        WorkerConfig.load(
-            settings == null ? context.conf("worker.yaml") : settings, withPassword.environment());
+    AlertConfig config =
+        AlertConfig.load(
+            settings == null ? context.conf("worker.yaml") : settings, context.environment());
     Rule rule = Rule.read(find(name, Path.of(config.rules())));
     Terminal terminal = context.terminal(false);
     Set<UUID> ids = new HashSet<>();
     ClickHouseClient clickhouse = installation.auditor();
     List<String> orgs =
-        rule.org().map(List::of).orElseGet(() -> RuleRunner.organisations(clickhouse));
+        rule.org().map(List::of).orElseGet(() -> RuleQuery.organisations(clickhouse));
     RuleQuery query = new RuleQuery(rule, config, clickhouse);
     for (String org : orgs) {
       query.read(
           org,
           from,
-          now.plus(RuleRunner.CLOCK_SKEW),
+          now.plus(RuleQuery.CLOCK_SKEW),
           batch ->
               batch.stream()
                   .filter(message -> ids.add(message.id()))
@@ -102,7 +96,7 @@ public final class AlertsCommand {
             again.read(
                 org,
                 from,
-                now.plus(RuleRunner.CLOCK_SKEW),
+                now.plus(RuleQuery.CLOCK_SKEW),
                 batch -> batch.forEach(message -> later.add(message.id()))));
     if (!ids.isEmpty() && !later.isEmpty() && Collections.disjoint(ids, later)) {
       throw HooklineException.checkFailed(

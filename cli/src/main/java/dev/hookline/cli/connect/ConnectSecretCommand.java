@@ -9,8 +9,8 @@ import dev.hookline.clients.HooklineException;
 import dev.hookline.config.ConnectionStore;
 import dev.hookline.config.Secret;
 import dev.hookline.config.SettingException;
-import dev.hookline.gateway.GatewayConfig.Organisation;
-import dev.hookline.gateway.WebhookSecret;
+import dev.hookline.secrets.OrganisationConfig;
+import dev.hookline.secrets.WebhookSecret;
 import java.io.IOException;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -105,7 +105,7 @@ abstract class ConnectSecretCommand implements Callable<Integer> {
   private void validate(List<Secret> secrets) {
     try {
       var unused =
-          new Organisation(
+          new OrganisationConfig(
               Map.of(source, WebhookSecret.listOf(secrets.toArray(Secret[]::new))),
               Optional.empty());
     } catch (SettingException e) {

@@ -22,7 +22,7 @@ import dev.hookline.config.ConnectionStore;
 import dev.hookline.config.Secret;
 import dev.hookline.contract.ContentHash;
 import dev.hookline.contract.EventIdentity;
-import dev.hookline.gateway.ConnectedSecrets;
+import dev.hookline.secrets.ConnectedSecrets;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.channels.FileChannel;

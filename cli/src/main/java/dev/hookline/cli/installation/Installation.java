@@ -14,14 +14,14 @@ import dev.hookline.config.Secret;
 import dev.hookline.config.Setting;
 import dev.hookline.config.SettingException;
 import dev.hookline.config.Settings;
-import dev.hookline.gateway.ConnectedSecrets;
-import dev.hookline.gateway.GatewayConfig;
 import dev.hookline.maintenance.backup.BackupConfig;
 import dev.hookline.maintenance.backup.Backups;
 import dev.hookline.maintenance.erasure.ErasureConfig;
 import dev.hookline.maintenance.erasure.Erasures;
 import dev.hookline.outbox.OutboxConfig;
 import dev.hookline.schema.MigrationSettings;
+import dev.hookline.secrets.ConnectedSecrets;
+import dev.hookline.secrets.OrganisationConfig;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -250,15 +250,12 @@ public record Installation(
                     "the installation file has no gatewayConfig: name the gateway's file there, which"
                         + " has the secrets that sign webhooks"));
     try {
-      Map<String, GatewayConfig.Organisation> inFile =
+      Map<String, OrganisationConfig> inFile =
           Settings.load(
-                  Path.of(file),
-                  "organisations." + org,
-                  GatewayConfig.Organisation.class,
-                  environment)
+                  Path.of(file), "organisations." + org, OrganisationConfig.class, environment)
               .map(organisation -> Map.of(org, organisation))
               .orElse(Map.of());
-      Map<String, GatewayConfig.Organisation> all =
+      Map<String, OrganisationConfig> all =
           connectionStore
               .map(path -> ConnectedSecrets.addTo(inFile, new ConnectionStore(Path.of(path))))
               .orElse(inFile);

@@ -2,11 +2,11 @@ package dev.hookline.cli.rejects;
 
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.kafka.KafkaConfig;
+import dev.hookline.contract.RecordCodec;
 import dev.hookline.contract.RejectReason;
 import dev.hookline.contract.Topics;
 import dev.hookline.contract.WebhookRecord;
 import dev.hookline.contract.WireRecord;
-import dev.hookline.gateway.publish.KafkaEventPublisher;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -18,6 +18,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
@@ -105,7 +106,7 @@ public final class Replay implements AutoCloseable {
             ? ReplayPlan.ofRecord(original.get(), Instant.now())
             : ReplayPlan.ofRow(reject, table.payload(reject), Instant.now());
     try {
-      var sent = producer.send(KafkaEventPublisher.kafkaRecord(record)).get();
+      var sent = producer.send(kafkaRecord(record)).get();
       return "sent %s as %d/%d".formatted(record.identity(), sent.partition(), sent.offset());
     } catch (ExecutionException | KafkaException e) {
       throw HooklineException.error(
@@ -113,6 +114,13 @@ public final class Replay implements AutoCloseable {
               .formatted(reject.id(), e.getMessage()),
           e);
     }
+  }
+
+  private static ProducerRecord<byte[], byte[]> kafkaRecord(WebhookRecord record) {
+    WireRecord wire = RecordCodec.encode(record);
+    var kafkaRecord = new ProducerRecord<>(Topics.WEBHOOK_EVENTS, wire.key(), wire.value());
+    wire.headers().forEach(kafkaRecord.headers()::add);
+    return kafkaRecord;
   }
 
   @Override

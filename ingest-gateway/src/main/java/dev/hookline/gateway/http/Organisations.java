@@ -4,10 +4,10 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.hookline.config.Secret;
 import dev.hookline.contract.Topics;
-import dev.hookline.gateway.GatewayConfig.Organisation;
-import dev.hookline.gateway.WebhookSecret;
 import dev.hookline.provider.Delivery;
 import dev.hookline.provider.Provider;
+import dev.hookline.secrets.OrganisationConfig;
+import dev.hookline.secrets.WebhookSecret;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -34,7 +34,7 @@ public final class Organisations {
       String org, String source, String label, WebhookSecret secret, AtomicLong lastMatch) {}
 
   private record Entry(
-      Organisation settings,
+      OrganisationConfig settings,
       Map<String, List<SecretUsage>> secrets,
       Optional<TokenBucket> bucket) {}
 
@@ -44,20 +44,20 @@ public final class Organisations {
   private final GatewayMetrics metrics;
   private volatile Map<String, Entry> entries = Map.of();
 
-  Organisations(Map<String, Organisation> organisations, GatewayMetrics metrics) {
+  Organisations(Map<String, OrganisationConfig> organisations, GatewayMetrics metrics) {
     this.metrics = metrics;
     replace(organisations);
   }
 
   /** Replaces all at once. Unchanged secrets and rate limits keep their state. */
-  public synchronized void replace(Map<String, Organisation> organisations) {
+  public synchronized void replace(Map<String, OrganisationConfig> organisations) {
     Map<String, Entry> next = new TreeMap<>();
     organisations.forEach((org, settings) -> next.put(org, entry(org, settings)));
     entries = next;
     metrics.registerSecrets(allSecrets());
   }
 
-  private Entry entry(String org, Organisation settings) {
+  private Entry entry(String org, OrganisationConfig settings) {
     Map<String, List<SecretUsage>> secrets = new TreeMap<>();
     settings.secrets().forEach((source, list) -> secrets.put(source, uses(org, source, list)));
     Entry old = entries.get(org);

@@ -1,6 +1,6 @@
 package dev.hookline.gateway.http;
 
-import dev.hookline.gateway.GatewayConfig.RateLimit;
+import dev.hookline.secrets.OrganisationConfig.RateLimit;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.LongSupplier;

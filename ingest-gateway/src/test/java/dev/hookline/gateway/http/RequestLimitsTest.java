@@ -2,8 +2,8 @@ package dev.hookline.gateway.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.gateway.GatewayConfig.RateLimit;
 import dev.hookline.gateway.http.InFlightRequests.Permit;
+import dev.hookline.secrets.OrganisationConfig.RateLimit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

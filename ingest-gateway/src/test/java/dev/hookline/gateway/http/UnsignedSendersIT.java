@@ -8,7 +8,6 @@ import dev.hookline.config.Secret;
 import dev.hookline.config.Size;
 import dev.hookline.contract.WebhookRecord;
 import dev.hookline.gateway.GatewayConfig;
-import dev.hookline.gateway.WebhookSecret;
 import dev.hookline.gateway.idempotency.ClaimTtls;
 import dev.hookline.gateway.idempotency.Claims;
 import dev.hookline.gateway.idempotency.InMemoryIdempotencyStore;
@@ -16,6 +15,8 @@ import dev.hookline.gateway.publish.EventPublisher;
 import dev.hookline.gateway.publish.PublishOutcome;
 import dev.hookline.gateway.testing.Configs;
 import dev.hookline.gateway.testing.ProviderClient;
+import dev.hookline.secrets.OrganisationConfig;
+import dev.hookline.secrets.WebhookSecret;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -135,9 +136,7 @@ class UnsignedSendersIT {
     server
         .organisations()
         .replace(
-            Map.of(
-                "acme",
-                new GatewayConfig.Organisation(Map.of("github", secrets), Optional.empty())));
+            Map.of("acme", new OrganisationConfig(Map.of("github", secrets), Optional.empty())));
 
     ProviderClient.Request request = sender.github("push", "{}");
     assertThat(request.signed("X-Hub-Signature-256", new Secret("s249")).send().status())

@@ -6,10 +6,10 @@ import dev.hookline.config.Size;
 import dev.hookline.gateway.GatewayConfig;
 import dev.hookline.gateway.GatewayConfig.Kafka;
 import dev.hookline.gateway.GatewayConfig.Limits;
-import dev.hookline.gateway.GatewayConfig.Organisation;
 import dev.hookline.gateway.GatewayConfig.Redis;
-import dev.hookline.gateway.WebhookSecret;
 import dev.hookline.outbox.OutboxConfig;
+import dev.hookline.secrets.OrganisationConfig;
+import dev.hookline.secrets.WebhookSecret;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
@@ -78,7 +78,7 @@ public final class Configs {
         new Limits(Size.parse("128MiB"), 1000, Duration.ofSeconds(50)),
         Map.of(
             "acme",
-            new Organisation(
+            new OrganisationConfig(
                 Map.of(
                     "github",
                     WebhookSecret.listOf(SECRET, NEXT_SECRET),
@@ -86,10 +86,11 @@ public final class Configs {
                     WebhookSecret.listOf(SECRET)),
                 Optional.empty()),
             "hub-only",
-            new Organisation(Map.of("github", WebhookSecret.listOf(SECRET)), Optional.empty()),
+            new OrganisationConfig(
+                Map.of("github", WebhookSecret.listOf(SECRET)), Optional.empty()),
             "slow",
-            new Organisation(
+            new OrganisationConfig(
                 Map.of("github", WebhookSecret.listOf(SECRET)),
-                Optional.of(new GatewayConfig.RateLimit(0.01, 2)))));
+                Optional.of(new OrganisationConfig.RateLimit(0.01, 2)))));
   }
 }

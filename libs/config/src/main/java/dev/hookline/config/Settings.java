@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLParser;
 import java.io.IOException;
+import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 
 /**
@@ -61,6 +63,24 @@ public final class Settings {
     } catch (SettingException e) {
       throw e.withFile(file);
     }
+  }
+
+  /**
+   * Loads the top-level keys that a record has, from a file that also has other keys.
+   *
+   * @throws SettingException if one of the record's settings is invalid
+   */
+  public static <T extends Record> T loadPart(
+      Path file, Class<T> type, Map<String, String> environment) {
+    References references = new References(file.toAbsolutePath().getParent(), environment);
+    List<String> keys =
+        Stream.of(type.getRecordComponents()).map(RecordComponent::getName).toList();
+    return read(
+        file,
+        values -> {
+          values.keySet().retainAll(keys);
+          return type.cast(new Binder(references).record("", type, values));
+        });
   }
 
   /**

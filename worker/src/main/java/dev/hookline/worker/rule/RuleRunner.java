@@ -1,5 +1,9 @@
 package dev.hookline.worker.rule;
 
+import dev.hookline.alerts.FactsChangingException;
+import dev.hookline.alerts.Rule;
+import dev.hookline.alerts.RuleException;
+import dev.hookline.alerts.RuleQuery;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.config.SettingException;
@@ -28,12 +32,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class RuleRunner implements Task {
   private static final Logger LOG = LoggerFactory.getLogger(RuleRunner.class);
-
-  /**
-   * How far a provider's clock may be ahead. An event dated further ahead triggers its message in a
-   * later run.
-   */
-  public static final Duration CLOCK_SKEW = Duration.ofMinutes(5);
 
   /** A rule that needs complete data runs less often. After this time it is reported as waiting. */
   private static final Duration REPORT_WAITING_AFTER = Duration.ofMinutes(3);
@@ -73,16 +71,6 @@ public final class RuleRunner implements Task {
     this.outbox = outbox;
     clickhouse = config.clickhouse().auditor();
     completeness = new CompleteUntil(config, outbox, clickhouse);
-  }
-
-  /** The organisations that have events, or a hook that was checked. */
-  public static List<String> organisations(ClickHouseClient clickhouse) {
-    return clickhouse
-        .query(
-            "SELECT DISTINCT org FROM events_by_hour UNION DISTINCT SELECT org FROM hook_checks",
-            Map.of())
-        .path("data")
-        .findValuesAsText("org");
   }
 
   /**
@@ -133,14 +121,14 @@ public final class RuleRunner implements Task {
         name = rule.name();
         rule.require("rule", names.add(name), "is also the name in another file; change one");
         if (!queries.containsKey(file) || !queries.get(file).rule().sql().equals(rule.sql())) {
-          queries.put(file, new RuleQuery(rule, config, clickhouse));
+          queries.put(file, new RuleQuery(rule, config.alerts(), clickhouse));
         }
         if (!config.destinations().get(rule.destination()).isOn()) {
           return new RuleStatus(name, "off", "destination " + rule.destination() + " has no URL");
         }
         return rule.needsCompleteData()
             ? runIfComplete(file)
-            : insert(queries.get(file), Instant.now().plus(CLOCK_SKEW), Map.of());
+            : insert(queries.get(file), Instant.now().plus(RuleQuery.CLOCK_SKEW), Map.of());
       } catch (RuleException | SettingException e) {
         return new RuleStatus(name, "broken", e.getMessage());
       } catch (ClickHouseException | OutboxException e) {
@@ -177,7 +165,7 @@ public final class RuleRunner implements Task {
 
     private RuleStatus insert(RuleQuery query, Instant until, Map<String, String> incomplete) {
       if (organisations == null && query.rule().org().isEmpty()) {
-        organisations = organisations(clickhouse);
+        organisations = RuleQuery.organisations(clickhouse);
       }
       Rule rule = query.rule();
       RuleStatus status = new RuleStatus(rule.name(), "running", "sends to " + rule.destination());

@@ -1,4 +1,4 @@
-/** Rules: SQL files whose results become messages. */
+/** The task that runs the alert rules, and inserts their messages into the outbox. */
 @NullMarked
 package dev.hookline.worker.rule;
 

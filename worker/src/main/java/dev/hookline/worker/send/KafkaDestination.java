@@ -2,6 +2,7 @@ package dev.hookline.worker.send;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.hookline.alerts.DestinationConfig;
 import dev.hookline.contract.Topics;
 import dev.hookline.outbox.LeasedMessage;
 import dev.hookline.worker.send.SendOutcome.Result;

@@ -1,5 +1,6 @@
 package dev.hookline.worker.send;
 
+import dev.hookline.alerts.DestinationConfig;
 import dev.hookline.outbox.DestinationQueue.Attempt;
 import dev.hookline.outbox.LeasedMessage;
 import dev.hookline.outbox.Message;

@@ -4,6 +4,8 @@ import static dev.hookline.outbox.TestOutbox.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.hookline.alerts.Rule;
+import dev.hookline.alerts.RuleQuery;
 import dev.hookline.contract.Topics;
 import dev.hookline.outbox.Message;
 import dev.hookline.outbox.TestOutbox;
@@ -167,7 +169,7 @@ class WaitingRulesIT extends RuleFixture {
     Rule rule = Rule.read(Files.writeString(directory.resolve("review.sql"), reviewRuleAt(at)));
     WorkerConfig config = config("slack");
     List<Message> messages = new ArrayList<>();
-    new RuleQuery(rule, config, config.clickhouse().auditor())
+    new RuleQuery(rule, config.alerts(), config.clickhouse().auditor())
         .read(org, at.minus(rule.expire()), at, messages::addAll);
     table.outbox.insert(messages);
     return messages.stream()

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.hookline.alerts.DestinationConfig;
 import dev.hookline.config.Settings;
 import dev.hookline.outbox.LeasedMessage;
 import dev.hookline.simulator.receiver.Receiver;

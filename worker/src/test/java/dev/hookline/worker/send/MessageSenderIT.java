@@ -4,6 +4,7 @@ import static dev.hookline.outbox.TestOutbox.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.hookline.alerts.DestinationConfig;
 import dev.hookline.outbox.DestinationQueue;
 import dev.hookline.outbox.OutboxAdmin;
 import dev.hookline.outbox.TestOutbox;

@@ -3,6 +3,7 @@ package dev.hookline.worker.send;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hookline.alerts.DestinationConfig;
 import dev.hookline.config.Settings;
 import dev.hookline.outbox.DestinationQueue;
 import dev.hookline.outbox.LeasedMessage;

@@ -1,4 +1,4 @@
-package dev.hookline.worker.rule;
+package dev.hookline.alerts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.config.Settings;
-import dev.hookline.worker.send.DestinationConfig;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

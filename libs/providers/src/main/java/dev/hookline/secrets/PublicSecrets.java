@@ -1,19 +1,14 @@
-package dev.hookline.gateway;
+package dev.hookline.secrets;
 
 import dev.hookline.config.SettingException;
-import dev.hookline.gateway.GatewayConfig.Organisation;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Finds the secrets of conf/demo.yaml, which are public. */
-final class PublicSecrets {
-
-  private static final Logger LOG = LoggerFactory.getLogger(PublicSecrets.class);
+public final class PublicSecrets {
 
   private static final Set<String> PUBLIC =
       Set.of("demo-github-secret", "demo-jira-secret", "demo-git-secret");
@@ -25,7 +20,7 @@ final class PublicSecrets {
   }
 
   /** Throws a {@link SettingException} if an organisation has a public secret. */
-  static void reject(Map<String, Organisation> organisations) {
+  public static void reject(Map<String, OrganisationConfig> organisations) {
     List<String> settings = find(organisations);
     if (!settings.isEmpty()) {
       throw new SettingException(
@@ -35,17 +30,8 @@ final class PublicSecrets {
     }
   }
 
-  /** Logs a warning for each source of an organisation that has a public secret. */
-  static void warn(GatewayConfig config) {
-    for (String setting : find(config.organisations())) {
-      LOG.warn(
-          "{} has the demo's public secret: anyone who can reach this port can sign deliveries",
-          setting);
-    }
-  }
-
-  /** Sorted, because a reload compares two errors. */
-  private static List<String> find(Map<String, Organisation> organisations) {
+  /** Returns the settings that hold a public secret. They are sorted: a reload compares errors. */
+  public static List<String> find(Map<String, OrganisationConfig> organisations) {
     List<String> settings = new ArrayList<>();
     for (var organisation : organisations.entrySet()) {
       for (var source : organisation.getValue().secrets().entrySet()) {

@@ -1,9 +1,8 @@
-package dev.hookline.worker.rule;
+package dev.hookline.alerts;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.outbox.Message;
 import dev.hookline.outbox.MessageIds;
-import dev.hookline.worker.send.DestinationConfig;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package dev.hookline.cli.installation;
+package dev.hookline.standalone.supervisor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

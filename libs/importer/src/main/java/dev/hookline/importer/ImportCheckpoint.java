@@ -1,4 +1,4 @@
-package dev.hookline.worker;
+package dev.hookline.importer;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.hookline.config.ConnectionStore;
@@ -30,7 +30,8 @@ public record ImportCheckpoint(
         : Optional.empty();
   }
 
-  void write(ConnectionStore store, ConnectionStore.Key key) {
+  /** Replaces the checkpoint atomically. */
+  public void write(ConnectionStore store, ConnectionStore.Key key) {
     ConnectionStore.writeFile(
         store.file(key, EXTENSION),
         JsonNodeFactory.instance

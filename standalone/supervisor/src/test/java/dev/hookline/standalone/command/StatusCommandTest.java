@@ -1,4 +1,4 @@
-package dev.hookline.cli.command;
+package dev.hookline.standalone.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;

@@ -1,4 +1,4 @@
-package dev.hookline.worker.rule;
+package dev.hookline.alerts;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

@@ -1,4 +1,4 @@
-package dev.hookline.worker.rule;
+package dev.hookline.alerts;
 
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -9,7 +9,6 @@ import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.factstore.FactReads;
 import dev.hookline.outbox.Message;
 import dev.hookline.outbox.Outbox;
-import dev.hookline.worker.WorkerConfig;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -37,6 +36,12 @@ import java.util.stream.IntStream;
  * work: the ids decide what is sent.
  */
 public final class RuleQuery {
+  /**
+   * How far a provider's clock may be ahead. An event dated further ahead triggers its message in a
+   * later run.
+   */
+  public static final Duration CLOCK_SKEW = Duration.ofMinutes(5);
+
   private static final int ROWS_PER_QUERY = 2_000;
   private static final int ROWS_PER_BATCH = 1_000;
   private static final int MAX_READ_ATTEMPTS = 10;
@@ -60,7 +65,7 @@ public final class RuleQuery {
    * @throws RuleException if the rule is invalid
    * @throws ClickHouseException if ClickHouse does not respond
    */
-  public RuleQuery(Rule rule, WorkerConfig config, ClickHouseClient clickhouse) {
+  public RuleQuery(Rule rule, AlertConfig config, ClickHouseClient clickhouse) {
     this.rule = rule;
     this.clickhouse = clickhouse;
     rule.require(
@@ -88,6 +93,16 @@ public final class RuleQuery {
     readsFacts = facts.readsFacts(rule.sql());
   }
 
+  /** The organisations that have events, or a hook that was checked. */
+  public static List<String> organisations(ClickHouseClient clickhouse) {
+    return clickhouse
+        .query(
+            "SELECT DISTINCT org FROM events_by_hour UNION DISTINCT SELECT org FROM hook_checks",
+            Map.of())
+        .path("data")
+        .findValuesAsText("org");
+  }
+
   private void requireType(String column, String ifAbsent, String expected, String fix) {
     if (!types
         .getOrDefault(column, ifAbsent)
@@ -103,7 +118,8 @@ public final class RuleQuery {
     }
   }
 
-  Rule rule() {
+  /** Returns the rule that this query runs. */
+  public Rule rule() {
     return rule;
   }
 

@@ -1,4 +1,4 @@
-package dev.hookline.worker.rule;
+package dev.hookline.alerts;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;

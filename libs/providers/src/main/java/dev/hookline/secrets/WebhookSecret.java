@@ -1,4 +1,4 @@
-package dev.hookline.gateway;
+package dev.hookline.secrets;
 
 import dev.hookline.config.Secret;
 import dev.hookline.config.Setting;

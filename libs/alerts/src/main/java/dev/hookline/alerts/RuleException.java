@@ -1,4 +1,4 @@
-package dev.hookline.worker.rule;
+package dev.hookline.alerts;
 
 import java.nio.file.Path;
 

@@ -1,4 +1,4 @@
-package dev.hookline.worker.rule;
+package dev.hookline.alerts;
 
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;

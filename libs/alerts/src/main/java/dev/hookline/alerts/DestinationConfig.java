@@ -1,4 +1,4 @@
-package dev.hookline.worker.send;
+package dev.hookline.alerts;
 
 import dev.hookline.config.Secret;
 import dev.hookline.config.Setting;
@@ -100,7 +100,7 @@ public record DestinationConfig(
   }
 
   /** At PagerDuty a trigger that arrives after its resolve would open a new incident. */
-  boolean dropsResolved() {
+  public boolean dropsResolved() {
     return template.startsWith("pagerduty");
   }
 }

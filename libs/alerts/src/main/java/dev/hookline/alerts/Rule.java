@@ -1,4 +1,4 @@
-package dev.hookline.worker.rule;
+package dev.hookline.alerts;
 
 import dev.hookline.config.Durations;
 import dev.hookline.contract.EventIdentity;
@@ -111,7 +111,7 @@ public final class Rule {
   }
 
   /** Older causes get no message, and a message fails if it has waited this long. */
-  Duration expire() {
+  public Duration expire() {
     return Durations.parse(header.get("expire"));
   }
 
@@ -125,12 +125,12 @@ public final class Rule {
   }
 
   /** Whether it alerts on the absence of an event, and so must wait for complete data. */
-  boolean needsCompleteData() {
+  public boolean needsCompleteData() {
     return "true".equals(header.get("complete"));
   }
 
   /** The whole file, so that ClickHouse counts lines as an editor does. */
-  String sql() {
+  public String sql() {
     return sql;
   }
 
@@ -138,7 +138,8 @@ public final class Rule {
     return queryLine;
   }
 
-  void require(String key, boolean condition, String problem) {
+  /** Throws a {@link RuleException} at the line of a header key, unless the condition holds. */
+  public void require(String key, boolean condition, String problem) {
     if (!condition) {
       throw errorAt(lineOf.getOrDefault(key, queryLine), "'" + key + "' " + problem);
     }

@@ -1,9 +1,11 @@
-package dev.hookline.cli.installation;
+package dev.hookline.standalone.supervisor;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.hookline.cli.installation.Installation;
+import dev.hookline.cli.installation.Installations;
 import dev.hookline.clients.kafka.TopicSetup;
 import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.clients.status.Health;

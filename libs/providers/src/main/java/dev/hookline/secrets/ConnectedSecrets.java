@@ -1,0 +1,66 @@
+package dev.hookline.secrets;
+
+import dev.hookline.config.ConnectionStore;
+import dev.hookline.config.Secret;
+import dev.hookline.contract.ContentHash;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Adds what {@code hookline connect} has stored to the organisations of the gateway's file. */
+public final class ConnectedSecrets {
+
+  /** The name of a secret that replaces a public one. */
+  public static final String DEMO_NAME = "private-demo";
+
+  private ConnectedSecrets() {}
+
+  /** Returns the public name of a connection's secret, as {@code /settings} lists it. */
+  public static String nameOf(Secret secret) {
+    return "connect-" + ContentHash.of(secret.bytes()).substring(0, 8);
+  }
+
+  /** Returns the organisations with the store's connections, whose secrets come first. */
+  public static Map<String, OrganisationConfig> addTo(
+      Map<String, OrganisationConfig> organisations, ConnectionStore store) {
+    Map<String, OrganisationConfig> connected = new HashMap<>(organisations);
+    // Listed first: the demo's secret is written before any connection.
+    List<ConnectionStore.Key> keys = store.keys();
+    store
+        .demoSecret()
+        .ifPresent(
+            secret -> connected.replaceAll((name, org) -> withoutPublicSecrets(org, secret)));
+    for (ConnectionStore.Key key : keys) {
+      OrganisationConfig configured =
+          connected.getOrDefault(key.org(), new OrganisationConfig(Map.of(), Optional.empty()));
+      List<WebhookSecret> sourceSecrets = new ArrayList<>();
+      for (Secret secret : store.webhook(key).map(hook -> hook.secrets()).orElse(List.of())) {
+        sourceSecrets.add(new WebhookSecret(secret, Optional.of(nameOf(secret)), Optional.empty()));
+      }
+      configured.secrets().getOrDefault(key.source(), List.of()).stream()
+          .filter(secret -> !sourceSecrets.contains(secret))
+          .forEach(sourceSecrets::add);
+      Map<String, List<WebhookSecret>> secrets = new HashMap<>(configured.secrets());
+      secrets.put(key.source(), sourceSecrets);
+      connected.put(key.org(), new OrganisationConfig(secrets, configured.rateLimit()));
+    }
+    return connected;
+  }
+
+  /** A connected gateway may have a public address. The demo keeps working, with another secret. */
+  private static OrganisationConfig withoutPublicSecrets(
+      OrganisationConfig org, Secret replacement) {
+    WebhookSecret privateSecret =
+        new WebhookSecret(replacement, Optional.of(DEMO_NAME), Optional.empty());
+    Map<String, List<WebhookSecret>> secrets = new HashMap<>(org.secrets());
+    secrets.replaceAll(
+        (source, sourceSecrets) ->
+            sourceSecrets.stream()
+                .map(secret -> PublicSecrets.contains(secret) ? privateSecret : secret)
+                .distinct()
+                .toList());
+    return new OrganisationConfig(secrets, org.rateLimit());
+  }
+}
