@@ -27,9 +27,8 @@ public final class ContainerExtension implements ExecutionCondition, BeforeAllCa
     this.type = type;
   }
 
-  /** An extension for Kafka, Redis or ClickHouse. */
+  /** Returns an extension for Kafka, Redis or ClickHouse. */
   public static ContainerExtension of(ServerType type) {
-    ContainerImages.of(type);
     return new ContainerExtension(type);
   }
 
@@ -39,7 +38,7 @@ public final class ContainerExtension implements ExecutionCondition, BeforeAllCa
     if (context.getTestMethod().isEmpty()) {
       // Maven only writes the reason into its report files.
       reason.ifPresent(
-          why -> System.err.println("Skipped: " + context.getDisplayName() + ": " + why));
+          text -> System.err.println("Skipped: " + context.getDisplayName() + ": " + text));
     }
     return reason
         .map(ConditionEvaluationResult::disabled)
@@ -55,7 +54,7 @@ public final class ContainerExtension implements ExecutionCondition, BeforeAllCa
     return Containers.get(type);
   }
 
-  /** The container, if the extension is for ClickHouse. */
+  /** Returns the container of an extension for ClickHouse. */
   public ClickHouseServer clickHouse() {
     return (ClickHouseServer) server();
   }

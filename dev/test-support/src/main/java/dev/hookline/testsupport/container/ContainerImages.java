@@ -13,7 +13,7 @@ final class ContainerImages {
 
   private ContainerImages() {}
 
-  /** The image of Kafka, Redis or ClickHouse. */
+  /** Returns the image of Kafka, Redis or ClickHouse. */
   static String of(ServerType type) {
     String name = NAMES.getProperty(type.label());
     if (name == null) {
@@ -22,12 +22,14 @@ final class ContainerImages {
     return name;
   }
 
-  /** The image that removes containers after the end of the JVM. */
+  /** Returns the image that removes containers after the end of the JVM. */
   static String reaper() {
     return Objects.requireNonNull(NAMES.getProperty("reaper"));
   }
 
-  /** The image with which a JVM in a container finds the address of the engine's machine. */
+  /**
+   * Returns the image with which a JVM in a container finds the address of the engine's machine.
+   */
   static String gateway() {
     return Objects.requireNonNull(NAMES.getProperty("gateway"));
   }

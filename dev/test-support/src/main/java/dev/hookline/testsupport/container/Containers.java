@@ -8,37 +8,49 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.testcontainers.DockerClientFactory;
 import org.testcontainers.dockerclient.DockerClientConfigUtils;
+import org.testcontainers.utility.DockerImageName;
+import org.testcontainers.utility.ImageNameSubstitutor;
 
 /**
  * Kafka, Redis and ClickHouse from their official images, shared by the tests of this JVM. Each is
  * started on first use. Testcontainers removes them after the end of the JVM.
  */
 public final class Containers {
-  /** More than the 10 s that Testcontainers waits for an address. */
-  private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(15);
-
-  private static final Duration PULL_TIMEOUT = Duration.ofMinutes(3);
-
-  private static final Availability AVAILABILITY =
-      new Availability(TestcontainersEngine::connect, RESPONSE_TIMEOUT, PULL_TIMEOUT);
+  private static final DockerCli DOCKER = new DockerCli("docker", Duration.ofMinutes(3));
+  private static final Map<ServerType, Optional<String>> UNAVAILABLE_REASONS =
+      new EnumMap<>(ServerType.class);
   private static final Map<ServerType, Server> RUNNING = new EnumMap<>(ServerType.class);
 
   private Containers() {}
 
   /**
-   * Why Kafka, Redis or ClickHouse cannot run as a container here: no engine responds within 15 s,
-   * or an image is missing and cannot be pulled within 3 minutes. Checked once in a JVM.
-   *
-   * @return empty if it can
+   * Returns why Kafka, Redis or ClickHouse cannot run as a container here, or empty if it can. The
+   * first call for a server pulls its missing images.
    */
-  public static Optional<String> unavailableReason(ServerType type) {
-    List<String> images = new ArrayList<>(helperImages());
-    images.add(ContainerImages.of(type));
-    return AVAILABILITY.unavailableReason(images);
+  public static synchronized Optional<String> unavailableReason(ServerType type) {
+    return UNAVAILABLE_REASONS.computeIfAbsent(type, Containers::prepare);
   }
 
-  /** Without these Testcontainers waits two minutes for each, and then fails. */
+  private static Optional<String> prepare(ServerType type) {
+    List<String> images = new ArrayList<>(helperImages());
+    images.add(ContainerImages.of(type));
+    Optional<String> error = DOCKER.prepare(images.stream().map(Containers::withRegistry).toList());
+    if (error.isEmpty() && !DockerClientFactory.instance().isDockerAvailable()) {
+      return Optional.of("Testcontainers does not find the Docker engine; set DOCKER_HOST");
+    }
+    return error;
+  }
+
+  /** Adds the registry from Testcontainers' configuration, if it names one. */
+  private static String withRegistry(String image) {
+    return ImageNameSubstitutor.instance()
+        .apply(DockerImageName.parse(image))
+        .asCanonicalNameString();
+  }
+
+  /** Returns the images that Testcontainers starts by itself. */
   private static List<String> helperImages() {
     List<String> images = new ArrayList<>();
     if (!Boolean.parseBoolean(System.getenv("TESTCONTAINERS_RYUK_DISABLED"))) {
@@ -52,7 +64,7 @@ public final class Containers {
   }
 
   /**
-   * The container of Kafka, Redis or ClickHouse, started if necessary.
+   * Returns the container of Kafka, Redis or ClickHouse, and starts it on first use.
    *
    * @throws IllegalStateException with the reason if it cannot run here
    * @throws org.testcontainers.containers.ContainerLaunchException if it is not ready in 2 minutes

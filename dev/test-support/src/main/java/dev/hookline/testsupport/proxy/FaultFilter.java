@@ -8,20 +8,20 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds the HTTP/1.1 requests of a connection and applies the faults. A request starts with the
  * first byte after a response. Pipelining and "100 Continue" are not supported. The threads of both
- * directions share it.
+ * directions share one filter.
  */
 final class FaultFilter {
   private static final String STATUS_OK = "HTTP/1.1 200";
 
-  /** What to do with a request, by its head. */
+  /** Looks up what applies to a request, by the request's head. */
   interface Rules {
-    /** Reserves a fault; null if there is none. */
+    /** Reserves and returns a fault that applies, or returns null. */
     @Nullable OneShotFault fault(String requestHead);
 
-    /** The hold that applies; null if there is none. */
+    /** Returns the hold that applies, or null. */
     @Nullable RequestHold hold(String requestHead);
 
-    /** The counters for its response. */
+    /** Returns the counters that must see the request's response. */
     List<ResponseCounter> counters(String requestHead);
   }
 
@@ -29,8 +29,8 @@ final class FaultFilter {
   private final HttpHead request = new HttpHead();
   private final HttpHead response = new HttpHead();
 
-  /** The start of a response, until it is clear whether to drop it. */
-  private final ByteArrayOutputStream kept = new ByteArrayOutputStream();
+  /** The start of a response, buffered until its status shows whether to drop it. */
+  private final ByteArrayOutputStream bufferedResponse = new ByteArrayOutputStream();
 
   private boolean responseStarted;
   private long bodyBytes;
@@ -49,13 +49,13 @@ final class FaultFilter {
 
   /** Waits while the current request is held. */
   void awaitHold() throws InterruptedException {
-    RequestHold waiting;
+    RequestHold pendingHold;
     synchronized (this) {
-      waiting = waited ? null : hold;
+      pendingHold = waited ? null : hold;
       waited = true;
     }
-    if (waiting != null) {
-      waiting.await();
+    if (pendingHold != null) {
+      pendingHold.await();
     }
   }
 
@@ -66,26 +66,26 @@ final class FaultFilter {
    */
   synchronized int request(byte[] bytes, int length) {
     if (responseStarted) {
-      begin();
+      reset();
     }
-    int at = 0;
+    int headBytes = 0;
     if (!request.isComplete()) {
-      at = request.add(bytes, length);
+      headBytes = request.add(bytes, length);
       if (request.isComplete()) {
-        plan(request.text());
+        lookUpRules(request.text());
       }
     }
     if (fault == null || fault.dropsResponse()) {
       return length;
     }
-    long left = fault.bodyBytes() - bodyBytes;
-    bodyBytes += length - at;
+    long bytesUntilCut = fault.bodyBytes() - bodyBytes;
+    bodyBytes += length - headBytes;
     if (bodyBytes <= fault.bodyBytes()) {
       return length;
     }
     boolean applied = fault.markApplied();
     fault = null;
-    return applied ? at + (int) Math.max(0, left) : length;
+    return applied ? headBytes + (int) Math.max(0, bytesUntilCut) : length;
   }
 
   /**
@@ -96,16 +96,13 @@ final class FaultFilter {
    */
   synchronized Optional<byte[]> response(byte[] bytes, int length) {
     responseStarted = true;
-    if (hold != null) {
-      hold.markAnswered();
-    }
     if (!response.isComplete()) {
       response.add(bytes, length);
       if (response.isComplete()) {
         counters.forEach(counter -> counter.onResponse(response.text()));
       }
     }
-    kept.write(bytes, 0, length);
+    bufferedResponse.write(bytes, 0, length);
     if (fault != null && fault.dropsResponse()) {
       if (response.size() < STATUS_OK.length() && !response.isComplete()) {
         return Optional.of(new byte[0]);
@@ -114,34 +111,34 @@ final class FaultFilter {
         fault = null;
         return Optional.empty();
       }
-      end();
+      releaseFault();
     } else if (fault != null && response.isComplete()) {
-      end(); // the body was too short for the cut
+      releaseFault(); // the body was too short for the cut
     }
-    byte[] passing = kept.toByteArray();
-    kept.reset();
-    return Optional.of(passing);
+    byte[] forwarded = bufferedResponse.toByteArray();
+    bufferedResponse.reset();
+    return Optional.of(forwarded);
   }
 
-  /** Returns an unused fault, after the end of the request or connection. */
-  synchronized void end() {
+  /** Gives an unused fault back to the proxy, at the end of the request or connection. */
+  synchronized void releaseFault() {
     if (fault != null) {
       fault.unclaim();
       fault = null;
     }
   }
 
-  private void begin() {
-    end();
+  private void reset() {
+    releaseFault();
     hold = null;
     counters = List.of();
-    request.begin();
-    response.begin();
+    request.reset();
+    response.reset();
     responseStarted = false;
     bodyBytes = 0;
   }
 
-  private void plan(String head) {
+  private void lookUpRules(String head) {
     fault = rules.fault(head);
     hold = rules.hold(head);
     counters = rules.counters(head);

@@ -24,11 +24,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FaultyProxy implements AutoCloseable {
   static final int MAX_CONNECTIONS = 64;
-  private static final Duration MAX_DELAY = Duration.ofSeconds(60);
+
   private static final Duration MAX_HOLD = Duration.ofMinutes(5);
   private static final int CONNECT_TIMEOUT_MILLIS = 3000;
 
-  private final ServerSocket listening;
+  private final ServerSocket listener;
   private final int serverPort;
   private final int maxConnections;
   private final Set<ProxiedConnection> connections = ConcurrentHashMap.newKeySet();
@@ -42,8 +42,8 @@ public final class FaultyProxy implements AutoCloseable {
   private volatile boolean cutting;
   private volatile Duration delay = Duration.ZERO;
 
-  private FaultyProxy(ServerSocket listening, int serverPort, int maxConnections) {
-    this.listening = listening;
+  private FaultyProxy(ServerSocket listener, int serverPort, int maxConnections) {
+    this.listener = listener;
     this.serverPort = serverPort;
     this.maxConnections = maxConnections;
   }
@@ -58,7 +58,7 @@ public final class FaultyProxy implements AutoCloseable {
   }
 
   /**
-   * Opens a proxy with a limit for connections; further ones are closed at once.
+   * Opens a proxy with a limit for connections; further connections are closed at once.
    *
    * @param maxConnections at least 1
    */
@@ -79,9 +79,9 @@ public final class FaultyProxy implements AutoCloseable {
   private static FaultyProxy open(
       int port, int maxConnections, ServerSocketFactory sockets, InetAddress address) {
     try {
-      ServerSocket listening = sockets.createServerSocket(0, 50, address);
-      FaultyProxy proxy = new FaultyProxy(listening, port, maxConnections);
-      Thread accepting = new Thread(proxy::accept, "faulty-proxy-" + listening.getLocalPort());
+      ServerSocket listener = sockets.createServerSocket(0, 50, address);
+      FaultyProxy proxy = new FaultyProxy(listener, port, maxConnections);
+      Thread accepting = new Thread(proxy::accept, "faulty-proxy-" + listener.getLocalPort());
       accepting.setDaemon(true);
       accepting.start();
       return proxy;
@@ -91,36 +91,36 @@ public final class FaultyProxy implements AutoCloseable {
   }
 
   public int port() {
-    return listening.getLocalPort();
+    return listener.getLocalPort();
   }
 
-  /** The URL of the proxy, such as {@code http://127.0.0.1:18123}. */
+  /** Returns the URL of the proxy, such as {@code http://127.0.0.1:18123}. */
   public String httpUrl() {
     return "http://127.0.0.1:" + port();
   }
 
-  /** The number of connections so far, including those that were cut at once. */
+  /** Returns the number of connections so far, including those that were cut at once. */
   public long connectionsMade() {
     return accepted.get();
   }
 
-  /** The number of connections that {@link #cut()} has closed. */
+  /** Returns the number of connections that {@link #cut()} has closed. */
   public long connectionsCut() {
     return cut.get();
   }
 
-  /** The number of chunks that {@link #delay(Duration)} has delayed. */
+  /** Returns the number of chunks that {@link #delay(Duration)} has delayed. */
   public long chunksDelayed() {
     return delayed.get();
   }
 
-  /** Ends {@link #cut()} and {@link #delay(Duration)}. One-time faults stay active. */
+  /** Ends {@link #cut()} and {@link #delay(Duration)}. One-shot faults stay active. */
   public void pass() {
     delay = Duration.ZERO;
     cutting = false;
   }
 
-  /** Cuts all connections, and each new one. */
+  /** Cuts all connections, and each new connection. */
   public void cut() {
     cutting = true;
     for (ProxiedConnection connection : connections) {
@@ -129,15 +129,8 @@ public final class FaultyProxy implements AutoCloseable {
     }
   }
 
-  /**
-   * Delays each chunk, in both directions.
-   *
-   * @param delay at most 60 s
-   */
+  /** Delays each chunk, in both directions. */
   public void delay(Duration delay) {
-    if (delay.isNegative() || delay.compareTo(MAX_DELAY) > 0) {
-      throw new IllegalArgumentException("delay: 0 to 60 s, got " + delay);
-    }
     this.delay = delay;
     cutting = false;
   }
@@ -171,8 +164,8 @@ public final class FaultyProxy implements AutoCloseable {
   }
 
   /**
-   * Holds the next matching request until the hold is released, up to 5 minutes. The server gets it
-   * even if the client has closed the connection, but not if it has reset it.
+   * Holds the next matching request until the hold is released, up to 5 minutes. The server gets
+   * the request even after the client has closed the connection, unless the client has reset it.
    *
    * @param marker a text in the request's head
    */
@@ -188,9 +181,9 @@ public final class FaultyProxy implements AutoCloseable {
    *     500"}
    */
   public ResponseCounter watch(String marker, String text) {
-    ResponseCounter watch = new ResponseCounter(marker, text);
-    counters.add(watch);
-    return watch;
+    ResponseCounter counter = new ResponseCounter(marker, text);
+    counters.add(counter);
+    return counter;
   }
 
   private RequestHold add(RequestHold hold) {
@@ -220,14 +213,14 @@ public final class FaultyProxy implements AutoCloseable {
     @Override
     public List<ResponseCounter> counters(String requestHead) {
       counters.removeIf(ResponseCounter::isClosed);
-      return counters.stream().filter(watch -> watch.matches(requestHead)).toList();
+      return counters.stream().filter(counter -> counter.matches(requestHead)).toList();
     }
   }
 
   private void accept() {
-    while (!listening.isClosed()) {
+    while (!listener.isClosed()) {
       try {
-        Socket client = listening.accept();
+        Socket client = listener.accept();
         accepted.incrementAndGet();
         if (cutting || connections.size() >= maxConnections) {
           cut.addAndGet(cutting ? 1 : 0);
@@ -260,19 +253,19 @@ public final class FaultyProxy implements AutoCloseable {
             client, server, new FaultFilter(new Rules()), this::awaitDelay, connections::remove);
 
     connections.add(connection);
-    connection.begin();
-    if (cutting || listening.isClosed()) {
+    connection.start();
+    if (cutting || listener.isClosed()) {
       connection.cut();
     }
   }
 
   private void awaitDelay() throws InterruptedException {
-    Duration now = delay;
-    if (now.isZero()) {
+    Duration current = delay;
+    if (current.isZero()) {
       return;
     }
     delayed.incrementAndGet();
-    if (closed.await(now.toMillis(), TimeUnit.MILLISECONDS)) {
+    if (closed.await(current.toMillis(), TimeUnit.MILLISECONDS)) {
       throw new InterruptedException("the proxy is closed");
     }
   }
@@ -281,7 +274,7 @@ public final class FaultyProxy implements AutoCloseable {
   public void close() {
     closed.countDown();
     holds.forEach(RequestHold::release);
-    closeQuietly(listening);
+    closeQuietly(listener);
     connections.forEach(ProxiedConnection::cut);
   }
 
@@ -289,7 +282,7 @@ public final class FaultyProxy implements AutoCloseable {
     try {
       socket.close();
     } catch (Exception e) {
-      // it is closed
+      // Nothing more can be done with the socket.
     }
   }
 }

@@ -15,7 +15,7 @@ final class HttpHead {
   private int lastFour;
   private boolean complete;
 
-  void begin() {
+  void reset() {
     bytes.reset();
     lastFour = 0;
     complete = false;
@@ -23,16 +23,16 @@ final class HttpHead {
 
   /** Adds bytes up to the end of the head, and returns their number. */
   int add(byte[] chunk, int length) {
-    int at = 0;
-    while (at < length && !complete) {
-      byte next = chunk[at++];
+    int consumed = 0;
+    while (consumed < length && !complete) {
+      byte next = chunk[consumed++];
       if (bytes.size() < MAX_BYTES) {
         bytes.write(next);
       }
       lastFour = (lastFour << 8) | (next & 0xff);
       complete = lastFour == END;
     }
-    return at;
+    return consumed;
   }
 
   boolean isComplete() {

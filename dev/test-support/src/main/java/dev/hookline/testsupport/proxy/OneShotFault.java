@@ -23,9 +23,6 @@ public final class OneShotFault {
   }
 
   static OneShotFault cutBody(String marker, long bodyBytes) {
-    if (bodyBytes < 0) {
-      throw new IllegalArgumentException("bodyBytes: at least 0, got " + bodyBytes);
-    }
     return new OneShotFault(marker, bodyBytes);
   }
 
@@ -33,17 +30,19 @@ public final class OneShotFault {
     return new OneShotFault(marker, Long.MAX_VALUE);
   }
 
-  /** Whether the fault was applied. A test must check this, or it may have tested nothing. */
+  /**
+   * Returns whether the fault was applied. A test must check this, or it may have tested nothing.
+   */
   public boolean wasApplied() {
     return state.get() == State.APPLIED;
   }
 
   /** Cancels the fault unless it was applied. */
   public void disarm() {
-    state.updateAndGet(now -> now == State.APPLIED ? State.APPLIED : State.DISARMED);
+    state.updateAndGet(current -> current == State.APPLIED ? State.APPLIED : State.DISARMED);
   }
 
-  /** Whether the fault was applied or cancelled. */
+  /** Returns whether the fault was applied or cancelled. */
   boolean isOver() {
     return state.get() == State.APPLIED || state.get() == State.DISARMED;
   }
@@ -52,7 +51,7 @@ public final class OneShotFault {
     return bodyBytes == Long.MAX_VALUE;
   }
 
-  /** The number of bytes of the body before the cut. */
+  /** Returns the number of bytes of the body before the cut. */
   long bodyBytes() {
     return bodyBytes;
   }

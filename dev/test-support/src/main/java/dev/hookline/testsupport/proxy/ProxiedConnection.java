@@ -7,7 +7,7 @@ import java.net.Socket;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** A client's connection and the one to the server. If one ends, both are closed. */
+/** A client's connection and the proxy's connection to the server. If either ends, both close. */
 final class ProxiedConnection {
   private static final int CHUNK_BYTES = 16 << 10;
 
@@ -20,22 +20,22 @@ final class ProxiedConnection {
   private final Socket server;
   private final FaultFilter filter;
   private final Delay delay;
-  private final Consumer<ProxiedConnection> ended;
+  private final Consumer<ProxiedConnection> onEnd;
 
   ProxiedConnection(
       Socket client,
       Socket server,
       FaultFilter filter,
       Delay delay,
-      Consumer<ProxiedConnection> ended) {
+      Consumer<ProxiedConnection> onEnd) {
     this.client = client;
     this.server = server;
     this.filter = filter;
     this.delay = delay;
-    this.ended = ended;
+    this.onEnd = onEnd;
   }
 
-  void begin() {
+  void start() {
     daemon("faulty-proxy-requests", this::forwardRequests);
     daemon("faulty-proxy-responses", this::forwardResponses);
   }
@@ -63,7 +63,7 @@ final class ProxiedConnection {
         awaitingResponse = true;
       }
     } catch (IOException e) {
-      // one side was closed; the other follows
+      // one side was closed; the other side is closed below
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
@@ -80,16 +80,16 @@ final class ProxiedConnection {
       byte[] chunk = new byte[CHUNK_BYTES];
       int length;
       while ((length = in.read(chunk)) >= 0) {
-        Optional<byte[]> passing = filter.response(chunk, length);
-        if (passing.isEmpty()) {
+        Optional<byte[]> forwarded = filter.response(chunk, length);
+        if (forwarded.isEmpty()) {
           return;
         }
         delay.await();
-        out.write(passing.get());
+        out.write(forwarded.get());
         out.flush();
       }
     } catch (IOException e) {
-      // one side was closed; the other follows
+      // one side was closed; the other side is closed below
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
@@ -98,10 +98,10 @@ final class ProxiedConnection {
   }
 
   void cut() {
-    filter.end();
+    filter.releaseFault();
     FaultyProxy.closeQuietly(client);
     FaultyProxy.closeQuietly(server);
-    ended.accept(this);
+    onEnd.accept(this);
   }
 
   private static void daemon(String name, Runnable work) {

@@ -15,41 +15,34 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class RequestHold implements AutoCloseable {
   private final String marker;
   private final Duration timeout;
-  private final AtomicLong left;
+  private final AtomicLong remainingRequests;
   private final AtomicLong held = new AtomicLong();
   private final CountDownLatch released = new CountDownLatch(1);
 
-  /** The start of the wait of each waiting request. */
+  /** For each waiting request, the {@link System#nanoTime} at which its wait began. */
   private final Map<Long, Long> waitingSince = new ConcurrentHashMap<>();
-
-  private volatile boolean answered;
 
   /** Holds the first {@code max} matching requests, each for up to {@code timeout}. */
   RequestHold(String marker, Duration timeout, long max) {
     this.marker = Objects.requireNonNull(marker, "marker");
     this.timeout = timeout;
-    this.left = new AtomicLong(max);
+    this.remainingRequests = new AtomicLong(max);
   }
 
-  /** The number of requests held so far, including those that were released. */
+  /** Returns the number of requests held so far, including those that were released. */
   public long held() {
     return held.get();
   }
 
   /**
-   * The number of requests that wait now.
+   * Returns the number of requests that wait now.
    *
-   * @param max ignores requests that wait longer: their client may be gone, which the proxy does
-   *     not notice while it holds them
+   * @param maxAge older requests do not count, because the proxy does not notice that the client of
+   *     a held request is gone
    */
-  public long waitingCount(Duration max) {
+  public long waitingCount(Duration maxAge) {
     long now = System.nanoTime();
-    return waitingSince.values().stream().filter(since -> now - since <= max.toNanos()).count();
-  }
-
-  /** Whether the server has answered a held request, even if the client is gone. */
-  public boolean answered() {
-    return answered;
+    return waitingSince.values().stream().filter(since -> now - since <= maxAge.toNanos()).count();
   }
 
   /** Releases all held requests and holds no more. */
@@ -63,14 +56,10 @@ public final class RequestHold implements AutoCloseable {
   }
 
   boolean claim(String requestHead) {
-    return !isReleased() && requestHead.contains(marker) && left.getAndDecrement() > 0;
+    return !isReleased() && requestHead.contains(marker) && remainingRequests.getAndDecrement() > 0;
   }
 
-  void markAnswered() {
-    answered = true;
-  }
-
-  /** Whether it was released or its timeout has passed. */
+  /** Returns whether the hold was released or its timeout has passed. */
   public boolean isReleased() {
     return released.getCount() == 0;
   }
@@ -80,7 +69,7 @@ public final class RequestHold implements AutoCloseable {
     waitingSince.put(number, System.nanoTime());
     try {
       if (!released.await(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
-        release(); // the others have waited about as long
+        release(); // the other requests have waited about as long
       }
     } finally {
       waitingSince.remove(number);

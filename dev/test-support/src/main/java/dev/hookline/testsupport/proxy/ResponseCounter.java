@@ -35,7 +35,7 @@ public final class ResponseCounter implements AutoCloseable {
     return !closed && requestHead.contains(marker);
   }
 
-  /** Checks a response; names of headers may be in upper or lower case. */
+  /** Counts the response if its head contains the text, in upper or lower case. */
   void onResponse(String responseHead) {
     if (responseHead.toLowerCase(Locale.ROOT).contains(text)) {
       seen.incrementAndGet();

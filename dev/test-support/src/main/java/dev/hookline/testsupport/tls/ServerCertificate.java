@@ -40,10 +40,10 @@ public record ServerCertificate(Path keyStore, Path certificate, Path trustStore
    */
   public static ServerCertificate make(Path directory, String alternativeNames) {
     try {
-      Path own = Files.createTempDirectory(directory, "certificate");
-      Path keyStore = own.resolve("key.p12");
-      Path certificate = own.resolve("certificate.pem");
-      Path trustStore = own.resolve("trust.p12");
+      Path subdirectory = Files.createTempDirectory(directory, "certificate");
+      Path keyStore = subdirectory.resolve("key.p12");
+      Path certificate = subdirectory.resolve("certificate.pem");
+      Path trustStore = subdirectory.resolve("trust.p12");
       keytool(
           keyStore,
           List.of("-genkeypair", "-keyalg", "EC", "-dname", "CN=a server of a test"),
@@ -75,8 +75,8 @@ public record ServerCertificate(Path keyStore, Path certificate, Path trustStore
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "keytool").toString());
     command.add("-J-XX:TieredStopAtLevel=1");
-    for (List<String> some : arguments) {
-      command.addAll(some);
+    for (List<String> group : arguments) {
+      command.addAll(group);
     }
     command.addAll(List.of("-alias", ALIAS, "-keystore", store.toString()));
     command.addAll(List.of("-storetype", TYPE, "-storepass", PASSWORD));

@@ -1,0 +1,43 @@
+package dev.hookline.testsupport.container;
+
+import dev.hookline.standalone.servers.StandaloneException;
+import dev.hookline.standalone.servers.launch.CommandOutput;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Checks with the {@code docker} command whether containers can run. Testcontainers itself would
+ * retry each failed pull for two minutes.
+ *
+ * @param timeout for each command, including a pull
+ */
+record DockerCli(String executable, Duration timeout) {
+
+  /** Pulls the missing images. Returns the first error, or empty if all images are ready to run. */
+  Optional<String> prepare(List<String> images) {
+    Optional<String> error = run("version");
+    for (String image : images) {
+      if (error.isEmpty() && run("image", "inspect", image).isPresent()) {
+        error = run("pull", image);
+      }
+    }
+    return error;
+  }
+
+  /** Runs one command, and returns its error. */
+  private Optional<String> run(String... arguments) {
+    List<String> command = Stream.concat(Stream.of(executable), Stream.of(arguments)).toList();
+    try {
+      CommandOutput output =
+          CommandOutput.of(Path.of(System.getProperty("java.io.tmpdir")), timeout, command);
+      return output.exitCode() == 0
+          ? Optional.empty()
+          : Optional.of("`" + String.join(" ", command) + "` failed: " + output.lastLine());
+    } catch (StandaloneException e) {
+      return Optional.of(e.getMessage());
+    }
+  }
+}
