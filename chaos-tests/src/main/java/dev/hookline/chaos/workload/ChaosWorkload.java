@@ -56,13 +56,16 @@ public final class ChaosWorkload implements Supplier<ScheduledDelivery> {
   /** These deliveries are first sent after the last fault. */
   private static final int DEFERRED_PERCENT = 2;
 
+  private static final long MAX_SEEDS = 1_000_000;
+  private static final long IDS_PER_SEED = 10_000_000;
+
   private final ObjectMapper mapper = new ObjectMapper();
   private final long seed;
   private final BinaryOperator<String> secrets;
   private final RandomGenerator random;
   private final EventTimes times;
-  private final GitHubBodies github;
-  private final JiraBodies jira;
+  private final GitHubEvents github;
+  private final JiraEvents jira;
   private final Deque<IdCollision> collisions = new ArrayDeque<>();
   private int count;
 
@@ -78,8 +81,11 @@ public final class ChaosWorkload implements Supplier<ScheduledDelivery> {
     this.secrets = secrets;
     this.random = RandomGeneratorFactory.of("L64X128MixRandom").create(seed);
     this.times = new EventTimes(random, clock);
-    this.github = new GitHubBodies(random, times);
-    this.jira = new JiraBodies(random, times);
+    SimulatedBodies bodies = new SimulatedBodies(random);
+    this.github = new GitHubEvents(random, times, bodies);
+    this.jira = new JiraEvents(random, times, bodies);
+    // All seeds share the people and repositories, but no other object.
+    bodies.organisation().skipIds(Math.floorMod(seed, MAX_SEEDS) * IDS_PER_SEED);
   }
 
   @Override
@@ -88,36 +94,37 @@ public final class ChaosWorkload implements Supplier<ScheduledDelivery> {
     IdCollision collision = collisions.peek();
     if (collision != null && collision.due <= number && number != TOO_LARGE_NUMBER) {
       collisions.remove();
-      return ship(collision.org, collision.id, collision.form, collision.event);
+      return validDelivery(collision.org, collision.id, collision.form, collision.event);
     }
     String id = new UUID(seed, number).toString();
     int org = random.nextInt(ORGS.size());
-    int kind = random.nextInt(100);
-    if (kind < 3 || number == TOO_LARGE_NUMBER) {
+    int draw = random.nextInt(100);
+    if (draw < 3 || number == TOO_LARGE_NUMBER) {
       return invalidDelivery(number, ORGS.get(org), id);
     }
-    ExpectedEvent event = nextEvent(kind, id);
+    ExpectedEvent event = nextEvent(draw, id);
     boolean form = event.source().equals("github") && random.nextInt(10) == 0;
     if (random.nextInt(20) == 0 && collisions.size() < MAX_PENDING_COLLISIONS) {
-      String other = ORGS.get((org + 1 + random.nextInt(ORGS.size() - 1)) % ORGS.size());
-      collisions.add(new IdCollision(number + 1 + random.nextInt(8), other, id, form, event));
+      String otherOrg = ORGS.get((org + 1 + random.nextInt(ORGS.size() - 1)) % ORGS.size());
+      collisions.add(new IdCollision(number + 1 + random.nextInt(8), otherOrg, id, form, event));
     }
-    return ship(ORGS.get(org), id, form, event);
+    return validDelivery(ORGS.get(org), id, form, event);
   }
 
-  private ExpectedEvent nextEvent(int kind, String id) {
-    if (kind < 5) {
+  /** Maps a number from 3 to 99 to the kind of event. */
+  private ExpectedEvent nextEvent(int draw, String id) {
+    if (draw < 5) {
       return random.nextInt(4) == 0 ? jira.unreadable(id) : github.unreadable(id);
-    } else if (kind < 8) {
+    } else if (draw < 8) {
       return incident(id);
-    } else if (kind < 28) {
+    } else if (draw < 28) {
       return jira.next(id);
-    } else if (kind < 38) {
+    } else if (draw < 38) {
       return github.objectEvent(id);
-    } else if (kind >= 94) {
-      return report(kind < 97 ? "deployment" : "incident", id);
+    } else if (draw >= 94) {
+      return report(draw < 97 ? "deployment" : "incident", id);
     }
-    return kind < 47 ? github.uncounted(id) : github.counted(id);
+    return draw < 47 ? github.uncounted(id) : github.counted(id);
   }
 
   /** Generates an event for one of ten PagerDuty incidents. */
@@ -156,7 +163,7 @@ public final class ChaosWorkload implements Supplier<ScheduledDelivery> {
   }
 
   private ScheduledDelivery invalidDelivery(int number, String org, String id) {
-    ExpectedEvent event = random.nextBoolean() ? jira.uncounted(id) : github.ping(id);
+    ExpectedEvent event = random.nextBoolean() ? jira.next(id) : github.ping(id);
     List<InvalidRequest> invalidRequests = new ArrayList<>(InvalidRequest.of(event.source()));
     invalidRequests.remove(InvalidRequest.TOO_LARGE);
     InvalidRequest invalid =
@@ -171,7 +178,8 @@ public final class ChaosWorkload implements Supplier<ScheduledDelivery> {
         DeliverySpec.of(valid, Expectation.REFUSED), request, Repeat.NEVER);
   }
 
-  private ScheduledDelivery ship(String org, String id, boolean form, ExpectedEvent event) {
+  private ScheduledDelivery validDelivery(
+      String org, String id, boolean form, ExpectedEvent event) {
     byte[] json = json(event.body());
     byte[] body =
         form
@@ -203,17 +211,10 @@ public final class ChaosWorkload implements Supplier<ScheduledDelivery> {
 
   private ScheduledDelivery withTiming(DeliverySpec spec, Request request) {
     int delayDraw = random.nextInt(100);
-    Duration delay =
-        delayDraw < 75
-            ? Duration.ZERO
-            : times.between(Duration.ZERO, delayDraw < 94 ? MAX_DELAY.dividedBy(8) : MAX_DELAY);
+    Duration maxDelay = delayDraw < 94 ? MAX_DELAY.dividedBy(8) : MAX_DELAY;
+    Duration delay = delayDraw < 75 ? Duration.ZERO : times.between(Duration.ZERO, maxDelay);
     int repeatDraw = random.nextInt(100);
-    Repeat repeat =
-        repeatDraw < 3
-            ? Repeat.AT_ONCE
-            : repeatDraw < 9
-                ? Repeat.AFTER_RESPONSE
-                : repeatDraw < 13 ? Repeat.AT_END : Repeat.NEVER;
+    Repeat repeat = repeat(repeatDraw);
     Duration pause =
         repeatDraw < 6 ? Duration.ZERO : times.between(MAX_DELAY.dividedBy(16), MAX_DELAY);
     boolean otherHook = random.nextInt(3) == 0;
@@ -225,6 +226,16 @@ public final class ChaosWorkload implements Supplier<ScheduledDelivery> {
         otherHook ? fromSecondHook(spec, request) : request,
         repeat,
         pause);
+  }
+
+  /** Maps a number from 0 to 99 to the kind of duplicate. */
+  private static Repeat repeat(int draw) {
+    if (draw < 3) {
+      return Repeat.AT_ONCE;
+    } else if (draw < 9) {
+      return Repeat.AFTER_RESPONSE;
+    }
+    return draw < 13 ? Repeat.AT_END : Repeat.NEVER;
   }
 
   /** Only GitHub gives the deliveries of both webhooks the same id. */

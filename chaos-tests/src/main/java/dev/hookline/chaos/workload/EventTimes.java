@@ -19,7 +19,7 @@ final class EventTimes {
   private static final long HOUR = 60 * MINUTE;
   private static final long DAY = 24 * HOUR;
 
-  private static final DateTimeFormatter WHOLE =
+  private static final DateTimeFormatter WHOLE_SECONDS =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ssXXX", Locale.ROOT);
   private static final DateTimeFormatter MILLIS =
       DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSXXX", Locale.ROOT);
@@ -37,20 +37,20 @@ final class EventTimes {
   /** Returns the next event time in epoch milliseconds. */
   long next() {
     long now = clock.millis();
-    int kind = random.nextInt(100);
-    if (kind < 56) {
+    int draw = random.nextInt(100);
+    if (draw < 56) {
       return now - random.nextLong(3 * HOUR);
-    } else if (kind < 72) {
+    } else if (draw < 72) {
       return now - now % HOUR - random.nextInt(3) * HOUR + random.nextInt(-1, 2);
-    } else if (kind < 82) {
+    } else if (draw < 82) {
       return now - random.nextLong(DAY, 3 * DAY);
-    } else if (kind < 86) {
-      // the hour that has just become too old, or the one that is about to
-      long then = now - 4 * DAY;
-      return then - then % HOUR + random.nextInt(-1, 1);
-    } else if (kind < 96) {
+    } else if (draw < 86) {
+      // The last millisecond of the newest late hour, or the first millisecond of the next hour.
+      long latenessLimit = now - 4 * DAY;
+      return latenessLimit - latenessLimit % HOUR + random.nextInt(-1, 1);
+    } else if (draw < 96) {
       return now - random.nextLong(5 * DAY, 10 * DAY);
-    } else if (kind < 98) {
+    } else if (draw < 98) {
       return now + random.nextLong(MINUTE, 10 * MINUTE);
     }
     return now + 3 * DAY + random.nextLong(HOUR);
@@ -64,7 +64,7 @@ final class EventTimes {
   /** Formats a time as GitHub does: without a zero fraction, in varying zones. */
   String github(long millis) {
     ZoneOffset zone = random.nextInt(4) == 0 ? ZoneOffset.ofHours(2) : ZoneOffset.UTC;
-    return (millis % SECOND == 0 ? WHOLE : MILLIS)
+    return (millis % SECOND == 0 ? WHOLE_SECONDS : MILLIS)
         .format(Instant.ofEpochMilli(millis).atOffset(zone));
   }
 

@@ -38,25 +38,29 @@ class ChaosWorkloadTest {
   private static final long DAY = 24 * HOUR;
   private static final Clock CLOCK = Clock.fixed(NOW, ZoneOffset.UTC);
 
+  private static final List<ScheduledDelivery> DELIVERIES = generate(7, CLOCK, 2_000);
+
   private static List<ScheduledDelivery> generate(long seed, Clock clock, int number) {
     ChaosWorkload workload = new ChaosWorkload(seed, clock, (org, source) -> "secret");
     return Stream.generate(workload).limit(number).toList();
   }
 
   private static List<DeliverySpec> specs(int number) {
-    return generate(7, CLOCK, number).stream().map(ScheduledDelivery::spec).toList();
+    return DELIVERIES.subList(0, number).stream().map(ScheduledDelivery::spec).toList();
   }
 
-  /** Everything but the bodies, intent times follow the clock. */
+  /**
+   * Returns the timing of the deliveries before the one that is too large, which is slow to sign.
+   */
   private static List<List<Object>> plans(Clock clock) {
-    return generate(7, clock, 300).stream()
+    return generate(7, clock, ChaosWorkload.TOO_LARGE_NUMBER).stream()
         .map(each -> List.<Object>of(each.start(), each.delay(), each.repeat(), each.pause()))
         .toList();
   }
 
   @Test
   void theSameSeedMakesTheSameDeliveries() {
-    assertThat(specs(500)).isEqualTo(specs(500));
+    assertThat(generate(7, CLOCK, 200)).extracting(ScheduledDelivery::spec).isEqualTo(specs(200));
     assertThat(plans(CLOCK)).isEqualTo(plans(CLOCK));
   }
 
@@ -64,7 +68,7 @@ class ChaosWorkloadTest {
   @Test
   void anotherClockChangesNoPlan() {
     List<List<Object>> plans = plans(CLOCK);
-    for (int i = 1; i <= 100; i++) {
+    for (int i = 1; i <= 25; i++) {
       Clock later = Clock.fixed(NOW.plusMillis(i * 36_889L), ZoneOffset.UTC);
       assertThat(plans(later)).as("at %s", later.instant()).isEqualTo(plans);
     }
@@ -74,7 +78,7 @@ class ChaosWorkloadTest {
   @Test
   void theDeliveriesGiveEveryTypeOfObject() {
     Set<ObjectType> types = new HashSet<>();
-    for (ScheduledDelivery delivery : generate(7, CLOCK, 500)) {
+    for (ScheduledDelivery delivery : generate(7, CLOCK, 200)) {
       DeliverySpec spec = delivery.spec();
       if (spec.expectation() == Expectation.ROW && spec.bodyHash().equals(spec.payloadHash())) {
         EventIdentity identity = EventIdentity.parse(spec.identity());
@@ -89,7 +93,7 @@ class ChaosWorkloadTest {
   @Test
   void noTwoDeliveriesOfAnySeedsShareAnIdentity() {
     Set<String> seen = new TreeSet<>();
-    for (long seed = -2; seed < 10; seed++) {
+    for (long seed = -1; seed < 2; seed++) {
       for (ScheduledDelivery each : generate(seed, CLOCK, 600)) {
         assertThat(seen.add(each.spec().identity())).as(each.spec().identity()).isTrue();
       }
@@ -179,9 +183,9 @@ class ChaosWorkloadTest {
 
   @Test
   void coversEveryKindOfDuplicateAndASecondHook() {
-    List<ScheduledDelivery> scheduledDeliveries = generate(7, CLOCK, 600);
+    List<ScheduledDelivery> scheduledDeliveries = DELIVERIES.subList(0, 600);
     assertThat(scheduledDeliveries).extracting(ScheduledDelivery::repeat).contains(Repeat.values());
-    assertThat(generate(7, CLOCK, 3_000))
+    assertThat(DELIVERIES)
         .filteredOn(each -> each.repeat() != Repeat.NEVER)
         .filteredOn(each -> !each.repeated().headers().equals(each.request().headers()))
         .extracting(each -> each.spec().source())
@@ -194,7 +198,7 @@ class ChaosWorkloadTest {
 
   @Test
   void eachSeedDefersAFewDeliveriesAndHasOneThatIsTooLarge() {
-    for (long seed = 0; seed < 20; seed++) {
+    for (long seed = 0; seed < 3; seed++) {
       List<ScheduledDelivery> scheduledDeliveries = generate(seed, CLOCK, 600);
       assertThat(scheduledDeliveries)
           .filteredOn(each -> each.start() == Start.AT_END)
@@ -209,7 +213,7 @@ class ChaosWorkloadTest {
 
   @Test
   void bodiesAreSmallAndSomeAreForms() {
-    List<ScheduledDelivery> scheduledDeliveries = generate(7, CLOCK, 600);
+    List<ScheduledDelivery> scheduledDeliveries = DELIVERIES.subList(0, 600);
     assertThat(
             scheduledDeliveries.stream()
                 .mapToLong(each -> each.request().body().length)

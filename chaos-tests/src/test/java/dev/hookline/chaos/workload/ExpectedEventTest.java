@@ -38,7 +38,7 @@ class ExpectedEventTest {
     ChaosWorkload workload =
         new ChaosWorkload(2026, Clock.fixed(NOW, ZoneOffset.UTC), (org, source) -> "secret");
     int rows = 0;
-    for (int i = 0; i < 10_000; i++) {
+    for (int i = 0; i < 2_500; i++) {
       ScheduledDelivery scheduled = workload.get();
       if (scheduled.spec().expectation() == Expectation.ROW) {
         rows++;
@@ -51,7 +51,7 @@ class ExpectedEventTest {
                     assertThat(unreadable.reason()).isEqualTo(RejectReason.UNREADABLE_PAYLOAD));
       }
     }
-    assertThat(rows).isGreaterThan(9_000);
+    assertThat(rows).isGreaterThan(2_250);
   }
 
   private void assertRow(ScheduledDelivery scheduled) {

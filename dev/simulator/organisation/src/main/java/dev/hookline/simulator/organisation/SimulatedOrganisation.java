@@ -76,6 +76,11 @@ public final class SimulatedOrganisation {
     return new JiraProject(this, key);
   }
 
+  /** Leaves ids unused, so that later objects differ from those of another run. */
+  public void skipIds(long count) {
+    lastId += count;
+  }
+
   long nextId() {
     return ++lastId;
   }

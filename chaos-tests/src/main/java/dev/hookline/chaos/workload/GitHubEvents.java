@@ -1,0 +1,282 @@
+package dev.hookline.chaos.workload;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.simulator.organisation.SimulatedCommit;
+import dev.hookline.simulator.organisation.SimulatedPullRequest;
+import dev.hookline.simulator.organisation.SimulatedPullRequest.MergeMethod;
+import dev.hookline.simulator.organisation.SimulatedRepository;
+import dev.hookline.simulator.organisation.User;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Plays GitHub events in the simulator, and states the results that
+ * docs/reference/hourly-metrics.md prescribes. Only one field of a body has the event time. All
+ * other times lie in other hours.
+ */
+final class GitHubEvents {
+
+  private static final String GITHUB = "github";
+  private static final long MAX_REVIEW_MILLIS = Duration.ofHours(48).toMillis();
+
+  /** A new repository makes the worker compute all other repositories again. */
+  private static final int REPOSITORIES = 20;
+
+  private final RandomGenerator random;
+  private final EventTimes times;
+  private final SimulatedBodies bodies;
+  private final List<SimulatedRepository> repositories;
+  private int objectEvents;
+
+  GitHubEvents(RandomGenerator random, EventTimes times, SimulatedBodies bodies) {
+    this.random = random;
+    this.times = times;
+    this.bodies = bodies;
+    this.repositories =
+        IntStream.range(0, REPOSITORIES)
+            .mapToObj(number -> bodies.organisation().repository("repository-" + number))
+            .toList();
+  }
+
+  /** Generates an event that has a metric. It credits a person, unless a bot caused it. */
+  ExpectedEvent counted(String id) {
+    Play play = new Play(id);
+    return switch (random.nextInt(9)) {
+      case 0, 1 -> play.openPullRequest();
+      case 2, 3 -> play.mergePullRequest();
+      case 4 -> play.closePullRequest();
+      case 5, 6 -> play.review();
+      case 7 -> play.commentOnLine();
+      default -> random.nextBoolean() ? play.openIssue() : play.closeIssue();
+    };
+  }
+
+  /** Generates an event whose type or action has no metric, or whose time is invalid. */
+  ExpectedEvent uncounted(String id) {
+    Play play = new Play(id);
+    return switch (random.nextInt(7)) {
+      case 0 -> play.commentOnIssue();
+      case 1 -> play.pushToPullRequest();
+      case 2 -> play.withoutKnownTime("create");
+      case 3 -> play.withoutKnownTime("delete");
+      case 4 -> play.withoutKnownTime("label");
+      case 5 -> play.withoutKnownTime("never_heard_of");
+      default -> {
+        ObjectNode body = play.openPullRequest().body();
+        body.withObject("/pull_request").put("created_at", "yesterday");
+        yield ExpectedEvent.row(GITHUB, "pull_request", body, 0);
+      }
+    };
+  }
+
+  /**
+   * Cycles through the object tables that the counted events leave empty. Every object is new, so
+   * no later version can hide a lost row.
+   */
+  ExpectedEvent objectEvent(String id) {
+    Play play = new Play(id);
+    return switch (objectEvents++ % 7) {
+      case 0 -> play.push("refs/heads/main");
+      case 1 -> play.push("refs/tags/" + id);
+      case 2 -> play.deploy();
+      case 3 -> play.release();
+      case 4 -> play.requestRun();
+      case 5 -> play.queueJob();
+      default -> play.joinTeam();
+    };
+  }
+
+  /** Generates a ping, which has no event time. */
+  ExpectedEvent ping(String id) {
+    return ExpectedEvent.row(
+        GITHUB, "ping", JsonNodeFactory.instance.objectNode().put("zen", id), 0);
+  }
+
+  /** Generates a counted event with a string or an array in place of its main object. */
+  ExpectedEvent unreadable(String id) {
+    ExpectedEvent event = counted(id);
+    ObjectNode body = event.body();
+    String mainObject =
+        Stream.of("review", "comment", "pull_request", "issue")
+            .filter(body::has)
+            .findFirst()
+            .orElseThrow();
+    if (random.nextBoolean()) {
+      body.put(mainObject, "a text where an object should be");
+    } else {
+      body.putArray(mainObject).add(1);
+    }
+    return ExpectedEvent.reject(GITHUB, event.eventType(), body);
+  }
+
+  /** The steps in the simulator that lead to one delivery. */
+  private final class Play {
+    private final String id;
+    private final long time = times.next();
+    private final Instant dayBefore = Instant.ofEpochMilli(time).minus(Duration.ofDays(1));
+    private final Instant hourAfter = Instant.ofEpochMilli(time).plus(Duration.ofHours(1));
+    private final SimulatedRepository repository = repositories.get(random.nextInt(REPOSITORIES));
+    private final User credited = bodies.anyPersonOrBot();
+    private final User bystander = bodies.anyPersonBut(credited);
+
+    Play(String id) {
+      this.id = id;
+    }
+
+    ExpectedEvent openPullRequest() {
+      pullRequest(credited, hourAfter);
+      return sentByBystander(
+          count("pr_opened", event("pull_request", "/pull_request", "created_at")));
+    }
+
+    ExpectedEvent mergePullRequest() {
+      pullRequest(credited, dayBefore).merge(bystander, hourAfter, MergeMethod.SQUASH);
+      return count("pr_merged", event("pull_request", "/pull_request", "merged_at"));
+    }
+
+    ExpectedEvent closePullRequest() {
+      pullRequest(credited, dayBefore).close(bystander, hourAfter);
+      return count("pr_closed_unmerged", event("pull_request", "/pull_request", "closed_at"));
+    }
+
+    /** A review has no latency if it is the author's own, or is older than its pull request. */
+    ExpectedEvent review() {
+      boolean ownReview = random.nextInt(10) == 0;
+      long latency = random.nextInt(10) == 0 ? -60_000 : random.nextLong(MAX_REVIEW_MILLIS);
+      String state = random.nextBoolean() ? "approved" : "changes_requested";
+      pullRequest(ownReview ? credited : bystander, dayBefore).review(credited, hourAfter, state);
+      ExpectedEvent event = event("pull_request_review", "/review", "submitted_at");
+      putTime(event.body().withObject("/pull_request"), "created_at", time - latency);
+      Map<String, Long> amounts = new HashMap<>(Map.of("reviews", 1L));
+      if (!ownReview && latency >= 0) {
+        amounts.put("review_latency_ms", latency);
+        amounts.put("review_latency_count", 1L);
+      }
+      return sentByBystander(credit(amounts, event));
+    }
+
+    ExpectedEvent commentOnLine() {
+      pullRequest(bystander, dayBefore).reviewComment(credited, hourAfter);
+      return count(
+          "review_comments", event("pull_request_review_comment", "/comment", "created_at"));
+    }
+
+    ExpectedEvent openIssue() {
+      repository.issue(credited, hourAfter, "Bug");
+      return sentByBystander(count("issues_created", event("issues", "/issue", "created_at")));
+    }
+
+    ExpectedEvent closeIssue() {
+      repository.issue(bystander, dayBefore, "Bug").close(credited, hourAfter);
+      return count("issues_resolved", event("issues", "/issue", "closed_at"));
+    }
+
+    ExpectedEvent commentOnIssue() {
+      repository.issue(bystander, dayBefore, "Bug").comment(credited, hourAfter);
+      return event("issue_comment", "/comment", "created_at");
+    }
+
+    ExpectedEvent pushToPullRequest() {
+      pullRequest(credited, dayBefore);
+      repository.push(credited, hourAfter, id, commit());
+      return event("pull_request", "/pull_request", "updated_at");
+    }
+
+    /** The body has a time, but the job knows no time field for the event type. */
+    ExpectedEvent withoutKnownTime(String eventType) {
+      ObjectNode body = openIssue().body().put("action", "created").put("ref", "main");
+      putTime(body.without("issue"), "created_at", time);
+      return ExpectedEvent.row(GITHUB, eventType, body, 0);
+    }
+
+    ExpectedEvent push(String ref) {
+      repository.push(credited, hourAfter, "main", commit());
+      ExpectedEvent event = event("push", "/head_commit", "timestamp");
+      event.body().put("ref", ref);
+      return event;
+    }
+
+    ExpectedEvent deploy() {
+      repository.deploy(dayBefore, "production", repository.head()).status(hourAfter, "success");
+      return event("deployment_status", "/deployment_status", "created_at");
+    }
+
+    ExpectedEvent release() {
+      repository.release(credited, hourAfter, id);
+      return event("release", "/release", "published_at");
+    }
+
+    ExpectedEvent requestRun() {
+      repository.workflowRun(credited, hourAfter, "build", "push", "main");
+      return event("workflow_run", "/workflow_run", "run_started_at");
+    }
+
+    ExpectedEvent queueJob() {
+      repository.workflowRun(credited, dayBefore, "build", "push", "main").job(hourAfter, "test");
+      return event("workflow_job", "/workflow_job", "created_at");
+    }
+
+    ExpectedEvent joinTeam() {
+      bodies.organisation().team(id).add(bystander, hourAfter);
+      return ExpectedEvent.row(GITHUB, "membership", bodies.latest("membership", id), 0);
+    }
+
+    private SimulatedCommit commit() {
+      return repository.commit(bystander, dayBefore, "Main.java");
+    }
+
+    private SimulatedPullRequest pullRequest(User author, Instant openedAt) {
+      return repository.pullRequest(author, openedAt, id, commit());
+    }
+
+    /** Takes the latest body of a type, and writes the event time into one field of one object. */
+    private ExpectedEvent event(String eventType, String objectPointer, String timeField) {
+      ObjectNode body = bodies.latest(eventType, id);
+      putTime(body.withObject(objectPointer), timeField, time);
+      // The simulator counts from 1 in each schedule, and schedules share their repositories.
+      Stream.of("/pull_request", "/issue")
+          .filter(pointer -> body.at(pointer).isObject())
+          .forEach(pointer -> body.withObject(pointer).put("number", random.nextInt(1, 100_000)));
+      return ExpectedEvent.row(GITHUB, eventType, body, time);
+    }
+
+    private ExpectedEvent count(String metric, ExpectedEvent event) {
+      return credit(Map.of(metric, 1L), event);
+    }
+
+    private ExpectedEvent credit(Map<String, Long> amounts, ExpectedEvent event) {
+      boolean counts = bodies.isPerson(credited) && !times.isFuture(time);
+      return counts ? event.creditedTo(Long.toString(credited.id()), amounts) : event;
+    }
+
+    /** Replaces the sender, who must not get the credit. */
+    private ExpectedEvent sentByBystander(ExpectedEvent event) {
+      event
+          .body()
+          .putObject("sender")
+          .put("id", bystander.id())
+          .put("login", bystander.login())
+          .put("type", "User");
+      return event;
+    }
+  }
+
+  /** Writes a time, sometimes in epoch seconds as in some of GitHub's fields. */
+  private void putTime(ObjectNode object, String name, long millis) {
+    // Always draw both values, so that later random numbers do not depend on the clock.
+    boolean asSeconds = random.nextInt(3) == 0;
+    String text = times.github(millis);
+    if (asSeconds && millis % 1_000 == 0) {
+      object.put(name, millis / 1_000);
+    } else {
+      object.put(name, text);
+    }
+  }
+}
