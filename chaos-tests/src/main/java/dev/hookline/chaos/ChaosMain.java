@@ -128,7 +128,7 @@ public final class ChaosMain implements Callable<Integer> {
     }
   }
 
-  /** A second run would delete the first one's stack. */
+  /** Locks the directory, because a second run would delete the first run's stack. */
   static DirectoryLock lock(Path directory) {
     try {
       return DirectoryLock.take(directory);

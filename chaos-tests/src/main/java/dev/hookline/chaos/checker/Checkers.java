@@ -1,12 +1,11 @@
 package dev.hookline.chaos.checker;
 
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Lists and runs the checkers. */
 public final class Checkers {
 
-  private static final List<Checker> OF_DATA =
+  private static final List<Checker> ALL =
       List.of(
           new NotVacuous(),
           new NoLoss(),
@@ -22,17 +21,11 @@ public final class Checkers {
 
   /** Returns all checkers, in the order of the report. */
   public static List<Checker> all() {
-    return Stream.concat(OF_DATA.stream(), Stream.of(new StateBounded(), new DrainedInTime()))
-        .toList();
+    return ALL;
   }
 
-  /** Returns the checkers that need no measurements. */
-  public static List<Checker> ofData() {
-    return OF_DATA;
-  }
-
-  /** Runs checkers and returns all their violations. */
-  public static List<Violation> check(List<Checker> checkers, Observations observed) {
-    return checkers.stream().flatMap(checker -> checker.check(observed).stream()).toList();
+  /** Runs all checkers and returns their violations. */
+  public static List<Violation> check(Observations observed) {
+    return ALL.stream().flatMap(checker -> checker.check(observed).stream()).toList();
   }
 }

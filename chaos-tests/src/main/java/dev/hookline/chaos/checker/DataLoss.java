@@ -37,15 +37,15 @@ public record DataLoss(
   public SenderHistory weaken(SenderHistory history) {
     List<Attempt> attempts = new ArrayList<>();
     for (DeliverySpec spec : history.specs()) {
-      List<Attempt> all = history.attempts(spec.identity());
-      boolean inSpan = all.stream().anyMatch(this::mayBeGone);
-      for (Attempt attempt : all) {
+      List<Attempt> deliveryAttempts = history.attempts(spec.identity());
+      boolean inSpan = deliveryAttempts.stream().anyMatch(this::mayBeGone);
+      for (Attempt attempt : deliveryAttempts) {
         // A 200 refers to an earlier record. After the recovery, a redelivery must arrive.
-        boolean gone =
+        boolean lost =
             attempt.status() == DUPLICATE
                 ? inSpan && attempt.startMillis() < recoveredAt.toEpochMilli()
                 : mayBeGone(attempt);
-        attempts.add(gone ? unknown(attempt) : attempt);
+        attempts.add(lost ? unknown(attempt) : attempt);
       }
     }
     return SenderHistory.of(history.specs(), attempts);

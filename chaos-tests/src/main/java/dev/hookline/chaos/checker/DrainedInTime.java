@@ -8,24 +8,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Checks that the job catches up in time after the last fault. */
-public final class DrainedInTime implements Checker {
+/** Checks that the system accepts deliveries again after the last fault. */
+public final class DrainedInTime {
 
-  @Override
-  public List<Violation> check(Observations observed) {
-    double seconds = observed.measurements().drainSeconds();
-    double timeout = observed.measurements().drainTimeoutSeconds();
-    // NaN stands for "not measured", and is a violation too.
-    return seconds >= 0 && seconds <= timeout && timeout > 0
-        ? List.of()
-        : List.of(violation("drain", "took " + seconds + " s; the limit is " + timeout + " s"));
-  }
+  /** The name in reports. A job or a worker that does not catch up is reported under it too. */
+  public static final String NAME = "DrainedInTime";
+
+  private DrainedInTime() {}
 
   /**
    * Finds valid deliveries that were retried after the last fault and still not accepted. No other
    * checker sees this, because a gateway that accepts nothing loses nothing.
    */
-  public List<Violation> neverAccepted(SenderHistory history) {
+  public static List<Violation> neverAccepted(SenderHistory history) {
     Set<String> acknowledged = history.acknowledged();
     List<Violation> violations = new ArrayList<>();
     for (DeliverySpec spec : history.specs()) {
@@ -35,7 +30,8 @@ public final class DrainedInTime implements Checker {
           && !acknowledged.contains(identity)
           && !attempts.isEmpty()) {
         Attempt last = attempts.get(attempts.size() - 1);
-        violations.add(violation(identity, "no attempt got a 2xx; the last one: " + last));
+        violations.add(
+            new Violation(NAME, identity, "no attempt got a 2xx; the last one: " + last));
       }
     }
     return violations;

@@ -45,11 +45,11 @@ public final class NoLoss implements Checker {
             .ifPresent(violations::add);
       }
     }
-    observed.losses().forEach(loss -> violations.addAll(forgotten(loss, observed.tables())));
+    observed.losses().forEach(loss -> violations.addAll(notRestored(loss, observed.tables())));
     return violations;
   }
 
-  private List<Violation> forgotten(DataLoss loss, Tables tables) {
+  private List<Violation> notRestored(DataLoss loss, Tables tables) {
     Map<String, Integer> missing = new TreeMap<>();
     loss.written().forEach(identity -> missing.merge(identity, 1, Integer::sum));
     tables.events().forEach(row -> missing.merge(row.identity(), -1, Integer::sum));

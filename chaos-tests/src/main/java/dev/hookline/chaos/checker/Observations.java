@@ -12,27 +12,17 @@ import java.util.stream.Stream;
 public record Observations(
     SenderHistory history,
     Tables tables,
-    Measurements measurements,
     List<ObjectsAgree.Comparison> objects,
     List<DataLoss> losses) {
 
   /** Creates observations without object tables and without a loss of data. */
-  public Observations(SenderHistory history, Tables tables, Measurements measurements) {
-    this(history, tables, measurements, List.of(), List.of());
+  public Observations(SenderHistory history, Tables tables) {
+    this(history, tables, List.of(), List.of());
   }
 
-  /** Creates observations with these object tables and without a loss of data. */
-  public Observations(
-      SenderHistory history,
-      Tables tables,
-      Measurements measurements,
-      List<ObjectsAgree.Comparison> objects) {
-    this(history, tables, measurements, objects, List.of());
-  }
-
-  /** Returns these observations with one more loss. */
+  /** Returns these observations with one more loss of data. */
   public Observations after(DataLoss loss) {
-    List<DataLoss> all = Stream.concat(losses.stream(), Stream.of(loss)).toList();
-    return new Observations(loss.weaken(history), tables, measurements, objects, all);
+    List<DataLoss> allLosses = Stream.concat(losses.stream(), Stream.of(loss)).toList();
+    return new Observations(loss.weaken(history), tables, objects, allLosses);
   }
 }

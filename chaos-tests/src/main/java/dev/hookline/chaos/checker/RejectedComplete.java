@@ -60,10 +60,11 @@ public final class RejectedComplete implements Checker {
 
   private Optional<Violation> checkCount(
       String identity, List<Attempt> attempts, List<RejectedRow> rows) {
-    long accepted = attempts.stream().filter(each -> each.status() == ACCEPTED).count();
+    long accepted = attempts.stream().filter(attempt -> attempt.status() == ACCEPTED).count();
     long unknown =
-        attempts.stream().filter(each -> each.outcome() == AttemptOutcome.UNKNOWN).count();
-    boolean acknowledged = attempts.stream().anyMatch(each -> each.outcome() == AttemptOutcome.OK);
+        attempts.stream().filter(attempt -> attempt.outcome() == AttemptOutcome.UNKNOWN).count();
+    boolean acknowledged =
+        attempts.stream().anyMatch(attempt -> attempt.outcome() == AttemptOutcome.OK);
     long min = Math.max(accepted, acknowledged ? 1 : 0);
     long max = Math.max(min, accepted + unknown);
     long receipts = rows.stream().map(RejectedRow::receivedMillis).distinct().count();

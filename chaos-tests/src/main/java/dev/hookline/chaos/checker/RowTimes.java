@@ -10,8 +10,8 @@ import java.util.List;
 
 /**
  * Checks a row's times against the history. The row must have been received during an attempt that
- * can have delivered it. Its hour and lateness follow from that. Senders and gateways share a
- * clock.
+ * can have delivered it. Its hour and lateness follow from the time of receipt. Senders and
+ * gateways share a clock.
  */
 final class RowTimes {
 
@@ -23,7 +23,7 @@ final class RowTimes {
 
   private RowTimes() {}
 
-  /** Returns a message for each error. {@code attempts} are all those of the row's identity. */
+  /** Returns a message for each error. {@code attempts} are all attempts of the row's identity. */
   static List<String> errors(DeliverySpec spec, List<Attempt> attempts, EventRow row) {
     List<String> errors = new ArrayList<>();
     long received = row.receivedAtMillis();
@@ -37,7 +37,7 @@ final class RowTimes {
               .formatted(row.late(), time(eventTime), time(received)));
     }
     List<Attempt> possible =
-        attempts.stream().filter(a -> a.outcome() != AttemptOutcome.FAIL).toList();
+        attempts.stream().filter(attempt -> attempt.outcome() != AttemptOutcome.FAIL).toList();
     // NothingInvented reports a row without any possible attempt.
     if (!possible.isEmpty() && possible.stream().noneMatch(attempt -> covers(attempt, received))) {
       errors.add("received at " + received + ", when no attempt was in flight: " + possible);

@@ -77,7 +77,7 @@ public final class ViewsAgree implements Checker {
     sizes.computeIfAbsent(cell, key -> new ArrayList<>()).add(spec.payloadBytes());
   }
 
-  /** The average leaves out events without a payload. */
+  /** Counts events and averages their sizes. The average leaves out events without a payload. */
   private static TypeCount count(List<Long> sizes) {
     var average = sizes.stream().mapToLong(Long::longValue).filter(size -> size > 0).average();
     return new TypeCount(sizes.size(), average.orElse(Double.NaN));

@@ -36,7 +36,7 @@ final class EmbeddedGateway implements AutoCloseable {
 
   static final String SECRET = "mutants-secret";
 
-  /** Short timeouts allow a short fault. */
+  /** The timeouts are short, so that a short fault outlasts them. */
   private static final PublishTimeouts TIMEOUTS =
       new PublishTimeouts(
           Duration.ofSeconds(1),
@@ -127,12 +127,12 @@ final class EmbeddedGateway implements AutoCloseable {
 
     @Override
     public CompletableFuture<PublishOutcome> publish(WebhookRecord record, Duration timeout) {
-      CompletableFuture<?> before =
+      CompletableFuture<?> markedDone =
           mutant.equals(Optional.of(Mutant.DONE_BEFORE_THE_SEND))
               ? store.complete(new ClaimKey(topicId, record.identity()), record.contentHash())
               : CompletableFuture.completedFuture(null);
       CompletableFuture<PublishOutcome> outcome =
-          before.thenCompose(done -> kafka.publish(record, timeout));
+          markedDone.thenCompose(done -> kafka.publish(record, timeout));
       sends.add(outcome);
       return mutant.equals(Optional.of(Mutant.RESPOND_WITHOUT_KAFKA))
           ? CompletableFuture.completedFuture(new PublishOutcome.Confirmed(0, 0))

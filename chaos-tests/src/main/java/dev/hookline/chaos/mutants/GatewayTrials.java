@@ -96,7 +96,7 @@ final class GatewayTrials {
   private static void deliver(Collection<Setup> setups, FaultyProxy proxy, Random random) {
     join(setups.stream().flatMap(setup -> send(setup, DELIVERIES_BEFORE_CUT, random)).toList());
     proxy.cut();
-    List<CompletableFuture<Boolean>> during =
+    List<CompletableFuture<Boolean>> deliveriesDuringCut =
         setups.stream().flatMap(setup -> send(setup, DELIVERIES_DURING_CUT, random)).toList();
     Polling.await("all deliveries to be attempted, and all sends to time out", TIMEOUT)
         .until(
@@ -107,7 +107,7 @@ final class GatewayTrials {
                             isAttempted(setup.log().history())
                                 && setup.gateway().isProducerIdle()));
     proxy.pass();
-    join(during);
+    join(deliveriesDuringCut);
   }
 
   private static void close(Setup setup) {

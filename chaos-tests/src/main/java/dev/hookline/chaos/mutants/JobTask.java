@@ -111,8 +111,8 @@ final class JobTask<C> implements AutoCloseable {
     for (NormalizedEvent event : events) {
       dedup.processElement(event, 0);
     }
-    for (NormalizedEvent first : dedup.extractOutputValues()) {
-      writer.processElement(first, 0);
+    for (NormalizedEvent uniqueEvent : dedup.extractOutputValues()) {
+      writer.processElement(uniqueEvent, 0);
     }
     dedup.getOutput().clear();
   }

@@ -18,7 +18,7 @@ final class JobTrials {
 
   private static final int EVENTS = 120;
 
-  /** It does not divide {@link #EVENTS}, so the buffer is not empty at a checkpoint. */
+  /** The size does not divide {@link #EVENTS}, so the buffer is not empty at a checkpoint. */
   private static final int BUFFER_SIZE = 50;
 
   private static final Map<Mutant, Scenario> SCENARIOS =
@@ -91,7 +91,7 @@ final class JobTrials {
     }
   }
 
-  /** ClickHouse has the block, and its response is lost. */
+  /** ClickHouse stores the block, but the response is lost. */
   private static void blockRebuilt(TrialDatabase database, Pings pings, boolean mutated)
       throws Exception {
     Sink<NormalizedEvent> sink =
@@ -120,23 +120,28 @@ final class JobTrials {
   }
 
   private static void countWithoutBlock(TrialDatabase database) {
-    String counts =
-        " AS SELECT org, source, event_type, toStartOfHour(event_time, 'UTC') AS hour,"
-            + " count() AS events, sum(payload_size) AS bytes"
-            + " FROM normalized_events GROUP BY org, source, event_type, hour";
     database.run("DROP VIEW fill_events_by_hour");
     database.run(
-        "CREATE TABLE counted ENGINE = SummingMergeTree ORDER BY (org, source, event_type, hour)"
-            + counts);
-    database.run("CREATE MATERIALIZED VIEW fill_counted TO counted" + counts);
+        """
+        CREATE TABLE counted ENGINE = SummingMergeTree ORDER BY (org, source, event_type, hour) AS
+        SELECT org, source, event_type, toStartOfHour(event_time, 'UTC') AS hour,
+          count() AS events, sum(payload_size) AS bytes
+        FROM normalized_events GROUP BY org, source, event_type, hour""");
     database.run(
-        "CREATE OR REPLACE VIEW v_events_by_hour AS SELECT org, source, event_type,"
-            + " toDateTime64(hour, 3, 'UTC') AS hour, sum(c.events) AS events,"
-            + " sum(c.bytes) / sum(c.events) AS payload_size_avg FROM counted AS c"
-            + " GROUP BY org, source, event_type, hour");
+        """
+        CREATE MATERIALIZED VIEW fill_counted TO counted AS
+        SELECT org, source, event_type, toStartOfHour(event_time, 'UTC') AS hour,
+          count() AS events, sum(payload_size) AS bytes
+        FROM normalized_events GROUP BY org, source, event_type, hour""");
+    database.run(
+        """
+        CREATE OR REPLACE VIEW v_events_by_hour AS
+        SELECT org, source, event_type, toDateTime64(hour, 3, 'UTC') AS hour,
+          sum(c.events) AS events, sum(c.bytes) / sum(c.events) AS payload_size_avg
+        FROM counted AS c GROUP BY org, source, event_type, hour""");
   }
 
-  /** Without retries: the mutant sinks retry an insert themselves. */
+  /** Returns the product's sink without retries. The mutant sinks retry an insert themselves. */
   private static Sink<NormalizedEvent> atLeastOnce(TrialDatabase database) {
     return database
         .sink()

@@ -1,13 +1,13 @@
 package dev.hookline.chaos.mutants;
 
 import dev.hookline.chaos.checker.Checkers;
-import dev.hookline.chaos.checker.Measurements;
 import dev.hookline.chaos.checker.Observations;
 import dev.hookline.chaos.checker.Violation;
 import dev.hookline.chaos.tables.Ledger;
 import dev.hookline.chaos.tables.MergeBlocker;
 import dev.hookline.chaos.tables.TablesReader;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.jobs.rows.EventRows;
 import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.schema.MigrationSettings;
@@ -22,7 +22,6 @@ import dev.hookline.testsupport.proxy.OneShotFault;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A new database with the product's schema and blocked merges. The sink reaches it by a proxy. */
@@ -34,7 +33,6 @@ final class TrialDatabase implements AutoCloseable {
   private static final Duration INSERT_TIMEOUT = Duration.ofMinutes(2);
 
   private static final Duration RETRY_BUDGET = Duration.ofMinutes(10);
-  private static final Measurements NONE = new Measurements(0, 0, Map.of(), Map.of());
 
   private final EmbeddedClickHouse clickHouse;
   private final String name = "mutant_" + NUMBERS.incrementAndGet();
@@ -57,7 +55,7 @@ final class TrialDatabase implements AutoCloseable {
   }
 
   void run(String statement) {
-    client.text(statement, "TSV");
+    client.execute(Sql.of(statement));
   }
 
   /** Returns a builder for the product's sink of events. */
@@ -83,14 +81,12 @@ final class TrialDatabase implements AutoCloseable {
 
   /** Runs the checkers on this database. */
   List<Violation> check(SenderHistory history) {
-    return Checkers.check(
-        Checkers.ofData(),
-        new Observations(history, new TablesReader(client, TablesReader.MAX_ROWS).read(), NONE));
+    return Checkers.check(new Observations(history, new TablesReader(client).read()));
   }
 
   @Override
   public void close() {
     proxy.close();
-    run("DROP DATABASE " + name);
+    client.execute(Sql.of("DROP DATABASE {name:Identifier}").bind("name", name));
   }
 }

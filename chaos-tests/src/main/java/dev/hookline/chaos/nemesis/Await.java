@@ -10,7 +10,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.awaitility.core.ConditionTimeoutException;
 
-/** Waits for a precondition or an effect of a fault. A timeout means that it had no effect. */
+/**
+ * Waits for a precondition or an effect of a fault. A timeout means that the fault had no effect.
+ */
 final class Await {
 
   /** Long enough for a recovery on a slow machine. */
@@ -18,17 +20,20 @@ final class Await {
 
   private Await() {}
 
-  static <T> T value(String what, Callable<Optional<T>> query)
+  static <T> T value(String description, Callable<Optional<T>> query)
       throws FaultHadNoEffectException, InterruptedException {
-    return value(what, TIMEOUT, query);
+    return value(description, TIMEOUT, query);
   }
 
-  /** Polls until the query has a value. It retries failures, since a component may be starting. */
-  static <T> T value(String what, Duration timeout, Callable<Optional<T>> query)
+  /**
+   * Polls until the query has a value. A failed query is retried, because a component may be
+   * starting.
+   */
+  static <T> T value(String description, Duration timeout, Callable<Optional<T>> query)
       throws FaultHadNoEffectException, InterruptedException {
     AtomicReference<String> lastError = new AtomicReference<>("");
     try {
-      return Polling.await(what, timeout)
+      return Polling.await(description, timeout)
           .ignoreExceptionsMatching(
               e -> {
                 lastError.set(": " + e.getMessage());
@@ -38,17 +43,18 @@ final class Await {
           .orElseThrow();
     } catch (ConditionTimeoutException e) {
       throw new FaultHadNoEffectException(
-          "timed out after %d s waiting for %s%s".formatted(timeout.toSeconds(), what, lastError));
+          "timed out after %d s waiting for %s%s"
+              .formatted(timeout.toSeconds(), description, lastError));
     }
   }
 
-  static <T> T reply(String what, Supplier<FlinkResult<T>> request)
+  static <T> T reply(String description, Supplier<FlinkResult<T>> request)
       throws FaultHadNoEffectException, InterruptedException {
-    return value(what, () -> Optional.of(request.get().orElseThrow()));
+    return value(description, () -> Optional.of(request.get().orElseThrow()));
   }
 
-  static void until(String what, Callable<Boolean> condition)
+  static void until(String description, Callable<Boolean> condition)
       throws FaultHadNoEffectException, InterruptedException {
-    value(what, () -> Optional.of(condition.call()).filter(met -> met));
+    value(description, () -> Optional.of(condition.call()).filter(met -> met));
   }
 }

@@ -10,12 +10,12 @@ record BreakViewInjector(FlinkClient flink, BreakableView view) implements Fault
   @Override
   public String inject() throws FaultHadNoEffectException, InterruptedException {
     Await.reply("the job to run", flink::runningJob);
-    Optional<String> before = failure();
+    Optional<String> previousFailure = failure();
     view.startFailing();
     String failure =
         Await.value(
             "the job to fail because of the view",
-            () -> failure().filter(text -> !Optional.of(text).equals(before)));
+            () -> failure().filter(text -> !Optional.of(text).equals(previousFailure)));
     return "the job failed because of the view: " + failure;
   }
 

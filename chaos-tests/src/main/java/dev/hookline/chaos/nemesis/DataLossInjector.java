@@ -51,7 +51,7 @@ abstract class DataLossInjector implements FaultInjector {
   /** Runs while the recovery has stopped the job. */
   void restore() {}
 
-  /** Returns whether accepted events may be gone for good. */
+  /** Returns whether accepted events may be lost permanently. */
   boolean losesEvents() {
     return false;
   }

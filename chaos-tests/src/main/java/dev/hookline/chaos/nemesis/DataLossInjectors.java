@@ -34,18 +34,18 @@ final class DataLossInjectors {
       backups.create(/* full= */ true);
       awaitMoreEvents();
       Backup incremental = backups.create(/* full= */ false);
-      long newer = awaitMoreEvents();
+      long newerEvents = awaitMoreEvents();
       recordWritten();
       KillInjector.kill(stack.clickHouse());
       delete("clickhouse");
       return "ClickHouse lost all data, with %d events that the backup %s lacks"
-          .formatted(newer, incremental.name());
+          .formatted(newerEvents, incremental.name());
     }
 
     private long awaitMoreEvents() throws FaultHadNoEffectException, InterruptedException {
-      long before = countEvents();
-      Await.until("an event that is not in the backup", () -> countEvents() > before);
-      return countEvents() - before;
+      long startCount = countEvents();
+      Await.until("an event that is not in the backup", () -> countEvents() > startCount);
+      return countEvents() - startCount;
     }
 
     @Override
@@ -78,7 +78,7 @@ final class DataLossInjectors {
       return "Flink lost its state of " + countEvents() + " stored events";
     }
 
-    /** Like a supervisor, it starts the job before anybody has noticed the loss. */
+    /** Starts the job, as a supervisor does before anybody has noticed the loss. */
     @Override
     void replace() {
       stack.job().cluster().restart();
@@ -88,7 +88,7 @@ final class DataLossInjectors {
   /** Loses Kafka's data. Flink is killed first, so that some records are only in Kafka. */
   static final class Kafka extends DataLossInjector {
 
-    /** Some seconds of deliveries. */
+    /** About two seconds of deliveries. */
     private static final int MIN_UNREAD_RECORDS = 40;
 
     Kafka(ChaosStack stack, Consumer<DataLoss> losses) {
@@ -99,8 +99,8 @@ final class DataLossInjectors {
     String lose() throws FaultHadNoEffectException, IOException, InterruptedException {
       KillInjector.kill(stack.job().cluster());
       try (WebhookLog log = stack.openLog()) {
-        long atKill = log.now().size();
-        Await.until("new records", () -> log.now().size() >= atKill + MIN_UNREAD_RECORDS);
+        long recordsAtKill = log.now().size();
+        Await.until("new records", () -> log.now().size() >= recordsAtKill + MIN_UNREAD_RECORDS);
       }
       recordWritten();
       KillInjector.kill(stack.kafka());

@@ -98,7 +98,7 @@ public enum FaultKind {
     return Collections.disjoint(resources, other.resources);
   }
 
-  /** Returns the kinds of a run without {@code --faults}. A recovery takes too long for it. */
+  /** Returns the kinds of a run without {@code --faults}. Faults that lose data take too long. */
   public static List<FaultKind> defaults() {
     return Arrays.stream(values()).filter(kind -> !kind.losesData()).toList();
   }

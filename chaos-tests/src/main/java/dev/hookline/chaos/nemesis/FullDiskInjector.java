@@ -3,6 +3,7 @@ package dev.hookline.chaos.nemesis;
 import dev.hookline.chaos.stack.ChaosStack;
 import dev.hookline.chaos.stack.SmallDisk;
 import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.testsupport.proxy.ResponseCounter;
 import java.util.Optional;
 
@@ -27,8 +28,7 @@ final class FullDiskInjector implements FaultInjector {
   public String inject() throws FaultHadNoEffectException, InterruptedException {
     execute("CREATE TABLE IF NOT EXISTS chaos_probe (n UInt64) ENGINE = MergeTree ORDER BY n");
     long filled = disk.fill();
-    // Any table counts: a rejected insert of hourly activity delays the checkpoint, and so the
-    // events.
+    // Any table counts: a rejected insert of hourly activity already blocks the checkpoint.
     rejectedInserts = stack.proxy("clickhouse").watch("INSERT", NOT_ENOUGH_SPACE);
     String error = Await.value("ClickHouse to reject an insert", this::probeError);
     return "filled " + filled + " bytes, and ClickHouse rejects inserts: " + error;
@@ -44,7 +44,7 @@ final class FullDiskInjector implements FaultInjector {
   }
 
   private void execute(String statement) {
-    stack.sql().text(statement, "TSV");
+    stack.sql().execute(Sql.of(statement));
   }
 
   @Override

@@ -25,10 +25,13 @@ record InjectorFactory(ChaosStack stack, HistoryLog history, Consumer<DataLoss> 
               KILL_JOBMANAGER,
               KILL_CLICKHOUSE ->
           new KillInjector(selector(component, gateway));
-      case PAUSE_GATEWAY, PAUSE_KAFKA, PAUSE_REDIS, PAUSE_JOBMANAGER, PAUSE_CLICKHOUSE ->
-          new PauseInjector(selector(component, gateway), /* hasEndpoint= */ true);
-      case PAUSE_TASKMANAGER ->
-          new PauseInjector(selector(component, gateway), /* hasEndpoint= */ false);
+      case PAUSE_GATEWAY,
+              PAUSE_KAFKA,
+              PAUSE_REDIS,
+              PAUSE_TASKMANAGER,
+              PAUSE_JOBMANAGER,
+              PAUSE_CLICKHOUSE ->
+          new PauseInjector(selector(component, gateway));
       case RESTART_GATEWAY,
               RESTART_KAFKA,
               RESTART_REDIS,

@@ -10,7 +10,7 @@ import java.util.List;
 /** Cuts one insert of the job in the middle of its body, or drops the response to it. */
 final class InsertInjector implements FaultInjector {
 
-  /** Events are listed twice, because only they are written exactly once. */
+  /** Events are listed twice, because only events are written exactly once. */
   private static final List<String> TABLES =
       List.of(EventRows.TABLE, EventRows.TABLE, HourRows.TABLE, RejectRows.TABLE);
 
@@ -38,7 +38,7 @@ final class InsertInjector implements FaultInjector {
         : "the 200 response to an insert into " + table + " was dropped";
   }
 
-  /** After a timeout the proxy is still armed, and would hit an insert of a later step. */
+  /** Disarms the proxy. After a timeout it would otherwise hit an insert of a later step. */
   @Override
   public void heal() {
     if (armed != null) {

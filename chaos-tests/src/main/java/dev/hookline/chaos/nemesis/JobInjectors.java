@@ -18,7 +18,7 @@ final class JobInjectors {
 
   private JobInjectors() {}
 
-  /** A job that stops before its first checkpoint has nothing to restore. */
+  /** Waits for a checkpoint. A job that stops before its first checkpoint cannot restore. */
   private static void awaitRestorable(FlinkClient flink)
       throws FaultHadNoEffectException, InterruptedException {
     Await.reply("the job to run", flink::runningJob);
@@ -35,7 +35,7 @@ final class JobInjectors {
     return name(Await.reply("the job to restore a checkpoint", flink::restoredFrom));
   }
 
-  /** Whole locations are not comparable: Flink writes both file:/ and file:///. */
+  /** Returns the last segment of a location, because Flink writes both file:/ and file:///. */
   private static String name(String location) {
     return Path.of(location).getFileName().toString();
   }
@@ -123,7 +123,7 @@ final class JobInjectors {
       }
       stack.job().cluster().restart();
       try {
-        // Read it early: after a failover Flink reports a later checkpoint.
+        // Read the location early: after a failover Flink reports a later checkpoint.
         restored = awaitRestore(stack.flink());
       } catch (FaultHadNoEffectException e) {
         // verifyAfterHeal waits again.

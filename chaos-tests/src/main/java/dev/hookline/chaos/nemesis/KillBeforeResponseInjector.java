@@ -22,7 +22,7 @@ import org.awaitility.core.ConditionTimeoutException;
 /**
  * Kills a gateway when Kafka has one of its records and the sender has no response yet. It delays
  * Kafka's traffic until the topic has grown, then sends SIGKILL. The history shows afterwards which
- * records only this gateway can have written. If there is none, it tries again.
+ * records only this gateway can have written. If there is no such record, the injector tries again.
  */
 final class KillBeforeResponseInjector implements FaultInjector {
 
@@ -35,9 +35,9 @@ final class KillBeforeResponseInjector implements FaultInjector {
   /** A burst takes 1.5 s, unless a producer must reconnect. Then the wait starts again. */
   private static final Duration BURST_TIMEOUT = Duration.ofSeconds(5);
 
-  private static final Duration RECENTLY = Duration.ofSeconds(10);
+  private static final Duration MAX_IDLE_TIME = Duration.ofSeconds(10);
 
-  private final int number;
+  private final int gatewayNumber;
   private final ManagedService gateway;
   private final FaultyProxy kafka;
   private final ChaosStack stack;
@@ -45,9 +45,9 @@ final class KillBeforeResponseInjector implements FaultInjector {
   private Instant killedAt;
   private Instant healedAt;
 
-  KillBeforeResponseInjector(ChaosStack stack, int number, HistoryLog history) {
-    this.number = number;
-    this.gateway = stack.gateway(number);
+  KillBeforeResponseInjector(ChaosStack stack, int gatewayNumber, HistoryLog history) {
+    this.gatewayNumber = gatewayNumber;
+    this.gateway = stack.gateway(gatewayNumber);
     this.kafka = stack.proxy("kafka");
     this.stack = stack;
     this.history = history;
@@ -66,7 +66,7 @@ final class KillBeforeResponseInjector implements FaultInjector {
       ProcessSelector.of(gateway).select();
       OffsetRanges burst =
           Await.value("records with a delayed acknowledgement", () -> delayBurst(log));
-      // Before the kill: senders may notice it before the call returns.
+      // Take the time first: a sender may notice the kill before kill() returns.
       killedAt = Instant.now();
       gateway.kill();
       heal();
@@ -78,7 +78,7 @@ final class KillBeforeResponseInjector implements FaultInjector {
           record -> written.add(new String(record.key(), StandardCharsets.UTF_8)),
           count -> {});
       Set<String> inFlight =
-          new InFlightRecords(number, killedAt.toEpochMilli())
+          new InFlightRecords(gatewayNumber, killedAt.toEpochMilli())
               .find(written, history.history().attempts());
       if (!inFlight.isEmpty()) {
         return "kill %d hit %s with %d records in Kafka whose senders had no response"
@@ -98,19 +98,20 @@ final class KillBeforeResponseInjector implements FaultInjector {
     kafka.delay(KAFKA_DELAY);
     try {
       AtomicReference<OffsetRanges> previous = new AtomicReference<>();
-      OffsetRanges before =
+      OffsetRanges startOffsets =
           Polling.await("earlier records to arrive", Await.TIMEOUT)
-              .until(log::now, now -> now.equals(previous.getAndSet(now)));
-      long expected = before.size() + BURST_RECORDS;
-      OffsetRanges after =
+              .until(log::now, offsets -> offsets.equals(previous.getAndSet(offsets)));
+      long expected = startOffsets.size() + BURST_RECORDS;
+      OffsetRanges endOffsets =
           Polling.await("a burst of records", BURST_TIMEOUT)
-              .until(log::now, now -> now.size() >= expected);
+              .until(log::now, offsets -> offsets.size() >= expected);
       Map<Integer, OffsetRanges.Range> burst = new HashMap<>();
-      before
+      startOffsets
           .ranges()
           .forEach(
               (id, range) ->
-                  burst.put(id, new OffsetRanges.Range(range.to(), after.ranges().get(id).to())));
+                  burst.put(
+                      id, new OffsetRanges.Range(range.to(), endOffsets.ranges().get(id).to())));
       return Optional.of(new OffsetRanges(burst));
     } catch (ConditionTimeoutException e) {
       kafka.pass();
@@ -119,9 +120,9 @@ final class KillBeforeResponseInjector implements FaultInjector {
   }
 
   private boolean isProducerConnected() {
-    long since = Instant.now().minus(RECENTLY).toEpochMilli();
+    long since = Instant.now().minus(MAX_IDLE_TIME).toEpochMilli();
     return history.history().attempts().stream()
-        .filter(attempt -> attempt.gateway() == number && attempt.startMillis() >= since)
+        .filter(attempt -> attempt.gateway() == gatewayNumber && attempt.startMillis() >= since)
         .anyMatch(attempt -> attempt.status() == HttpURLConnection.HTTP_ACCEPTED);
   }
 

@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Kills the active TaskManager while a checkpoint waits for the paused ClickHouse. If the
- * checkpoint completed just before the kill, it tries again.
+ * checkpoint completed just before the kill, the injector tries again.
  */
 final class KillInCheckpointInjector implements FaultInjector {
 
@@ -30,7 +30,9 @@ final class KillInCheckpointInjector implements FaultInjector {
   private final List<CompletableFuture<Void>> restarts = new ArrayList<>();
   private CheckpointKill.PendingKill kill;
 
-  /** Stored as soon as it is known, because Flink keeps only the last ten checkpoints. */
+  /**
+   * The checkpoint's status. It is read early, because Flink keeps only the last ten checkpoints.
+   */
   private String status;
 
   KillInCheckpointInjector(ChaosStack stack) {
@@ -54,7 +56,7 @@ final class KillInCheckpointInjector implements FaultInjector {
     return kill.taskManager() + " was killed during checkpoint " + kill.checkpoint();
   }
 
-  /** Restarts it in the background, because ClickHouse stays paused until this returns. */
+  /** Kills a TaskManager. The restart is asynchronous: ClickHouse is paused until this returns. */
   private void kill(String resourceId) {
     ManagedService taskManager = stack.job().cluster().taskManager(resourceId);
     taskManager.kill();

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ExecutionException;
 import org.apache.kafka.clients.admin.Admin;
 
-/** Kills the one of three brokers that leads the most partitions. */
+/** Kills the broker that leads the most partitions. */
 final class KillLeaderInjector implements FaultInjector {
 
   private final ChaosStack stack;
@@ -37,12 +37,12 @@ final class KillLeaderInjector implements FaultInjector {
           Await.value(
               "new leaders",
               () ->
-                  Optional.of(leaders(admin)).filter(now -> !now.isEmpty() && !now.contains(node)));
+                  Optional.of(leaders(admin)).filter(ids -> !ids.isEmpty() && !ids.contains(node)));
       return broker.name() + " was killed, and the leaders are now " + leaders;
     }
   }
 
-  /** Returns the ids of the leading brokers, the one with the most partitions first. */
+  /** Returns the ids of the leading brokers, by their number of partitions, descending. */
   private static List<Integer> leaders(Admin admin) throws IOException, InterruptedException {
     var topic = admin.describeTopics(Set.of(Topics.WEBHOOK_EVENTS)).topicNameValues();
     Map<Integer, Integer> counts = new TreeMap<>();

@@ -21,7 +21,7 @@ import java.util.function.Function;
 /** Injects faults into a stack, verifies that each took effect, and heals them. */
 public final class Nemesis {
 
-  /** Covers the start of a component and the wait for the job. */
+  /** Long enough to start a component and to wait for the job. */
   private static final Duration HEAL_TIMEOUT = Duration.ofMinutes(7);
 
   private final Function<Fault, FaultInjector> injectors;

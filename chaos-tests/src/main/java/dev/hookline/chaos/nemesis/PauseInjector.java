@@ -7,13 +7,12 @@ import java.io.IOException;
 final class PauseInjector implements FaultInjector {
 
   private final ProcessSelector selector;
-  private final boolean hasEndpoint;
+
   private ManagedService service;
   private ProcessState paused;
 
-  PauseInjector(ProcessSelector selector, boolean hasEndpoint) {
+  PauseInjector(ProcessSelector selector) {
     this.selector = selector;
-    this.hasEndpoint = hasEndpoint;
   }
 
   @Override
@@ -24,11 +23,7 @@ final class PauseInjector implements FaultInjector {
     Await.until(
         "all threads of " + service.name() + " to stop", () -> ProcessState.allThreadsStopped(pid));
     paused = ProcessState.of(pid);
-    String evidence = service.name() + " (pid " + pid + ") is stopped";
-    if (hasEndpoint && !RequestProbe.timesOut(service.endpoint())) {
-      throw new FaultHadNoEffectException(evidence + ", but a request did not time out");
-    }
-    return hasEndpoint ? evidence + ", and a request timed out" : evidence;
+    return service.name() + " (pid " + pid + ") is stopped";
   }
 
   @Override

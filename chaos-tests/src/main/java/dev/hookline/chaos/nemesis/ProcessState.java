@@ -16,7 +16,7 @@ record ProcessState(boolean stopped, long cpuTicks) {
     return read(Path.of("/proc/" + pid));
   }
 
-  /** A signal reaches the threads one by one, and the process shows only its first thread. */
+  /** Checks each thread: a signal reaches them one by one, and the process shows only the first. */
   static boolean allThreadsStopped(long pid) throws IOException {
     try (Stream<Path> threads = Files.list(Path.of("/proc/" + pid + "/task"))) {
       for (Path thread : threads.toList()) {

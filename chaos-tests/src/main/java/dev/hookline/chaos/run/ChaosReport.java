@@ -9,7 +9,6 @@ import dev.hookline.chaos.mutants.Trial;
 import dev.hookline.chaos.nemesis.FaultResult;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
-import dev.hookline.simulator.traffic.SenderHistory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +22,7 @@ import java.util.TreeMap;
 /** The result of a run. Its fields form the JSON report; see docs/reference/chaos-reference.md. */
 public final class ChaosReport {
 
-  /** Per schedule. The failure dump has all findings. */
+  /** Maximum number of findings of one schedule. The failure dump has all findings. */
   private static final int MAX_FINDINGS = 50;
 
   private static final ObjectMapper JSON =
@@ -36,8 +35,8 @@ public final class ChaosReport {
   private boolean complete;
   private int schedules;
   private final List<Long> seeds = new ArrayList<>();
-  private final Faults faults = new Faults();
-  private Deliveries deliveries = new Deliveries(0, 0, 0, 0);
+  private final FaultCounts faults = new FaultCounts();
+  private DeliveryCounts deliveries = new DeliveryCounts(0, 0, 0, 0);
   private long rows;
   private long lost;
   private long duplicated;
@@ -49,39 +48,22 @@ public final class ChaosReport {
   private long factDifference;
   private final Map<String, DurationStats> recoverySeconds = new TreeMap<>();
   private final Map<String, Integer> restarted = new TreeMap<>();
-  private final Mutants mutants = new Mutants();
+  private final MutantCounts mutants = new MutantCounts();
   private final Map<String, String> skipped = new TreeMap<>();
   private final List<Finding> failures = new ArrayList<>();
   private final List<Finding> inconclusive = new ArrayList<>();
 
-  private static final class Faults {
+  private static final class FaultCounts {
     private int injected;
     private int effective;
     private int concurrent;
     private final Map<String, Integer> byKind = new TreeMap<>();
   }
 
-  private static final class Mutants {
+  private static final class MutantCounts {
     private int total;
     private int caught;
     private final List<String> survivors = new ArrayList<>();
-  }
-
-  record Deliveries(long sent, long acknowledged, long unknown, long redelivered) {
-
-    static Deliveries of(SenderHistory history) {
-      long acknowledged = history.acknowledged().size();
-      long unknown = history.possible().size() - acknowledged;
-      return new Deliveries(history.sent().size(), acknowledged, unknown, history.redelivered());
-    }
-
-    Deliveries plus(Deliveries other, int sign) {
-      return new Deliveries(
-          sent + sign * other.sent,
-          acknowledged + sign * other.acknowledged,
-          unknown + sign * other.unknown,
-          redelivered + sign * other.redelivered);
-    }
   }
 
   private record Finding(long seed, String checker, String text, String reproduce) {
@@ -98,18 +80,18 @@ public final class ChaosReport {
     this.commit = GitVersion.of(checkout);
   }
 
-  /** Adds a schedule. It counts as one only if a fault took effect. */
+  /** Adds a schedule. The field {@code schedules} counts it only if a fault took effect. */
   void add(ScheduleResult result, String reproduce) {
     List<FaultResult> effective = result.faults.stream().filter(FaultResult::tookEffect).toList();
     faults.injected += result.faults.size();
     faults.concurrent += result.concurrentFaults;
     faults.effective += effective.size();
-    effective.forEach(each -> faults.byKind.merge(each.fault().kind().label(), 1, Integer::sum));
+    effective.forEach(fault -> faults.byKind.merge(fault.fault().kind().label(), 1, Integer::sum));
     if (!effective.isEmpty()) {
       schedules++;
       seeds.add(result.seed);
     }
-    deliveries = deliveries.plus(result.deliveries, 1);
+    deliveries = deliveries.plus(result.deliveries);
     rows += result.newRows;
     lost += result.countViolations("NoLoss");
     duplicated += result.countViolations("NoDuplicates");
@@ -195,7 +177,7 @@ public final class ChaosReport {
           faults.effective, faults.injected, faults.concurrent, faults.byKind);
       text.format(
           "deliveries %d, %d acknowledged, %d unknown; %d rows%n",
-          deliveries.sent, deliveries.acknowledged, deliveries.unknown, rows);
+          deliveries.sent(), deliveries.acknowledged(), deliveries.unknown(), rows);
       text.format(
           "violations %d lost, %d duplicated, %d invented, %d payloads, %d views, %d aggregates, %d objects, %d facts%n",
           lost,

@@ -14,7 +14,7 @@ import java.util.function.LongFunction;
 
 /**
  * Runs schedules one after the other on a shared stack. It replaces the stack when a schedule does
- * not pass or has lost data, when the next one needs another number of brokers, and when the
+ * not pass or has lost data, when the next schedule needs another number of brokers, and when the
  * history grows large.
  */
 public final class ChaosRun {
@@ -94,7 +94,7 @@ public final class ChaosRun {
       stopStack(/* keepFiles= */ true);
       log.accept("details are in " + plan.directory() + "; reproduce: " + reproduce);
     } else if (schedule.faults().stream().anyMatch(fault -> fault.kind().losesData())) {
-      // The checkers allow for a recovery. Later schedules must not inherit that.
+      // After a loss of data the checkers tolerate missing events. Later schedules must not.
       stopStack(/* keepFiles= */ false);
     }
     return result.passed();

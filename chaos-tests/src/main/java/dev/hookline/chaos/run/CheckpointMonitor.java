@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 /** Records all completed checkpoints, across restarts of the job and of the JobManager. */
 final class CheckpointMonitor implements AutoCloseable {
 
-  /** Shorter than the checkpoint interval, so that it misses none. */
+  /** Shorter than the checkpoint interval, so that the monitor misses no checkpoint. */
   private static final long POLL_MILLIS = 250;
 
   private final ScheduledExecutorService poller = Executors.newSingleThreadScheduledExecutor();

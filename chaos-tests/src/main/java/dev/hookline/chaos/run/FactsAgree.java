@@ -1,5 +1,6 @@
 package dev.hookline.chaos.run;
 
+import dev.hookline.chaos.checker.DrainedInTime;
 import dev.hookline.chaos.checker.Violation;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
@@ -19,21 +20,25 @@ final class FactsAgree {
   private FactsAgree() {}
 
   /** Waits for the worker, and compares. */
-  static List<Violation> check(ClickHouseClient sql, Duration timeout, Consumer<String> progress) {
-    FactProgress facts = new FactProgress(sql);
+  static List<Violation> check(
+      ClickHouseClient clickHouse, Duration timeout, Consumer<String> progress) {
+    FactProgress facts = new FactProgress(clickHouse);
     Instant now = facts.read().now();
-    FactProgress.Reading reading = facts.await(now, timeout, Sleeper.SYSTEM);
-    if (!reading.includes(now)) {
-      return List.of(new Violation("DrainedInTime", "facts", reading.describe()));
+    FactProgress.Reading factStatus = facts.await(now, timeout, Sleeper.SYSTEM);
+    if (!factStatus.includes(now)) {
+      return List.of(new Violation(DrainedInTime.NAME, "facts", factStatus.describe()));
     }
-    if (reading.failedScopes() > 0) {
-      return reading.failures().stream().map(text -> new Violation(NAME, "failed", text)).toList();
+    if (factStatus.failedScopes() > 0) {
+      return factStatus.failures().stream()
+          .map(text -> new Violation(NAME, "failed", text))
+          .toList();
     }
     List<Violation> violations = new ArrayList<>();
-    for (FactStore.Mismatch one : FactStore.differences(sql)) {
-      violations.add(new Violation(NAME, one.table(), one.rows() + " rows of " + one.scope()));
+    for (FactStore.Mismatch mismatch : FactStore.differences(clickHouse)) {
+      violations.add(
+          new Violation(NAME, mismatch.table(), mismatch.rows() + " rows of " + mismatch.scope()));
     }
-    String scopes = sql.text("SELECT count() FROM fact_scopes FINAL", "TSV").strip();
+    String scopes = clickHouse.text("SELECT count() FROM fact_scopes FINAL", "TSV").strip();
     if (scopes.equals("0")) {
       violations.add(new Violation("NotVacuous", "facts", "no scope has facts"));
     }

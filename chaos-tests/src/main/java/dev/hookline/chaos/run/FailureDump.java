@@ -3,6 +3,7 @@ package dev.hookline.chaos.run;
 import dev.hookline.chaos.stack.BreakableView;
 import dev.hookline.chaos.stack.ChaosStack;
 import dev.hookline.chaos.tables.Ledger;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.standalone.servers.ManagedService;
 import java.io.IOException;
 import java.io.InputStream;
@@ -49,18 +50,21 @@ record FailureDump(ChaosStack stack, Path directory) {
         findings, "the findings", () -> Files.write(directory.resolve("findings.txt"), findings));
   }
 
-  /** A component that does not respond must not prevent the rest of the dump. */
-  private static void attempt(List<String> findings, String what, Action action)
+  /** Runs one step of the dump. A failure becomes a finding, so that the other steps still run. */
+  private static void attempt(List<String> findings, String description, Action action)
       throws InterruptedException {
     try {
       action.run();
     } catch (IOException | RuntimeException e) {
-      findings.add(what + " are missing: " + e.getMessage());
+      findings.add(description + " are missing: " + e.getMessage());
     }
   }
 
   private void dumpRows(String table) throws IOException {
-    try (InputStream rows = stack.sql().run("SELECT * FROM " + table, "TSVWithNames")) {
+    try (InputStream rows =
+        stack
+            .sql()
+            .run(Sql.of("SELECT * FROM {table:Identifier}").bind("table", table), "TSVWithNames")) {
       Files.copy(rows, directory.resolve(table + ".tsv"));
     }
   }

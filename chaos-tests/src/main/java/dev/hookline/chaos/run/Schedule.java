@@ -11,16 +11,18 @@ import java.util.Random;
 import java.util.Set;
 
 /**
- * The faults of one seed. Over consecutive seeds each kind comes first once.
+ * The faults of one seed. Consecutive seeds rotate through the kinds for their first fault.
  *
- * @param brokers the number that the stack needs: 1 or 3
+ * @param brokers the number of brokers that the stack needs: 1 or 3
+ * @param minTraffic the traffic also continues until the last fault is healed
  */
-public record Schedule(long seed, int brokers, List<Step> steps) {
+public record Schedule(long seed, int brokers, List<Step> steps, Duration minTraffic) {
 
   /** The last two seeds of each cycle run on three brokers. */
   private static final int CYCLE = 25;
 
   private static final long SHUFFLE_SEED = 7;
+  private static final Duration MIN_TRAFFIC = Duration.ofSeconds(30);
 
   // Cumulative probabilities for the number of faults.
   private static final double P_ONE_FAULT = 0.3;
@@ -47,25 +49,24 @@ public record Schedule(long seed, int brokers, List<Step> steps) {
     Random random = new Random(seed * 0x9E3779B97F4A7C15L);
     FaultKind first =
         threeBrokers ? FaultKind.KILL_LEADER : order.get(Math.floorMod(seed, order.size()));
-    double draw = random.nextDouble();
-    int faults = draw < P_ONE_FAULT ? 1 : draw < P_UP_TO_TWO_FAULTS ? 2 : 3;
-    int at = FIRST_MILLIS + random.nextInt(GAP_MILLIS);
+    int faults = faultCount(random.nextDouble());
+    int startMillis = FIRST_MILLIS + random.nextInt(GAP_MILLIS);
     List<Step> steps = new ArrayList<>();
-    List<Fault> concurrent = new ArrayList<>(List.of(fault(first, at, random)));
+    List<Fault> concurrent = new ArrayList<>(List.of(fault(first, startMillis, random)));
     for (int i = 1; i < faults; i++) {
       FaultKind next = order.get(random.nextInt(order.size()));
       if (concurrent.size() == 1
           && random.nextDouble() < P_CONCURRENT
           && next.canRunWith(concurrent.get(0).kind())) {
-        concurrent.add(fault(next, at, random));
+        concurrent.add(fault(next, startMillis, random));
       } else {
         steps.add(new Step(concurrent, random.nextDouble() < P_AWAIT_RECOVERY));
-        at += GAP_MILLIS + random.nextInt(GAP_MILLIS);
-        concurrent = new ArrayList<>(List.of(fault(next, at, random)));
+        startMillis += GAP_MILLIS + random.nextInt(GAP_MILLIS);
+        concurrent = new ArrayList<>(List.of(fault(next, startMillis, random)));
       }
     }
     steps.add(new Step(concurrent, true));
-    return new Schedule(seed, threeBrokers ? 3 : 1, steps);
+    return new Schedule(seed, threeBrokers ? 3 : 1, steps, MIN_TRAFFIC);
   }
 
   /** Returns the faults of all steps. */
@@ -83,7 +84,14 @@ public record Schedule(long seed, int brokers, List<Step> steps) {
         remaining.add(new Step(faults, step.awaitRecovery()));
       }
     }
-    return new Schedule(seed, brokers, remaining);
+    return new Schedule(seed, brokers, remaining, minTraffic);
+  }
+
+  private static int faultCount(double draw) {
+    if (draw < P_ONE_FAULT) {
+      return 1;
+    }
+    return draw < P_UP_TO_TWO_FAULTS ? 2 : 3;
   }
 
   private static Fault fault(FaultKind kind, int atMillis, Random random) {
@@ -98,7 +106,7 @@ public record Schedule(long seed, int brokers, List<Step> steps) {
         switch (kind) {
           case KILL_TASKMANAGER, KILL_JOBMANAGER -> new int[] {0, 3};
           case PAUSE_TASKMANAGER -> new int[] {2, 12};
-          case PAUSE_JOBMANAGER -> new int[] {4, 14}; // longer than its session of 3 s
+          case PAUSE_JOBMANAGER -> new int[] {4, 14}; // longer than the JobManager's session of 3 s
           case KILL_KAFKA, PAUSE_KAFKA, CUT_KAFKA -> new int[] {1, 7};
           case DELAY_KAFKA, DELAY_REDIS, DELAY_CLICKHOUSE -> new int[] {4, 10};
           case JOB_DOWN, SAVEPOINT, RESCALE -> new int[] {1, 5};

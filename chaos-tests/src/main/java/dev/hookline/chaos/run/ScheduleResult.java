@@ -24,7 +24,7 @@ final class ScheduleResult {
   final List<String> restarted = new ArrayList<>();
 
   int concurrentFaults;
-  ChaosReport.Deliveries deliveries;
+  DeliveryCounts deliveries;
   long newRows;
 
   ScheduleResult(long seed) {

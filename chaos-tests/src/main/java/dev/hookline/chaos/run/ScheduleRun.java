@@ -3,7 +3,6 @@ package dev.hookline.chaos.run;
 import dev.hookline.chaos.checker.Checkers;
 import dev.hookline.chaos.checker.DataLoss;
 import dev.hookline.chaos.checker.DrainedInTime;
-import dev.hookline.chaos.checker.Measurements;
 import dev.hookline.chaos.checker.ObjectsAgree.Comparison;
 import dev.hookline.chaos.checker.Observations;
 import dev.hookline.chaos.checker.Tables;
@@ -16,6 +15,7 @@ import dev.hookline.chaos.stack.StackPlan;
 import dev.hookline.chaos.tables.ObjectsReader;
 import dev.hookline.chaos.tables.TablesReader;
 import dev.hookline.chaos.workload.ChaosWorkload;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.simulator.traffic.HistoryLog;
 import dev.hookline.simulator.traffic.Polling;
 import dev.hookline.simulator.traffic.Sender;
@@ -42,21 +42,19 @@ import org.awaitility.core.ConditionTimeoutException;
  */
 final class ScheduleRun {
 
-  /** The traffic also continues until the last fault is healed. */
-  private static final Duration MIN_TRAFFIC = Duration.ofSeconds(30);
-
   private static final double DELIVERIES_PER_SECOND = 20;
 
-  /** Over a minute of deliveries, so that no fault stalls the traffic. */
+  /** More than a minute of deliveries, so that no fault stalls the traffic. */
   private static final int MAX_PENDING_DELIVERIES = 2_000;
 
   private static final Duration RECOVERY_TIMEOUT = Duration.ofMinutes(5);
   private static final Duration DRAIN_TIMEOUT = Duration.ofMinutes(8);
   private static final Duration RESPONSE_TIMEOUT = Duration.ofMinutes(5);
 
+  private final MonitoredStack monitored;
   private final ChaosStack stack;
   private final HistoryLog log;
-  private final CheckpointMonitor checkpoints;
+
   private final Schedule schedule;
   private final Consumer<String> progress;
   private final ScheduleResult result;
@@ -67,37 +65,38 @@ final class ScheduleRun {
   }
 
   ScheduleRun(MonitoredStack monitored, Schedule schedule, Consumer<String> progress) {
+    this.monitored = monitored;
     this.stack = monitored.processes();
     this.log = monitored.history();
-    this.checkpoints = monitored.checkpoints();
+
     this.schedule = schedule;
     this.progress = progress;
     this.result = new ScheduleResult(schedule.seed());
   }
 
-  ScheduleResult run(long rowsBefore) throws InterruptedException {
-    var before = ChaosReport.Deliveries.of(log.history());
+  ScheduleResult run(long earlierRows) throws InterruptedException {
+    var earlierDeliveries = DeliveryCounts.of(log.history());
     attempt("sending deliveries", this::deliver);
     attempt("restarting a process", this::restartDeadProcesses);
-    attempt("checking", () -> check(rowsBefore));
-    result.deliveries = ChaosReport.Deliveries.of(log.history()).plus(before, -1);
+    attempt("checking", () -> check(earlierRows));
+    result.deliveries = DeliveryCounts.of(log.history()).minus(earlierDeliveries);
     progress.accept(
         "%d events, %d violations"
-            .formatted(rowsBefore + result.newRows, result.violations.size()));
+            .formatted(earlierRows + result.newRows, result.violations.size()));
     return result;
   }
 
-  /** An exception makes the schedule inconclusive. */
-  private void attempt(String what, Phase phase) throws InterruptedException {
+  /** Runs a phase. An exception makes the schedule inconclusive. */
+  private void attempt(String description, Phase phase) throws InterruptedException {
     try {
       phase.run();
     } catch (IOException | RuntimeException e) {
       StringWriter trace = new StringWriter();
       e.printStackTrace(new PrintWriter(trace));
-      progress.accept(what + " failed: " + e);
-      result.inconclusive.add(what + " failed: " + trace);
+      progress.accept(description + " failed: " + e);
+      result.inconclusive.add(description + " failed: " + trace);
       if (Thread.interrupted()) {
-        throw new InterruptedException(what);
+        throw new InterruptedException(description);
       }
     }
   }
@@ -113,7 +112,7 @@ final class ScheduleRun {
       Instant start = Instant.now();
       traffic.start();
       attempt("injecting faults", () -> injectFaults(start));
-      sleepUntil(start.plus(MIN_TRAFFIC));
+      sleepUntil(start.plus(schedule.minTraffic()));
       traffic.stop();
       int abandoned = traffic.awaitResponses(RESPONSE_TIMEOUT);
       if (abandoned > 0) {
@@ -136,12 +135,13 @@ final class ScheduleRun {
         recovered = false;
         continue;
       }
-      Optional<Duration> time = awaitRecovery(faults);
+      Optional<Duration> recoveryTime = awaitRecovery(faults);
       FaultResult first = faults.get(0);
-      if (time.isPresent() && recovered && faults.size() == 1 && first.tookEffect()) {
-        result.recoverySeconds.put(first.fault().kind().label(), time.get().toMillis() / 1000.0);
+      if (recoveryTime.isPresent() && recovered && faults.size() == 1 && first.tookEffect()) {
+        result.recoverySeconds.put(
+            first.fault().kind().label(), recoveryTime.get().toMillis() / 1000.0);
       }
-      recovered = time.isPresent();
+      recovered = recoveryTime.isPresent();
       if (injectorFailed && !recovered) {
         throw new IllegalStateException("the job did not recover; later faults were skipped");
       }
@@ -162,7 +162,7 @@ final class ScheduleRun {
                 fault.evidence()));
   }
 
-  /** Does what a service manager does in production. */
+  /** Restarts each process that has exited, as a service manager does in production. */
   private void restartDeadProcesses() {
     for (ManagedService service : stack.services()) {
       if (!service.isAlive()) {
@@ -178,55 +178,59 @@ final class ScheduleRun {
     Instant start = Collections.max(faults.stream().map(FaultResult::recoveryStart).toList());
     try {
       return Polling.await("a checkpoint", RECOVERY_TIMEOUT)
-          .until(() -> checkpoints.recoveryTime(start), Optional::isPresent);
+          .until(() -> monitored.checkpoints().recoveryTime(start), Optional::isPresent);
     } catch (ConditionTimeoutException e) {
-      List<String> kinds = faults.stream().map(each -> each.fault().kind().label()).toList();
+      List<String> kinds = faults.stream().map(fault -> fault.fault().kind().label()).toList();
       String text = "no checkpoint completed within " + RECOVERY_TIMEOUT.toSeconds() + " s";
       result.violations.add(new Violation("RecoveredInTime", String.join(" with ", kinds), text));
       return Optional.empty();
     }
   }
 
-  private void check(long rowsBefore) throws IOException, InterruptedException {
+  private void check(long earlierRows) throws IOException, InterruptedException {
     List<Violation> violations = result.violations;
     Instant start = Instant.now();
     JobCatchUp.await(stack, DRAIN_TIMEOUT)
-        .ifPresent(reason -> violations.add(new Violation("DrainedInTime", "drain", reason)));
-    Duration drain = Duration.between(start, Instant.now());
+        .ifPresent(reason -> violations.add(new Violation(DrainedInTime.NAME, "drain", reason)));
+
     SenderHistory history = log.history();
-    violations.addAll(new DrainedInTime().neverAccepted(history));
-    Tables tables = new TablesReader(stack.sql(), TablesReader.MAX_ROWS).read();
-    result.newRows = tables.events().size() - rowsBefore;
-    Measurements measurements =
-        ResourceUsage.measure(stack, checkpoints, history.specs().size(), drain, DRAIN_TIMEOUT);
+    violations.addAll(DrainedInTime.neverAccepted(history));
+    Tables tables = new TablesReader(stack.sql()).read();
+    result.newRows = tables.events().size() - earlierRows;
+    violations.addAll(StateBounded.check(monitored, history.specs().size()));
     List<Comparison> objects = ObjectsReader.read(stack.sql());
-    long compared = objects.stream().mapToLong(Comparison::objects).sum();
-    progress.accept("compared %d objects in %d tables".formatted(compared, objects.size()));
-    Observations observed = new Observations(history, tables, measurements, objects);
+    long objectCount = objects.stream().mapToLong(Comparison::objects).sum();
+    progress.accept("compared %d objects in %d tables".formatted(objectCount, objects.size()));
+    Observations observed = new Observations(history, tables, objects, List.of());
     for (DataLoss loss : losses) {
       observed = observed.after(loss);
       loss.auditFindings()
           .forEach(text -> violations.add(new Violation("RecoveryAudited", "audit", text)));
     }
-    violations.addAll(Checkers.check(Checkers.all(), observed));
+    violations.addAll(Checkers.check(observed));
     violations.addAll(FactsAgree.check(stack.sql(), DRAIN_TIMEOUT, progress));
     if (!losses.isEmpty()) {
       awaitWorkersAudit(start);
     }
-    long blocks = new BreakableView(stack.sql()).differingBlocks();
-    if (blocks != 0) {
+    long differingBlocks = new BreakableView(stack.sql()).differingBlocks();
+    if (differingBlocks != 0) {
       violations.add(
           new Violation(
-              "ViewsAgree", BreakableView.TARGET, blocks + " blocks differ from the table"));
+              "ViewsAgree",
+              BreakableView.TARGET,
+              differingBlocks + " blocks differ from the table"));
     }
     restartDeadProcesses();
   }
 
-  /** After a recovery the worker must prove by itself that the data is complete again. */
+  /** Waits until the worker's own audit proves that the data is complete again after a recovery. */
   private void awaitWorkersAudit(Instant until) throws InterruptedException {
-    String passed =
-        "SELECT 1 FROM v_audits WHERE continuous AND complete_until >= fromUnixTimestamp64Milli(%d)"
-            .formatted(until.toEpochMilli());
+    Sql passed =
+        Sql.of(
+                """
+                SELECT 1 FROM v_audits
+                WHERE continuous AND complete_until >= {until:DateTime64(3, 'UTC')}""")
+            .bind("until", until);
     try {
       Polling.await("the worker's audit", DRAIN_TIMEOUT)
           .pollInterval(Duration.ofSeconds(1))

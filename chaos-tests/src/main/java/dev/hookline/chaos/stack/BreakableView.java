@@ -1,12 +1,13 @@
 package dev.hookline.chaos.stack;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
 
 /**
  * A materialized view that counts events and throws while a switch is on. Its target table is keyed
  * by block, as a user's must be, so a retried insert changes nothing.
  */
-public record BreakableView(ClickHouseClient sql) {
+public record BreakableView(ClickHouseClient writer) {
 
   /** The target table. */
   public static final String TARGET = "chaos_counted";
@@ -62,10 +63,10 @@ public record BreakableView(ClickHouseClient sql) {
         FULL JOIN (SELECT ingest_block, sum(events) AS n FROM chaos_counted FINAL
           GROUP BY ingest_block) AS seen USING ingest_block
         WHERE base.n != seen.n""";
-    return Long.parseLong(sql.text(query, "TSV").strip());
+    return Long.parseLong(writer.text(query, "TSV").strip());
   }
 
   private void execute(String statement) {
-    sql.text(statement, "TSV");
+    writer.execute(Sql.of(statement));
   }
 }

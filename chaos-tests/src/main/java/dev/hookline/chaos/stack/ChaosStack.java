@@ -24,8 +24,6 @@ import dev.hookline.standalone.supervisor.ServerProcess;
 import dev.hookline.testsupport.proxy.FaultyProxy;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -52,16 +50,6 @@ public final class ChaosStack implements AutoCloseable {
 
   /** The worker has its own proxy to ClickHouse, so that the job's faults hit the job's inserts. */
   public static final String WORKER_PROXY = "worker";
-
-  /** Without an outbox the worker only computes facts and audits. */
-  private static final String WORKER_FILE =
-      """
-      listen: 127.0.0.1:%d
-      kafka: {bootstrapServers: "%s"}
-      clickhouse: {url: "%s", analystPassword: "%s", auditorPassword: "${file:passwords/auditor}", writerPassword: "%s"}
-      flink: %s
-      audit: {interval: 2min}
-      """;
 
   private static final int SMALL_DISK_MIB = 512;
 
@@ -108,10 +96,7 @@ public final class ChaosStack implements AutoCloseable {
       stack.startServers();
       stack.createSchema();
       stack.startJob();
-      for (int number = 1; number <= GATEWAYS; number++) {
-        stack.startGateway(number);
-      }
-      stack.startWorker();
+      stack.startGatewaysAndWorker();
       stack.awaitJob();
       return stack;
     } catch (RuntimeException e) {
@@ -127,7 +112,7 @@ public final class ChaosStack implements AutoCloseable {
   private void startServers() {
     if (plan.smallDisk()) {
       try {
-        disk = opened(SmallDisk.mount(directory.data("clickhouse"), SMALL_DISK_MIB));
+        disk = closeLater(SmallDisk.mount(directory.data("clickhouse"), SMALL_DISK_MIB));
       } catch (IOException e) {
         throw new StandaloneException("cannot mount a small disk: " + e.getMessage(), e);
       }
@@ -138,23 +123,23 @@ public final class ChaosStack implements AutoCloseable {
     if (plan.brokers() == 1) {
       types.add(ServerType.KAFKA);
       int proxied = LoopbackPort.free();
-      FaultyProxy proxy = proxy("kafka", proxied);
+      FaultyProxy proxy = openProxy("kafka", proxied);
       builder.broker(broker -> broker.proxied(proxied, proxy.port()));
     }
-    servers = opened(builder.servers(types).start());
+    servers = closeLater(builder.servers(types).start());
     if (plan.brokers() > 1) {
       progress.accept("Starting " + plan.brokers() + " brokers ...");
       brokers =
-          opened(
+          closeLater(
               KafkaCluster.start(
                   plan.dist().resolve("lib/kafka"), directory, plan.brokers(), BROKER_HEAP_MIB));
     }
-    proxy("redis", URI.create(servers.redis().url()).getPort());
-    proxy("clickhouse", servers.clickHouse().port());
+    openProxy("redis", URI.create(servers.redis().url()).getPort());
+    openProxy("clickhouse", servers.clickHouse().port());
   }
 
-  private FaultyProxy proxy(String component, int port) {
-    FaultyProxy proxy = opened(FaultyProxy.to(port, MAX_CONNECTIONS));
+  private FaultyProxy openProxy(String component, int port) {
+    FaultyProxy proxy = closeLater(FaultyProxy.to(port, MAX_CONNECTIONS));
     proxies.put(component, proxy);
     return proxy;
   }
@@ -187,7 +172,7 @@ public final class ChaosStack implements AutoCloseable {
             "HOOKLINE_JOB_PASSWORD", servers.password(Password.JOB),
             "HOOKLINE_REJECTED_BLOCKS_DIR", plan.directory().resolve("rejected-blocks").toString());
     job =
-        opened(
+        closeLater(
             new JobCluster(
                 plan.dist().resolve("lib/flink"),
                 directory,
@@ -198,60 +183,19 @@ public final class ChaosStack implements AutoCloseable {
     flink = job.cluster().rest();
   }
 
-  private void startGateway(int number) {
-    String name = "gateway-" + number;
-    progress.accept("Starting " + name + " ...");
-    int port = directory.choosePort(name, 0, "");
-    int admin = directory.choosePort(name + "-admin", 0, "");
-    Path file =
-        GatewayFile.write(
-            plan.directory().resolve(name + ".yaml"),
-            port,
-            admin,
-            kafkaForClients(),
-            proxy("redis").port());
-    gateways.add(
-        opened(
-            ServerProcess.start(
-                ServerProcess.Program.GATEWAY,
-                new ServerProcess.Launch(
-                    name,
-                    plan.dist().resolve("lib/gateway"),
-                    file,
-                    Map.of(),
-                    "http://127.0.0.1:" + port,
-                    "http://127.0.0.1:" + admin,
-                    directory.log(name)))));
-  }
-
-  private void startWorker() {
-    progress.accept("Starting the worker ...");
-    int port = directory.choosePort("worker", 0, "");
-    Path file = plan.directory().resolve("worker.yaml");
-    try {
-      Files.writeString(
-          file,
-          WORKER_FILE.formatted(
-              port,
-              kafkaForClients(),
-              proxy(WORKER_PROXY, servers.clickHouse().port()).httpUrl(),
-              servers.clickHouse().analystPassword(),
-              servers.clickHouse().writerPassword(),
-              job.cluster().endpoint()));
-    } catch (IOException e) {
-      throw new StandaloneException("cannot write " + file, e);
+  private void startGatewaysAndWorker() {
+    progress.accept("Starting the gateways and the worker ...");
+    ServerLauncher launcher = new ServerLauncher(plan.dist(), directory, kafkaForClients());
+    for (int number = 1; number <= GATEWAYS; number++) {
+      gateways.add(closeLater(launcher.startGateway("gateway-" + number, proxy("redis").port())));
     }
-    String url = "http://127.0.0.1:" + port;
-    Path lib = plan.dist().resolve("lib/worker");
+    String clickHouseUrl = openProxy(WORKER_PROXY, servers.clickHouse().port()).httpUrl();
     worker =
-        opened(
-            ServerProcess.start(
-                ServerProcess.Program.WORKER,
-                new ServerProcess.Launch(
-                    "worker", lib, file, Map.of(), url, url, directory.log("worker"))));
+        closeLater(
+            launcher.startWorker(servers.clickHouse(), clickHouseUrl, job.cluster().endpoint()));
   }
 
-  private <T extends AutoCloseable> T opened(T resource) {
+  private <T extends AutoCloseable> T closeLater(T resource) {
     opened.add(resource);
     return resource;
   }

@@ -1,6 +1,7 @@
 package dev.hookline.chaos.tables;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
 
 /**
  * A table in which a materialized view records block and identity of each inserted event. It shows
@@ -18,27 +19,27 @@ public final class Ledger {
 
   /** Creates the table and its view in the client's database. Call it before the first event. */
   public static void create(ClickHouseClient writer) {
-    writer.text(
-        """
+    writer.execute(
+        Sql.of(
+            """
         CREATE TABLE chaos_ledger (ingest_block UUID, identity String)
         ENGINE = ReplacingMergeTree ORDER BY (ingest_block, identity)
-        SETTINGS non_replicated_deduplication_window = 10000""",
-        "TSV");
-    writer.text(
-        """
+        SETTINGS non_replicated_deduplication_window = 10000"""));
+    writer.execute(
+        Sql.of(
+            """
         CREATE MATERIALIZED VIEW fill_chaos_ledger TO chaos_ledger AS
         SELECT ingest_block, concat(org, ':', source, ':', event_id) AS identity
-        FROM normalized_events""",
-        "TSV");
+        FROM normalized_events"""));
   }
 
   /** Fills the table again from the stored events. The job must be stopped. */
   public static void refill(ClickHouseClient writer) {
-    writer.text("TRUNCATE TABLE chaos_ledger", "TSV");
-    writer.text(
-        """
+    writer.execute(Sql.of("TRUNCATE TABLE chaos_ledger"));
+    writer.execute(
+        Sql.of(
+            """
         INSERT INTO chaos_ledger SELECT ingest_block, concat(org, ':', source, ':', event_id)
-        FROM normalized_events FINAL SETTINGS insert_deduplicate = 0""",
-        "TSV");
+        FROM normalized_events FINAL SETTINGS insert_deduplicate = 0"""));
   }
 }

@@ -1,6 +1,7 @@
 package dev.hookline.chaos.tables;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
 import java.util.List;
 
 /**
@@ -10,17 +11,18 @@ import java.util.List;
 public final class MergeBlocker {
 
   /** Each insert adds a permanent part, so the default limit of 3,000 parts is too low. */
-  private static final String SETTINGS =
+  private static final String BLOCK_MERGES =
       """
-      max_bytes_to_merge_at_max_space_in_pool = 1, max_bytes_to_merge_at_min_space_in_pool = 1,
-      parts_to_delay_insert = 100000, parts_to_throw_insert = 100000""";
+      ALTER TABLE %s MODIFY SETTING
+        max_bytes_to_merge_at_max_space_in_pool = 1, max_bytes_to_merge_at_min_space_in_pool = 1,
+        parts_to_delay_insert = 100000, parts_to_throw_insert = 100000""";
 
   private MergeBlocker() {}
 
   /** Blocks merges of the tables that the checkers read without FINAL. */
   public static void apply(ClickHouseClient writer) {
     for (String table : List.of("normalized_events", Ledger.TABLE)) {
-      writer.text("ALTER TABLE " + table + " MODIFY SETTING " + SETTINGS, "TSV");
+      writer.execute(Sql.of(BLOCK_MERGES.formatted(table)));
     }
   }
 }

@@ -10,19 +10,15 @@ import dev.hookline.chaos.checker.Tables.RejectedRow;
 import dev.hookline.chaos.checker.Tables.TypeCell;
 import dev.hookline.chaos.checker.Tables.TypeCount;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Reads the tables and views that the checkers need. The job must have caught up. */
 public final class TablesReader {
-
-  /** More than the longest run writes. A row takes about 500 bytes of heap. */
-  public static final int MAX_ROWS = 500_000;
 
   private static final List<String> AMOUNTS =
       List.of(
@@ -37,24 +33,47 @@ public final class TablesReader {
           "issues_resolved",
           "events");
 
-  /** A pseudo-metric: the number of rows of an hour that has more than one. */
+  /** A pseudo-metric: the number of rows of an hour, if the hour has several. */
   static final String ROWS = "rows";
 
-  private static final String IDENTITY = "concat(org, ':', source, ':', event_id)";
-
-  private static final String EVENT_COLUMNS =
-      IDENTITY
-          + ", event_type, content_hash, ifNull(lower(hex(SHA256(payload))), ''), payload_size,"
-          + " toUnixTimestamp64Milli(event_time), toUnixTimestamp64Milli(received_at), late,"
-          + " toString(ingest_block)";
+  private static final Sql EVENTS =
+      Sql.of(
+          """
+          SELECT concat(org, ':', source, ':', event_id), event_type, content_hash,
+            ifNull(lower(hex(SHA256(payload))), ''), payload_size, toUnixTimestamp64Milli(event_time),
+            toUnixTimestamp64Milli(received_at), late, toString(ingest_block)
+          FROM {table:Identifier}""");
+  private static final Sql LEDGER =
+      Sql.of("SELECT toString(ingest_block), identity FROM chaos_ledger");
+  private static final Sql HOURS =
+      Sql.of(
+          """
+          SELECT org, source, person_id, toUnixTimestamp64Milli(hour), %s
+          FROM {table:Identifier}"""
+              .formatted(String.join(", ", AMOUNTS)));
+  private static final Sql AVERAGES =
+      Sql.of(
+          """
+          SELECT org, source, person_id, toUnixTimestamp64Milli(hour), review_latency_avg_ms,
+            review_latency_avg_ms IS NULL
+          FROM v_employee_metrics_hourly""");
+  private static final Sql EVENTS_BY_HOUR =
+      Sql.of(
+          """
+          SELECT org, source, event_type, toUnixTimestamp64Milli(hour), events, payload_size_avg
+          FROM v_events_by_hour""");
+  private static final Sql REJECTS =
+      Sql.of(
+          """
+          SELECT concat(org, ':', source, ':', event_id), reason, content_hash,
+            toUnixTimestamp64Milli(received_at)
+          FROM v_rejected_events""");
 
   private final ClickHouseClient clickHouse;
-  private final int maxRows;
 
-  /** Creates a reader that fails if a table has more than {@code maxRows} rows. */
-  public TablesReader(ClickHouseClient clickHouse, int maxRows) {
+  /** Creates a reader for the client's database. */
+  public TablesReader(ClickHouseClient clickHouse) {
     this.clickHouse = clickHouse;
-    this.maxRows = maxRows;
   }
 
   /** Reads all tables, each with its own query. */
@@ -72,8 +91,7 @@ public final class TablesReader {
 
   private List<EventRow> events(String table) {
     return list(
-        table,
-        EVENT_COLUMNS,
+        EVENTS.bind("table", table),
         row ->
             new EventRow(
                 row.get(0).textValue(),
@@ -88,10 +106,7 @@ public final class TablesReader {
   }
 
   private List<LedgerRow> ledger() {
-    return list(
-        Ledger.TABLE,
-        "toString(ingest_block), identity",
-        row -> new LedgerRow(row.get(0).textValue(), row.get(1).textValue()));
+    return list(LEDGER, row -> new LedgerRow(row.get(0).textValue(), row.get(1).textValue()));
   }
 
   /**
@@ -101,9 +116,8 @@ public final class TablesReader {
   private Map<PersonCell, Long> hours(String view) {
     Map<PersonCell, Long> cells = new HashMap<>();
     Map<PersonCell, Long> rows = new HashMap<>();
-    each(
-        view,
-        "org, source, person_id, toUnixTimestamp64Milli(hour), " + String.join(", ", AMOUNTS),
+    clickHouse.rows(
+        HOURS.bind("table", view),
         row -> {
           rows.merge(personCell(row, ROWS), 1L, Long::sum);
           for (int i = 0; i < AMOUNTS.size(); i++) {
@@ -133,10 +147,8 @@ public final class TablesReader {
    */
   private Map<PersonCell, Double> averages() {
     Map<PersonCell, Double> cells = new HashMap<>();
-    each(
-        "v_employee_metrics_hourly",
-        "org, source, person_id, toUnixTimestamp64Milli(hour), review_latency_avg_ms,"
-            + " review_latency_avg_ms IS NULL",
+    clickHouse.rows(
+        AVERAGES,
         row -> {
           PersonCell cell = personCell(row, AggregatesAgree.AVERAGE);
           double average = row.get(5).asInt() == 1 ? Double.NaN : finite(row.get(4));
@@ -151,9 +163,8 @@ public final class TablesReader {
 
   private Map<TypeCell, TypeCount> eventsByHour() {
     Map<TypeCell, TypeCount> cells = new HashMap<>();
-    each(
-        "v_events_by_hour",
-        "org, source, event_type, toUnixTimestamp64Milli(hour), events, payload_size_avg",
+    clickHouse.rows(
+        EVENTS_BY_HOUR,
         row -> {
           TypeCell cell =
               new TypeCell(
@@ -168,14 +179,13 @@ public final class TablesReader {
   }
 
   /** Sets an infinite average, so that two rows with the right total count do not pass. */
-  private static TypeCount twoRows(TypeCount one, TypeCount other) {
-    return new TypeCount(one.events() + other.events(), Double.POSITIVE_INFINITY);
+  private static TypeCount twoRows(TypeCount first, TypeCount second) {
+    return new TypeCount(first.events() + second.events(), Double.POSITIVE_INFINITY);
   }
 
   private List<RejectedRow> rejected() {
     return list(
-        "v_rejected_events",
-        IDENTITY + ", reason, content_hash, toUnixTimestamp64Milli(received_at)",
+        REJECTS,
         row ->
             new RejectedRow(
                 row.get(0).textValue(),
@@ -184,22 +194,9 @@ public final class TablesReader {
                 row.get(3).asLong()));
   }
 
-  private <T> List<T> list(String table, String columns, Function<JsonNode, T> mapper) {
+  private <T> List<T> list(Sql query, Function<JsonNode, T> mapper) {
     List<T> rows = new ArrayList<>();
-    each(table, columns, row -> rows.add(mapper.apply(row)));
+    clickHouse.rows(query, row -> rows.add(mapper.apply(row)));
     return rows;
-  }
-
-  private void each(String table, String columns, Consumer<JsonNode> reader) {
-    AtomicInteger count = new AtomicInteger();
-    clickHouse.rows(
-        "SELECT " + columns + " FROM " + table + " LIMIT " + (maxRows + 1L),
-        row -> {
-          if (count.incrementAndGet() > maxRows) {
-            throw new IllegalStateException(
-                table + " has more than " + maxRows + " rows; run fewer schedules on one stack");
-          }
-          reader.accept(row);
-        });
   }
 }

@@ -49,7 +49,7 @@ class CheckersPropertyTest {
   @Property(seed = "1", tries = 200)
   void correctDataPasses(@ForAll long seed, @ForAll @IntRange(min = 1, max = 60) int size) {
     Fixture fixture = fixture(new Random(seed), size);
-    assertThat(Checkers.check(Checkers.all(), fixture.observations())).isEmpty();
+    assertThat(Checkers.check(fixture.observations())).isEmpty();
   }
 
   @Property(seed = "1", tries = 600)
@@ -58,9 +58,7 @@ class CheckersPropertyTest {
     Random random = new Random(seed);
     Fixture fixture = fixture(random, size);
     corrupt(fixture, change, random);
-    assertThat(Checkers.check(Checkers.all(), fixture.observations()))
-        .as("after %s", change)
-        .isNotEmpty();
+    assertThat(Checkers.check(fixture.observations())).as("after %s", change).isNotEmpty();
   }
 
   /** The first delivery is acknowledged, counts, and is not late, so that each change finds one. */

@@ -14,14 +14,13 @@ class CheckersTest extends HandWrittenHistory {
 
   @Test
   void everyCheckerHasItsOwnName() {
-    assertThat(Checkers.all()).extracting(Checker::name).doesNotHaveDuplicates().hasSize(11);
-    assertThat(Checkers.all()).containsAll(Checkers.ofData());
+    assertThat(Checkers.all()).extracting(Checker::name).doesNotHaveDuplicates().hasSize(9);
   }
 
   @Test
   void anEmptyHistoryFails() {
     Observations nothing = new Fixture().observations();
-    assertThat(Checkers.check(Checkers.ofData(), nothing))
+    assertThat(Checkers.check(nothing))
         .extracting(Violation::checker)
         .containsOnly("NotVacuous")
         .hasSize(2);

@@ -79,7 +79,7 @@ class DataLossTest extends HandWrittenHistory {
   }
 
   private List<String> violated(DataLoss loss) {
-    return Checkers.check(Checkers.all(), fixture.observations().after(loss)).stream()
+    return Checkers.check(fixture.observations().after(loss)).stream()
         .map(Violation::checker)
         .distinct()
         .toList();

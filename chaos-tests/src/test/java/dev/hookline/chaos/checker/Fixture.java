@@ -37,15 +37,11 @@ final class Fixture {
   final Map<PersonCell, Double> averages = new HashMap<>();
   final Map<TypeCell, TypeCount> eventsByHour = new HashMap<>();
   final List<RejectedRow> rejected = new ArrayList<>();
-  final Map<String, Long> sizes = new HashMap<>(Map.of("checkpoint bytes", 1_000L));
-  final Map<String, Long> limits = new HashMap<>(Map.of("checkpoint bytes", 1_000L));
-  double drainSeconds = 12;
 
   Observations observations() {
     return new Observations(
         SenderHistory.of(specs, attempts),
-        new Tables(physical, events, ledger, hours, windows, averages, eventsByHour, rejected),
-        new Measurements(drainSeconds, 60, sizes, limits));
+        new Tables(physical, events, ledger, hours, windows, averages, eventsByHour, rejected));
   }
 
   static DeliverySpec spec(

@@ -82,7 +82,7 @@ abstract class HandWrittenHistory {
   }
 
   List<Violation> violations() {
-    return Checkers.check(Checkers.all(), fixture.observations());
+    return Checkers.check(fixture.observations());
   }
 
   void assertViolated(String... checkers) {

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.chaos.checker.Checkers;
-import dev.hookline.chaos.checker.Measurements;
 import dev.hookline.chaos.checker.Observations;
 import dev.hookline.chaos.tables.Ledger;
 import dev.hookline.chaos.tables.MergeBlocker;
@@ -195,12 +194,12 @@ class KubernetesIT {
     Observations observed =
         new Observations(
             history,
-            new TablesReader(sql, TablesReader.MAX_ROWS).read(),
-            new Measurements(0, 0, Map.of(), Map.of()),
+            new TablesReader(sql).read(),
             ObjectsReader.read(sql).stream()
                 .filter(one -> !one.table().endsWith("_reports"))
-                .toList());
-    assertThat(Checkers.check(Checkers.ofData(), observed)).isEmpty();
+                .toList(),
+            List.of());
+    assertThat(Checkers.check(observed)).isEmpty();
     report(
         "exact: %d deliveries acknowledged, %d events"
             .formatted(history.acknowledged().size(), observed.tables().events().size()));

@@ -33,7 +33,7 @@ class ChaosReportTest {
     result.recoverySeconds.put("kill-kafka", (double) seed);
     result.violations.addAll(violations);
     result.inconclusive.addAll(inconclusive);
-    result.deliveries = new ChaosReport.Deliveries(10, 9, 1, 2);
+    result.deliveries = new DeliveryCounts(10, 9, 1, 2);
     result.newRows = 9;
     return result;
   }

@@ -25,6 +25,9 @@ final class ShortSchedules {
   private static final double DURATION_FRACTION = 0.2;
   private static final int MAX_CONCURRENT = 3;
 
+  /** Long enough to fill each object table. */
+  private static final Duration MIN_TRAFFIC = Duration.ofSeconds(15);
+
   /** Only an inconclusive run is repeated, never a run with a violation. */
   private static final int MAX_RUNS = 3;
 
@@ -33,7 +36,8 @@ final class ShortSchedules {
   /** Returns a schedule in which the job recovers from each fault before the next one starts. */
   static Schedule inSequence(long seed, FaultKind... kinds) {
     List<Step> steps = Stream.of(kinds).map(kind -> new Step(List.of(fault(kind)), true)).toList();
-    return new Schedule(seed, List.of(kinds).contains(FaultKind.KILL_LEADER) ? 3 : 1, steps);
+    return new Schedule(
+        seed, List.of(kinds).contains(FaultKind.KILL_LEADER) ? 3 : 1, steps, MIN_TRAFFIC);
   }
 
   /** Returns a schedule with up to three faults at a time, and no wait for the job's recovery. */
@@ -50,7 +54,7 @@ final class ShortSchedules {
       remaining.removeAll(concurrent);
       steps.add(new Step(concurrent.stream().map(ShortSchedules::fault).toList(), false));
     }
-    return new Schedule(seed, 1, steps);
+    return new Schedule(seed, 1, steps, MIN_TRAFFIC);
   }
 
   private static Fault fault(FaultKind kind) {

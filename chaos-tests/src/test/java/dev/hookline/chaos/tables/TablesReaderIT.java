@@ -2,10 +2,8 @@ package dev.hookline.chaos.tables;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hookline.chaos.checker.Checker;
-import dev.hookline.chaos.checker.Measurements;
 import dev.hookline.chaos.checker.NoDuplicates;
 import dev.hookline.chaos.checker.NotVacuous;
 import dev.hookline.chaos.checker.ObjectsAgree;
@@ -110,7 +108,7 @@ class TablesReaderIT {
   }
 
   private Tables read() {
-    return new TablesReader(analyst, 1_000).read();
+    return new TablesReader(analyst).read();
   }
 
   private void insertEvent(String id, String block, String settings) {
@@ -132,11 +130,7 @@ class TablesReaderIT {
   }
 
   private static List<Violation> check(Checker checker, Tables tables) {
-    return checker.check(
-        new Observations(
-            SenderHistory.of(List.of(), List.of()),
-            tables,
-            new Measurements(0, 1, Map.of(), Map.of())));
+    return checker.check(new Observations(SenderHistory.of(List.of(), List.of()), tables));
   }
 
   private long parts() {
@@ -312,20 +306,7 @@ class TablesReaderIT {
 
   private Observations withObjects() {
     return new Observations(
-        SenderHistory.of(List.of(), List.of()),
-        read(),
-        new Measurements(0, 1, Map.of(), Map.of()),
-        ObjectsReader.read(analyst));
-  }
-
-  @Test
-  void failsAboveMaxRows() {
-    insertEvent("a", BLOCK);
-    insertEvent("b", BLOCK);
-    assertThatThrownBy(() -> new TablesReader(analyst, 1).read())
-        .isInstanceOf(IllegalStateException.class)
-        .hasMessageContaining("normalized_events has more than 1 rows");
-    assertThat(new TablesReader(analyst, 2).read().events()).hasSize(2);
+        SenderHistory.of(List.of(), List.of()), read(), ObjectsReader.read(analyst), List.of());
   }
 
   @Test

@@ -2,36 +2,21 @@ package dev.hookline.chaos.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.chaos.checker.Measurements;
-import dev.hookline.chaos.checker.Observations;
-import dev.hookline.chaos.checker.StateBounded;
-import dev.hookline.chaos.checker.Tables;
 import dev.hookline.chaos.checker.Violation;
-import dev.hookline.simulator.traffic.SenderHistory;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The limit for checkpoints allows the measured sizes, and catches a state that keeps bodies. */
-class ResourceUsageTest {
+class StateBoundedTest {
 
-  /** The workload's bodies are 1.2 kB on average. */
+  /** Less than the average of the workload's bodies. */
   private static final long BODY = 1_200;
 
   private static List<Violation> violations(long specs, long checkpointBytes) {
-    Measurements measurements =
-        new Measurements(
-            0,
-            1,
-            Map.of("checkpoint_bytes", checkpointBytes),
-            Map.of("checkpoint_bytes", ResourceUsage.maxCheckpointBytes(specs)));
-    Tables nothing =
-        new Tables(
-            List.of(), List.of(), List.of(), Map.of(), Map.of(), Map.of(), Map.of(), List.of());
-    return new StateBounded()
-        .check(new Observations(SenderHistory.of(List.of(), List.of()), nothing, measurements));
+    return StateBounded.checkCheckpoint(Optional.of(checkpointBytes), specs).stream().toList();
   }
 
   /**
@@ -58,8 +43,13 @@ class ResourceUsageTest {
   }
 
   @Test
+  void detectsAMissingMeasurement() {
+    assertThat(StateBounded.checkCheckpoint(Optional.empty(), 1)).isPresent();
+  }
+
+  @Test
   void theLimitGrowsWithTheEvents() {
-    long bytes = ResourceUsage.maxCheckpointBytes(20_000);
+    long bytes = 10_000_000;
     assertThat(violations(20_000, bytes)).isEmpty();
     assertThat(violations(1_000, bytes)).hasSize(1);
   }

@@ -1,0 +1,30 @@
+package dev.hookline.chaos.run;
+
+import dev.hookline.simulator.traffic.SenderHistory;
+
+/**
+ * Counts of deliveries by their outcome.
+ *
+ * @param unknown deliveries without a 2xx that may have been accepted
+ */
+record DeliveryCounts(long sent, long acknowledged, long unknown, long redelivered) {
+
+  static DeliveryCounts of(SenderHistory history) {
+    long acknowledged = history.acknowledged().size();
+    long unknown = history.possible().size() - acknowledged;
+    return new DeliveryCounts(history.sent().size(), acknowledged, unknown, history.redelivered());
+  }
+
+  DeliveryCounts plus(DeliveryCounts other) {
+    return new DeliveryCounts(
+        sent + other.sent,
+        acknowledged + other.acknowledged,
+        unknown + other.unknown,
+        redelivered + other.redelivered);
+  }
+
+  DeliveryCounts minus(DeliveryCounts other) {
+    return plus(
+        new DeliveryCounts(-other.sent, -other.acknowledged, -other.unknown, -other.redelivered));
+  }
+}

@@ -1,0 +1,73 @@
+package dev.hookline.chaos.run;
+
+import dev.hookline.chaos.checker.Violation;
+import dev.hookline.standalone.servers.ManagedService;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import redis.clients.jedis.Jedis;
+
+/** Checks that checkpoint size, Redis keys and memory stay below their limits. */
+final class StateBounded {
+
+  private static final String NAME = "StateBounded";
+  private static final long MIB = 1 << 20;
+
+  /** For metadata, offsets and rows in flight. StateBoundedTest has the measured sizes. */
+  private static final long CHECKPOINT_BASE_BYTES = 4 * MIB;
+
+  /** An event normally takes 90 bytes, and up to 210 between a rescaling and its compaction. */
+  private static final long CHECKPOINT_BYTES_PER_EVENT = 512;
+
+  /** A heap of 512 MiB plus the JVM's overhead. */
+  private static final long MAX_GATEWAY_BYTES = 900 * MIB;
+
+  private static final long MAX_FLINK_BYTES = 1_200 * MIB;
+
+  private StateBounded() {}
+
+  /** Measures a stack that has caught up. Each event may have one key in Redis and one in Flink. */
+  static List<Violation> check(MonitoredStack monitored, long events) throws IOException {
+    List<Violation> violations = new ArrayList<>();
+    checkCheckpoint(monitored.checkpoints().latestStateBytes(), events).ifPresent(violations::add);
+    checkLimit("redis_keys", monitored.processes().queryRedis(Jedis::dbSize), events)
+        .ifPresent(violations::add);
+    for (ManagedService service : monitored.processes().services()) {
+      boolean gateway = service.name().startsWith("gateway");
+      if (gateway || service.name().startsWith("flink-")) {
+        long limit = gateway ? MAX_GATEWAY_BYTES : MAX_FLINK_BYTES;
+        checkLimit("resident_bytes_" + service.name(), residentBytes(service.pid()), limit)
+            .ifPresent(violations::add);
+      }
+    }
+    return violations;
+  }
+
+  static Optional<Violation> checkCheckpoint(Optional<Long> bytes, long events) {
+    if (bytes.isEmpty()) {
+      return Optional.of(new Violation(NAME, "checkpoint_bytes", "no checkpoint was measured"));
+    }
+    return checkLimit(
+        "checkpoint_bytes",
+        bytes.get(),
+        CHECKPOINT_BASE_BYTES + events * CHECKPOINT_BYTES_PER_EVENT);
+  }
+
+  private static Optional<Violation> checkLimit(String subject, long value, long limit) {
+    return value <= limit
+        ? Optional.empty()
+        : Optional.of(new Violation(NAME, subject, value + " exceeds " + limit));
+  }
+
+  private static long residentBytes(long pid) throws IOException {
+    for (String line : Files.readAllLines(Path.of("/proc/" + pid + "/status"))) {
+      if (line.startsWith("VmRSS:")) {
+        return Long.parseLong(line.replaceAll("\\D", "")) * 1024;
+      }
+    }
+    throw new IOException("process " + pid + " has no VmRSS");
+  }
+}

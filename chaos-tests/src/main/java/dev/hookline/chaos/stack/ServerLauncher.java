@@ -1,0 +1,89 @@
+package dev.hookline.chaos.stack;
+
+import dev.hookline.chaos.workload.ChaosWorkload;
+import dev.hookline.standalone.servers.DataDirectory;
+import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import dev.hookline.standalone.supervisor.ServerProcess;
+import dev.hookline.standalone.supervisor.ServerProcess.Launch;
+import dev.hookline.standalone.supervisor.ServerProcess.Program;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Writes the settings of the gateways and of the worker, and starts them.
+ *
+ * @param kafka the bootstrap servers
+ */
+record ServerLauncher(Path dist, DataDirectory directory, String kafka) {
+
+  private static final String GATEWAY_SETTINGS =
+      """
+      listen: 127.0.0.1:%d
+      admin: 127.0.0.1:%d
+      kafka: {bootstrapServers: "%s"}
+      redis: {url: "redis://127.0.0.1:%d", password: "${file:passwords/redis}"}
+      organisations:
+      """;
+
+  /** Without an outbox the worker only computes facts and audits. */
+  private static final String WORKER_SETTINGS =
+      """
+      listen: 127.0.0.1:%d
+      kafka: {bootstrapServers: "%s"}
+      clickhouse: {url: "%s", analystPassword: "%s", auditorPassword: "${file:passwords/auditor}", writerPassword: "%s"}
+      flink: %s
+      audit: {interval: 2min}
+      """;
+
+  ServerProcess startGateway(String name, int redisPort) {
+    int port = directory.choosePort(name, 0, "");
+    int adminPort = directory.choosePort(name + "-admin", 0, "");
+    StringBuilder yaml =
+        new StringBuilder(GATEWAY_SETTINGS.formatted(port, adminPort, kafka, redisPort));
+    for (String org : ChaosWorkload.ORGS) {
+      yaml.append("  " + org + ":\n    secrets:\n");
+      for (String source : List.of("github", "jira", "pagerduty", "api")) {
+        yaml.append("      " + source + ": [" + StackPlan.secret(org, source) + "]\n");
+      }
+    }
+    Path settings = write(name, yaml.toString());
+    Path lib = dist.resolve("lib/gateway");
+    return ServerProcess.start(
+        Program.GATEWAY,
+        new Launch(name, lib, settings, Map.of(), url(port), url(adminPort), directory.log(name)));
+  }
+
+  ServerProcess startWorker(EmbeddedClickHouse clickHouse, String clickHouseUrl, String flinkUrl) {
+    String name = "worker";
+    int port = directory.choosePort(name, 0, "");
+    String yaml =
+        WORKER_SETTINGS.formatted(
+            port,
+            kafka,
+            clickHouseUrl,
+            clickHouse.analystPassword(),
+            clickHouse.writerPassword(),
+            flinkUrl);
+    Path lib = dist.resolve("lib/worker");
+    return ServerProcess.start(
+        Program.WORKER,
+        new Launch(
+            name, lib, write(name, yaml), Map.of(), url(port), url(port), directory.log(name)));
+  }
+
+  private Path write(String name, String yaml) {
+    try {
+      return Files.writeString(directory.root().resolve(name + ".yaml"), yaml);
+    } catch (IOException e) {
+      throw new UncheckedIOException("cannot write the settings of " + name, e);
+    }
+  }
+
+  private static String url(int port) {
+    return "http://127.0.0.1:" + port;
+  }
+}
