@@ -7,7 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.hookline.config.Settings;
 import dev.hookline.schema.Panels;
-import dev.hookline.simulator.organisation.OrganisationHistory;
+import dev.hookline.simulator.acme.OrganisationHistory;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.RawHttp;

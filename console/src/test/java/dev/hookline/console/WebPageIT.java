@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.reports.panel.PeopleVisibility;
-import dev.hookline.simulator.organisation.OrganisationHistory;
+import dev.hookline.simulator.acme.OrganisationHistory;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
@@ -56,7 +56,7 @@ class WebPageIT {
     browser = console.browser();
     Instant now = Instant.now();
     OrganisationHistory history =
-        new OrganisationHistory(1, now).span(Duration.ofDays(28)).size(4, 1).recentShare(0.46);
+        new OrganisationHistory(1, now).span(Duration.ofDays(28)).size(4, 1);
     Stream<Webhook> waiting =
         Stream.of(
                 HOSTILE_PULL_REQUEST,
@@ -197,7 +197,7 @@ class WebPageIT {
     assertThat(titles.get(0)).matches("Workflow Deploy succeeded \\d+ times on main");
     assertThat(titles)
         .anyMatch(title -> title.contains(HTML))
-        .noneMatch(title -> title.matches("Workflow (ci|lint) .*"));
+        .noneMatch(title -> title.matches("Workflow (Build and test|lint) .*"));
     assertThat(browser.texts("img[src=x]")).isEmpty();
     assertThat(browser.texts(".suggestion td").subList(0, 3))
         .containsExactly("Deployments", "0", titles.get(0).replaceAll("\\D", ""));

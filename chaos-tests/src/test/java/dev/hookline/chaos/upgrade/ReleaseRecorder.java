@@ -20,7 +20,7 @@ import dev.hookline.outbox.MessageIds;
 import dev.hookline.outbox.Outbox;
 import dev.hookline.outbox.OutboxConfig;
 import dev.hookline.outbox.OutboxDatabase;
-import dev.hookline.simulator.organisation.OrganisationHistory;
+import dev.hookline.simulator.acme.OrganisationHistory;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.Password;
@@ -114,10 +114,9 @@ class ReleaseRecorder {
   private static List<Delivery> simulate() {
     List<Webhook> webhooks =
         new OrganisationHistory(1, Instant.now())
-            .span(Duration.ofDays(7))
+            .span(Duration.ofDays(5))
             .size(4, 1)
             .events(150, 1)
-            .recentShare(0.6)
             .webhooks()
             .toList();
     List<Stage> stages = List.of(Stage.values());

@@ -23,7 +23,7 @@ import dev.hookline.reports.setup.Suggestion;
 import dev.hookline.schema.MigrationSettings;
 import dev.hookline.schema.Migrator;
 import dev.hookline.schema.Panels;
-import dev.hookline.simulator.organisation.OrganisationHistory;
+import dev.hookline.simulator.acme.OrganisationHistory;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;

@@ -3,10 +3,10 @@ package dev.hookline.provider;
 import static dev.hookline.simulator.organisation.SimulatedPullRequest.MergeMethod.SQUASH;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hookline.simulator.acme.OrganisationHistory;
 import dev.hookline.simulator.organisation.JiraIssue;
 import dev.hookline.simulator.organisation.JiraProject;
 import dev.hookline.simulator.organisation.JiraStatus;
-import dev.hookline.simulator.organisation.OrganisationHistory;
 import dev.hookline.simulator.organisation.SimulatedDeployment;
 import dev.hookline.simulator.organisation.SimulatedIssue;
 import dev.hookline.simulator.organisation.SimulatedOrganisation;

@@ -7,7 +7,7 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.jobs.rows.EventRows;
 import dev.hookline.model.ObjectTypes;
-import dev.hookline.simulator.organisation.OrganisationHistory;
+import dev.hookline.simulator.acme.OrganisationHistory;
 import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
 import dev.hookline.sink.clickhouse.internal.settings.BlockLimits;
 import java.io.IOException;

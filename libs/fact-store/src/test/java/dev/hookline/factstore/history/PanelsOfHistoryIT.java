@@ -7,7 +7,7 @@ import dev.hookline.provider.Bodies;
 import dev.hookline.schema.Explanation;
 import dev.hookline.schema.Panel;
 import dev.hookline.schema.Panels;
-import dev.hookline.simulator.organisation.OrganisationHistory;
+import dev.hookline.simulator.acme.OrganisationHistory;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.time.Duration;
@@ -59,7 +59,6 @@ class PanelsOfHistoryIT {
         new OrganisationHistory(1, Instant.parse("2026-02-26T12:00:00Z"))
             .span(Duration.ofDays(60))
             .events(2_500, 1)
-            .recentShare(0.3)
             .webhooks()
             .map(webhook -> GoldenHistory.normalize("acme", webhook, webhook.at()))
             .map(Bodies::event)

@@ -1,21 +1,16 @@
 package dev.hookline.facts.shipping;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.simulator.organisation.SimulatedOrganisation;
+import dev.hookline.simulator.organisation.User;
 import dev.hookline.simulator.organisation.Webhook;
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
-import java.util.UUID;
 import java.util.function.Predicate;
 
-/** The clock and the dice of one history, with what was sent and what really happened. */
+/** The clock and the random numbers of one history, its webhooks, and what really happened. */
 final class Journal {
-
-  static final ObjectMapper JSON = new ObjectMapper();
 
   private record Landed(Revision commit, String title, boolean isNewWork) {}
 
@@ -30,45 +25,31 @@ final class Journal {
   private final List<Landed> landed = new ArrayList<>();
   private final List<Live> versions = new ArrayList<>();
   private final List<Shipped.Rollout> rollouts = new ArrayList<>();
+  final SimulatedOrganisation organisation = new SimulatedOrganisation("acme", 1, webhooks::add);
+  final User author = organisation.user("ada");
   private Instant now = Instant.parse("2026-03-02T08:00:00Z");
-  private long lastId;
+  private long lastNumber;
 
   Journal(long seed) {
     random = new Random(seed);
   }
 
-  Instant now() {
-    return now;
-  }
-
   /** Lets at least one minute pass, and at most the given number. */
-  Instant pass(int maxMinutes) {
-    now = now.plusSeconds(60L * (1 + below(maxMinutes)));
+  Instant advanceClock(int maxMinutes) {
+    now = now.plusSeconds(60L * (1 + randomInt(maxMinutes)));
     return now;
   }
 
-  int below(int bound) {
+  int randomInt(int bound) {
     return random.nextInt(bound);
   }
 
   boolean oneIn(int times) {
-    return below(times) == 0;
+    return randomInt(times) == 0;
   }
 
-  long nextId() {
-    return ++lastId;
-  }
-
-  String nextSha() {
-    byte[] bytes = new byte[20];
-    random.nextBytes(bytes);
-    return HexFormat.of().formatHex(bytes);
-  }
-
-  void send(String eventType, ObjectNode body) {
-    String deliveryId = new UUID(random.nextLong(), random.nextLong()).toString();
-    byte[] bytes = body.toString().getBytes(StandardCharsets.UTF_8);
-    webhooks.add(new Webhook("github", eventType, deliveryId, now, bytes));
+  long nextNumber() {
+    return ++lastNumber;
   }
 
   /**

@@ -1,25 +1,25 @@
 package dev.hookline.facts.shipping;
 
-import java.time.Instant;
 import java.util.HashSet;
 import java.util.Set;
 
 /**
- * A commit.
+ * What a commit really contains.
  *
- * @param path the file that it changes
- * @param holds the shas of the commits whose work is in its files, with its own
+ * @param path the file that the commit changes
+ * @param holds the shas of the commits whose work is in its files, including its own sha
  */
-record Revision(String sha, String message, String path, Instant authoredAt, Set<String> holds) {
+record Revision(String sha, String path, Set<String> holds) {
 
-  /** The same commit with more work in its files, as after a merge or a cherry-pick. */
-  Revision holding(Set<String> more) {
-    Set<String> all = new HashSet<>(holds);
-    all.addAll(more);
-    return new Revision(sha, message, path, authoredAt, all);
+  /** Returns a commit on top of this commit. */
+  Revision child(String childSha, String childPath) {
+    return new Revision(childSha, childPath, Set.of(childSha)).holding(holds);
   }
 
-  String subject() {
-    return message.lines().findFirst().orElseThrow();
+  /** Returns the same commit with more work in its files, as after a merge or a cherry-pick. */
+  Revision holding(Set<String> shas) {
+    Set<String> union = new HashSet<>(holds);
+    union.addAll(shas);
+    return new Revision(sha, path, union);
   }
 }

@@ -13,25 +13,25 @@ final class Routines {
   private static final String DEFAULT_CATALOG = "";
 
   private final Journal journal;
-  private final Remote remote;
+  private final TrackedRepository shop;
   private final String trunk;
-  private final List<Remote.Request> open = new ArrayList<>();
+  private final List<TrackedRepository.OpenPullRequest> open = new ArrayList<>();
 
   Routines(Journal journal, String trunk) {
     this.journal = journal;
     this.trunk = trunk;
-    this.remote = new Remote(journal, "acme/shop", trunk);
+    this.shop = new TrackedRepository(journal, "shop", trunk);
   }
 
   String trunk() {
     for (int round = 0; round < ROUNDS; round++) {
       work(CODE);
       if (journal.oneIn(2)) {
-        remote.pushDirectly(MAIN, CODE);
+        shop.pushDirectly(MAIN, CODE);
       }
-      remote.deploy(MAIN, remote.tip(MAIN), "staging", "success");
+      shop.deploy(MAIN, shop.tip(MAIN), "staging", "success");
       if (journal.oneIn(4)) {
-        remote.deploy(MAIN, remote.tip(MAIN), "production", "failure");
+        shop.deploy(MAIN, shop.tip(MAIN), "production", "failure");
       } else {
         ship(MAIN);
       }
@@ -41,22 +41,22 @@ final class Routines {
   }
 
   String gitFlow() {
-    remote.branch(MAIN, trunk);
+    shop.createBranch(MAIN, trunk);
     for (int round = 0; round < ROUNDS / 2; round++) {
       work(CODE);
       String release = "release/" + round;
-      remote.branch(release, trunk);
+      shop.createBranch(release, trunk);
       work(CODE);
       if (journal.oneIn(2)) {
-        remote.merge(remote.propose(release, CODE));
+        shop.merge(shop.openPullRequest(release, CODE));
       }
-      remote.promote(release, MAIN);
+      shop.promote(release, MAIN);
       ship(MAIN);
       if (journal.oneIn(3)) {
-        remote.merge(remote.propose(MAIN, CODE));
+        shop.merge(shop.openPullRequest(MAIN, CODE));
         ship(MAIN);
       }
-      remote.promote(MAIN, trunk);
+      shop.promote(MAIN, trunk);
     }
     return DEFAULT_CATALOG;
   }
@@ -65,12 +65,13 @@ final class Routines {
     for (int round = 0; round < ROUNDS / 2; round++) {
       work(CODE);
       String release = "release/" + round;
-      remote.branch(release, MAIN);
+      shop.createBranch(release, MAIN);
       ship(release);
-      for (int fixes = journal.below(3); fixes > 0; fixes--) {
+      for (int fixes = journal.randomInt(3); fixes > 0; fixes--) {
         work(CODE);
-        Revision fix = remote.merge(remote.propose(MAIN, CODE, "Fix bug " + journal.nextId()));
-        remote.backport(fix, release);
+        String title = "Fix bug " + journal.nextNumber();
+        Revision fix = shop.merge(shop.openPullRequest(MAIN, CODE, title));
+        shop.backport(fix, title, release);
         ship(release);
       }
     }
@@ -82,9 +83,9 @@ final class Routines {
       work("apps/api/app.txt", "apps/web/app.txt", "libs/money/sum.txt", "docs/guide.md");
       for (String service : List.of("api", "web")) {
         if (round == 0 || journal.oneIn(2)) {
-          remote.deploy(MAIN, remote.tip(MAIN), "production-" + service, "success");
+          shop.deploy(MAIN, shop.tip(MAIN), "production-" + service, "success");
           journal.goLive(
-              remote.tip(MAIN),
+              shop.tip(MAIN),
               path -> path.startsWith("apps/" + service) || path.startsWith("libs/"));
         }
       }
@@ -97,16 +98,17 @@ final class Routines {
   }
 
   String gitOps() {
-    Remote fleet = new Remote(journal, "acme/fleet", MAIN);
+    TrackedRepository fleet = new TrackedRepository(journal, "fleet", MAIN);
     for (int round = 0; round < ROUNDS; round++) {
       work(CODE);
-      Revision image = remote.tip(MAIN);
+      Revision image = shop.tip(MAIN);
       work(CODE);
       boolean isOurs = round == 0 || !journal.oneIn(3);
-      Remote.Request request =
+      TrackedRepository.OpenPullRequest request =
           isOurs
-              ? fleet.propose(MAIN, "apps/shop/values.yaml", "Run " + image.sha().substring(0, 8))
-              : fleet.propose(MAIN, "apps/proxy/values.yaml", "Scale the proxy");
+              ? fleet.openPullRequest(
+                  MAIN, "apps/shop/values.yaml", "Run " + image.sha().substring(0, 8))
+              : fleet.openPullRequest(MAIN, "apps/proxy/values.yaml", "Scale the proxy");
       fleet.deploy(MAIN, fleet.mergeManifest(request), "production", "success");
       if (isOurs) {
         journal.goLive(image, CODE::equals);
@@ -122,17 +124,17 @@ final class Routines {
 
   String regions() {
     work(CODE);
-    Revision good = remote.tip(MAIN);
+    Revision good = shop.tip(MAIN);
     rollOut(good, 3);
     for (int round = 0; round < ROUNDS; round++) {
       work(CODE);
       if (journal.oneIn(3)) {
-        int reached = 1 + journal.below(3);
-        rollOut(remote.tip(MAIN), reached);
+        int reached = 1 + journal.randomInt(3);
+        rollOut(shop.tip(MAIN), reached);
         journal.breakProduction();
         rollOut(good, reached);
       } else {
-        good = remote.tip(MAIN);
+        good = shop.tip(MAIN);
         rollOut(good, 3);
       }
     }
@@ -142,8 +144,8 @@ final class Routines {
   String reverts() {
     for (int round = 0; round < ROUNDS; round++) {
       work(CODE);
-      String title = "Try idea " + journal.nextId();
-      Revision risky = remote.merge(remote.propose(MAIN, CODE, title));
+      String title = "Try idea " + journal.nextNumber();
+      Revision risky = shop.merge(shop.openPullRequest(MAIN, CODE, title));
       boolean isBad = journal.oneIn(2);
       if (!isBad || !journal.oneIn(3)) { // Else the team notices before the deployment.
         ship(MAIN);
@@ -153,7 +155,7 @@ final class Routines {
       }
       if (isBad) {
         String message = "Revert \"" + title + "\"\n\nThis reverts commit " + risky.sha() + ".";
-        remote.merge(remote.propose(MAIN, CODE, message));
+        shop.merge(shop.openPullRequest(MAIN, CODE, message));
         ship(MAIN);
       }
     }
@@ -162,23 +164,23 @@ final class Routines {
 
   /** Opens some pull requests and merges at least one. The others stay open over deployments. */
   private void work(String... paths) {
-    for (int left = journal.below(3); left >= 0; left--) {
-      journal.pass(MAX_PAUSE_MINUTES);
-      open.add(remote.propose(trunk, paths[journal.below(paths.length)]));
+    for (int left = journal.randomInt(3); left >= 0; left--) {
+      journal.advanceClock(MAX_PAUSE_MINUTES);
+      open.add(shop.openPullRequest(trunk, paths[journal.randomInt(paths.length)]));
     }
     do {
-      remote.merge(open.remove(journal.below(open.size())));
+      shop.merge(open.remove(journal.randomInt(open.size())));
     } while (!open.isEmpty() && journal.oneIn(2));
   }
 
   private void ship(String branch) {
-    remote.deploy(branch, remote.tip(branch), "production", "success");
-    journal.goLive(remote.tip(branch), path -> true);
+    shop.deploy(branch, shop.tip(branch), "production", "success");
+    journal.goLive(shop.tip(branch), path -> true);
   }
 
   private void rollOut(Revision version, int regions) {
     for (int region = 1; region <= regions; region++) {
-      remote.deploy(MAIN, version, "production-" + region, "success");
+      shop.deploy(MAIN, version, "production-" + region, "success");
       if (region == 1) {
         journal.goLive(version, path -> true);
       }

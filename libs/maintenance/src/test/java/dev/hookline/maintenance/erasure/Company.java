@@ -7,7 +7,7 @@ import dev.hookline.contract.EventIdentity;
 import dev.hookline.provider.EventLoader;
 import dev.hookline.provider.NormalizedEvent;
 import dev.hookline.schema.objects.Literals;
-import dev.hookline.simulator.organisation.OrganisationHistory;
+import dev.hookline.simulator.acme.OrganisationHistory;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

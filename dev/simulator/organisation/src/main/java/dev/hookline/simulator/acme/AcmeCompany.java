@@ -1,107 +1,144 @@
 package dev.hookline.simulator.acme;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.hookline.simulator.organisation.JiraProject;
-import dev.hookline.simulator.organisation.Scheduler;
 import dev.hookline.simulator.organisation.SimulatedOrganisation;
 import dev.hookline.simulator.organisation.SimulatedRepository;
 import dev.hookline.simulator.organisation.User;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.stream.Stream;
 
-/** The people, bots and services. */
+/** The people, bots and services of the company, and their everyday work. */
 final class AcmeCompany {
 
-  private static final Map<String, String> TEAMS =
-      Map.of(
-          "shop", "maya jonas aisha diego hannah kenji",
-          "finance", "priya tomas lena omar felix",
-          "discovery", "sofia wei noah amara",
-          "logistics", "ingrid mateo yusuf chloe ravi");
+  private static final List<String> LIBRARIES =
+      List.of("opentelemetry", "protobuf", "grpc", "sentry", "aws-sdk", "redis");
 
-  /**
-   * Name, team, Jira project (or - for GitHub's issues), language, tasks a week, working hours from
-   * a merge to its deployment. Then the parts that its titles speak of.
-   */
-  private static final String SERVICES =
-      """
-      web shop SHOP tsx 3.0 2: product page, home page, size guide, wish list, order history, \
-      account menu, review form, store finder, image gallery
-      cart shop SHOP tsx 2.0 2: mini cart, cart page, voucher field, quantity picker, \
-      saved items list, delivery estimate, cart summary
-      checkout shop SHOP tsx 2.2 3: address form, payment step, order summary, guest checkout, \
-      delivery picker, confirmation page, pickup point map
-      payments finance PAY java 2.2 3: refund API, card vault, payout job, 3-D Secure callback, \
-      chargeback import, capture queue, settlement report, SEPA export
-      invoices finance INV java 1.4 10: PDF renderer, VAT lookup, credit note API, reminder job, \
-      ledger export, invoice archive
-      fraud finance RISK py 1.4 2: risk scorer, block list, velocity check, manual review queue, \
-      device lookup, address check
-      search discovery FIND java 2.2 2: indexer, autocomplete API, synonym import, facet query, \
-      spell checker, ranking job, query parser
-      products discovery PIM go 1.8 3: price import, image resizer, category API, supplier feed, \
-      variant lookup, translation job
-      recommendations discovery - py 1.4 3: training job, similar items API, click collector, \
-      bestseller feed, feature store, bundle ranker
-      shipping logistics SHIP go 2.0 3: label printer, tracking import, rate lookup, returns API, \
-      customs export, carrier callback, pickup scheduler
-      warehouse logistics WMS java 1.8 23: stock sync, pick list API, barcode lookup, \
-      reservation job, inbound feed, inventory report
-      notifications logistics - go 1.4 2: email sender, SMS gateway, push queue, template renderer, \
-      bounce import, unsubscribe API
-      """;
+  /** The services that share the library {@code libs/pricing}. */
+  private static final List<String> PRICING_USERS = List.of("cart", "checkout");
 
-  final Scheduler time;
-  final User dependabot;
-  final List<User> agents;
-  final Map<String, AcmeService> services = new LinkedHashMap<>();
+  final Scheduler scheduler;
+  final Practices practices;
 
   private final SimulatedOrganisation organisation;
+  private final Instant start;
+  private final User dependabot;
+  private final List<User> agents;
+  private final Map<String, AcmeService> services = new LinkedHashMap<>();
   private final Map<String, List<User>> teams = new HashMap<>();
   private final Map<String, SimulatedRepository> repositories = new HashMap<>();
-  private final Map<String, JiraProject> projects = new HashMap<>();
+  private final Map<String, JiraProject> jiraProjects = new HashMap<>();
+  private int branches;
 
-  AcmeCompany(SimulatedOrganisation organisation, Scheduler time) {
+  /** Creates a company without services, whose work begins at {@code start}. */
+  AcmeCompany(
+      SimulatedOrganisation organisation, Scheduler scheduler, Practices practices, Instant start) {
     this.organisation = organisation;
-    this.time = time;
+    this.scheduler = scheduler;
+    this.practices = practices;
+    this.start = start;
     this.dependabot = organisation.bot("dependabot[bot]");
     this.agents = List.of(organisation.bot("Copilot"), organisation.bot("claude[bot]"));
-    SERVICES.lines().forEach(this::addService);
+  }
+
+  /** Adds a service. Its repository, Jira project and team are created unless they exist. */
+  AcmeService addService(ServiceProfile profile, List<String> teamLogins) {
+    SimulatedRepository repository =
+        repositories.computeIfAbsent(profile.repository(), organisation::repository);
+    JiraProject jira =
+        profile.jiraProject() == null
+            ? null
+            : jiraProjects.computeIfAbsent(profile.jiraProject(), organisation::jiraProject);
+    List<User> team =
+        teams.computeIfAbsent(
+            profile.team(),
+            name -> new ArrayList<>(teamLogins.stream().map(organisation::user).toList()));
+    AcmeService service = new AcmeService(this, profile, repository, jira, team);
+    services.put(profile.name(), service);
+    return service;
   }
 
   AcmeService service(String name) {
-    return Objects.requireNonNull(services.get(name), name);
+    return requireNonNull(services.get(name), name);
   }
 
-  private void addService(String line) {
-    String[] halves = line.split(": ", 2);
-    String[] cells = halves[0].split(" ", -1);
-    String repository = cells[1].equals("shop") ? AcmeHistory.MONOREPO : cells[0];
-    AcmeService.Profile profile =
-        new AcmeService.Profile(
-            cells[0],
-            cells[3],
-            Double.parseDouble(cells[4]),
-            Integer.parseInt(cells[5]),
-            List.of(halves[1].split(", ", -1)));
-    services.put(
-        profile.name(),
-        new AcmeService(
-            profile,
-            time,
-            repositories.computeIfAbsent(repository, organisation::repository),
-            cells[2].equals("-")
-                ? null
-                : projects.computeIfAbsent(cells[2], organisation::jiraProject),
-            teams.computeIfAbsent(cells[1], this::hire)));
+  Collection<AcmeService> services() {
+    return services.values();
   }
 
-  private List<User> hire(String team) {
-    String logins = Objects.requireNonNull(TEAMS.get(team), team);
-    return new ArrayList<>(Stream.of(logins.split(" ", -1)).map(organisation::user).toList());
+  List<AcmeService> pricingUsers() {
+    return PRICING_USERS.stream().map(this::service).toList();
+  }
+
+  User reviewBot() {
+    return agents.get(0);
+  }
+
+  /** Decides at random whether an optional step happens. Never true for the demo. */
+  boolean sometimes(double probability) {
+    return practices.isVaried() && scheduler.chance(probability);
+  }
+
+  /** Returns the name of a new branch. Only the demo, which merges every branch, reuses names. */
+  String branchName(String name) {
+    return practices.isVaried() ? name + "_" + ++branches : name;
+  }
+
+  /** Schedules the everyday work of all services. */
+  void scheduleWork() {
+    services().forEach(service -> scheduleWork(service, start, new ArrayList<>()));
+  }
+
+  /** Starts one task in each interval, so that all quarters have a similar number of tasks. */
+  private void scheduleWork(AcmeService service, Instant from, List<Topic> unusedTopics) {
+    int seconds = (int) (Scheduler.WORKING_WEEK.toSeconds() / service.profile.tasksPerWeek());
+    if (unusedTopics.isEmpty()) {
+      unusedTopics.addAll(Topic.allOf(service.profile));
+    }
+    Topic topic = unusedTopics.remove(scheduler.randomInt(unusedTopics.size()));
+    scheduler.at(
+        Scheduler.plusWork(from, Duration.ofSeconds(scheduler.randomInt(seconds))),
+        at -> startTask(service, topic, at));
+    scheduler.at(
+        Scheduler.plusWork(from, Duration.ofSeconds(seconds)),
+        next -> scheduleWork(service, next, unusedTopics));
+  }
+
+  private void startTask(AcmeService service, Topic topic, Instant at) {
+    if (scheduler.chance(practices.botShare())) {
+      updateLibrary(service, at);
+      return;
+    }
+    User author =
+        scheduler.chance(practices.botShare())
+            ? scheduler.pick(agents)
+            : service.team.get(scheduler.randomInt(service.team.size()));
+    boolean changesPricing =
+        PRICING_USERS.contains(service.profile.name()) && scheduler.chance(0.15);
+    WorkItem item = new WorkItem(topic, changesPricing ? pricingUsers() : List.of(service), author);
+    if (topic.changes().size() == 1 && scheduler.chance(practices.shareWithoutTicket())) {
+      item.start(at);
+      return;
+    }
+    item.createTicket(at);
+    boolean staysInBacklog = topic.type().equals("Bug") && scheduler.chance(0.2);
+    if (!staysInBacklog) {
+      scheduler.afterWork(at, Duration.ofHours(12), item::start);
+    }
+  }
+
+  private void updateLibrary(AcmeService service, Instant at) {
+    long week = Duration.between(start, at).toDays() / 7;
+    String title =
+        "Bump %s from 2.%d.0 to 2.%d.0".formatted(scheduler.pick(LIBRARIES), week, week + 1);
+    Topic topic = new Topic("Task", title, List.of(title), "dependencies");
+    new WorkItem(topic, List.of(service), dependabot).start(at);
   }
 }

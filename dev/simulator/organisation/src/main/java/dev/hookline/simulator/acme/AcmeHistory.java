@@ -2,7 +2,6 @@ package dev.hookline.simulator.acme;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.hookline.simulator.organisation.Scheduler;
 import dev.hookline.simulator.organisation.SimulatedOrganisation;
 import dev.hookline.simulator.organisation.Webhook;
 import java.time.DayOfWeek;
@@ -18,7 +17,7 @@ import java.util.Optional;
  * weeks ago, when its main reviewer left.
  *
  * <p>There is only one history, which is moved by whole weeks. So its story and its ticket keys are
- * the same for everybody. A later end adds webhooks and changes none.
+ * the same for everybody. A later end only adds webhooks.
  */
 public final class AcmeHistory {
 
@@ -30,10 +29,10 @@ public final class AcmeHistory {
   /** A recent ticket with several pull requests. */
   public static final String TICKET = "SHOP-78";
 
-  /** Covers the page's default time range, and the same time before it. */
+  /** Covers the page's default period and the previous period. */
   static final int WEEKS = 28;
 
-  /** With this one, chance gives no other service a story. */
+  /** With this seed, no other service's metrics change much by chance. */
   private static final long SEED = 3;
 
   private final LocalDate monday;
@@ -43,7 +42,7 @@ public final class AcmeHistory {
     this.monday = day.with(DayOfWeek.MONDAY);
   }
 
-  /** Returns the history in which a repository or project has this id; empty if there is none. */
+  /** Returns the history in which a repository or project has this id, if the demo made that id. */
   public static Optional<AcmeHistory> ofRepository(long id) {
     long day = SimulatedOrganisation.ownerOf(id);
     return day > 0 && day < 100_000
@@ -54,7 +53,7 @@ public final class AcmeHistory {
   /** Returns the webhooks before a moment, oldest first. */
   public List<Webhook> until(Instant end) {
     List<Webhook> webhooks = new ArrayList<>();
-    Scheduler time = new Scheduler(SEED, end);
+    Scheduler scheduler = new Scheduler(SEED, end);
     SimulatedOrganisation organisation =
         new SimulatedOrganisation(
             ORG,
@@ -65,26 +64,27 @@ public final class AcmeHistory {
               }
             });
     Instant start = monday.minusWeeks(WEEKS).atStartOfDay(ZoneOffset.UTC).toInstant();
-    new Script(new AcmeCompany(organisation, time), start).plan();
-    while (time.runNext()) {
+    new DemoScript(new AcmeCompany(organisation, scheduler, Practices.DEMO, start), start)
+        .schedule();
+    while (scheduler.runNext()) {
       // Each step sends its webhooks.
     }
     return webhooks;
   }
 
-  /** Leaves out what a later webhook repeats, because each one makes the demo slower. */
+  /** Leaves out what a later webhook repeats, because each webhook makes the demo slower. */
   private static boolean isNeeded(Webhook webhook) {
     return switch (webhook.eventType()) {
       case "deployment" -> false;
-      case "push" -> has(webhook, "\"refs/heads/main\"");
-      case "pull_request" -> !has(webhook, "\"synchronize\"");
-      case "workflow_run", "workflow_job" -> has(webhook, "\"action\":\"completed\"");
-      case "jira:issue_updated" -> !has(webhook, "\"issue_assigned\"");
+      case "push" -> contains(webhook, "\"refs/heads/main\"");
+      case "pull_request" -> !contains(webhook, "\"synchronize\"");
+      case "workflow_run", "workflow_job" -> contains(webhook, "\"action\":\"completed\"");
+      case "jira:issue_updated" -> !contains(webhook, "\"issue_assigned\"");
       default -> true;
     };
   }
 
-  private static boolean has(Webhook webhook, String text) {
+  private static boolean contains(Webhook webhook, String text) {
     return new String(webhook.body(), UTF_8).contains(text);
   }
 }

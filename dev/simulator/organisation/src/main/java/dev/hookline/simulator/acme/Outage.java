@@ -1,26 +1,12 @@
 package dev.hookline.simulator.acme;
 
-import dev.hookline.simulator.organisation.Scheduler;
 import dev.hookline.simulator.organisation.SimulatedIssue;
-import dev.hookline.simulator.organisation.SimulatedPullRequest;
 import dev.hookline.simulator.organisation.User;
 import java.time.Instant;
 import java.util.function.Consumer;
 
-/**
- * A change that breaks production, the incident, and the recovery.
- *
- * @param cause the title of the change
- * @param symptom the title of the incident
- * @param fix the title of the change that repairs it; unused for a revert
- */
-record Outage(
-    Scheduler time,
-    AcmeService service,
-    Recovery recovery,
-    String cause,
-    String symptom,
-    String fix) {
+/** A change that breaks production, the incident, and the recovery. */
+final class Outage {
 
   enum Recovery {
     ROLLBACK,
@@ -28,46 +14,82 @@ record Outage(
     HOTFIX
   }
 
-  void start(Instant at) {
-    User who = time.any(service.team);
-    change(who, cause)
-        .rush(
-            at,
-            faulty -> {
-              String good = service.liveSha();
-              deployHead(
-                  at.plusSeconds(1500),
-                  live -> time.at(live.plusSeconds(900), t -> respond(who, t, faulty, good)));
-            });
+  /**
+   * The titles of an outage.
+   *
+   * @param cause the title of the faulty change
+   * @param symptom the title of the incident
+   * @param fix the title of the repairing change; unused for a revert
+   */
+  record Titles(String cause, String symptom, String fix) {}
+
+  private final AcmeService service;
+  private final Scheduler scheduler;
+  private final Recovery recovery;
+  private final Titles titles;
+  private User author;
+  private CodeChange faultyChange;
+  private String lastGoodSha;
+
+  Outage(AcmeService service, Recovery recovery, Titles titles) {
+    this.service = service;
+    this.scheduler = service.company.scheduler;
+    this.recovery = recovery;
+    this.titles = titles;
   }
 
-  private void respond(User who, Instant at, SimulatedPullRequest faulty, String goodSha) {
-    SimulatedIssue issue =
-        service.repository.titledIssue(who, at, symptom, null, "incident", service.profile.name());
-    Consumer<Instant> close = live -> time.at(live.plusSeconds(300), t -> issue.close(who, t));
-    String revert =
-        "Revert \"%s\"\n\nReverts %s/%s#%d"
-            .formatted(cause, AcmeHistory.ORG, service.repository.name(), faulty.number());
+  /** Opens the pull request of the faulty change. */
+  void start(Instant at) {
+    author = scheduler.pick(service.team);
+    faultyChange = change(titles.cause()).onMerged(this::deployFaultyChange);
+    faultyChange.startUrgently(at, titles.cause());
+  }
+
+  private void deployFaultyChange(Instant mergedAt) {
+    lastGoodSha = service.deployer.liveSha();
+    deployHead(
+        mergedAt.plusSeconds(300), liveAt -> scheduler.at(liveAt.plusSeconds(900), this::respond));
+  }
+
+  private void respond(Instant at) {
+    SimulatedIssue incident =
+        service.repository.titledIssue(
+            author, at, titles.symptom(), null, "incident", service.profile.name());
+    Consumer<Instant> closeIncident =
+        liveAt -> scheduler.at(liveAt.plusSeconds(300), now -> incident.close(author, now));
     switch (recovery) {
       case ROLLBACK -> {
-        time.at(at.plusSeconds(300), t -> service.deploy(t, goodSha, close));
-        repair(who, at.plusSeconds(3600), fix, live -> {});
+        scheduler.at(
+            at.plusSeconds(300),
+            now -> service.deployer.deployNow(now, lastGoodSha, closeIncident));
+        repair(at.plusSeconds(3600), titles.fix(), liveAt -> {});
       }
-      case REVERT -> repair(who, at.plusSeconds(900), revert, close);
-      case HOTFIX -> repair(who, at.plusSeconds(3600), fix + "\n\nFixes #" + issue.number(), close);
+      case REVERT -> repair(at.plusSeconds(900), revertMessage(), closeIncident);
+      case HOTFIX -> {
+        String message = titles.fix() + "\n\nFixes #" + incident.number();
+        repair(at.plusSeconds(3600), message, closeIncident);
+      }
     }
   }
 
-  private void repair(User who, Instant at, String message, Consumer<Instant> next) {
-    time.at(at, t -> change(who, message).rush(t, merged -> deployHead(t.plusSeconds(1260), next)));
+  private String revertMessage() {
+    return "Revert \"%s\"\n\nReverts %s#%d"
+        .formatted(
+            titles.cause(), service.repository.fullName(), faultyChange.pullRequest().number());
   }
 
-  private void deployHead(Instant at, Consumer<Instant> next) {
-    time.at(at, t -> service.deploy(t, service.repository.head(), next));
+  private void repair(Instant at, String message, Consumer<Instant> onLive) {
+    CodeChange change =
+        change(message).onMerged(mergedAt -> deployHead(mergedAt.plusSeconds(60), onLive));
+    scheduler.at(at, now -> change.startUrgently(now, message));
   }
 
-  private CodeChange change(User who, String message) {
-    String branch = AcmeService.slug(message.split("\n", 2)[0]);
-    return new CodeChange(time, service, who, branch, message, service.file("main"));
+  private void deployHead(Instant at, Consumer<Instant> onLive) {
+    scheduler.at(at, now -> service.deployer.deployNow(now, service.repository.head(), onLive));
+  }
+
+  private CodeChange change(String message) {
+    String branch = Topic.slug(message.split("\n", 2)[0]);
+    return new CodeChange(service, author, branch, service.profile.file("main"));
   }
 }

@@ -2,6 +2,7 @@ package dev.hookline.simulator.acme;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * What a ticket and its pull requests are about.
@@ -59,9 +60,9 @@ record Topic(String type, String summary, List<String> changes, String part) {
       """;
 
   /** Returns each kind of work for each part of a service. */
-  static List<Topic> allOf(AcmeService service) {
+  static List<Topic> allOf(ServiceProfile service) {
     List<Topic> topics = new ArrayList<>();
-    for (String part : service.profile.parts()) {
+    for (String part : service.parts()) {
       String lines = (service.isInMonorepo() ? FRONTEND : BACKEND).replace("*", part);
       lines.lines().forEach(line -> topics.add(parse(line, part)));
     }
@@ -71,5 +72,10 @@ record Topic(String type, String summary, List<String> changes, String part) {
   static Topic parse(String line, String part) {
     List<String> cells = List.of(line.split(" \\| ", -1));
     return new Topic(cells.get(0), cells.get(1), cells.subList(2, cells.size()), part);
+  }
+
+  /** Turns a text into a name for a branch or a file. */
+  static String slug(String text) {
+    return text.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-").replaceAll("-$", "");
   }
 }

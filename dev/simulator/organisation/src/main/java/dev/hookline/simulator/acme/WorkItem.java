@@ -2,7 +2,6 @@ package dev.hookline.simulator.acme;
 
 import dev.hookline.simulator.organisation.JiraIssue;
 import dev.hookline.simulator.organisation.JiraStatus;
-import dev.hookline.simulator.organisation.Scheduler;
 import dev.hookline.simulator.organisation.SimulatedIssue;
 import dev.hookline.simulator.organisation.User;
 import java.time.Duration;
@@ -11,94 +10,107 @@ import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** The pull requests about one topic, one after the other, and perhaps a ticket for them. */
+/** The consecutive pull requests about one topic, and perhaps a ticket for them. */
 final class WorkItem {
 
   private static final List<String> PRIORITIES = List.of("Medium", "High", "Low");
 
-  private final Scheduler time;
   private final Topic topic;
   private final List<AcmeService> services;
   private final AcmeService service;
+  private final Scheduler scheduler;
   private final User author;
-  private @Nullable JiraIssue ticket;
-  private @Nullable SimulatedIssue issue;
+  private @Nullable JiraIssue jiraIssue;
+  private @Nullable SimulatedIssue gitHubIssue;
 
   /**
-   * Prepares a task.
+   * Creates a work item that has not started.
    *
-   * @param services more than one if it changes their shared library
+   * @param services several if the work changes their shared library
    */
-  WorkItem(Scheduler time, Topic topic, List<AcmeService> services, User author) {
-    this.time = time;
+  WorkItem(Topic topic, List<AcmeService> services, User author) {
     this.topic = topic;
     this.services = services;
     this.service = services.get(0);
+    this.scheduler = service.company.scheduler;
     this.author = author;
   }
 
-  /** Writes the ticket, in Jira or at GitHub. */
-  void report(Instant at) {
-    User reporter = time.any(service.team);
-    if (service.jira == null) {
-      issue = service.repository.titledIssue(reporter, at, topic.summary(), topic.type());
+  /** Creates the ticket, in Jira or at GitHub. */
+  void createTicket(Instant at) {
+    User reporter = scheduler.pick(service.team);
+    if (service.jira == null || service.company.sometimes(0.25)) {
+      gitHubIssue = service.repository.titledIssue(reporter, at, topic.summary(), topic.type());
     } else {
-      ticket =
-          service.jira.titledIssue(
-              reporter, at, topic.summary(), topic.type(), time.any(PRIORITIES));
+      String priority = scheduler.pick(PRIORITIES);
+      jiraIssue = service.jira.titledIssue(reporter, at, topic.summary(), topic.type(), priority);
     }
   }
 
   void start(Instant at) {
-    if (ticket != null) {
-      ticket.assign(owner(), at, owner());
-      ticket.transition(owner(), at, JiraStatus.IN_PROGRESS);
+    if (jiraIssue != null) {
+      jiraIssue.assign(owner(), at, owner());
+      jiraIssue.transition(owner(), at, JiraStatus.IN_PROGRESS);
+    } else if (gitHubIssue != null && service.company.sometimes(0.8)) {
+      gitHubIssue.comment(owner(), at);
     }
-    write(at, 0);
+    startChange(at, 0);
   }
 
-  private void write(Instant at, int index) {
-    boolean isLast = index == topic.changes().size() - 1;
+  private void startChange(Instant at, int index) {
     String message = topic.changes().get(index);
-    String branch = AcmeService.slug(message);
-    if (ticket != null && time.chance(0.65)) {
-      message = ticket.key() + ": " + message;
-    } else if (ticket != null) {
-      branch = ticket.key().toLowerCase(Locale.ROOT) + "-" + branch;
-    } else if (issue != null) {
-      message += "\n\nFixes #" + issue.number();
+    String branch = Topic.slug(message);
+    if (jiraIssue != null && scheduler.chance(0.65)) {
+      message = jiraIssue.key() + ": " + message;
+    } else if (jiraIssue != null) {
+      branch = jiraIssue.key().toLowerCase(Locale.ROOT) + "-" + branch;
+    } else if (gitHubIssue != null) {
+      message += "\n\nFixes #" + gitHubIssue.number();
     }
     String file =
         services.size() > 1
-            ? "libs/pricing/" + AcmeService.slug(topic.part()) + ".ts"
-            : service.file(topic.part());
-    new CodeChange(time, service, author.isBot() ? author : owner(), branch, message, file)
-        .start(
-            at,
-            ready -> {
-              if (ticket != null && isLast) {
-                ticket.transition(owner(), ready, JiraStatus.IN_REVIEW);
-              }
-            },
-            merged -> {
-              services.forEach(one -> one.merged(merged));
-              if (isLast) {
-                resolve(merged);
-              } else {
-                time.afterWork(merged, Duration.ofHours(3), next -> write(next, index + 1));
-              }
-            });
+            ? "libs/pricing/" + Topic.slug(topic.part()) + ".ts"
+            : service.profile.file(topic.part());
+    new CodeChange(service, author.isBot() ? author : owner(), branch, file)
+        .onReady(now -> changeIsReady(now, index))
+        .onMerged(now -> changeIsMerged(now, index))
+        .start(at, message);
   }
 
-  private void resolve(Instant at) {
-    if (ticket != null) {
-      ticket.resolve(owner(), at);
-    } else if (issue != null) {
-      issue.close(owner(), at);
+  private void changeIsReady(Instant at, int index) {
+    if (jiraIssue != null && isLastChange(index)) {
+      jiraIssue.transition(owner(), at, JiraStatus.IN_REVIEW);
     }
   }
 
-  /** The author, or else a member of the team: for a bot, and for somebody who has left. */
+  private void changeIsMerged(Instant at, int index) {
+    services.forEach(affected -> affected.deployer.schedule(at));
+    if (!isLastChange(index)) {
+      scheduler.afterWork(at, Duration.ofHours(3), now -> startChange(now, index + 1));
+    } else if (jiraIssue != null) {
+      resolve(jiraIssue, at);
+    } else if (gitHubIssue != null) {
+      gitHubIssue.close(owner(), at);
+    }
+  }
+
+  private void resolve(JiraIssue issue, Instant at) {
+    issue.resolve(owner(), at);
+    if (service.company.sometimes(0.08)) {
+      scheduler.afterWork(at, Duration.ofHours(20), now -> reopen(issue, now));
+    }
+  }
+
+  private void reopen(JiraIssue issue, Instant at) {
+    issue.reopen(service.reviewerFor(owner()), at);
+    scheduler.afterWork(at, Duration.ofHours(5), now -> resolve(issue, now));
+  }
+
+  private boolean isLastChange(int index) {
+    return index == topic.changes().size() - 1;
+  }
+
+  /** Returns the author, or a member of the team if the author is a bot or has left. */
   private User owner() {
     return service.team.contains(author) ? author : service.team.get(0);
   }

@@ -1,8 +1,13 @@
 /**
- * The company that the demo shows. Start at {@link dev.hookline.simulator.acme.AcmeHistory}.
+ * The simulated company. It drives the objects of {@link dev.hookline.simulator.organisation}.
  *
- * <p>It is a script for the objects of {@link dev.hookline.simulator.organisation}, with names,
- * titles and a story. conf/demo-catalog.yaml describes its services and teams.
+ * <p>{@link dev.hookline.simulator.acme.AcmeHistory} gives the company the demo's services and
+ * story, which conf/demo-catalog.yaml describes. {@link
+ * dev.hookline.simulator.acme.OrganisationHistory} gives it any size, for tests and benchmarks.
+ *
+ * <p>A later run of the demo recognizes stored webhooks by their delivery ids. So the demo's
+ * history must keep its order of random numbers and of generated ids. {@code AcmeHistoryTest}
+ * checks that.
  */
 @NullMarked
 package dev.hookline.simulator.acme;

@@ -12,7 +12,7 @@ final class Branch {
   final String name;
   String head = NO_COMMIT;
 
-  /** What is not merged yet; always empty on the default branch. */
+  /** The commits that are not merged yet. Always empty on the default branch. */
   List<SimulatedCommit> commits = new ArrayList<>();
 
   /** The last pull request from this branch, or null. */

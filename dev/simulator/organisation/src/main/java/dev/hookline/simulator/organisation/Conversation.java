@@ -37,7 +37,7 @@ public abstract sealed class Conversation permits SimulatedIssue, SimulatedPullR
 
   public abstract String url();
 
-  /** Writes a comment: the event {@code issue_comment} for both. */
+  /** Writes a comment. The event is {@code issue_comment}, even for a pull request. */
   public void comment(User who, Instant at) {
     touch(at);
     comments++;
@@ -49,7 +49,7 @@ public abstract sealed class Conversation permits SimulatedIssue, SimulatedPullR
     repository.send("issue_comment", at, who, body);
   }
 
-  /** Closes it; a pull request stays unmerged. */
+  /** Closes the issue, or closes the pull request without merging it. */
   public void close(User who, Instant at) {
     requireOpen();
     closedAt = at;
@@ -74,7 +74,7 @@ public abstract sealed class Conversation permits SimulatedIssue, SimulatedPullR
     change(who, at, "labeled", "label", addLabel(label));
   }
 
-  /** Assigns a person in place of the one before. */
+  /** Replaces the assignee. */
   public void assign(User who, Instant at, User to) {
     assignee = to.json();
     change(who, at, "assigned", "assignee", assignee);
@@ -83,7 +83,7 @@ public abstract sealed class Conversation permits SimulatedIssue, SimulatedPullR
   /** Sends the event of an action, with the object as it is now. */
   abstract void send(User who, Instant at, Json body);
 
-  /** The object as {@code issue_comment} shows it. */
+  /** Returns the object as {@code issue_comment} shows it. */
   abstract Json issueJson();
 
   final void change(User who, Instant at, String action, Object... fields) {
@@ -91,7 +91,7 @@ public abstract sealed class Conversation permits SimulatedIssue, SimulatedPullR
     send(who, at, Json.of("action", action).put(fields));
   }
 
-  /** Rejects a history that runs backwards. */
+  /** Sets the time of the last update. Rejects an earlier time. */
   final void touch(Instant at) {
     if (at.isBefore(updatedAt)) {
       throw new IllegalArgumentException(
@@ -116,7 +116,7 @@ public abstract sealed class Conversation permits SimulatedIssue, SimulatedPullR
     return closedAt == null;
   }
 
-  /** The fields that both have; the ids of an issue and of a pull request differ. */
+  /** Returns the fields that issues and pull requests share. */
   final Json common(long id) {
     return Json.of("id", id, "number", number, "html_url", url(), "title", title)
         .put("user", author.json(), "state", isOpen() ? "open" : "closed", "labels", labels)

@@ -25,7 +25,7 @@ public final class JiraIssue {
   /**
    * Creates an issue and sends its first webhook.
    *
-   * @param fields those that never change
+   * @param fields the fields that never change
    */
   JiraIssue(
       SimulatedOrganisation organisation, User reporter, Instant at, String key, Json fields) {
@@ -36,7 +36,7 @@ public final class JiraIssue {
     send(reporter, at, "jira:issue_created", "issue_created", List.of());
   }
 
-  /** A time as Jira writes it. */
+  /** Formats a time as Jira does. */
   static String time(Instant at) {
     return TIME.format(at);
   }
@@ -45,7 +45,7 @@ public final class JiraIssue {
     return id;
   }
 
-  /** The key, such as {@code SHOP-12}. */
+  /** Returns the key, such as {@code SHOP-12}. */
   public String key() {
     return key;
   }
@@ -62,7 +62,7 @@ public final class JiraIssue {
     update(who, at, "issue_generic", List.of(resolution, moveTo(JiraStatus.DONE)));
   }
 
-  /** Takes the resolution back. */
+  /** Clears the resolution, and sets the status To Do. */
   public void reopen(User who, Instant at) {
     resolvedAt = null;
     Json resolution = item("resolution", RESOLUTION_ID, "Done", null, null);
@@ -94,7 +94,7 @@ public final class JiraIssue {
     return item("status", from.id(), from.label(), to.id(), to.label());
   }
 
-  /** A change of one field. Jira calls the label {@code toString}. */
+  /** Returns the changelog entry of one field. Jira calls the label {@code toString}. */
   private static Json item(
       String field,
       @Nullable String from,

@@ -20,7 +20,7 @@ public enum JiraStatus {
     this.category = category;
   }
 
-  /** The id, which Jira writes as a string of digits. */
+  /** Returns the id, which Jira writes as a string of digits. */
   public String id() {
     return id;
   }

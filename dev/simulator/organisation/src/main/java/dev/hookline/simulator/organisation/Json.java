@@ -9,8 +9,8 @@ import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a JSON object. The methods take names and values in turn, as {@code Map.of} does. Times
- * are written as GitHub does, in whole seconds.
+ * Writes a JSON object. The methods take alternating names and values, as {@code Map.of} does.
+ * Times are written as GitHub does, in whole seconds.
  */
 final class Json {
 
@@ -30,7 +30,7 @@ final class Json {
     return this;
   }
 
-  /** A copy with more fields. */
+  /** Returns a copy with more fields. */
   Json with(@Nullable Object... fields) {
     Json copy = new Json();
     copy.text.setLength(0);

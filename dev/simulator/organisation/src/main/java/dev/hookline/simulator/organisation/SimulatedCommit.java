@@ -27,11 +27,11 @@ public final class SimulatedCommit {
     this.author = author;
     this.authoredAt = authoredAt;
     this.files = files;
-    this.message = "Change " + files.get(0);
+    this.message = files.isEmpty() ? "Change nothing" : "Change " + files.get(0);
     lines(10 * files.size(), 2 * files.size());
   }
 
-  /** Sets the message, by default that the first file changed. */
+  /** Sets the message. The default names the first file. */
   public SimulatedCommit message(String newMessage) {
     message = newMessage;
     return this;
@@ -44,19 +44,22 @@ public final class SimulatedCommit {
     return this;
   }
 
-  /** The id, 40 hexadecimal digits. */
+  /** Returns the id: 40 hexadecimal digits. */
   public String sha() {
     return sha;
   }
 
-  /** The same change under another id, as a rebase makes it. */
+  /** Returns the same change under another id, as after a rebase. */
   SimulatedCommit copy(String newSha) {
     return new SimulatedCommit(newSha, author, authoredAt, files)
         .message(message)
         .lines(additions, deletions);
   }
 
-  /** The commit within a push; {@code distinct} is true in its first one only. */
+  /**
+   * Returns the commit as a push lists it. {@code distinct} is true only in the commit's first
+   * push.
+   */
   Json pushed(String repositoryUrl) {
     Json signature = author.signature();
     Json json =

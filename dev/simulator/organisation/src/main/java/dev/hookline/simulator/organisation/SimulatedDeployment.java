@@ -10,14 +10,17 @@ public final class SimulatedDeployment {
   private final Instant createdAt;
   private final String environment;
   private final String sha;
+  private final String ref;
   private final long id;
 
-  SimulatedDeployment(SimulatedRepository repository, Instant at, String environment, String sha) {
+  SimulatedDeployment(
+      SimulatedRepository repository, Instant at, String environment, String sha, String ref) {
     this.repository = repository;
     this.actions = repository.organisation.actions;
     this.createdAt = at;
     this.environment = environment;
     this.sha = sha;
+    this.ref = ref;
     this.id = repository.organisation.nextId();
     send("deployment", at, Json.of("action", "created"));
   }
@@ -46,7 +49,7 @@ public final class SimulatedDeployment {
 
   private void send(String eventType, Instant at, Json body) {
     Json deployment =
-        Json.of("id", id, "sha", sha, "ref", SimulatedRepository.DEFAULT_BRANCH, "task", "deploy")
+        Json.of("id", id, "sha", sha, "ref", ref, "task", "deploy")
             .put("original_environment", environment, "environment", environment)
             .put("production_environment", environment.equals("production"))
             .put("creator", actions.json(), "created_at", createdAt, "updated_at", at);

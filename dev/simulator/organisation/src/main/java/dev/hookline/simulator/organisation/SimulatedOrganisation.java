@@ -12,11 +12,11 @@ import java.util.function.Consumer;
  */
 public final class SimulatedOrganisation {
 
-  /** Above 32 bits, as GitHub's newer ids are. */
+  /** Needs more than 32 bits, like GitHub's newer ids. */
   private static final long FIRST_ID = 5_000_000_000L;
 
   /** The largest id of an organisation. */
-  static final long MAX_ID = 10_000_000;
+  public static final long MAX_ID = 10_000_000;
 
   private static final long IDS_PER_ORGANISATION = 100_000_000L;
 
@@ -48,7 +48,7 @@ public final class SimulatedOrganisation {
     this.actions = bot("github-actions[bot]");
   }
 
-  /** Returns the id of the organisation that gave an object, such as a repository, this id. */
+  /** Returns the id of the organisation that owns an object, such as a repository. */
   public static long ownerOf(long objectId) {
     return (objectId - FIRST_ID) / IDS_PER_ORGANISATION;
   }
@@ -69,7 +69,11 @@ public final class SimulatedOrganisation {
 
   /** Adds a repository whose default branch is {@code main}. */
   public SimulatedRepository repository(String repositoryName) {
-    return new SimulatedRepository(this, repositoryName);
+    return repository(repositoryName, SimulatedRepository.MAIN);
+  }
+
+  public SimulatedRepository repository(String repositoryName, String defaultBranch) {
+    return new SimulatedRepository(this, repositoryName, defaultBranch);
   }
 
   public JiraProject jiraProject(String key) {

@@ -34,26 +34,31 @@ public final class SimulatedPullRequest extends Conversation {
   private int reviewComments;
 
   SimulatedPullRequest(
-      SimulatedRepository repository, User author, Instant at, Branch branch, boolean draft) {
-    super(repository, author, at, branch.commits.get(0).message.split("\n", 2)[0]);
-    this.description = branch.commits.get(0).message.substring(title.length()).strip();
+      SimulatedRepository repository, User author, Instant at, Branch branch, String message) {
+    super(repository, author, at, message.split("\n", 2)[0]);
+    this.description = message.substring(title.length()).strip();
     this.id = repository.organisation.nextId();
     this.branch = branch;
     this.commits = branch.commits;
-    this.draft = draft;
-    branch.pullRequest = this;
-    setBase(SimulatedRepository.DEFAULT_BRANCH);
-    change(author, at, "opened");
-    // From now on GitHub shows the commit of a merge that it has only tried.
-    mergeCommitSha = repository.organisation.nextSha();
   }
 
-  /** The numeric id; the pull request's comments have an issue id instead. */
+  /** Sends the first webhook. */
+  SimulatedPullRequest open(Instant at, String baseBranch, boolean isDraft) {
+    draft = isDraft;
+    branch.pullRequest = this;
+    setBase(baseBranch);
+    change(author, at, "opened");
+    // From now on GitHub shows the commit of a test merge.
+    mergeCommitSha = repository.organisation.nextSha();
+    return this;
+  }
+
+  /** Returns the numeric id. The pull request's comments have an issue id instead. */
   public long id() {
     return id;
   }
 
-  /** The commit of the merge on the base branch; of an unmerged one, a commit on no branch. */
+  /** Returns the commit on the base branch. Before the merge, that is a test merge on no branch. */
   public String mergeCommitSha() {
     return mergeCommitSha;
   }
@@ -78,7 +83,7 @@ public final class SimulatedPullRequest extends Conversation {
     change(who, at, "review_requested", "requested_reviewer", reviewer.json());
   }
 
-  /** Sends the pull request to another base branch. */
+  /** Changes the base branch. */
   public void changeBase(User who, Instant at, String newBase) {
     Json from = Json.of("ref", Json.of("from", base), "sha", Json.of("from", baseSha));
     setBase(newBase);
@@ -116,7 +121,7 @@ public final class SimulatedPullRequest extends Conversation {
     repository.send("pull_request_review_comment", at, who, body);
   }
 
-  /** Merges it, which also pushes to the base branch. */
+  /** Merges the pull request, which also pushes to the base branch. */
   public void merge(User who, Instant at, MergeMethod method) {
     requireOpen();
     List<SimulatedCommit> merged = commitsOf(method, at, who);
@@ -128,26 +133,27 @@ public final class SimulatedPullRequest extends Conversation {
     repository.push(who, at, base, merged.toArray(SimulatedCommit[]::new));
   }
 
-  /** Called after a push to the branch. */
-  void synchronize(User who, Instant at, String before) {
+  /** Reports a push to the branch. */
+  void synchronize(User who, Instant at, String oldHead) {
     if (isOpen()) {
-      change(who, at, "synchronize", "before", before, "after", branch.head);
+      change(who, at, "synchronize", "before", oldHead, "after", branch.head);
     }
   }
 
   @Override
   void send(User who, Instant at, Json body) {
-    Json whole =
+    Json fullObject =
         json()
             .put("merged", mergedAt != null, "merged_by", mergedBy)
             .put("review_comments", reviewComments, "commits", commits.size())
-            .put("additions", commits.stream().mapToInt(c -> c.additions).sum())
-            .put("deletions", commits.stream().mapToInt(c -> c.deletions).sum())
+            .put("additions", commits.stream().mapToInt(commit -> commit.additions).sum())
+            .put("deletions", commits.stream().mapToInt(commit -> commit.deletions).sum())
             .put("changed_files", files().length);
     if (!description.isEmpty()) {
-      whole.put("body", description);
+      fullObject.put("body", description);
     }
-    repository.send("pull_request", at, who, body.put("number", number(), "pull_request", whole));
+    repository.send(
+        "pull_request", at, who, body.put("number", number(), "pull_request", fullObject));
   }
 
   @Override
@@ -156,7 +162,7 @@ public final class SimulatedPullRequest extends Conversation {
     return common(issueId).put("draft", draft, "pull_request", links);
   }
 
-  /** The object within the events of reviews: without {@code merged} and without the sizes. */
+  /** Returns the object as review events have it: without {@code merged} and the sizes. */
   private Json json() {
     return common(id)
         .put("draft", draft, "merged_at", mergedAt, "merge_commit_sha", mergeCommitSha)
@@ -184,7 +190,21 @@ public final class SimulatedPullRequest extends Conversation {
   }
 
   private String[] files() {
-    return commits.stream().flatMap(c -> c.files.stream()).distinct().toArray(String[]::new);
+    return commits.stream()
+        .flatMap(commit -> commit.files.stream())
+        .distinct()
+        .toArray(String[]::new);
+  }
+
+  /** Returns the title with the number, and the body of the first commit's message. */
+  private String squashMessage() {
+    String firstMessage = commits.get(0).message;
+    int bodyStart = firstMessage.indexOf('\n');
+    return title
+        + " (#"
+        + number()
+        + ")"
+        + (bodyStart < 0 ? "" : firstMessage.substring(bodyStart));
   }
 
   private List<SimulatedCommit> commitsOf(MergeMethod method, Instant at, User who) {
@@ -194,9 +214,7 @@ public final class SimulatedPullRequest extends Conversation {
         merged.addAll(commits);
         merged.add(repository.commit(who, at, files()).message("Merge pull request #" + number()));
       }
-      case SQUASH ->
-          merged.add(
-              repository.commit(author, at, files()).message(title + " (#" + number() + ")"));
+      case SQUASH -> merged.add(repository.commit(author, at, files()).message(squashMessage()));
       case REBASE ->
           commits.forEach(commit -> merged.add(commit.copy(repository.organisation.nextSha())));
     }

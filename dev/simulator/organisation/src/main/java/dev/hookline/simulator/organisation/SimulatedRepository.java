@@ -10,11 +10,13 @@ import org.jspecify.annotations.Nullable;
 /** A repository at GitHub. */
 public final class SimulatedRepository {
 
-  static final String DEFAULT_BRANCH = "main";
+  /** The usual name of the default branch. */
+  public static final String MAIN = "main";
 
   private static final Instant CREATED = Instant.parse("2020-01-01T00:00:00Z");
 
   final SimulatedOrganisation organisation;
+  final String defaultBranch;
 
   private final long id;
   private final Map<String, Branch> branches = new HashMap<>();
@@ -22,29 +24,35 @@ public final class SimulatedRepository {
   private Instant pushedAt = CREATED;
   private long lastNumber;
 
-  SimulatedRepository(SimulatedOrganisation organisation, String name) {
+  SimulatedRepository(SimulatedOrganisation organisation, String name, String defaultBranch) {
     this.organisation = organisation;
     this.id = organisation.nextId();
     this.name = name;
-    branch(DEFAULT_BRANCH).head = organisation.nextSha();
+    this.defaultBranch = defaultBranch;
+    branch(defaultBranch).head = organisation.nextSha();
   }
 
   public long id() {
     return id;
   }
 
-  /** The name without the organisation's. */
+  /** Returns the name without the organisation's. */
   public String name() {
     return name;
   }
 
-  public String url() {
-    return "https://github.com/" + organisation.name + "/" + name;
+  /** Returns the name with the organisation's, such as {@code acme/shop}. */
+  public String fullName() {
+    return organisation.name + "/" + name;
   }
 
-  /** The newest commit of the default branch. */
+  public String url() {
+    return "https://github.com/" + fullName();
+  }
+
+  /** Returns the newest commit of the default branch. */
   public String head() {
-    return head(DEFAULT_BRANCH);
+    return head(defaultBranch);
   }
 
   /**
@@ -56,7 +64,7 @@ public final class SimulatedRepository {
     return new SimulatedCommit(organisation.nextSha(), author, authoredAt, List.of(files));
   }
 
-  /** Pushes commits, to a new branch too. If it has an open pull request, that changes as well. */
+  /** Pushes commits, and creates the branch if needed. Updates the branch's open pull request. */
   public void push(User who, Instant at, String branch, SimulatedCommit... commits) {
     push(who, at, branch(branch), false, commits);
   }
@@ -67,10 +75,18 @@ public final class SimulatedRepository {
     push(who, at, branch(branch), true, commits);
   }
 
-  /** Deletes a branch: a push without commits. */
+  /** Creates a branch at the head of another branch. */
+  public void createBranch(User who, Instant at, String branch, String from) {
+    branch(branch).head = head(from);
+    pushedAt = at;
+    sendPush(who, at, branch(branch), Branch.NO_COMMIT, false, List.of());
+  }
+
   public void deleteBranch(User who, Instant at, String branch) {
     Branch deleted = branches.remove(branch);
-    sendPush(who, at, deleted, deleted.head, false, List.of());
+    String oldHead = deleted.head;
+    deleted.head = Branch.NO_COMMIT;
+    sendPush(who, at, deleted, oldHead, false, List.of());
   }
 
   /**
@@ -87,6 +103,17 @@ public final class SimulatedRepository {
   public SimulatedPullRequest draftPullRequest(
       User author, Instant at, String branch, SimulatedCommit... commits) {
     return open(author, at, branch, true, commits);
+  }
+
+  /**
+   * Opens a pull request from a pushed branch into any base.
+   *
+   * @param message gives the title and the body
+   */
+  public SimulatedPullRequest pullRequestInto(
+      User author, Instant at, String branch, String base, String message) {
+    return new SimulatedPullRequest(this, author, at, branch(branch), message)
+        .open(at, base, /* isDraft= */ false);
   }
 
   /**
@@ -109,7 +136,12 @@ public final class SimulatedRepository {
 
   /** Starts a deployment, which has no status yet. */
   public SimulatedDeployment deploy(Instant at, String environment, String sha) {
-    return new SimulatedDeployment(this, at, environment, sha);
+    return deploy(at, environment, sha, defaultBranch);
+  }
+
+  /** Starts a deployment of a commit of any branch. */
+  public SimulatedDeployment deploy(Instant at, String environment, String sha, String branch) {
+    return new SimulatedDeployment(this, at, environment, sha, branch);
   }
 
   /**
@@ -127,7 +159,7 @@ public final class SimulatedRepository {
     String page = url() + "/releases/tag/" + tag;
     Json release =
         Json.of("id", organisation.nextId(), "html_url", page, "tag_name", tag)
-            .put("target_commitish", DEFAULT_BRANCH, "name", tag, "draft", false)
+            .put("target_commitish", defaultBranch, "name", tag, "draft", false)
             .put("prerelease", false, "author", who.json(), "created_at", at, "published_at", at);
     for (String action : List.of("created", "published", "released")) {
       send("release", at, who, Json.of("action", action, "release", release));
@@ -145,30 +177,25 @@ public final class SimulatedRepository {
     return branch(branch).head;
   }
 
-  /** Issues and pull requests are numbered together. */
+  /** Returns the next number. Issues and pull requests share one sequence. */
   long nextNumber() {
     return ++lastNumber;
   }
 
-  /** Forgets a branch without a webhook, to save memory in a long history. */
-  void forget(String branch) {
-    branches.remove(branch);
-  }
-
   Json json() {
-    return Json.of("id", id, "name", name, "full_name", organisation.name + "/" + name)
-        .put("private", true, "html_url", url(), "default_branch", DEFAULT_BRANCH);
+    return Json.of("id", id, "name", name, "full_name", fullName())
+        .put("private", true, "html_url", url(), "default_branch", defaultBranch);
   }
 
   /**
    * Sends an event of this repository. Only {@code push} writes the repository's times as numbers.
    */
   void send(String eventType, Instant at, User sender, Json body) {
-    boolean numbers = eventType.equals("push");
+    boolean usesEpochSeconds = eventType.equals("push");
     Json repository =
         json()
-            .put("created_at", numbers ? CREATED.getEpochSecond() : CREATED)
-            .put("pushed_at", numbers ? pushedAt.getEpochSecond() : pushedAt);
+            .put("created_at", usesEpochSeconds ? CREATED.getEpochSecond() : CREATED)
+            .put("pushed_at", usesEpochSeconds ? pushedAt.getEpochSecond() : pushedAt);
     body.put("repository", repository, "organization", organisation.json)
         .put("sender", sender.json());
     organisation.send("github", eventType, at, body);
@@ -183,37 +210,38 @@ public final class SimulatedRepository {
     if (commits.length > 0) {
       push(who, at, branch, commits);
     }
-    return new SimulatedPullRequest(this, who, at, branch(branch), draft);
+    String message = branch(branch).commits.get(0).message;
+    return new SimulatedPullRequest(this, who, at, branch(branch), message)
+        .open(at, defaultBranch, draft);
   }
 
   private void push(
       User who, Instant at, Branch branch, boolean forced, SimulatedCommit... commits) {
-    String before = branch.head;
+    String oldHead = branch.head;
     List<Json> pushed = new ArrayList<>();
     for (SimulatedCommit commit : commits) {
       pushed.add(commit.pushed(url()));
       branch.head = commit.sha();
-      if (!branch.name.equals(DEFAULT_BRANCH)) {
+      if (!branch.name.equals(defaultBranch)) {
         branch.commits.add(commit);
       }
     }
     pushedAt = at;
-    sendPush(who, at, branch, before, forced, pushed);
+    sendPush(who, at, branch, oldHead, forced, pushed);
     if (branch.pullRequest != null) {
-      branch.pullRequest.synchronize(who, at, before);
+      branch.pullRequest.synchronize(who, at, oldHead);
     }
   }
 
-  /** Sends a push; one without commits deletes the branch. */
   private void sendPush(
-      User who, Instant at, Branch branch, String before, boolean forced, List<Json> commits) {
-    boolean deleted = commits.isEmpty();
+      User who, Instant at, Branch branch, String oldHead, boolean forced, List<Json> commits) {
+    boolean deleted = branch.head.equals(Branch.NO_COMMIT);
     Json body =
-        Json.of("ref", "refs/heads/" + branch.name, "before", before)
-            .put("after", deleted ? Branch.NO_COMMIT : branch.head, "base_ref", null)
-            .put("created", before.equals(Branch.NO_COMMIT), "deleted", deleted, "forced", forced)
+        Json.of("ref", "refs/heads/" + branch.name, "before", oldHead)
+            .put("after", branch.head, "base_ref", null)
+            .put("created", oldHead.equals(Branch.NO_COMMIT), "deleted", deleted, "forced", forced)
             .put("commits", commits)
-            .put("head_commit", deleted ? null : commits.get(commits.size() - 1))
+            .put("head_commit", commits.isEmpty() ? null : commits.get(commits.size() - 1))
             .put("pusher", who.signature());
     send("push", at, who, body);
   }

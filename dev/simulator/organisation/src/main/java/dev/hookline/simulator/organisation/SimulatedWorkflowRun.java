@@ -33,7 +33,7 @@ public final class SimulatedWorkflowRun {
     request(at);
   }
 
-  /** The numeric id, the same for all attempts. */
+  /** Returns the numeric id, which is the same for all attempts. */
   public long id() {
     return id;
   }
@@ -95,13 +95,13 @@ public final class SimulatedWorkflowRun {
       send(at, "queued", null);
     }
 
-    /** Starts it on a runner. */
+    /** Starts the job on a runner. */
     public void start(Instant at) {
       jobStartedAt = at;
       send(at, "in_progress", null);
     }
 
-    /** Ends it; the conclusions are those of runs. */
+    /** Ends the job. Jobs and runs have the same conclusions. */
     public void complete(Instant at, String conclusion) {
       send(at, "completed", conclusion);
     }

@@ -19,7 +19,7 @@ public final class User {
     return id;
   }
 
-  /** GitHub's login, which may change. */
+  /** Returns GitHub's login, which may change. */
   public String login() {
     return login;
   }
@@ -51,7 +51,7 @@ public final class User {
     return jiraJson;
   }
 
-  /** The person as author or committer of a commit. */
+  /** Returns the person as author or committer of a commit. */
   Json signature() {
     String email = id + "+" + login + "@users.noreply.github.com";
     return Json.of("name", login, "email", email, "username", login);

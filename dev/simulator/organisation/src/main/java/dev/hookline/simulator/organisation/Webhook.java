@@ -7,7 +7,7 @@ import java.time.Instant;
  *
  * @param source {@code github} or {@code jira}
  * @param eventType such as {@code pull_request} or {@code jira:issue_created}
- * @param deliveryId a UUID; the same history gives the same ones
+ * @param deliveryId a UUID; the same history gives the same ids
  * @param at when the change happened
  * @param body JSON in UTF-8; shared, not copied
  */

@@ -15,10 +15,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
-/**
- * Records each request before it responds. Shows the requests both with and without deduplication
- * by id.
- */
+/** An HTTP server that receives alerts. It records each request before it responds. */
 public final class Receiver implements AutoCloseable {
   private final List<Received> requests = new CopyOnWriteArrayList<>();
   private final ExecutorService threads = Executors.newFixedThreadPool(32);
@@ -51,9 +48,9 @@ public final class Receiver implements AutoCloseable {
               exchange.getRequestURI().getRawPath(),
               headers,
               new String(exchange.getRequestBody().readNBytes(4 << 20), UTF_8));
-      Behaviour now = behaviour;
+      Behaviour current = behaviour;
       requests.add(request);
-      exchange.sendResponseHeaders(now.respond(request, exchange.getResponseHeaders()), -1);
+      exchange.sendResponseHeaders(current.respond(request, exchange.getResponseHeaders()), -1);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -1,11 +1,12 @@
-package dev.hookline.simulator.organisation;
+package dev.hookline.simulator.acme;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.within;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.hookline.simulator.organisation.Webhook;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,7 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class OrganisationHistoryTest {
 
@@ -31,16 +32,30 @@ class OrganisationHistoryTest {
   }
 
   @ParameterizedTest
-  @ValueSource(longs = {1, 2, 3, 4, 5, 6})
-  void hasTheSizeAndTheShareOfRecentWebhooksThatWereAskedFor(long seed) {
-    Instant end = END.plus(Duration.ofHours(29 * seed));
-    OrganisationHistory history = new OrganisationHistory(seed, end).recentShare(0.5);
-    List<Webhook> webhooks = play(history);
+  @CsvSource({"5000, 1", "10000, 6"})
+  void hasAboutTheRequestedNumberOfWebhooks(long events, int jobs) {
+    assertThat(history(1).events(events, jobs).webhooks().count())
+        .isCloseTo(events, withinPercentage(15));
+  }
 
-    assertThat((double) webhooks.size()).isCloseTo(600, within(60.0));
-    assertThat(webhooks)
-        .filteredOn(webhook -> !webhook.at().isBefore(end.minus(OrganisationHistory.RECENT)))
-        .hasSizeGreaterThanOrEqualTo(webhooks.size() / 2);
+  /** Tests of other modules end their history now, at any hour of the week. */
+  @Test
+  void aWeekHasMergesDeploymentsAndAnIncidentWheneverItEnds() {
+    for (int hour = 0; hour < 7 * 24; hour++) {
+      Instant end = END.plus(Duration.ofHours(hour));
+      assertThat(texts(new OrganisationHistory(1, end).span(Duration.ofDays(7)).size(4, 1)))
+          .as("until %s", end)
+          .anyMatch(text -> text.contains("\"merged\":true"))
+          .anyMatch(text -> text.contains("\"production_environment\":true"))
+          .anyMatch(text -> text.contains("\"name\":\"incident\""));
+    }
+  }
+
+  @Test
+  void hasTheStepsThatTheDemoOmits() {
+    assertThat(String.join("\\n", texts(history(1).events(5000, 1))))
+        .contains("ready_for_review", "review_requested", "discussion_r", "issuecomment")
+        .contains("\"reopened\"", "issue_reopened", "staging", "Revert", "\"member\"");
   }
 
   @Test
@@ -97,9 +112,6 @@ class OrganisationHistoryTest {
   }
 
   private static List<Webhook> play(OrganisationHistory history) {
-    List<Webhook> webhooks = new ArrayList<>();
-    assertThat(history.play(webhooks::add).values().stream().mapToLong(Long::longValue).sum())
-        .isEqualTo(webhooks.size());
-    return webhooks;
+    return history.webhooks().toList();
   }
 }

@@ -1,0 +1,20 @@
+package dev.hookline.simulator.acme;
+
+/**
+ * How the company uses GitHub and Jira.
+ *
+ * @param isVaried whether it also has drafts, review comments, all merge methods, reopened pull
+ *     requests and tickets, builds of main, and a staging environment
+ * @param botShare the share of tasks that Dependabot does, and also the share that agents do
+ * @param shareWithoutTicket the share of small tasks that have no ticket
+ */
+record Practices(boolean isVaried, int jobsPerBuild, double botShare, double shareWithoutTicket) {
+
+  /** Sends few webhooks for each change, because each webhook makes the demo slower. */
+  static final Practices DEMO = new Practices(false, 1, 0.04, 0.65);
+
+  /** Sends many kinds of webhooks, even in a short history. */
+  static Practices varied(int jobsPerBuild) {
+    return new Practices(true, jobsPerBuild, 0.08, 0.3);
+  }
+}

@@ -1,0 +1,49 @@
+package dev.hookline.simulator.acme;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The fixed properties of a service.
+ *
+ * @param repository the service's name, unless the service is in a monorepo
+ * @param jiraProject null if the team uses GitHub's issues
+ * @param language the extension of the service's files
+ * @param deployHours working hours from a merge to the deployment
+ * @param parts the components that the titles of tickets name
+ */
+record ServiceProfile(
+    String name,
+    String repository,
+    String team,
+    @Nullable String jiraProject,
+    String language,
+    double tasksPerWeek,
+    int deployHours,
+    List<String> parts) {
+
+  /** Parses the components in their order, as in {@code cart shop sales - go 2.5 3: list, form}. */
+  static ServiceProfile parse(String line) {
+    String[] halves = line.split(": ", 2);
+    String[] cells = halves[0].split(" ", -1);
+    return new ServiceProfile(
+        cells[0],
+        cells[1],
+        cells[2],
+        cells[3].equals("-") ? null : cells[3],
+        cells[4],
+        Double.parseDouble(cells[5]),
+        Integer.parseInt(cells[6]),
+        List.of(halves[1].split(", ", -1)));
+  }
+
+  boolean isInMonorepo() {
+    return !repository.equals(name);
+  }
+
+  /** Returns the path of the file that implements a part. */
+  String file(String part) {
+    String directory = isInMonorepo() ? "apps/" + name + "/" : "src/";
+    return directory + Topic.slug(part) + "." + language;
+  }
+}
