@@ -12,7 +12,7 @@
   <description>Sends simulated webhooks. Adds the commands demo and send.</description>
 
   <properties>
-    <test.forks>3</test.forks>
+    <test.forks>1</test.forks>
     <it.forks>1</it.forks>
     <test.reruns>0</test.reruns>
     <hookline.lib>standalone</hookline.lib>
@@ -27,6 +27,7 @@
     <dependency><groupId>dev.hookline</groupId><artifactId>providers</artifactId><scope>test</scope><type>test-jar</type></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>cli</artifactId><scope>test</scope><type>test-jar</type></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>importer</artifactId><scope>test</scope><type>test-jar</type></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>outbox</artifactId><scope>test</scope><type>test-jar</type></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>test-support</artifactId><scope>test</scope></dependency>
   </dependencies>
 

@@ -25,7 +25,7 @@ final class PullRequestHistories {
   }
 
   private static void addTimes(Histories histories) {
-    // StackChecks sends the same history through the gateway, Kafka and the job.
+    // StackFaultsIT sends the same history through the gateway, Kafka and the job.
     histories.add(
         "the four parts add up to the lead time",
         h -> {

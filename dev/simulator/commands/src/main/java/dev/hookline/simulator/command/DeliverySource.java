@@ -1,22 +1,22 @@
 package dev.hookline.simulator.command;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.gateway.OutgoingDelivery;
+import dev.hookline.contract.ContentHash;
 import dev.hookline.contract.ContentType;
 import dev.hookline.contract.EventIdentity;
+import dev.hookline.contract.WebhookRecord;
+import dev.hookline.provider.Lateness;
+import dev.hookline.provider.Normalizer;
 import dev.hookline.provider.Provider;
+import dev.hookline.provider.WebhookNormalizer;
 import dev.hookline.provider.github.GitHubProvider;
 import dev.hookline.simulator.examples.GitHubExamples;
-import dev.hookline.simulator.traffic.PayloadEventTime;
-import dev.hookline.simulator.traffic.PayloadTimes;
 import dev.hookline.standalone.servers.npm.NpmPackage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -24,64 +24,29 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Creates deliveries from files and from GitHub's public examples. */
-final class DeliverySource {
+/**
+ * Creates deliveries from a file or from GitHub's public examples.
+ *
+ * @param keepTimes false to shift the timestamps of each body, so that its event is a minute old
+ */
+record DeliverySource(Provider provider, String org, boolean keepTimes) {
 
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final Duration AGO = Duration.ofMinutes(1);
+  private static final Duration EVENT_AGE = Duration.ofMinutes(1);
+  private static final Normalizer NORMALIZER =
+      new WebhookNormalizer(new Lateness(Duration.ofDays(1)));
   private static final String HOOK_ID = "1";
 
-  private final Provider provider;
-  private final String org;
-  private final boolean keepTimes;
-  private final Clock clock;
-  private final SentTimestamps sent;
-  private boolean shifted;
-
-  DeliverySource(
-      Provider provider, String org, boolean keepTimes, Clock clock, SentTimestamps sent) {
-    this.provider = provider;
-    this.org = org;
-    this.keepTimes = keepTimes;
-    this.clock = clock;
-    this.sent = sent;
-  }
-
-  /** Whether any body had its timestamps shifted. */
-  boolean hasShiftedTimes() {
-    return shifted;
-  }
-
-  /** Reads one body. A null event type is taken from the body; a null id is generated. */
-  OutgoingDelivery file(Path file, @Nullable String event, @Nullable String deliveryId)
+  /** Reads one body. If the event type is null, the body must name it. */
+  OutgoingDelivery file(Path file, @Nullable String eventType, String deliveryId)
       throws IOException {
-    if (Files.isDirectory(file)) {
-      throw HooklineException.error(file + " is a directory: send its files by --dir " + file);
-    }
     if (!Files.isRegularFile(file)) {
-      throw HooklineException.error("no such file: " + file);
+      throw HooklineException.error("--body must name a file; got " + file);
     }
-    return delivery(Files.readAllBytes(file), event, deliveryId, file.toString());
-  }
-
-  /** Reads every {@code *.json} in a directory, sorted by name. Fails if there is none. */
-  List<OutgoingDelivery> directory(Path directory, @Nullable String event) throws IOException {
-    if (!Files.isDirectory(directory)) {
-      throw HooklineException.error("no such directory: " + directory);
-    }
-    List<OutgoingDelivery> deliveries = new ArrayList<>();
-    try (Stream<Path> files = Files.list(directory)) {
-      for (Path file : files.filter(f -> f.toString().endsWith(".json")).sorted().toList()) {
-        deliveries.add(file(file, event, null));
-      }
-    }
-    if (deliveries.isEmpty()) {
-      throw HooklineException.error("no *.json in " + directory);
-    }
-    return deliveries;
+    byte[] body = Files.readAllBytes(file);
+    return delivery(body, eventType == null ? eventTypeIn(body) : eventType, deliveryId);
   }
 
   /** Reads GitHub's public examples, and downloads them with npm if they are not cached. */
@@ -93,63 +58,57 @@ final class DeliverySource {
     for (GitHubExamples.Example example :
         GitHubExamples.read(NpmPackage.OCTOKIT_WEBHOOKS_EXAMPLES.fetch())) {
       byte[] body = JSON.writeValueAsBytes(example.body());
-      deliveries.add(delivery(body, example.eventType(), null, example.eventType()));
+      deliveries.add(delivery(body, example.eventType(), UUID.randomUUID().toString()));
     }
     return deliveries;
   }
 
-  private OutgoingDelivery delivery(
-      byte[] body, @Nullable String event, @Nullable String deliveryId, String name)
-      throws IOException {
-    JsonNode payload = object(body);
+  private String eventTypeIn(byte[] body) {
     Optional<String> field = provider.eventTypeField();
-    if (event == null && field.isEmpty()) {
+    if (field.isEmpty()) {
       throw HooklineException.error(
-          "--event is missing: "
-              + provider.name()
-              + " has no event type in the body, so "
-              + name
-              + " needs one");
+          "--event is missing: the bodies of " + provider.name() + " do not name their event type");
     }
-    String type =
-        event == null ? payload.at("/" + field.get().replace('.', '/')).asText("") : event;
-    if (type.isEmpty()) {
-      type = "unknown";
-    }
-    String id = deliveryId == null ? UUID.randomUUID().toString() : deliveryId;
-    byte[] sentBody = body;
-    if (!keepTimes) {
-      Instant eventTime = clock.instant().minus(AGO).truncatedTo(ChronoUnit.SECONDS);
-      if (deliveryId != null) {
-        eventTime = sent.of(new EventIdentity(org, provider.name(), id), eventTime);
-      }
-      sentBody = shifted(body, type, payload, eventTime);
-      shifted |= sentBody != body;
-    }
-    return new OutgoingDelivery(
-        provider.name(), org, type, id, HOOK_ID, ContentType.JSON.wireName(), sentBody);
-  }
-
-  /** Returns an empty object for invalid JSON: users must be able to send invalid bodies. */
-  private static JsonNode object(byte[] body) {
     try {
-      JsonNode read = JSON.readTree(body);
-      if (read instanceof ObjectNode object) {
-        return object;
-      }
+      return JSON.readTree(body).at("/" + field.get().replace('.', '/')).asText("unknown");
     } catch (IOException e) {
-      // the gateway's response will say what is wrong with it
+      // An invalid body is sent too. The gateway's response says what is wrong.
+      return "unknown";
     }
-    return JSON.createObjectNode();
   }
 
-  private static byte[] shifted(byte[] body, String type, JsonNode payload, Instant eventTime)
-      throws IOException {
-    Instant timestamp = PayloadEventTime.of(type, payload).orElse(null);
-    if (timestamp == null) {
-      return body;
-    }
-    PayloadTimes.shift(payload, Duration.between(timestamp, eventTime));
-    return JSON.writeValueAsBytes(payload);
+  private OutgoingDelivery delivery(byte[] body, String eventType, String deliveryId) {
+    byte[] sentBody = keepTimes ? body : withRecentTimes(body, eventType);
+    return new OutgoingDelivery(
+        provider.name(),
+        org,
+        eventType,
+        deliveryId,
+        HOOK_ID,
+        ContentType.JSON.wireName(),
+        sentBody);
+  }
+
+  /** Returns the body unchanged if the job would find no event time in it. */
+  private byte[] withRecentTimes(byte[] body, String eventType) {
+    Instant wanted = Instant.now().minus(EVENT_AGE).truncatedTo(ChronoUnit.SECONDS);
+    EventIdentity identity = new EventIdentity(org, provider.name(), "any");
+    WebhookRecord record =
+        new WebhookRecord(
+            identity,
+            HOOK_ID,
+            "any",
+            eventType,
+            ContentType.JSON,
+            wanted,
+            ContentHash.of(body),
+            body);
+    return NORMALIZER
+        .normalize(record, 0, 0)
+        .match(
+            normalized ->
+                PayloadTimes.shift(
+                    body, Duration.between(normalized.event().time().eventTime(), wanted)),
+            unreadable -> body);
   }
 }

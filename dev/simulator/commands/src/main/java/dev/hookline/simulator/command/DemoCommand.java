@@ -5,7 +5,6 @@ import dev.hookline.cli.LocalInstallation;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.command.CloneOptions;
 import dev.hookline.cli.command.InstallationOption;
-import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.importer.git.GitClone;
@@ -14,7 +13,6 @@ import dev.hookline.simulator.demo.Demo;
 import dev.hookline.simulator.demo.GitDemo;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -51,15 +49,8 @@ public final class DemoCommand implements Callable<Integer> {
 
   @Option(
       names = "--events",
-      description =
-          "Send this many deliveries, the newest ones; by default all that are not stored yet.")
+      description = "Send only the N newest deliveries. Default: all that are not stored yet.")
   private @Nullable Integer events;
-
-  @Option(
-      names = "--rate",
-      defaultValue = "0",
-      description = "Deliveries a second; unthrottled by default.")
-  private double rate;
 
   @Option(names = "--exit", description = "Stop everything at the end instead of staying up.")
   private boolean exit;
@@ -76,15 +67,13 @@ public final class DemoCommand implements Callable<Integer> {
     if (clone != null) {
       return showClone(clone);
     }
-    if ((events != null && events < 1) || rate < 0) {
-      throw HooklineException.error(
-          rate < 0
-              ? "--rate must be 0 or more; got " + rate
-              : "--events must be 1 or more; got " + events);
+    if (events != null && events < 1) {
+      throw HooklineException.error("--events must be 1 or more; got " + events);
     }
-    Optional<Installation> remote =
-        installationOption.given(context).map(file -> installationOption.load(context));
-    return new Demo(context, remote, context.terminal(json), events, rate, exit).run();
+    Demo demo = new Demo(context, context.terminal(json), events);
+    return installationOption.given(context).isPresent()
+        ? demo.runOn(installationOption.load(context))
+        : demo.runOnNewStack(exit);
   }
 
   private int showClone(Path directory) throws IOException, InterruptedException {

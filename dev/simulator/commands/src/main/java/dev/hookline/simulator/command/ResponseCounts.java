@@ -2,7 +2,6 @@ package dev.hookline.simulator.command;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.gateway.DeliveryResponse;
@@ -25,30 +24,13 @@ final class ResponseCounts {
   private final Map<String, Integer> byStatus = new TreeMap<>();
   private final List<String> failures = new ArrayList<>();
   private int sent;
-  private int refused;
-  private int unanswered;
-  private int unlisted;
 
   void add(OutgoingDelivery delivery, DeliveryResponse response) {
     sent++;
-    if (response.isMissing()) {
-      byStatus.merge(NO_RESPONSE, 1, Integer::sum);
-      unanswered++;
-      addFailure(delivery + ": " + reason(response));
-      return;
-    }
-    byStatus.merge(Integer.toString(response.status()), 1, Integer::sum);
+    String status = response.isMissing() ? NO_RESPONSE : Integer.toString(response.status());
+    byStatus.merge(status, 1, Integer::sum);
     if (!response.isAcknowledged()) {
-      refused++;
-      addFailure(delivery + ": " + response.status() + " " + reason(response));
-    }
-  }
-
-  private void addFailure(String failure) {
-    if (failures.size() < MAX_FAILURES) {
-      failures.add(failure);
-    } else {
-      unlisted++;
+      failures.add(delivery + ": " + (response.isMissing() ? "" : status + " ") + reason(response));
     }
   }
 
@@ -86,33 +68,36 @@ final class ResponseCounts {
     return Collections.unmodifiableMap(byStatus);
   }
 
-  /** One line for each of the first 20 that were not acknowledged, and one for the rest. */
+  /** Returns one line for each of the first 20 failures, and one line for the rest. */
   List<String> failures() {
-    List<String> lines = new ArrayList<>(failures);
-    if (unlisted > 0) {
-      lines.add("and " + unlisted + " more");
+    List<String> lines = new ArrayList<>(failures.stream().limit(MAX_FAILURES).toList());
+    if (failures.size() > MAX_FAILURES) {
+      lines.add("and " + (failures.size() - MAX_FAILURES) + " more");
     }
     return lines;
   }
 
-  /** Whether at least this many were sent and none had a response. */
-  boolean allFailedAfter(int attempts) {
-    return sent >= attempts && unanswered == sent;
+  /** Returns whether this many requests were sent, and none got a response. */
+  boolean hasNoResponseAfter(int requests) {
+    return sent >= requests && unanswered() == sent;
   }
 
-  void into(ObjectNode result) {
-    result.put("sent", sent);
-    ObjectNode statuses = result.putObject("by_status");
-    byStatus.forEach(statuses::put);
-    ArrayNode lines = result.putArray("failures");
-    failures().forEach(lines::add);
+  ObjectNode toJson() {
+    ObjectNode json = JSON.createObjectNode().put("sent", sent);
+    byStatus.forEach(json.putObject("by_status")::put);
+    failures().forEach(json.putArray("failures")::add);
+    return json;
   }
 
-  /** A rejected delivery is a failed check. A missing response is an error. */
+  /** Returns a failed check if a delivery was rejected, and an error if a response is missing. */
   int exitCode() {
-    if (refused > 0) {
+    if (failures.size() > unanswered()) {
       return ExitCode.CHECK_FAILED;
     }
-    return unanswered > 0 ? ExitCode.ERROR : ExitCode.OK;
+    return failures.isEmpty() ? ExitCode.OK : ExitCode.ERROR;
+  }
+
+  private int unanswered() {
+    return byStatus.getOrDefault(NO_RESPONSE, 0);
   }
 }

@@ -3,7 +3,6 @@ package dev.hookline.simulator.command;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.hookline.cli.CliContext;
@@ -11,7 +10,6 @@ import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.command.InstallationOption;
 import dev.hookline.cli.installation.Installation;
-import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.gateway.DeliveryResponse;
 import dev.hookline.clients.gateway.OutgoingDelivery;
@@ -21,9 +19,10 @@ import dev.hookline.provider.Provider;
 import dev.hookline.provider.Providers;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -36,9 +35,8 @@ import picocli.CommandLine.Option;
     description = "Send webhooks to the gateway as a provider would, signed.",
     footer = {
       "",
-      "The times inside a body are moved so that its event happened a moment ago; --keep-times"
-          + " sends the file's bytes as they are. A --delivery that was sent before gets the times"
-          + " of its first sending, so that it is the same delivery.",
+      "The timestamps in a body are shifted so that its event happened a minute ago, unless you pass"
+          + " --keep-times or --delivery.",
       "Exit code 0 when each was acknowledged, 1 when one was rejected, 2 when one got no response."
     },
     mixinStandardHelpOptions = true)
@@ -46,7 +44,7 @@ public final class SendCommand implements Callable<Integer> {
 
   private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** If none of the first 10 attempts had a response, no more are sent. */
+  /** If this many requests at the start get no response, the other examples are not sent. */
   private static final int MAX_INITIAL_FAILURES = 10;
 
   private final CliContext context;
@@ -68,16 +66,13 @@ public final class SendCommand implements Callable<Integer> {
   @ArgGroup(multiplicity = "1")
   private Bodies bodies;
 
-  /** Exactly one of the three. */
+  /** Exactly one of the two. */
   static final class Bodies {
     @Option(names = "--body", paramLabel = "FILE", description = "Send this file.")
     private @Nullable Path file;
 
     @Option(names = "--examples", description = "Send all of GitHub's public examples.")
     private boolean examples;
-
-    @Option(names = "--dir", paramLabel = "DIR", description = "Send every *.json of a directory.")
-    private @Nullable Path directory;
   }
 
   @Option(
@@ -85,14 +80,12 @@ public final class SendCommand implements Callable<Integer> {
       description = "The event type, such as pull_request. Only GitHub needs it.")
   private @Nullable String event;
 
-  @Option(names = "--delivery", description = "The delivery's id; a new UUID by default.")
-  private @Nullable String delivery;
-
   @Option(
-      names = "--repeat",
-      defaultValue = "1",
-      description = "Send the same delivery N times, one after the other.")
-  private int repeat;
+      names = "--delivery",
+      description =
+          "The delivery's id; a new UUID by default. Implies --keep-times, so that a second run sends"
+              + " the same bytes.")
+  private @Nullable String deliveryId;
 
   @Option(names = "--keep-times", description = "Leave the times in the body as they are.")
   private boolean keepTimes;
@@ -119,118 +112,66 @@ public final class SendCommand implements Callable<Integer> {
               + org
               + "'");
     }
-    if (repeat < 1) {
-      throw HooklineException.error("--repeat must be 1 or more; got " + repeat);
-    }
     Installation installation = installationOption.load(context);
     String secret = installation.webhookSecret(org, source, context.environment());
-    Clock clock = Clock.systemUTC();
-    DeliverySource deliveries =
-        new DeliverySource(
-            provider,
-            org,
-            keepTimes,
-            clock,
-            new SentTimestamps(context.home().resolve("sent"), clock));
+    DeliverySource deliveries = new DeliverySource(provider, org, keepTimes || deliveryId != null);
     WebhookClient client = new WebhookClient(installation.gateway());
-    ResponseCounts counts = new ResponseCounts();
-    if (bodies.file != null) {
-      OutgoingDelivery outgoing = deliveries.file(bodies.file, event, delivery);
-      logShiftedTimes(terminal, deliveries);
-      return sendOne(terminal, client, secret, outgoing, counts);
+    Function<OutgoingDelivery, DeliveryResponse> send =
+        delivery -> client.send(delivery.request(secret)).join();
+    if (bodies.examples) {
+      return sendAll(terminal, deliveries.examples(), send);
     }
-    List<OutgoingDelivery> all =
-        bodies.examples ? deliveries.examples() : deliveries.directory(bodies.directory, event);
-    logShiftedTimes(terminal, deliveries);
-    return sendAll(terminal, client, secret, all, counts);
+    String id = deliveryId == null ? UUID.randomUUID().toString() : deliveryId;
+    OutgoingDelivery delivery = deliveries.file(bodies.file, event, id);
+    return report(terminal, delivery, send.apply(delivery));
   }
 
-  private static void logShiftedTimes(Terminal terminal, DeliverySource deliveries) {
-    if (deliveries.hasShiftedTimes()) {
-      terminal.log("times moved to now; --keep-times sends the file as it is");
-    }
-  }
-
-  private int sendOne(
-      Terminal terminal,
-      WebhookClient client,
-      String secret,
-      OutgoingDelivery outgoing,
-      ResponseCounts counts) {
-    DeliveryResponse first = null;
-    DeliveryResponse last = null;
-    try (Progress progress = terminal.progress("sending")) {
-      for (int i = 0; i < repeat && !counts.allFailedAfter(MAX_INITIAL_FAILURES); i++) {
-        progress.setStep((i + 1) + " of " + repeat);
-        last = client.send(outgoing.request(secret)).join();
-        first = first == null ? last : first;
-        counts.add(outgoing, last);
-      }
-    }
-    ObjectNode result = JsonNodeFactory.instance.objectNode();
-    result.put("status", last.status());
-    result.put("outcome", ResponseCounts.outcome(last));
-    result.put("delivery_id", outgoing.deliveryId());
-    String identity = body(last).path("identity").asText(outgoing.identity().toString());
+  private static int report(
+      Terminal terminal, OutgoingDelivery delivery, DeliveryResponse response) {
+    JsonNode body = body(response);
+    String outcome = ResponseCounts.outcome(response);
+    String identity = body.path("identity").asText(delivery.identity().toString());
+    String status = response.isMissing() ? "" : " (" + response.status() + ")";
+    String reason = response.isAcknowledged() ? "" : ": " + ResponseCounts.reason(response);
+    terminal.print(outcome + status + " " + identity + reason);
+    ObjectNode result = JSON.createObjectNode();
+    result.put("status", response.status());
+    result.put("outcome", outcome);
+    result.put("delivery_id", delivery.deliveryId());
     result.put("identity", identity);
-    result.set("body", body(last));
-    if (repeat > 1) {
-      counts.into(result);
-    }
-    // With --repeat, the first response gives the delivery's outcome.
-    terminal.print(
-        ResponseCounts.outcome(first)
-            + (first.isMissing() ? "" : " (" + first.status() + ")")
-            + " "
-            + identity
-            + (repeat > 1 ? ", responses " + counts.byStatus() : "")
-            + (repeat == 1 && counts.exitCode() != ExitCode.OK
-                ? ": " + ResponseCounts.reason(first)
-                : ""));
-    if (repeat > 1) {
-      counts.failures().stream().distinct().forEach(terminal::log);
-      reportSkipped(terminal, result, repeat - counts.sent());
-    }
+    result.set("body", body);
     terminal.result(result);
+    ResponseCounts counts = new ResponseCounts();
+    counts.add(delivery, response);
     return counts.exitCode();
   }
 
-  private int sendAll(
+  private static int sendAll(
       Terminal terminal,
-      WebhookClient client,
-      String secret,
-      List<OutgoingDelivery> all,
-      ResponseCounts counts) {
+      List<OutgoingDelivery> deliveries,
+      Function<OutgoingDelivery, DeliveryResponse> send) {
+    ResponseCounts counts = new ResponseCounts();
     try (Progress progress = terminal.progress("sending")) {
-      for (OutgoingDelivery next : all) {
-        for (int i = 0; i < repeat && !counts.allFailedAfter(MAX_INITIAL_FAILURES); i++) {
-          counts.add(next, client.send(next.request(secret)).join());
-        }
-        progress.setStep(counts.sent() + " of " + (long) all.size() * repeat);
+      while (counts.sent() < deliveries.size()
+          && !counts.hasNoResponseAfter(MAX_INITIAL_FAILURES)) {
+        OutgoingDelivery delivery = deliveries.get(counts.sent());
+        counts.add(delivery, send.apply(delivery));
+        progress.setStep(counts.sent() + " of " + deliveries.size());
       }
     }
     terminal.print("sent " + counts.sent() + ", responses " + counts.byStatus());
     counts.failures().forEach(terminal::log);
-    ObjectNode result = JsonNodeFactory.instance.objectNode();
-    counts.into(result);
-    reportSkipped(terminal, result, (long) all.size() * repeat - counts.sent());
-    terminal.result(result);
+    int skipped = deliveries.size() - counts.sent();
+    if (skipped > 0) {
+      terminal.log(
+          "the gateway does not respond, so %d deliveries were not sent; run 'hookline status'"
+              .formatted(skipped));
+    }
+    terminal.result(counts.toJson().put("left_out", skipped));
     return counts.exitCode();
   }
 
-  private static void reportSkipped(Terminal terminal, ObjectNode result, long attempts) {
-    result.put("left_out", attempts);
-    if (attempts > 0) {
-      terminal.log(
-          "none of the first "
-              + MAX_INITIAL_FAILURES
-              + " got a response, the other "
-              + attempts
-              + " were not sent: is the gateway up? Run 'hookline status'");
-    }
-  }
-
-  /** The gateway's response as JSON where it is JSON, else as text. */
+  /** Returns the response's body as JSON, or as a text node if it is not JSON. */
   private static JsonNode body(DeliveryResponse response) {
     try {
       return JSON.readTree(response.body());

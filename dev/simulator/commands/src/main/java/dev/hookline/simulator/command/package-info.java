@@ -1,4 +1,4 @@
-/** The commands demo and send, and the freshness benchmark. */
+/** The commands demo and send. */
 @NullMarked
 package dev.hookline.simulator.command;
 

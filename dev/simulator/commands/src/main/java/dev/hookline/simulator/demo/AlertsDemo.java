@@ -7,6 +7,7 @@ import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.gateway.OutgoingDelivery;
 import dev.hookline.clients.gateway.WebhookClient;
 import dev.hookline.outbox.OutboxAdmin;
@@ -46,6 +47,9 @@ public final class AlertsDemo implements AutoCloseable {
   private static final String ORG = "acme";
   private static final String REPOSITORY = "checkout-demo";
 
+  private static final String FAILED_STATUS =
+      "SELECT 1 FROM deployment_statuses WHERE state = 'failure' AND repo_id = {repo:UInt64}";
+
   private final Receiver receiver;
 
   public AlertsDemo() throws IOException {
@@ -53,18 +57,18 @@ public final class AlertsDemo implements AutoCloseable {
   }
 
   /** Runs the demo on a temporary stack and returns the exit code. */
-  public static int run(CliContext given) throws IOException, InterruptedException {
-    Path home = Files.createTempDirectory(Files.createDirectories(given.home()), "demo-alerts-");
-    Files.setPosixFilePermissions(home, Files.getPosixFilePermissions(given.home()));
+  public static int run(CliContext original) throws IOException, InterruptedException {
+    Path home = Files.createTempDirectory(Files.createDirectories(original.home()), "demo-alerts-");
+    Files.setPosixFilePermissions(home, Files.getPosixFilePermissions(original.home()));
     try (AlertsDemo demo = new AlertsDemo()) {
       CliContext context =
           new CliContext(
-              demo.environment(given.environment()),
-              given.root(),
-              given.dist(),
+              demo.environment(original.environment()),
+              original.root(),
+              original.dist(),
               home,
-              given.out(),
-              given.err());
+              original.out(),
+              original.err());
       Terminal terminal = context.terminal(false);
       String verdict;
       try (Supervisor stack =
@@ -77,15 +81,15 @@ public final class AlertsDemo implements AutoCloseable {
     }
   }
 
-  /** The variables of a stack that sends its alerts to the receiver. */
-  public Map<String, String> environment(Map<String, String> given) {
-    Map<String, String> variables = new HashMap<>(given);
+  /** Returns the environment of a stack that sends its alerts to the receiver. */
+  public Map<String, String> environment(Map<String, String> original) {
+    Map<String, String> variables = new HashMap<>(original);
     variables.put(StackSettings.WITH, StackSettings.OUTBOX);
     variables.put("HOOKLINE_ALERT_URL", receiver.url());
     variables.put("HOOKLINE_ALERT_NETWORK", "private");
-    // for the texts on the page System
+    // The page System shows the texts of alerts only if people are visible.
     variables.putIfAbsent("HOOKLINE_PEOPLE", "visible");
-    // for a short lease
+    // A short timeout gives a short lease.
     variables.put("HOOKLINE_ALERT_TIMEOUT", "4s");
     return variables;
   }
@@ -121,7 +125,7 @@ public final class AlertsDemo implements AutoCloseable {
     awaitSent(installation, terminal);
     List<Receiver.Received> messages =
         receiver.messages().stream().filter(AlertsDemo::isOurs).toList();
-    terminal.print("4. The receiver drops a webhook-id that it knows. It shows:");
+    terminal.print("4. The receiver ignores a repeated webhook-id, and shows:");
     messages.forEach(message -> terminal.print("     " + message.body()));
     if (messages.size() != 1) {
       throw HooklineException.checkFailed(
@@ -162,11 +166,9 @@ public final class AlertsDemo implements AutoCloseable {
           .until(() -> gateway.send(delivery.request(secret)).join().isAcknowledged());
     }
     ClickHouseClient analyst = installation.analyst();
-    String stored =
-        "SELECT 1 FROM deployment_statuses WHERE state = 'failure' AND repo_id IN (SELECT repo_id FROM repositories WHERE name = '%s/%s')"
-            .formatted(ORG, REPOSITORY);
+    Sql failedStatus = Sql.of(FAILED_STATUS).bind("repo", repository.id());
     Polling.await("the row of the deployment", TIMEOUT)
-        .until(() -> !analyst.text(stored, "TSV").isEmpty());
+        .until(() -> !analyst.text(failedStatus, "TSV").isEmpty());
     DeliveryFigures.awaitFacts(installation);
   }
 

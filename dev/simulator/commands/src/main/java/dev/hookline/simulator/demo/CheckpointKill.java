@@ -21,7 +21,7 @@ import java.util.function.Supplier;
  */
 public final class CheckpointKill {
 
-  private static final Duration HELD = Duration.ofMillis(700);
+  private static final Duration MIN_BLOCKED = Duration.ofMillis(700);
   private static final int MAX_KILLS = 3;
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
@@ -55,18 +55,18 @@ public final class CheckpointKill {
    * checkpoint. If the checkpoint had ended just before the kill, it tries again, three times in
    * all.
    *
-   * @return every kill that was made; only the last one may have failed its checkpoint
+   * @return every kill that was made; only the last kill can have failed its checkpoint
    * @throws HooklineException if a wait times out
    */
   public List<Kill> run() {
     List<Kill> kills = new ArrayList<>();
     do {
-      kills.add(once());
+      kills.add(killAndRecover());
     } while (!kills.get(kills.size() - 1).failed() && kills.size() < MAX_KILLS);
     return kills;
   }
 
-  private Kill once() {
+  private Kill killAndRecover() {
     PendingKill kill = killDuringCheckpoint();
     Instant recovered = recovered(kill);
     return new Kill(
@@ -85,13 +85,13 @@ public final class CheckpointKill {
    */
   public PendingKill killDuringCheckpoint() {
     await("the job to run", flink::runningJob);
-    long before = await("a completed checkpoint", flink::latestCheckpoint).id();
+    long lastCompleted = await("a completed checkpoint", flink::latestCheckpoint).id();
     // Found before ClickHouse is paused, so that nothing delays the kill once a checkpoint is in
     // progress.
     String taskManagerId = await("a TaskManager at work", flink::workingTaskManager);
     clickHouse.pause();
     try {
-      long checkpoint = await("a checkpoint in progress", () -> inProgress(before));
+      long checkpoint = await("a checkpoint in progress", () -> inProgress(lastCompleted));
       Instant killed = Instant.now();
       killTaskManager.accept(taskManagerId);
       return new PendingKill(taskManagerId, checkpoint, killed);
@@ -113,38 +113,41 @@ public final class CheckpointKill {
    * checkpoint that had passed its flush when ClickHouse was paused ends sooner.
    */
   private FlinkResult<Long> inProgress(long after) {
-    FlinkResult<FlinkClient.Checkpoints> seen = flink.checkpoints();
+    FlinkResult<FlinkClient.Checkpoints> checkpoints = flink.checkpoints();
     Map<Long, String> statuses =
-        seen.value().map(FlinkClient.Checkpoints::statuses).orElse(Map.of());
-    for (Map.Entry<Long, String> first : statuses.entrySet()) {
-      if (first.getKey() > after && first.getValue().equals("IN_PROGRESS")) {
-        LockSupport.parkNanos(HELD.toNanos());
-        return status(flink, first.getKey()).value().filter("IN_PROGRESS"::equals).isPresent()
-            ? FlinkResult.of(first.getKey())
-            : FlinkResult.none("checkpoint " + first.getKey() + " has ended");
+        checkpoints.value().map(FlinkClient.Checkpoints::statuses).orElse(Map.of());
+    for (Map.Entry<Long, String> checkpoint : statuses.entrySet()) {
+      if (checkpoint.getKey() > after && checkpoint.getValue().equals("IN_PROGRESS")) {
+        LockSupport.parkNanos(MIN_BLOCKED.toNanos());
+        return status(flink, checkpoint.getKey()).value().filter("IN_PROGRESS"::equals).isPresent()
+            ? FlinkResult.of(checkpoint.getKey())
+            : FlinkResult.none("checkpoint " + checkpoint.getKey() + " has ended");
       }
     }
-    return FlinkResult.none("none is in progress. " + seen.reason());
+    return FlinkResult.none("no checkpoint is in progress. " + checkpoints.reason());
   }
 
   /** Returns a checkpoint's status, such as {@code FAILED}. Flink keeps the last ten. */
   public static FlinkResult<String> status(FlinkClient flink, long checkpoint) {
-    FlinkResult<FlinkClient.Checkpoints> known = flink.checkpoints();
-    return known
+    FlinkResult<FlinkClient.Checkpoints> checkpoints = flink.checkpoints();
+    return checkpoints
         .value()
-        .map(all -> all.statuses().get(checkpoint))
+        .map(history -> history.statuses().get(checkpoint))
         .map(FlinkResult::of)
         .orElseGet(
-            () -> FlinkResult.none("checkpoint " + checkpoint + " is unknown. " + known.reason()));
+            () ->
+                FlinkResult.none(
+                    "checkpoint " + checkpoint + " is unknown. " + checkpoints.reason()));
   }
 
   private static <T> T await(String what, Supplier<FlinkResult<T>> query) {
-    FlinkResult<T> last = FlinkResult.await(TIMEOUT, query);
-    return last.value()
+    FlinkResult<T> result = FlinkResult.await(TIMEOUT, query);
+    return result
+        .value()
         .orElseThrow(
             () ->
                 HooklineException.error(
                     "timed out after %d s waiting for %s: %s"
-                        .formatted(TIMEOUT.toSeconds(), what, last.reason())));
+                        .formatted(TIMEOUT.toSeconds(), what, result.reason())));
   }
 }

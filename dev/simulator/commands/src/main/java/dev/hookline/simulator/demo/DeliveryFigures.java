@@ -2,6 +2,7 @@ package dev.hookline.simulator.demo;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.TextTable;
@@ -9,6 +10,7 @@ import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.progress.FactProgress;
 import dev.hookline.reports.panel.Cell;
 import dev.hookline.reports.panel.PanelFilter;
@@ -59,7 +61,7 @@ record DeliveryFigures(PanelFilter filter, ResultTable weeks, JsonNode leadTime)
         AND deployed_at >= {from:DateTime64(3, 'UTC')} AND deployed_at < {to:DateTime64(3, 'UTC')}
       """;
 
-  /** Waits for the facts, and reads the current week and the three before it. */
+  /** Waits for the facts, and reads the current week and the three previous weeks. */
   static DeliveryFigures read(Installation installation, String org) {
     awaitFacts(installation);
     Instant now = Instant.now();
@@ -74,7 +76,9 @@ record DeliveryFigures(PanelFilter filter, ResultTable weeks, JsonNode leadTime)
     return new DeliveryFigures(
         filter,
         new PanelReader(analyst, PeopleVisibility.HIDDEN).panel(BY_WEEK, filter),
-        analyst.query(LEAD_TIME, filter.parameters()).at("/data/0"));
+        analyst
+            .query(Sql.of(LEAD_TIME).bind("org", org).bind("from", from).bind("to", now))
+            .at("/data/0"));
   }
 
   /** Waits until the facts include all objects that are stored now. */
@@ -87,7 +91,8 @@ record DeliveryFigures(PanelFilter filter, ResultTable weeks, JsonNode leadTime)
     }
   }
 
-  void into(ObjectNode json) {
+  ObjectNode toJson() {
+    ObjectNode json = JsonNodeFactory.instance.objectNode();
     ArrayNode rows = json.putArray("weeks");
     for (List<Cell> week : weeks.rows()) {
       ObjectNode row = rows.addObject();
@@ -95,7 +100,7 @@ record DeliveryFigures(PanelFilter filter, ResultTable weeks, JsonNode leadTime)
         row.set(weeks.columns().get(i).name(), week.get(i).value());
       }
     }
-    json.set("lead_time_seconds", leadTime);
+    return json.set("lead_time_seconds", leadTime);
   }
 
   void show(Terminal terminal) {

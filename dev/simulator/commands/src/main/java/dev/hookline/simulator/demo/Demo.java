@@ -20,6 +20,7 @@ import dev.hookline.simulator.acme.AcmeHistory;
 import dev.hookline.simulator.traffic.Attempt;
 import dev.hookline.simulator.traffic.HistoryLog;
 import dev.hookline.simulator.traffic.InvalidRequest;
+import dev.hookline.simulator.traffic.Polling;
 import dev.hookline.simulator.traffic.ScheduledDelivery;
 import dev.hookline.simulator.traffic.Sender;
 import dev.hookline.simulator.traffic.SenderHistory;
@@ -35,9 +36,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Sends deliveries, kills a TaskManager in a checkpoint, and checks that each is counted once. */
@@ -45,6 +43,7 @@ public final class Demo {
 
   static final String ORG = AcmeHistory.ORG;
   private static final int MAX_IN_FLIGHT = 128;
+  private static final double KILL_AFTER_SHARE = 0.3;
   private static final Duration RESPONSE_TIMEOUT = Duration.ofMinutes(5);
   private static final Duration AUDIT_TIMEOUT = Duration.ofMinutes(5);
 
@@ -64,65 +63,44 @@ public final class Demo {
 
   private final long startedNanos = System.nanoTime();
   private final CliContext context;
-  private final Optional<Installation> remote;
   private final Terminal terminal;
   private final @Nullable Integer events;
-  private final double rate;
-  private final boolean exit;
 
   /**
    * Prepares a run.
    *
-   * @param remote the installation to send to; empty to start the local stack
-   * @param events null for all that the company has
-   * @param rate deliveries a second; 0 for unthrottled
-   * @param exit whether to stop the stack at the end
+   * @param events the number of deliveries; null for all that are not stored yet
    */
-  public Demo(
-      CliContext context,
-      Optional<Installation> remote,
-      Terminal terminal,
-      @Nullable Integer events,
-      double rate,
-      boolean exit) {
+  public Demo(CliContext context, Terminal terminal, @Nullable Integer events) {
     this.context = context;
-    this.remote = remote;
     this.terminal = terminal;
     this.events = events;
-    this.rate = rate;
-    this.exit = exit;
   }
 
-  /** Runs the demo and returns the exit code. On a remote installation it shows no figures. */
-  public int run() throws IOException, InterruptedException {
-    if (remote.isPresent()) {
-      DemoReport report = sendAndCheck(remote.get(), null, step -> {});
-      if (remote.get().writer().isPresent()) {
-        applyCatalog(remote.get());
-      }
-      DemoText.proof(terminal, report);
-      conclude(report);
-      return report.exitCode();
-    }
+  /**
+   * Only sends and checks: starts and kills nothing, and shows no metrics. Returns the exit code.
+   */
+  public int runOn(Installation installation) throws IOException, InterruptedException {
+    DemoReport report = sendAndCheck(installation, null);
+    DemoText.proof(terminal, report);
+    conclude(report);
+    return report.exitCode();
+  }
+
+  /**
+   * Runs the whole demo on the local stack, and returns the exit code.
+   *
+   * @param exit false to keep the stack up until Ctrl-C
+   */
+  public int runOnNewStack(boolean exit) throws IOException, InterruptedException {
     try (Supervisor stack = start(context, terminal)) {
       Installation installation = stack.installation();
-      // The audit first waits and then uses one core, so the figures are prepared beside it.
-      CompletableFuture<Void> auditing = new CompletableFuture<>();
-      CompletableFuture<Void> settled = new CompletableFuture<>();
-      CompletableFuture<DeliveryFigures> reading =
-          auditing
-              .thenRunAsync(() -> applyCatalog(installation))
-              .thenCombineAsync(settled, (a, b) -> DeliveryFigures.read(installation, ORG));
-      DemoReport report;
-      try (StackMonitor monitor = new StackMonitor(stack, terminal)) {
-        report =
-            sendAndCheck(
-                installation,
-                monitor,
-                step -> (step.equals(Audit.RECOUNTING) ? settled : auditing).complete(null));
-      }
-      DeliveryFigures figures = result(reading);
-      figures.into(report.json().putObject("delivery"));
+      CheckpointKill kill =
+          new CheckpointKill(
+              stack.flinkRest(), stack.clickHouse(), id -> stack.flink().taskManager(id).kill());
+      DemoReport report = sendAndCheck(installation, kill);
+      DeliveryFigures figures = DeliveryFigures.read(installation, ORG);
+      report.json().set("delivery", figures.toJson());
       DemoText.proof(terminal, report);
       figures.show(terminal);
       DemoText.nextCommands(terminal, exit);
@@ -132,24 +110,21 @@ public final class Demo {
       conclude(report);
       DemoText.invitation(terminal);
       if (!exit) {
-        terminal.log("everything stays up; Ctrl-C stops it, the data stays");
-        stack.awaitClosed();
+        stayUp(stack, terminal);
       }
       return report.exitCode();
     }
   }
 
-  private static <T> T result(CompletableFuture<T> future) {
-    try {
-      return future.join();
-    } catch (CompletionException e) {
-      throw e.getCause() instanceof RuntimeException cause ? cause : e;
-    }
+  /** Blocks until the stack is stopped. */
+  static void stayUp(Supervisor stack, Terminal terminal) throws InterruptedException {
+    terminal.log("everything stays up; Ctrl-C stops it, the data stays");
+    stack.awaitClosed();
   }
 
   /** Starts the local stack, and fails if its job does not run. */
   static Supervisor start(CliContext context, Terminal terminal) {
-    // The people are simulated, or those of a clone on this machine.
+    // Names may be shown, because they are simulated or come from a clone on this machine.
     Supervisor stack =
         Supervisor.start(
             context.withDefault("HOOKLINE_PEOPLE", "visible"),
@@ -163,8 +138,14 @@ public final class Demo {
     return stack;
   }
 
-  /** A webhook about a membership has no time, so only a catalog can give the past its teams. */
+  /**
+   * Applies the demo's catalog, unless the organisation has a catalog. A membership webhook has no
+   * time, so only a catalog can assign past work to teams.
+   */
   private void applyCatalog(Installation installation) {
+    if (installation.writer().isEmpty()) {
+      return;
+    }
     CatalogTable table = new CatalogTable(installation);
     CatalogTable.Stored stored = table.read(ORG);
     Path file = context.root().resolve("conf/demo-catalog.yaml");
@@ -178,34 +159,26 @@ public final class Demo {
     terminal.result(report.json());
   }
 
-  /**
-   * Sends, audits, and compares the history with the rows. The monitor is null for a remote
-   * installation.
-   */
-  private DemoReport sendAndCheck(
-      Installation installation, @Nullable StackMonitor monitor, Consumer<String> auditSteps)
+  /** Sends, audits, and compares the history with the rows. The kill is null for a remote stack. */
+  private DemoReport sendAndCheck(Installation installation, @Nullable CheckpointKill kill)
       throws IOException, InterruptedException {
     DemoWorkload workload = workload(installation);
-    Instant start = Instant.now();
-    SenderHistory history = send(installation, workload, monitor);
-    AuditReport audit =
-        audit(installation, remote.isPresent() ? start.minus(MAX_CLOCK_SKEW) : start, auditSteps);
-    HistoryCheck check = HistoryCheck.read(history, installation.analyst(), start);
+    applyCatalog(installation);
     ObjectNode json = JsonNodeFactory.instance.objectNode();
+    Instant start = Instant.now();
+    SenderHistory history = send(installation, workload, kill, json);
+    AuditReport audit = audit(installation, kill == null ? start.minus(MAX_CLOCK_SKEW) : start);
+    HistoryCheck check = HistoryCheck.read(history, installation.analyst(), start);
     json.put("sent", history.sent().size());
     json.put("pings", workload.pings());
     json.put("acknowledged", history.acknowledged().size());
     json.put("redelivered", history.redelivered());
     json.put("refused", history.sent().size() - history.possible().size());
-    check.into(json);
-    json.put("physical_duplicates", audit.toJson().path("physical_duplicates").asLong());
-    json.put("view_difference", audit.toJson().path("view_difference").asLong());
-    if (monitor != null) {
-      monitor.into(json);
-    }
-    json.put("seconds", Math.round((System.nanoTime() - startedNanos) / 1e8) / 10.0);
+    json.put("lost", check.lost().size());
+    json.put("invented", check.unexpected().size());
+    json.put("seconds", roundedSeconds(Duration.ofNanos(System.nanoTime() - startedNanos)));
     json.set("audit", audit.toJson());
-    return new DemoReport(json, check, audit.settled(), audit.passed(), monitor != null);
+    return new DemoReport(json, audit.failedFields());
   }
 
   private DemoWorkload workload(Installation installation) throws InterruptedException {
@@ -223,50 +196,70 @@ public final class Demo {
   }
 
   private SenderHistory send(
-      Installation installation, DemoWorkload workload, @Nullable StackMonitor monitor)
+      Installation installation,
+      DemoWorkload workload,
+      @Nullable CheckpointKill kill,
+      ObjectNode json)
       throws IOException, InterruptedException {
     try (HistoryLog log = new HistoryLog(context.home().resolve("demo-history.jsonl"));
         Sender sender = new Sender(List.of(installation.gateway()), log);
-        Traffic traffic = new Traffic(sender, workload, workload.size(), rate, MAX_IN_FLIGHT);
+        Traffic traffic =
+            new Traffic(sender, workload, workload.size(), /* perSecond= */ 0, MAX_IN_FLIGHT);
         Progress progress = terminal.progress("sending")) {
       INVALID_REQUESTS.forEach(
           invalid -> sendInvalid(invalid, workload.invalid(invalid), sender, log));
       progress.setStep(workload.size() + " deliveries; retrying until each has a final response");
       traffic.start();
-      if (monitor != null) {
-        monitor.killDuring(traffic, workload.size());
+      if (kill != null) {
+        terminal.log("a TaskManager will be killed on purpose");
+        Polling.await("the first responses", RESPONSE_TIMEOUT)
+            .until(() -> traffic.finished() >= workload.size() * KILL_AFTER_SHARE);
+        killTaskManager(kill, json);
       }
       traffic.awaitResponses(RESPONSE_TIMEOUT);
-      if (monitor != null) {
-        progress.setStep("all sent; waiting for the job to recover from the kill");
-        monitor.awaitRecovery();
-      }
       return log.history();
     }
+  }
+
+  /** Kills the TaskManager, waits until the job has recovered, and adds the result to the JSON. */
+  private void killTaskManager(CheckpointKill kill, ObjectNode json) {
+    try {
+      List<CheckpointKill.Kill> kills = kill.run();
+      CheckpointKill.Kill lastKill = kills.get(kills.size() - 1);
+      json.put("taskmanager_kills", kills.size());
+      json.put(DemoReport.KILLED_IN_CHECKPOINT, lastKill.failed());
+      json.put("recovery_seconds", roundedSeconds(lastKill.recovery()));
+    } catch (HooklineException e) {
+      terminal.log("the kill failed: " + e.getMessage());
+      json.put(DemoReport.KILLED_IN_CHECKPOINT, false);
+    }
+  }
+
+  private static double roundedSeconds(Duration duration) {
+    return Math.round(duration.toMillis() / 100.0) / 10.0;
   }
 
   private static void sendInvalid(
       InvalidRequest invalid, ScheduledDelivery delivery, Sender sender, HistoryLog log) {
     sender.deliver(delivery.spec(), delivery.request()).join();
     List<Attempt> attempts = log.history().attempts(delivery.spec().identity());
-    Attempt last = attempts.get(attempts.size() - 1);
+    Attempt lastAttempt = attempts.get(attempts.size() - 1);
     if (invalid == InvalidRequest.WRONG_SIGNATURE
-        && last.status() == InvalidRequest.UNKNOWN_ORGANISATION.status()) {
+        && lastAttempt.status() == InvalidRequest.UNKNOWN_ORGANISATION.status()) {
       throw HooklineException.error(
           "the demo sends to the organisation "
               + ORG
               + ", which the gateway does not have for github: keep it in the gateway's file");
     }
-    if (last.status() != invalid.status()) {
+    if (lastAttempt.status() != invalid.status()) {
       throw HooklineException.checkFailed(
           "a delivery with %s must get %d; got %d %s"
-              .formatted(invalid, invalid.status(), last.status(), last.detail()));
+              .formatted(invalid, invalid.status(), lastAttempt.status(), lastAttempt.detail()));
     }
   }
 
   /** Audits only this run, so that an old log does not slow down the demo. */
-  private AuditReport audit(Installation installation, Instant since, Consumer<String> steps)
-      throws InterruptedException {
+  private AuditReport audit(Installation installation, Instant since) throws InterruptedException {
     try (Progress progress = terminal.progress("auditing")) {
       progress.setStep("waiting for the job to catch up, then comparing Kafka with ClickHouse");
       AuditReport report =
@@ -274,7 +267,7 @@ public final class Demo {
                   installation.connections(),
                   Optional.of(since.truncatedTo(ChronoUnit.SECONDS)),
                   AUDIT_TIMEOUT,
-                  steps)
+                  step -> {})
               .run();
       AuditLog.add(installation.writer(), report).ifPresent(terminal::log);
       return report;

@@ -20,7 +20,7 @@ final class DemoText {
 
   private DemoText() {}
 
-  /** Prints what was sent and counted; if something is wrong, every number of the report. */
+  /** Prints what was sent and counted. If the demo did not pass, also prints the whole report. */
   static void proof(Terminal terminal, DemoReport report) {
     JsonNode json = report.json();
     terminal.print("");
@@ -44,17 +44,15 @@ final class DemoText {
             Locale.ROOT,
             "In ClickHouse %,d of them are missing, and %,d are there twice.",
             json.path("lost").asLong(),
-            json.path("doubled").asLong()));
-    if (json.path("checkpoint_in_progress_at_kill").asBoolean()) {
+            json.at("/audit/duplicates").asLong()));
+    if (json.path(DemoReport.KILLED_IN_CHECKPOINT).asBoolean()) {
       terminal.print(
           "A TaskManager was killed in a checkpoint. The job had recovered after "
               + json.path("recovery_seconds").asText()
               + " s.");
     }
     if (report.exitCode() != ExitCode.OK) {
-      fields(terminal, "  ", json);
-      terminal.print("  audit");
-      fields(terminal, "    ", json.path("audit"));
+      terminal.print(json.toPrettyString());
     }
     terminal.print("");
   }
@@ -98,19 +96,6 @@ final class DemoText {
     terminal.print("clickhouse  " + installation.clickhouse().url());
     terminal.print("try         " + curlPing(installation.gateway().toString()));
     terminal.print("");
-  }
-
-  /** Prints an object field by field, but not the objects in it. */
-  private static void fields(Terminal terminal, String indent, JsonNode object) {
-    object
-        .properties()
-        .forEach(
-            field -> {
-              if (!field.getValue().isObject()) {
-                terminal.print(
-                    indent + String.format("%-32s %s", field.getKey(), field.getValue()));
-              }
-            });
   }
 
   /** Returns a curl command that sends a ping, signed with the demo's public secret. */

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.gateway.OutgoingDelivery;
 import dev.hookline.provider.github.GitHubProvider;
 import dev.hookline.simulator.acme.AcmeHistory;
@@ -19,6 +20,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
@@ -27,12 +29,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The deliveries of one run: the simulated company's webhooks that are not stored yet, oldest
- * first. So a later run continues the company and never doubles it. If too few are new, pings fill
- * the run up. They change no metric.
+ * first. So a later run continues the company and never duplicates it. If few webhooks are new, the
+ * run is padded with pings, which change no metric.
  */
 public final class DemoWorkload implements Supplier<ScheduledDelivery> {
 
-  /** Enough to kill a TaskManager meanwhile. */
+  /** Sending this many takes long enough for the kill of a TaskManager. */
   private static final int MIN_EVENTS = 1000;
 
   /** About a year of the company. */
@@ -40,13 +42,21 @@ public final class DemoWorkload implements Supplier<ScheduledDelivery> {
 
   private static final byte[] PING = "{\"zen\": \"Keep it logically awesome.\"}".getBytes(UTF_8);
 
-  private static final String MONOREPO_ID =
-      "SELECT repo_id FROM v_events WHERE org = 'acme' AND source = 'github' AND repo_name = 'acme/%s' LIMIT 1"
-          .formatted(AcmeHistory.MONOREPO);
+  private static final String MONOREPO = AcmeHistory.ORG + "/" + AcmeHistory.MONOREPO;
 
-  /** The company's repositories and Jira projects have ids close to each other. */
+  private static final String MONOREPO_ID =
+      """
+      SELECT repo_id FROM v_events
+      WHERE org = {org:String} AND source = 'github' AND repo_name = {name:String}
+      LIMIT 1
+      """;
+
+  /** The ids of the company's repositories and Jira projects are close to the monorepo's id. */
   private static final String STORED_IDS =
-      "SELECT event_id FROM v_events WHERE org = 'acme' AND repo_id BETWEEN %1$d - 1000 AND %1$d + 1000";
+      """
+      SELECT event_id FROM v_events
+      WHERE org = {org:String} AND repo_id BETWEEN {id:Int64} - 1000 AND {id:Int64} + 1000
+      """;
 
   private static final int FORM_EVERY = 10;
   private static final int REPEAT_EVERY = 20;
@@ -74,23 +84,21 @@ public final class DemoWorkload implements Supplier<ScheduledDelivery> {
 
   /** Returns the company's webhooks up to now that have no row. The job must have caught up. */
   public static List<Webhook> missing(ClickHouseClient analyst, Instant now) {
-    String found = analyst.text(MONOREPO_ID, "TSV").strip();
-    if (found.isEmpty()) {
+    Sql monorepoId = Sql.of(MONOREPO_ID).bind("org", Demo.ORG).bind("name", MONOREPO);
+    String storedId = analyst.text(monorepoId, "TSV").strip();
+    if (storedId.isEmpty()) {
       return new AcmeHistory(LocalDate.ofInstant(now, ZoneOffset.UTC)).until(now);
     }
-    long id = Long.parseLong(found);
-    Set<String> stored =
-        analyst.text(STORED_IDS.formatted(id), "TSV").lines().collect(Collectors.toSet());
-    return AcmeHistory.ofRepository(id)
-        .orElseThrow(
-            () ->
-                HooklineException.error(
-                    "acme/"
-                        + AcmeHistory.MONOREPO
-                        + " is a real repository here, and the demo would"
-                        + " mix with it; set HOOKLINE_HOME to an empty directory"))
-        .until(now)
-        .stream()
+    long id = Long.parseLong(storedId);
+    Optional<AcmeHistory> history = AcmeHistory.ofRepository(id);
+    if (history.isEmpty()) {
+      throw HooklineException.error(
+          MONOREPO
+              + " is a real repository here; set HOOKLINE_HOME to an empty directory for the demo");
+    }
+    Sql storedIds = Sql.of(STORED_IDS).bind("org", Demo.ORG).bind("id", id);
+    Set<String> stored = analyst.text(storedIds, "TSV").lines().collect(Collectors.toSet());
+    return history.get().until(now).stream()
         .filter(webhook -> !stored.contains(delivery(webhook, false).identity().eventId()))
         .toList();
   }
@@ -99,12 +107,12 @@ public final class DemoWorkload implements Supplier<ScheduledDelivery> {
     return size;
   }
 
-  /** How many of the deliveries only fill the run up. */
+  /** Returns the number of pings that pad the run. */
   int pings() {
     return size - webhooks.size();
   }
 
-  /** The next delivery. Every twentieth is sent twice. Not thread-safe. */
+  /** Returns the next delivery. Every twentieth delivery is sent twice. Not thread-safe. */
   @Override
   public ScheduledDelivery get() {
     OutgoingDelivery delivery = next();
@@ -120,7 +128,7 @@ public final class DemoWorkload implements Supplier<ScheduledDelivery> {
         repeat);
   }
 
-  /** A ping that the gateway must reject. */
+  /** Returns a ping that the gateway must reject. */
   ScheduledDelivery invalid(InvalidRequest invalid) {
     OutgoingDelivery ping =
         ping(invalid == InvalidRequest.UNKNOWN_ORGANISATION ? InvalidRequest.NOBODY : Demo.ORG);
@@ -136,7 +144,7 @@ public final class DemoWorkload implements Supplier<ScheduledDelivery> {
         GitHubProvider.NAME, org, "ping", UUID.randomUUID().toString(), HOOK, JSON, PING);
   }
 
-  /** As GitHub does it for some hooks, some bodies are sent as a form. */
+  /** Returns the next webhook or ping. Some of GitHub's bodies are sent as a form. */
   OutgoingDelivery next() {
     count++;
     if (count > webhooks.size()) {

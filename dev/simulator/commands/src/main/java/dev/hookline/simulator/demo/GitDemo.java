@@ -10,6 +10,7 @@ import dev.hookline.cli.TextTable;
 import dev.hookline.cli.command.ImportCommand;
 import dev.hookline.cli.command.ImportGitCommand;
 import dev.hookline.cli.installation.Installation;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.importer.git.GitClone;
 import dev.hookline.importer.git.GitImport;
 import dev.hookline.importer.git.RepositoryIdentity;
@@ -28,12 +29,11 @@ import java.time.ZoneId;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 
 /** Imports a clone, and prints its DORA metrics. */
 public record GitDemo(CliContext context, Terminal terminal, GitClone git) {
 
-  /** Not the simulated company's. */
+  /** Keeps the clone apart from the simulated company. */
   private static final String ORG = "local";
 
   private static final ZoneId UTC = ZoneId.of("UTC");
@@ -45,15 +45,14 @@ public record GitDemo(CliContext context, Terminal terminal, GitClone git) {
       WHERE org = {org:String} AND repo_id = {repo:UInt64} AND counted
       ORDER BY succeeded_at DESC LIMIT 10""";
 
-  /** Starts the local stack for it. Unless it exits, it returns when the stack has stopped. */
+  /** Starts the local stack and imports. Without {@code exit}, blocks until the stack stops. */
   public void runOnNewStack(boolean exit) throws IOException, InterruptedException {
     try (Supervisor stack = Demo.start(context, terminal)) {
       run(stack.installation());
       if (exit) {
         terminal.print(CliContext.COMMAND + " up --detach starts it again.");
       } else {
-        terminal.log("everything stays up; Ctrl-C stops it, the data stays");
-        stack.awaitClosed();
+        Demo.stayUp(stack, terminal);
       }
     }
   }
@@ -72,7 +71,7 @@ public record GitDemo(CliContext context, Terminal terminal, GitClone git) {
     JsonNode days =
         installation
             .analyst()
-            .query(LAST_DEPLOYMENTS, Map.of("org", ORG, "repo", Long.toString(repository.id())))
+            .query(Sql.of(LAST_DEPLOYMENTS).bind("org", ORG).bind("repo", repository.id()))
             .path("data");
     PanelFilter filter =
         filter(
@@ -98,9 +97,7 @@ public record GitDemo(CliContext context, Terminal terminal, GitClone git) {
     printNextSteps(installation, filter);
   }
 
-  /**
-   * The clone counts as the provider's repository of its name, or as another clone of that name.
-   */
+  /** Returns the repository that the clone counts as: a known repository with its name, if any. */
   private RepositoryIdentity countedAs(Installation installation) {
     return new KnownNames(installation.analyst())
         .repositories(ORG).entrySet().stream()
@@ -110,7 +107,10 @@ public record GitDemo(CliContext context, Terminal terminal, GitClone git) {
             .orElse(git.remote());
   }
 
-  /** Covers the deployments, and at least 90 days. It ends with the last one if that is old. */
+  /**
+   * Returns a period that covers the deployments and at least 90 days. If the last deployment is
+   * old, the period ends there.
+   */
   private PanelFilter filter(RepositoryIdentity repository, List<LocalDate> newestFirst) {
     LocalDate to = LocalDate.now(UTC).plusDays(1);
     if (!newestFirst.isEmpty() && newestFirst.get(0).isBefore(to.minusDays(90))) {
@@ -121,10 +121,6 @@ public record GitDemo(CliContext context, Terminal terminal, GitClone git) {
       from = day.isBefore(from) ? day : from;
     }
     from = from.isBefore(MIN_DAY) ? MIN_DAY : from;
-    String period =
-        from.plusYears(3).isBefore(to)
-            ? "year"
-            : from.plusMonths(6).isBefore(to) ? "month" : "week";
     return new PanelFilter(
         ORG,
         repository.name(),
@@ -132,8 +128,15 @@ public record GitDemo(CliContext context, Terminal terminal, GitClone git) {
         "",
         from.atStartOfDay(UTC).toInstant(),
         to.atStartOfDay(UTC).toInstant(),
-        period,
+        granularity(from, to),
         UTC);
+  }
+
+  private static String granularity(LocalDate from, LocalDate to) {
+    if (from.plusYears(3).isBefore(to)) {
+      return "year";
+    }
+    return from.plusMonths(6).isBefore(to) ? "month" : "week";
   }
 
   private void printNextSteps(Installation installation, PanelFilter filter) {

@@ -66,12 +66,12 @@ public final class HistoryLog implements AutoCloseable {
     return now;
   }
 
-  /** Ends what {@link #attemptStarts} returned, after its outcome was recorded. */
+  /** Stops counting an attempt as in flight. Call it after the outcome was recorded. */
   synchronized void attemptEnded(long startMillis) {
     inFlight.computeIfPresent(startMillis, (start, count) -> count == 1 ? null : count - 1);
   }
 
-  /** Whether every attempt that started up to this time has its outcome in the history. */
+  /** Returns whether every attempt that started up to this time has its outcome in the history. */
   public synchronized boolean isCompleteUpTo(Instant timestamp) {
     return inFlight.isEmpty() || inFlight.firstKey() > timestamp.toEpochMilli();
   }

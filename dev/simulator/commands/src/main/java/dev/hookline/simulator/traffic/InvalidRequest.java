@@ -65,7 +65,9 @@ public enum InvalidRequest {
         .toList();
   }
 
-  /** The HTTP status that the gateway must respond, by docs/connect/webhooks.md. */
+  /**
+   * Returns the HTTP status that the gateway must send, as documented in docs/connect/webhooks.md.
+   */
   public int status() {
     return status;
   }
@@ -74,7 +76,7 @@ public enum InvalidRequest {
   public Request in(Request valid, String secret) {
     boolean jira = valid.path().startsWith("/webhooks/jira/");
     String signature = jira ? "X-Hub-Signature" : "X-Hub-Signature-256";
-    String othersSignature = jira ? "X-Hub-Signature-256" : "X-Hub-Signature";
+    String otherSourcesSignature = jira ? "X-Hub-Signature-256" : "X-Hub-Signature";
     String id = jira ? "X-Atlassian-Webhook-Identifier" : "X-GitHub-Delivery";
     return switch (this) {
       case WRONG_SIGNATURE ->
@@ -82,7 +84,7 @@ public enum InvalidRequest {
       case NO_SIGNATURE -> valid.without(signature);
       case SHORT_SIGNATURE -> valid.with(signature, "sha256=00");
       case SIGNED_LIKE_THE_OTHER_SOURCE ->
-          valid.without(signature).with(othersSignature, valid.headers().get(signature));
+          valid.without(signature).with(otherSourcesSignature, valid.headers().get(signature));
       case BROKEN_JSON -> signed(valid, signature, secret, "{\"zen\":");
       case NO_BODY -> signed(valid, signature, secret, "");
       case NO_OBJECT -> signed(valid, signature, secret, "[1, 2]");

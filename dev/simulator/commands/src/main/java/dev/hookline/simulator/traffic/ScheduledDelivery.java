@@ -7,7 +7,8 @@ import java.time.Duration;
  * A delivery and its schedule.
  *
  * @param delay before the first attempt, so that deliveries overtake each other
- * @param repeated the duplicate: the same event, perhaps from another hook
+ * @param repeated the request of the duplicate: the same event, perhaps from another hook
+ * @param repeat when the duplicate is sent
  * @param pause between the first response and a duplicate sent {@link Repeat#AFTER_RESPONSE}
  */
 public record ScheduledDelivery(
@@ -35,7 +36,7 @@ public record ScheduledDelivery(
     AT_END
   }
 
-  /** A delivery that is sent now, and perhaps a second time. */
+  /** Returns a delivery that is sent now, and perhaps a second time. */
   public static ScheduledDelivery now(DeliverySpec spec, Request request, Repeat repeat) {
     return new ScheduledDelivery(
         spec, request, Start.NOW, Duration.ZERO, request, repeat, Duration.ZERO);

@@ -34,13 +34,13 @@ public final class Sender implements AutoCloseable {
   private static final int MAX_DETAIL_LENGTH = 120;
 
   /** How long a slow machine may take to record an attempt that has ended. */
-  private static final Duration RECORDING = Duration.ofSeconds(50);
+  private static final Duration RECORDING_TIMEOUT = Duration.ofSeconds(50);
 
   private final List<WebhookClient> gateways;
   private final HistoryLog log;
   private final Duration timeout;
-  private final Map<String, AtomicInteger> numbers = new ConcurrentHashMap<>();
-  private final AtomicInteger open = new AtomicInteger();
+  private final Map<String, AtomicInteger> attemptCounts = new ConcurrentHashMap<>();
+  private final AtomicInteger inFlight = new AtomicInteger();
   private volatile boolean closed;
 
   public Sender(List<URI> gateways, HistoryLog log) {
@@ -48,11 +48,13 @@ public final class Sender implements AutoCloseable {
   }
 
   /**
+   * Creates a sender with another timeout than GitHub has.
+   *
    * @param timeout how long an attempt waits for its response
    */
   Sender(List<URI> gateways, HistoryLog log, Duration timeout) {
     if (gateways.isEmpty()) {
-      throw new IllegalArgumentException("gateways must name one or more; got none");
+      throw new IllegalArgumentException("a sender needs at least one gateway");
     }
     this.gateways = gateways.stream().map(uri -> new WebhookClient(uri, timeout)).toList();
     this.log = log;
@@ -72,9 +74,11 @@ public final class Sender implements AutoCloseable {
     if (closed) {
       return CompletableFuture.completedFuture(false);
     }
-    open.incrementAndGet();
+    inFlight.incrementAndGet();
     int number =
-        numbers.computeIfAbsent(spec.identity(), any -> new AtomicInteger()).incrementAndGet();
+        attemptCounts
+            .computeIfAbsent(spec.identity(), any -> new AtomicInteger())
+            .incrementAndGet();
     int gateway = Math.floorMod(spec.identity().hashCode() + number, gateways.size());
     long start = log.attemptStarts();
     return gateways
@@ -88,15 +92,15 @@ public final class Sender implements AutoCloseable {
         .whenComplete(
             (response, error) -> {
               log.attemptEnded(start);
-              open.decrementAndGet();
+              inFlight.decrementAndGet();
             })
         .thenCompose(
             response -> {
-              boolean last = response.isAcknowledged() || response.isPermanentFailure();
+              boolean isFinal = response.isAcknowledged() || response.isPermanentFailure();
               int maxAttempts =
                   spec.expectation() == Expectation.REFUSED ? MAX_INVALID_ATTEMPTS : MAX_ATTEMPTS;
-              return last || attempts == maxAttempts
-                  ? CompletableFuture.completedFuture(last)
+              return isFinal || attempts == maxAttempts
+                  ? CompletableFuture.completedFuture(isFinal)
                   : after(backoff(attempts))
                       .thenCompose(any -> attempt(spec, request, attempts + 1));
             });
@@ -117,24 +121,24 @@ public final class Sender implements AutoCloseable {
         body.length() > MAX_DETAIL_LENGTH ? body.substring(0, MAX_DETAIL_LENGTH) + "…" : body);
   }
 
-  /** Exponential backoff with jitter: between half of the current maximum and the maximum. */
+  /** Returns an exponential backoff with jitter, from half the current maximum to the maximum. */
   private static Duration backoff(int attempts) {
     long max =
         Math.min(MAX_BACKOFF_MILLIS, MIN_BACKOFF_MILLIS << Math.min(attempts - 1, MAX_DOUBLINGS));
     return Duration.ofMillis(max / 2 + ThreadLocalRandom.current().nextLong(max / 2 + 1));
   }
 
-  static CompletableFuture<Void> after(Duration backoff) {
+  static CompletableFuture<Void> after(Duration delay) {
     return CompletableFuture.runAsync(
         () -> {},
-        CompletableFuture.delayedExecutor(
-            backoff.toMillis(), TimeUnit.MILLISECONDS, Runnable::run));
+        CompletableFuture.delayedExecutor(delay.toMillis(), TimeUnit.MILLISECONDS, Runnable::run));
   }
 
   /** Starts no further attempt, and returns when every outcome is in the history. */
   @Override
   public void close() {
     closed = true;
-    Polling.await("the last attempts to end", timeout.plus(RECORDING)).until(() -> open.get() == 0);
+    Polling.await("the last attempts to end", timeout.plus(RECORDING_TIMEOUT))
+        .until(() -> inFlight.get() == 0);
   }
 }

@@ -38,56 +38,56 @@ public final class SenderHistory {
     return new SenderHistory(byIdentity, attemptsOf);
   }
 
-  /** Empty if the identity was never sent. */
+  /** Returns the spec of an identity; empty if the history does not have the identity. */
   public Optional<DeliverySpec> spec(String identity) {
     return Optional.ofNullable(specs.get(identity));
   }
 
-  /** Includes specs without an attempt. */
+  /** Returns all specs, including specs without an attempt. */
   public List<DeliverySpec> specs() {
     return List.copyOf(specs.values());
   }
 
-  /** The attempts of an identity, in their order; may be empty. */
+  /** Returns the attempts of an identity, in their order; may be empty. */
   public List<Attempt> attempts(String identity) {
     return List.copyOf(attempts.getOrDefault(identity, List.of()));
   }
 
-  /** All attempts, by identity. */
+  /** Returns all attempts, grouped by identity. */
   public List<Attempt> attempts() {
     return attempts.values().stream().flatMap(List::stream).toList();
   }
 
-  /** Identities with at least one attempt. */
+  /** Returns the identities with at least one attempt. */
   public Set<String> sent() {
     return new TreeSet<>(attempts.keySet());
   }
 
-  /** Identities with at least one 2xx: each must be counted. */
+  /** Returns the identities with at least one 2xx. Each must be counted. */
   public Set<String> acknowledged() {
-    return having(AttemptOutcome.OK);
+    return identitiesWith(AttemptOutcome.OK);
   }
 
-  /** Identities that may have been accepted: with a 2xx or an unknown outcome. */
+  /** Returns the identities that may have been accepted: with a 2xx or an unknown outcome. */
   public Set<String> possible() {
-    Set<String> possible = having(AttemptOutcome.OK);
-    possible.addAll(having(AttemptOutcome.UNKNOWN));
+    Set<String> possible = identitiesWith(AttemptOutcome.OK);
+    possible.addAll(identitiesWith(AttemptOutcome.UNKNOWN));
     return possible;
   }
 
-  /** How many attempts were made beyond the first of each delivery. */
+  /** Returns the number of attempts after the first attempt of each delivery. */
   public int redelivered() {
     return attempts.values().stream().mapToInt(List::size).sum() - attempts.size();
   }
 
-  private Set<String> having(AttemptOutcome outcome) {
-    Set<String> found = new TreeSet<>();
+  private Set<String> identitiesWith(AttemptOutcome outcome) {
+    Set<String> identities = new TreeSet<>();
     attempts.forEach(
-        (identity, all) -> {
-          if (all.stream().anyMatch(attempt -> attempt.outcome() == outcome)) {
-            found.add(identity);
+        (identity, itsAttempts) -> {
+          if (itsAttempts.stream().anyMatch(attempt -> attempt.outcome() == outcome)) {
+            identities.add(identity);
           }
         });
-    return found;
+    return identities;
   }
 }

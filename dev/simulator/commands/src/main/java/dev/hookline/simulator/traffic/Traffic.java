@@ -59,12 +59,12 @@ public final class Traffic implements AutoCloseable {
     producer.start();
   }
 
-  /** How many deliveries have their final response or were abandoned. */
+  /** Returns how many deliveries have their final response or were abandoned. */
   public int finished() {
     return finished.get();
   }
 
-  /** Starts no new delivery. Those in flight continue. */
+  /** Starts no new delivery. Deliveries in flight continue. */
   public void stop() {
     stopped.countDown();
   }
@@ -83,10 +83,11 @@ public final class Traffic implements AutoCloseable {
     }
     deferred.forEach(Runnable::run);
     deferred.clear();
-    CompletableFuture<Void> all = CompletableFuture.allOf(sent.toArray(CompletableFuture[]::new));
-    if (!isDone(all, end)) {
+    CompletableFuture<Void> allResponses =
+        CompletableFuture.allOf(sent.toArray(CompletableFuture[]::new));
+    if (!isDone(allResponses, end)) {
       sender.close();
-      isDone(all, System.nanoTime() + DRAIN_TIMEOUT.toNanos());
+      isDone(allResponses, System.nanoTime() + DRAIN_TIMEOUT.toNanos());
     }
     return (int) sent.stream().filter(delivery -> !delivery.getNow(false)).count();
   }
@@ -144,7 +145,10 @@ public final class Traffic implements AutoCloseable {
     sent.add(delivery.whenComplete((any, error) -> finished.incrementAndGet()));
   }
 
-  /** Whether the delivery, and its repeat unless that is for the end, had a final response. */
+  /**
+   * Sends a delivery and its duplicate, unless the duplicate is deferred. The result is true if all
+   * requests got a final response.
+   */
   private CompletableFuture<Boolean> send(ScheduledDelivery delivery) {
     CompletableFuture<Boolean> first = send(delivery.delay(), delivery.spec(), delivery.request());
     return switch (delivery.repeat()) {
@@ -155,7 +159,7 @@ public final class Traffic implements AutoCloseable {
           first.thenCompose(
               answered ->
                   send(delivery.pause(), delivery.spec(), delivery.repeated())
-                      .thenApply(again -> answered && again));
+                      .thenApply(duplicateAnswered -> answered && duplicateAnswered));
       case NEVER, AT_END -> first;
     };
   }

@@ -13,13 +13,10 @@ import dev.hookline.testsupport.junit.RecordingGateway;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -74,8 +71,6 @@ class SendCommandTest {
             "--delivery",
             "d-1",
             "--json");
-    assertThat(run.err().lines().filter(line -> line.startsWith("hookline:")))
-        .containsExactly("hookline: times moved to now; --keep-times sends the file as it is");
     assertThat(run.exitCode()).isZero();
     JsonNode json = run.json();
     assertThat(json.path("status").asInt()).isEqualTo(202);
@@ -100,17 +95,14 @@ class SendCommandTest {
             .path("created_at")
             .asText();
     assertThat(Duration.between(Instant.parse(sent), Instant.now()))
-        .isLessThan(Duration.ofMinutes(5));
+        .isBetween(Duration.ZERO, Duration.ofMinutes(5));
   }
 
   @Test
   void aPagerDutyBodyNeedsNoEventOption() throws Exception {
     Files.writeString(body, "{\"event\":{\"event_type\":\"incident.triggered\"}}");
-    Clock clock = Clock.systemUTC();
-    DeliverySource source =
-        new DeliverySource(
-            new PagerDutyProvider(), "acme", false, clock, new SentTimestamps(directory, clock));
-    assertThat(source.file(body, null, null).eventType()).isEqualTo("incident.triggered");
+    DeliverySource source = new DeliverySource(new PagerDutyProvider(), "acme", false);
+    assertThat(source.file(body, null, "1").eventType()).isEqualTo("incident.triggered");
   }
 
   @Test
@@ -142,48 +134,9 @@ class SendCommandTest {
           "--delivery",
           "again");
     }
-    assertThat(gateway.requests()).hasSize(2);
-    assertThat(gateway.requests().get(1).body()).isEqualTo(gateway.requests().get(0).body());
-  }
-
-  @Test
-  void aRepeatedDeliveryIsCountedByStatusAndEndsWithTheLastResponse() throws Exception {
-    gateway.enqueueStatuses(202, 200, 200);
-    CommandRun run =
-        send(
-            "--source",
-            "github",
-            "--event",
-            "pull_request",
-            "--body",
-            body.toString(),
-            "--repeat",
-            "3",
-            "--json");
-    assertThat(run.exitCode()).isZero();
-    assertThat(run.json().path("outcome").asText()).isEqualTo("duplicate");
-    assertThat(run.json().path("sent").asInt()).isEqualTo(3);
-    assertThat(run.json().path("by_status").toString()).isEqualTo("{\"200\":2,\"202\":1}");
-  }
-
-  @Test
-  void theFirstWordOfARepeatedDeliveryIsItsFirstResponse() {
-    gateway.enqueueStatuses(202, 200);
-    CommandRun run =
-        send("--source", "github", "--event", "x", "--body", body.toString(), "--repeat", "2");
-    assertThat(run.out()).startsWith("accepted (202) ").contains("{200=1, 202=1}");
-  }
-
-  @Test
-  void aRejectionIsReportedOnceHoweverOftenItIsRepeated() {
-    gateway.enqueueStatuses(401, 401);
-    CommandRun run =
-        send("--source", "github", "--event", "x", "--body", body.toString(), "--repeat", "2");
-    assertThat((run.out() + run.err()).split("401 ", -1)).hasSize(2);
-    gateway.enqueueStatuses(401);
-    CommandRun once = send("--source", "github", "--event", "x", "--body", body.toString());
-    assertThat(once.out()).startsWith("refused (401) acme:github:").contains("{\"outcome\"");
-    assertThat(once.err()).doesNotContain("acme:github:");
+    assertThat(gateway.requests())
+        .hasSize(2)
+        .allSatisfy(request -> assertThat(request.body()).asString().isEqualTo(PULL_REQUEST));
   }
 
   @Test
@@ -193,6 +146,7 @@ class SendCommandTest {
         send("--source", "github", "--event", "x", "--body", body.toString(), "--json");
     assertThat(run.exitCode()).isEqualTo(1);
     assertThat(run.json().path("outcome").asText()).isEqualTo("refused");
+    assertThat(run.err()).contains("refused (401) acme:github:");
   }
 
   @Test
@@ -211,32 +165,11 @@ class SendCommandTest {
   @Test
   void stopsAfterTenRequestsWithoutAResponse() throws Exception {
     gateway.close();
-    CommandRun run = send("--source", "github", "--examples", "--repeat", "3", "--json");
+    CommandRun run = send("--source", "github", "--examples", "--json");
     assertThat(run.exitCode()).isEqualTo(2);
     assertThat(run.json().path("sent").asInt()).isEqualTo(10);
-    assertThat(run.json().path("left_out").asInt()).isEqualTo(329 * 3 - 10);
-    assertThat(run.err())
-        .contains(
-            "none of the first 10 got a response, the other 977 were not sent: is the gateway up?");
-  }
-
-  @Test
-  void stopsRepeatingAfterTenRequestsWithoutAResponse() throws Exception {
-    gateway.close();
-    CommandRun run =
-        send(
-            "--source",
-            "github",
-            "--event",
-            "x",
-            "--body",
-            body.toString(),
-            "--repeat",
-            "12",
-            "--json");
-    assertThat(run.exitCode()).isEqualTo(2);
-    assertThat(run.json().path("sent").asInt()).isEqualTo(10);
-    assertThat(run.json().path("left_out").asInt()).isEqualTo(2);
+    assertThat(run.json().path("left_out").asInt()).isEqualTo(329 - 10);
+    assertThat(run.err()).contains("319 deliveries were not sent");
   }
 
   @Test
@@ -244,40 +177,12 @@ class SendCommandTest {
     Integer[] responses = new Integer[25];
     Arrays.fill(responses, 503);
     gateway.enqueueStatuses(responses);
-    Path jira = Files.createDirectories(directory.resolve("jira"));
-    for (int i = 0; i < 26; i++) {
-      Files.writeString(jira.resolve(i + ".json"), "{\"webhookEvent\":\"comment_created\"}");
-    }
-    CommandRun run = send("--source", "jira", "--dir", jira.toString(), "--json");
+    CommandRun run = send("--source", "github", "--examples", "--json");
     assertThat(run.exitCode()).isEqualTo(1);
-    assertThat(run.json().path("by_status").toString()).isEqualTo("{\"202\":1,\"503\":25}");
+    assertThat(run.json().path("by_status").toString()).isEqualTo("{\"202\":304,\"503\":25}");
     assertThat(run.json().path("failures")).hasSize(21);
     assertThat(run.json().path("failures").get(20).asText()).isEqualTo("and 5 more");
     assertThat(run.json().path("left_out").asInt()).isZero();
-  }
-
-  @Test
-  void aDirectoryIsSentFileByFileWithTheTypesOfItsBodies() throws Exception {
-    Path jira = Files.createDirectories(directory.resolve("jira"));
-    Files.writeString(
-        jira.resolve("a.json"),
-        "{\"webhookEvent\":\"jira:issue_created\",\"timestamp\":1500000000000}");
-    Files.writeString(jira.resolve("b.json"), "{\"webhookEvent\":\"comment_created\"}");
-    Files.writeString(jira.resolve("LICENSE.txt"), "not a body");
-    gateway.enqueueStatuses(202, 503);
-    CommandRun run = send("--source", "jira", "--dir", jira.toString(), "--json");
-    assertThat(run.exitCode()).isEqualTo(1);
-    assertThat(run.json().path("sent").asInt()).isEqualTo(2);
-    assertThat(run.json().path("by_status").toString()).isEqualTo("{\"202\":1,\"503\":1}");
-    assertThat(run.json().path("failures").get(0).asText()).contains("comment_created", "503");
-    Set<String> ids = new HashSet<>();
-    for (RecordingGateway.Request request : gateway.requests()) {
-      assertThat(request.path()).isEqualTo("/webhooks/jira/acme");
-      assertThat(request.header("X-Hub-Signature"))
-          .isEqualTo(HubSignature.sign(request.body(), new Secret("demo-jira-secret")));
-      ids.add(request.header("X-Atlassian-Webhook-Identifier"));
-    }
-    assertThat(ids).hasSize(2);
   }
 
   @Test
@@ -295,13 +200,9 @@ class SendCommandTest {
     assertThat(send("--source", "github", "--event", "x", "--body", "no-such-file").err())
         .contains("no-such-file");
     assertThat(send("--source", "github", "--event", "x", "--body", directory.toString()).err())
-        .contains("is a directory", "--dir");
+        .contains("must name a file");
     assertThat(send("--source", "jira", "--examples").err()).contains("--source github");
     assertThat(send("--source", "github").err()).contains("--body");
-    assertThat(
-            send("--source", "github", "--event", "x", "--body", body.toString(), "--repeat", "0")
-                .err())
-        .contains("--repeat");
     assertThat(
             send("--source", "github", "--event", "x", "--body", body.toString(), "--org", "My Co")
                 .err())

@@ -10,26 +10,17 @@ import org.junit.jupiter.api.Test;
 
 class DemoReportTest {
 
-  private static final List<String> ONE = List.of("acme:github:1");
-  private static final HistoryCheck GOOD = check(List.of(), List.of());
-  private static final HistoryCheck LOST = check(ONE, List.of());
-
-  private static HistoryCheck check(List<String> lost, List<String> doubled) {
-    return new HistoryCheck(lost, List.of(), doubled, 100, 10);
-  }
-
-  private static DemoReport report(
-      HistoryCheck check, boolean inCheckpoint, boolean settled, long auditLost) {
-    ObjectNode json = JsonNodeFactory.instance.objectNode();
-    check.into(json);
+  /** Returns a report in which the audit found as many lost events as the sender did. */
+  private static DemoReport report(long lost, boolean inCheckpoint, boolean settled) {
+    ObjectNode json = JsonNodeFactory.instance.objectNode().put("lost", lost);
     json.put("checkpoint_in_progress_at_kill", inCheckpoint);
-    json.putObject("audit").put("lost", auditLost);
-    return new DemoReport(json, check, settled, auditLost == 0, true);
+    json.putObject("audit").put("settled", settled).put("accepted", 100).put("lost", lost);
+    return new DemoReport(json, lost == 0 ? List.of() : List.of("lost"));
   }
 
   @Test
   void aPassedDemoIsReported() {
-    DemoReport good = report(GOOD, true, true, 0);
+    DemoReport good = report(0, true, true);
 
     assertThat(good.exitCode()).isEqualTo(ExitCode.OK);
     assertThat(good.verdict()).startsWith("demo passed: ");
@@ -37,24 +28,29 @@ class DemoReportTest {
 
   @Test
   void aFailedCheckIsReportedWithItsCount() {
-    DemoReport wrong = report(LOST, false, true, 3);
+    DemoReport wrong = report(3, false, true);
 
     assertThat(wrong.exitCode()).isEqualTo(ExitCode.CHECK_FAILED);
     assertThat(wrong.verdict())
         .isEqualTo(
-            "demo failed: lost is 1, checkpoint_in_progress_at_kill is false, audit.lost is 3");
+            "demo failed: lost is 3, checkpoint_in_progress_at_kill is false, audit.lost is 3");
   }
 
   /** A job that was down while the audit waited has lost nothing. */
   @Test
   void beforeTheAuditSettlesOnlyASurplusRowFails() {
-    assertThat(report(LOST, true, false, 1).exitCode()).isEqualTo(ExitCode.ERROR);
-    assertThat(report(LOST, true, false, 1).verdict()).startsWith("demo inconclusive");
-    assertThat(report(check(ONE, ONE), true, false, 1).exitCode()).isEqualTo(ExitCode.CHECK_FAILED);
+    assertThat(report(1, true, false).exitCode()).isEqualTo(ExitCode.ERROR);
+    assertThat(report(1, true, false).verdict()).startsWith("demo inconclusive");
+    DemoReport duplicated = report(1, true, false);
+    duplicated.json().withObject("audit").put("duplicates", 1);
+    assertThat(duplicated.verdict()).isEqualTo("demo failed: audit.duplicates is 1");
+    DemoReport unexpected = report(1, true, false);
+    unexpected.json().put("invented", 2);
+    assertThat(unexpected.verdict()).isEqualTo("demo failed: invented is 2");
   }
 
   @Test
   void failsIfTheKillMissedACheckpoint() {
-    assertThat(report(GOOD, false, true, 0).exitCode()).isEqualTo(ExitCode.CHECK_FAILED);
+    assertThat(report(0, false, true).exitCode()).isEqualTo(ExitCode.CHECK_FAILED);
   }
 }

@@ -9,7 +9,7 @@ import dev.hookline.simulator.traffic.DeliverySpec;
 import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
 import dev.hookline.simulator.traffic.SenderHistory;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class HistoryCheckTest {
@@ -31,35 +31,28 @@ class HistoryCheckTest {
         Expectation.ROW);
   }
 
-  private static HistoryCheck check(Map<String, Long> rows) {
-    return HistoryCheck.compare(HISTORY, rows, 0, 0);
+  private static HistoryCheck check(Set<String> rows) {
+    return HistoryCheck.compare(HISTORY, rows);
   }
 
   @Test
   void everyAcknowledgedDeliveryOnceIsGoodAndAnUnknownOneMayBeARowOrNot() {
-    for (Map<String, Long> rows : List.of(Map.of(ROW, 1L), Map.of(ROW, 1L, UNKNOWN, 1L))) {
+    for (Set<String> rows : List.of(Set.of(ROW), Set.of(ROW, UNKNOWN))) {
       assertThat(check(rows).lost()).isEmpty();
-      assertThat(check(rows).hasTooMany()).isFalse();
+      assertThat(check(rows).unexpected()).isEmpty();
     }
   }
 
   @Test
   void anAcknowledgedDeliveryWithoutARowIsLost() {
-    assertThat(check(Map.of()).lost()).containsExactly(ROW);
-    assertThat(check(Map.of()).hasTooMany()).isFalse();
+    assertThat(check(Set.of()).lost()).containsExactly(ROW);
+    assertThat(check(Set.of()).unexpected()).isEmpty();
   }
 
   @Test
-  void aRowThatNobodySentOrThatWasRefusedIsInvented() {
-    HistoryCheck check = check(Map.of(ROW, 1L, REFUSED, 1L, "acme:github:x", 1L));
+  void aRowThatNobodySentOrThatWasRefusedIsUnexpected() {
+    HistoryCheck check = check(Set.of(ROW, REFUSED, "acme:github:x"));
 
-    assertThat(check.invented()).containsExactlyInAnyOrder(REFUSED, "acme:github:x");
-    assertThat(check.hasTooMany()).isTrue();
-  }
-
-  @Test
-  void aDeliveryWithTwoRowsIsDoubled() {
-    assertThat(check(Map.of(ROW, 2L)).doubled()).containsExactly(ROW);
-    assertThat(check(Map.of(ROW, 2L)).hasTooMany()).isTrue();
+    assertThat(check.unexpected()).containsExactlyInAnyOrder(REFUSED, "acme:github:x");
   }
 }

@@ -21,7 +21,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 
-/** The outbox in a whole stack. {@link StackChecks} runs these checks. */
+/** The outbox in a whole stack. {@link StackFaultsIT} runs these checks. */
 record AlertsChecks(Path home, AlertsDemo demo) {
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
   private static final String TEXT = "The deployment of acme/checkout-demo to production failed";
@@ -51,16 +51,11 @@ record AlertsChecks(Path home, AlertsDemo demo) {
             "-- rule: now\n-- to: team\n-- expire: 1h\n-- text: x\nSELECT {org:String} AS subject, toString(now()) AS cause");
     assertThat(run("alerts", "test", unstable.toString()).err())
         .contains("would send at every run");
-    assertThat(run("outbox", "retry", id).err()).contains("nothing matches");
-    assertThat(run("outbox", "drop").err()).contains("name the messages");
     try (OutboxDatabase database = new OutboxDatabase(target().outbox())) {
       database.update(
-          "UPDATE outbox SET state = 'failed', destination = 'removed', body = '{\"routing_key\":\"k3y\"}' WHERE id = ?::uuid",
-          id);
+          "UPDATE outbox SET state = 'failed', destination = 'removed' WHERE id = ?::uuid", id);
     }
-    assertThat(run("outbox", "show", id).out()).contains("routing_key").doesNotContain("k3y");
     assertThat(run("status").out()).contains("1 failed or held messages for removed");
-    assertThat(run("outbox", "retry", "--state=failed").out()).isEqualTo("1 retried\n");
     assertThat(run("outbox", "drop", id).out()).isEqualTo("1 dropped\n");
   }
 

@@ -30,7 +30,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * {@code import} and {@code reconcile} against the whole stack. {@link DemoIT} runs these tests.
+ * {@code import} and {@code reconcile} against the whole stack. {@link StackFaultsIT} runs these
+ * tests.
  */
 abstract class CompletenessChecks {
   private static final Duration TIMEOUT = Duration.ofMinutes(5);

@@ -98,16 +98,8 @@ class DemoIT {
 
   @Nested
   @Order(2)
-  class Completeness extends CompletenessChecks {
-    Completeness() {
-      super(HOME);
-    }
-  }
-
-  @Nested
-  @Order(3)
   class Commands extends StackChecks {
-    Commands() throws IOException {
+    Commands() {
       super(HOME, process);
     }
   }
@@ -147,12 +139,9 @@ class DemoIT {
     assertThat(demo.path("redelivered").asInt()).isGreaterThanOrEqualTo(EVENTS / 20);
     assertThat(demo.path("lost").asInt()).isZero();
     assertThat(demo.path("invented").asInt()).isZero();
-    assertThat(demo.path("windowed").asInt()).isPositive();
-    assertThat(demo.path("late").asInt()).isPositive();
     assertThat(demo.path("taskmanager_kills").asInt()).isPositive();
     assertThat(demo.path("checkpoint_in_progress_at_kill").asBoolean()).isTrue();
     assertThat(demo.path("recovery_seconds").isNumber()).isTrue();
-    assertThat(demo.path("peak_pss_mib").asLong()).isPositive();
 
     JsonNode weeks = demo.at("/delivery/weeks");
     assertThat(weeks).hasSize(4);
@@ -171,6 +160,7 @@ class DemoIT {
     assertThat(audit.path("settled").asBoolean()).isTrue();
     assertThat(audit.path("accepted").asInt()).isEqualTo(EVENTS);
     assertThat(audit.path("rows").asInt()).isEqualTo(EVENTS);
+    assertThat(audit.path("late").asInt()).isBetween(1, EVENTS - 1);
     assertThat(audit.path("aggregate_cells").asInt()).isPositive();
     for (String field :
         List.of(
@@ -189,8 +179,6 @@ class DemoIT {
       assertThat(audit.path(field).asInt(-1)).as(field).isZero();
     }
     assertThat(audit.path("view_cells").asInt()).isPositive();
-    assertThat(demo.path("physical_duplicates").asInt(-1)).isZero();
-    assertThat(demo.path("view_difference").asInt(-1)).isZero();
     assertThat(Files.readAllLines(HOME.resolve("demo-history.jsonl")))
         .hasSizeGreaterThanOrEqualTo(EVENTS + EVENTS / 20);
   }

@@ -30,7 +30,7 @@ class TrafficTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(4);
 
   /** For tests that count attempts: a late response would add one. */
-  private static final Duration MAX_INITIAL_FAILURES = Duration.ofMinutes(2);
+  private static final Duration RESPONSE_TIMEOUT = Duration.ofMinutes(2);
 
   private static final int AT_ONCE = 16;
 
@@ -71,7 +71,7 @@ class TrafficTest {
 
   private Traffic traffic(int deliveries, double perSecond, Repeat repeat, URI... gateways) {
     return new Traffic(
-        new Sender(List.of(gateways), log, MAX_INITIAL_FAILURES),
+        new Sender(List.of(gateways), log, RESPONSE_TIMEOUT),
         () -> next(Start.NOW, repeat),
         deliveries,
         perSecond,
@@ -135,7 +135,7 @@ class TrafficTest {
     try (FakeGateway gateway = new FakeGateway(request -> 202);
         Traffic traffic =
             new Traffic(
-                new Sender(List.of(gateway.uri()), log, MAX_INITIAL_FAILURES),
+                new Sender(List.of(gateway.uri()), log, RESPONSE_TIMEOUT),
                 () -> next(made.get() % 2 == 0 ? Start.AT_END : Start.NOW, Repeat.AT_END),
                 60,
                 0,

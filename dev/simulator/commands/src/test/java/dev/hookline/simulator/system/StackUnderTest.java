@@ -1,0 +1,109 @@
+package dev.hookline.simulator.system;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.cli.CommandRun;
+import dev.hookline.clients.ExitCode;
+import dev.hookline.standalone.supervisor.Home;
+import dev.hookline.standalone.supervisor.StackState;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/** Runs commands of the packaged distribution against the local stack of a home. */
+record StackUnderTest(Path home, Map<String, String> environment) {
+
+  static final Duration TIMEOUT = Duration.ofMinutes(5);
+
+  /**
+   * A command that a slow machine leaves inconclusive is run again. All commands are idempotent.
+   */
+  private static final int MAX_RUNS = 3;
+
+  private static final List<String> PARTS =
+      List.of("gateway", "admin", "kafka", "flink", "clickhouse", "worker");
+
+  void awaitAllUp() {
+    await("all parts to be up")
+        .atMost(TIMEOUT)
+        .pollInterval(Duration.ofSeconds(1))
+        .pollDelay(Duration.ZERO)
+        .untilAsserted(this::assertAllUp);
+  }
+
+  private void assertAllUp() throws IOException {
+    JsonNode status = succeed("status", "--json");
+    assertThat(status.path("parts").findValuesAsText("name")).isEqualTo(PARTS);
+    assertThat(status.path("parts").findValuesAsText("state")).containsOnly("up");
+    assertThat(status.path("processes").findValuesAsText("name"))
+        .contains(
+            "gateway",
+            "console",
+            "worker",
+            "redis",
+            "flink-jobmanager",
+            "flink-tm-1",
+            "flink-tm-2");
+    assertThat(status.path("processes").findValuesAsText("state")).containsOnly("up");
+    assertThat(status.path("job_state").asText()).isEqualTo("RUNNING");
+  }
+
+  void awaitQuery(String sql, String expected) {
+    await(sql).atMost(TIMEOUT).untilAsserted(() -> assertThat(query(sql)).isEqualTo(expected));
+  }
+
+  String query(String sql) {
+    CommandRun run = run("query", sql, "--format", "TSV");
+    assertThat(run.exitCode()).as(run.err()).isZero();
+    return run.out().strip();
+  }
+
+  void kill(String name) {
+    ProcessHandle process = process(name);
+    process.destroyForcibly();
+    await(name + " to have another process")
+        .atMost(TIMEOUT)
+        .ignoreExceptions() // until the state file has it
+        .until(() -> process(name).pid() != process.pid());
+  }
+
+  ProcessHandle process(String name) {
+    return state().processes().stream()
+        .filter(process -> process.name().equals(name))
+        .flatMap(process -> ProcessHandle.of(process.pid()).stream())
+        .findFirst()
+        .orElseThrow();
+  }
+
+  StackState state() {
+    return new Home(home).state().orElseThrow();
+  }
+
+  List<ProcessHandle> processes() {
+    List<ProcessHandle> processes = new ArrayList<>();
+    processes.add(ProcessHandle.of(state().supervisor().pid()).orElseThrow());
+    state().processes().forEach(p -> processes.add(ProcessHandle.of(p.pid()).orElseThrow()));
+    assertThat(processes).hasSizeGreaterThanOrEqualTo(8).allMatch(ProcessHandle::isAlive);
+    return processes;
+  }
+
+  /** Runs a command that must succeed, and returns its JSON. */
+  JsonNode succeed(String... arguments) throws IOException {
+    CommandRun run = run(arguments);
+    for (int runs = 1; runs < MAX_RUNS && run.exitCode() == ExitCode.ERROR; runs++) {
+      run = run(arguments);
+    }
+    assertThat(run.exitCode()).as("%s: %s", List.of(arguments), run.err()).isZero();
+    return run.json();
+  }
+
+  CommandRun run(String... arguments) {
+    return CommandRun.run(
+        home, Path.of(System.getProperty("hookline.dist")), environment, arguments);
+  }
+}
