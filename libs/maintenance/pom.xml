@@ -12,6 +12,7 @@
   <description>Backs up, recovers, rebuilds and erases the data in ClickHouse.</description>
 
   <properties>
+    <it.forks>1</it.forks>
     <test.reruns>0</test.reruns>
   </properties>
 

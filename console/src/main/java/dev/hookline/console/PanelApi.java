@@ -143,7 +143,7 @@ final class PanelApi {
         .orElseThrow(
             () ->
                 new NotFoundResponse(
-                    "There is no such event, or its payload has expired or is over 1 MiB."));
+                    "There is no such event, or its payload has expired, was erased or is over 1 MiB."));
   }
 
   private static <T> T named(Map<String, String> parameters, Map<String, T> known) {

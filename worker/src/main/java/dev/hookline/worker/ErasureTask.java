@@ -3,14 +3,17 @@ package dev.hookline.worker;
 import dev.hookline.maintenance.erasure.Erasures;
 import java.time.Duration;
 
-/** Repeats all erasures on new rows, because the job knows nothing of them. */
+/** Repeats all erasures on new rows, because the job does not apply erasures. */
 record ErasureTask(Erasures erasures) implements Task {
 
-  /** Not shorter, because a changed object makes the fact store compare all scopes. */
+  /**
+   * A shorter interval would be costly, because a changed object makes the fact store compare all
+   * scopes.
+   */
   static final Duration INTERVAL = Duration.ofMinutes(1);
 
   @Override
-  public void runOnce() throws InterruptedException {
+  public void runOnce() {
     erasures.sweepNew(step -> {});
   }
 

@@ -9,6 +9,7 @@ import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.maintenance.erasure.Erasures;
 import dev.hookline.maintenance.erasure.PersonSearch;
+import dev.hookline.maintenance.erasure.Remainders;
 import dev.hookline.maintenance.erasure.Term;
 import java.io.Console;
 import java.util.ArrayList;
@@ -27,7 +28,7 @@ import picocli.CommandLine.Parameters;
     description = "Replace a person's logins, names and e-mail addresses by placeholders.",
     footer = {
       "",
-      "It first shows what it would replace. The person's work stays in the teams' numbers."
+      "It first shows what it would replace, and what would remain. The person's work stays in the teams' numbers."
           + " An erasure cannot be undone. See docs/operate/personal-data.md.",
       "Exit code 0: erased; 1: not confirmed, nothing has changed; 2: incomplete, run it again."
     },
@@ -53,10 +54,20 @@ public final class EraseCommand implements Callable<Integer> {
       description = "This login is also an ordinary word: replace it only where it names a person.")
   private List<String> words = new ArrayList<>();
 
+  @Option(
+      names = "--everywhere",
+      paramLabel = "LOGIN",
+      description =
+          "Replace this login wherever it stands, even if it looks like an ordinary word.")
+  private List<String> everywhere = new ArrayList<>();
+
   @Option(names = "--yes", description = "Do not ask.")
   private boolean yes;
 
-  @Option(names = "--json", description = "Print one JSON object: strings, erased, rows{}.")
+  @Option(
+      names = "--json",
+      description =
+          "Print one JSON object: strings, accounts, remainders, remainders_truncated, rows{}, erased.")
   private boolean json;
 
   EraseCommand(CliContext context) {
@@ -68,39 +79,68 @@ public final class EraseCommand implements Callable<Integer> {
     Terminal terminal = context.terminal(json);
     Installation installation = installationOption.load(context);
     try (Erasures erasures = installation.erasures()) {
-      List<Term> terms;
-      Map<String, Long> rows;
+      PersonSearch.Result person;
+      Erasures.Preview preview;
       try (Progress progress = terminal.progress("search")) {
-        terms =
-            PersonSearch.find(installation.requireWriter(), given, words, !only, progress::setStep);
-        rows = erasures.preview(terms, progress::setStep);
+        PersonSearch.Request request = new PersonSearch.Request(given, words, everywhere, !only);
+        person = PersonSearch.find(installation.requireWriter(), request, progress::setStep);
+        preview = erasures.preview(person.terms(), progress::setStep);
       }
-      terminal.print("These strings get a placeholder, in all organisations:");
-      terms.forEach(term -> terminal.print(describe(term)));
-      terminal.print(rows.isEmpty() ? "No row has them now." : "Rows: " + describe(rows));
-      boolean confirmed = yes || confirm();
-      if (confirmed) {
-        erasures.add(terms);
-        try (Progress progress = terminal.progress("erase")) {
-          rows = erasures.sweep(progress::setStep);
-        }
-        terminal.print("erased" + (rows.isEmpty() ? "" : " in " + describe(rows)));
-        terminal.print(
-            "Kafka keeps its records until they expire, and older backups until you delete them."
-                + " Back up "
-                + installation.erasure().directory().orElseThrow()
-                + " apart from ClickHouse.");
-        FactsWait.run(installation, terminal);
-      } else {
+      printPreview(terminal, person, preview);
+      if (!yes && !confirm()) {
         terminal.print("nothing is erased; to erase, add --yes");
+        terminal.result(toJson(person, preview, preview.rows()).put("erased", false));
+        return ExitCode.CHECK_FAILED;
       }
-      ObjectNode result = JsonNodeFactory.instance.objectNode();
-      terms.stream().map(Term::text).forEach(result.putArray("strings")::add);
-      ObjectNode counts = result.put("erased", confirmed).putObject("rows");
-      rows.forEach((table, count) -> counts.put(table, count));
-      terminal.result(result);
-      return confirmed ? ExitCode.OK : ExitCode.CHECK_FAILED;
+      erasures.add(person.terms());
+      Map<String, Long> rows;
+      try (Progress progress = terminal.progress("erase")) {
+        rows = erasures.sweep(progress::setStep);
+      }
+      terminal.print("erased" + (rows.isEmpty() ? "" : " in " + describe(rows)));
+      terminal.print(
+          "Kafka keeps its records until they expire, and older backups until you delete them. Back up %s apart from ClickHouse."
+              .formatted(installation.erasure().directory().orElseThrow()));
+      FactsWait.run(installation, terminal);
+      terminal.result(toJson(person, preview, rows).put("erased", true));
+      return ExitCode.OK;
     }
+  }
+
+  private static void printPreview(
+      Terminal terminal, PersonSearch.Result person, Erasures.Preview preview) {
+    terminal.print("These strings get a placeholder, in all organisations and providers:");
+    person.terms().forEach(term -> terminal.print(describe(term)));
+    if (!person.accounts().isEmpty()) {
+      terminal.print("These accounts lose their login. Check that all belong to the person:");
+      person.accounts().forEach(account -> terminal.print("  " + account));
+    }
+    terminal.print(
+        preview.rows().isEmpty() ? "No row has them now." : "Rows: " + describe(preview.rows()));
+    terminal.print(
+        "Payloads that identify the person are removed. Their events and metrics stay, but 'hookline rebuild' skips these events.");
+    Remainders remainders = preview.remainders();
+    if (!remainders.examples().isEmpty()) {
+      terminal.print("These strings will still contain the name, or a part of it:");
+      remainders.examples().forEach(example -> terminal.print("  " + example));
+      if (remainders.isTruncated()) {
+        terminal.print("  and more");
+      }
+      terminal.print(
+          "To erase such a string, add it to the command. For an ordinary word, use --everywhere.");
+    }
+  }
+
+  private static ObjectNode toJson(
+      PersonSearch.Result person, Erasures.Preview preview, Map<String, Long> rows) {
+    ObjectNode result = JsonNodeFactory.instance.objectNode();
+    person.terms().stream().map(Term::text).forEach(result.putArray("strings")::add);
+    person.accounts().forEach(result.putArray("accounts")::add);
+    preview.remainders().examples().forEach(result.putArray("remainders")::add);
+    result.put("remainders_truncated", preview.remainders().isTruncated());
+    ObjectNode counts = result.putObject("rows");
+    rows.forEach((table, count) -> counts.put(table, count));
+    return result;
   }
 
   @SuppressWarnings("SystemConsoleNull") // Java 17 has no Console.isTerminal()
@@ -113,7 +153,9 @@ public final class EraseCommand implements Callable<Integer> {
   private static String describe(Term term) {
     return "  %s (%s)%s"
         .formatted(
-            term.text(), term.origin(), term.isWord() ? ", only where it names a person" : "");
+            term.text(),
+            term.origin(),
+            term.isWord() ? ", an ordinary word: only where it names a person" : "");
   }
 
   private static String describe(Map<String, Long> rows) {

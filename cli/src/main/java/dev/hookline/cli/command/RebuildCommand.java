@@ -77,7 +77,8 @@ public final class RebuildCommand implements Callable<Integer> {
             result.corrected()));
     if (result.withoutPayload() > 0) {
       terminal.print(
-          result.withoutPayload() + " events have no stored payload; their objects are kept");
+          result.withoutPayload()
+              + " events have no stored payload (too large, expired or erased); their objects are kept");
     }
     if (result.unreadable() > 0) {
       terminal.print(

@@ -53,7 +53,9 @@ public final class RecoverCommand implements Callable<Integer> {
       description = "First restore this backup, or 'latest'. See 'hookline backup list'.")
   private @Nullable String backupName;
 
-  @Option(names = "--yes", description = "Do not ask. Only a terminal is asked.")
+  @Option(
+      names = "--yes",
+      description = "Do not prompt. Without a terminal, the command never prompts.")
   private boolean yes;
 
   @Option(
@@ -90,7 +92,9 @@ public final class RecoverCommand implements Callable<Integer> {
       Runnable restore =
           () ->
               backup
-                  .map(one -> installation.backups().restore(one, progress::setStep))
+                  .map(
+                      restoredBackup ->
+                          installation.backups().restore(restoredBackup, progress::setStep))
                   .ifPresent(restored -> report(terminal, restored));
       result =
           new Recovery(
@@ -117,7 +121,9 @@ public final class RecoverCommand implements Callable<Integer> {
   private void confirm(Terminal terminal, Optional<Backup> backup) {
     terminal.print(
         "This stops the job, "
-            + backup.map(one -> "restores the backup " + one.name() + ", ").orElse("")
+            + backup
+                .map(restoredBackup -> "restores the backup " + restoredBackup.name() + ", ")
+                .orElse("")
             + "discards the job's state, and reads Kafka again. Numbers are incomplete meanwhile.");
     Console console = System.console();
     if (!yes && console != null && !"y".equalsIgnoreCase(console.readLine("Continue? [y/N] "))) {
@@ -168,7 +174,9 @@ public final class RecoverCommand implements Callable<Integer> {
     terminal.print(
         "Kafka cannot bring back changes of the catalog, decisions about rejects, or the results of"
             + " reconcile and audits. If ClickHouse lost data, repeat those since "
-            + backup.map(one -> one.time().toString()).orElse("the time of its copy")
+            + backup
+                .map(restoredBackup -> restoredBackup.time().toString())
+                .orElse("the time of its copy")
             + ".");
     ObjectNode object = JsonNodeFactory.instance.objectNode();
     object.put("backup", backup.map(Backup::name).orElse(null));

@@ -99,7 +99,7 @@ public final class RejectsCommand {
         body.orElse(
             reject.payloadExpired()
                 ? "no body: the worker's payloadRetention has deleted it"
-                : "no body: the table keeps up to 1 MiB, and Kafka does not have it");
+                : "no body: it was erased or is over 1 MiB, and Kafka does not have it");
     if (!options.json) {
       terminal.print("");
       text.substring(0, Math.min(text.length(), MAX_BODY_CHARACTERS))

@@ -7,12 +7,10 @@ import dev.hookline.cli.CommandRun;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.provider.EventLoader;
-import dev.hookline.schema.MigrationSettings;
-import dev.hookline.schema.Migrator;
+import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.testsupport.junit.ServersExtension;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -27,8 +25,6 @@ class EraseCommandIT {
   @RegisterExtension
   static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
-  private static final String DATABASE = "erase_command";
-
   @TempDir private Path home;
 
   @Test
@@ -36,7 +32,8 @@ class EraseCommandIT {
     ClickHouseClient writer = install();
     byte[] push =
         """
-        {"sender": {"id": 7, "login": "ada"}, "pusher": {"name": "ada", "email": "al@example.com"}}"""
+        {"ref": "refs/heads/ada_wip", "after": "ab12ab12ab12ab12ab12ab12ab12ab12ab12ab12", "repository": {"id": 1},
+         "sender": {"id": 7, "login": "ada"}, "pusher": {"name": "ada", "email": "al@example.com"}}"""
             .getBytes(UTF_8);
     new EventLoader()
         .add(
@@ -52,12 +49,15 @@ class EraseCommandIT {
     CommandRun preview = run("erase", "ada");
     assertThat(preview.exitCode()).as(preview.err()).isOne();
     assertThat(preview.out())
-        .contains("ada lovelace (catalog)", "al@example.com (payloads)", "normalized_events 1");
+        .contains("ada lovelace (catalog)", "al@example.com (payloads)", "normalized_events 1")
+        .contains("github:7 in acme", "'hookline rebuild' skips these events")
+        .containsSubsequence("will still contain the name", "ada_wip");
     assertThat(writer.text("SELECT login FROM accounts", "TSV")).isEqualTo("ada\n");
 
     CommandRun erased = run("erase", "ada", "--yes", "--json");
     assertThat(erased.exitCode()).as(erased.err()).isZero();
     assertThat(erased.json().at("/rows/catalogs").asInt()).isOne();
+    assertThat(erased.json().at("/remainders/0").asText()).isEqualTo("ada_wip");
     assertThat(home.resolve("erasures/erasures.tsv")).exists();
 
     CommandRun again = run("catalog", "apply", catalog.toString());
@@ -65,20 +65,11 @@ class EraseCommandIT {
     assertThat(again.out()).contains("nothing to change");
     assertThat(writer.text("SELECT login, person FROM v_accounts", "TSV"))
         .matches("erased-\\w+\terased-\\w+\n");
-    writer.text("DROP DATABASE " + DATABASE, "TSV");
   }
 
   private ClickHouseClient install() throws Exception {
     EmbeddedClickHouse server = STACK.clickHouse();
-    URI url = URI.create(server.httpUrl());
-    new Migrator(
-            MigrationSettings.of(
-                    url,
-                    EmbeddedClickHouse.WRITER,
-                    server.writerPassword(),
-                    server.analystPassword())
-                .withDatabase(DATABASE))
-        .migrate();
+    MigratedDatabase database = MigratedDatabase.empty(server);
     Files.writeString(
         home.resolve("installation.yaml"),
         """
@@ -89,8 +80,12 @@ class EraseCommandIT {
         clickhouse: {url: "%s", database: %s, analystPassword: %s, writerPassword: %s}
         erasure: {directory: erasures}
         """
-            .formatted(url, DATABASE, server.analystPassword(), server.writerPassword()));
-    return new ClickHouseClient(url, EmbeddedClickHouse.WRITER, server.writerPassword(), DATABASE);
+            .formatted(
+                database.url(),
+                database.name(),
+                server.analystPassword(),
+                server.writerPassword()));
+    return database.writer();
   }
 
   private CommandRun run(String... arguments) {

@@ -9,7 +9,7 @@ import java.util.Locale;
  * A complete backup.
  *
  * @param name its time in UTC, such as {@code 20260301T020000.123Z}
- * @param base the name of the full backup that it builds on; its own name if it is a full one
+ * @param base the name of the full backup that it builds on; a full backup has its own name
  */
 public record Backup(String name, String base) {
 
@@ -22,7 +22,7 @@ public record Backup(String name, String base) {
     return NAME.format(time);
   }
 
-  /** Returns its start, by ClickHouse's clock. It has every row that was stored before. */
+  /** Returns the start time, by ClickHouse's clock. The backup has every row stored before it. */
   public Instant time() {
     return NAME.parse(name, Instant::from);
   }

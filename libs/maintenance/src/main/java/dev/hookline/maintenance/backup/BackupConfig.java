@@ -22,7 +22,7 @@ public record BackupConfig(
     @Setting(min = "1min", max = "7d", example = "24h") Optional<Duration> interval,
     @Setting(value = "7d", min = "1min", max = "90d") Duration fullInterval) {
 
-  /** No quote, which would end a literal, no glob, and no credentials in a URL. */
+  /** Matches a folder or a URL without quotes, globs and credentials. */
   private static final String LOCATION = "(/|https?://(?!.*@))[^'\\\\*?{}\\p{Cntrl}]+";
 
   /** Validates the location, and that the settings fit together. */

@@ -1,7 +1,13 @@
 package dev.hookline.maintenance.backup;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.maintenance.table.MergeTreeTable;
+import dev.hookline.maintenance.table.StagingTables;
+import dev.hookline.schema.objects.Literals;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -30,22 +36,19 @@ public final class Backups {
   private static final Pattern MARKER =
       Pattern.compile("/(%1$s)/(%1$s)/\\.(backup|lock)$".formatted(Backup.NAME_PATTERN));
 
-  /** The staging tables of a rebuild or a restore. */
-  private static final String STAGING = "[a-z]+_[0-9a-f]{12}_.*";
-
   private final ClickHouseClient writer;
-  private final Location location;
+  private final BackupLocation location;
   private final Duration fullInterval;
 
   /**
-   * Creates an instance, without a request.
+   * Creates an instance. It does not contact ClickHouse.
    *
    * @param writer a client of {@code hookline_writer}
    * @throws HooklineException if {@code backup.to} is not set
    */
   public Backups(ClickHouseClient writer, BackupConfig config) {
     this.writer = writer;
-    this.location = new Location(writer, config);
+    this.location = new BackupLocation(writer, config);
     this.fullInterval = config.fullInterval();
   }
 
@@ -54,7 +57,7 @@ public final class Backups {
     return location.root();
   }
 
-  /** Returns the backups that are complete and whose base is, the oldest first. */
+  /** Returns the complete backups whose full backup is complete too, the oldest first. */
   public List<Backup> list() {
     Set<Backup> complete = new HashSet<>();
     Set<Backup> locked = new HashSet<>();
@@ -79,7 +82,7 @@ public final class Backups {
     return list().stream().reduce((older, newer) -> newer);
   }
 
-  /** Returns the backup of this name, or the newest for {@link #LATEST}. Fails if there is none. */
+  /** Returns the backup of this name, or the newest for {@link #LATEST}. Fails if it is missing. */
   public Backup find(String name) {
     return list().stream()
         .filter(backup -> name.equals(LATEST) || name.equals(backup.name()))
@@ -92,10 +95,10 @@ public final class Backups {
   }
 
   /**
-   * Backs up all tables, while inserts go on. Fails if another backup is running.
+   * Backs up all tables, while inserts continue. Fails if another backup is running.
    *
    * @param full whether to make a full backup in any case. Otherwise it fails if the database lacks
-   *     the newest backup, because the new one would hide it.
+   *     the newest backup, because the new backup would hide the newest.
    */
   public Backup create(boolean full) {
     String id =
@@ -107,7 +110,7 @@ public final class Backups {
 
   /** Makes a backup, unless one is running or the newest is younger than the interval. */
   public Optional<Backup> createIfDue(Duration interval) {
-    // In this order: a backup that finishes between the two requests is in the list.
+    // The id comes first, so that a backup that finishes between the two requests is in the list.
     Optional<String> id = nextId();
     if (id.isEmpty()) {
       return Optional.empty();
@@ -122,33 +125,32 @@ public final class Backups {
   private Backup create(String id, Optional<Backup> newest) {
     newest.ifPresent(this::requireInDatabase);
     String tables =
-        Table.all(writer).keySet().stream()
-            .filter(name -> !name.matches(STAGING))
-            .map(name -> "TABLE " + Table.quote(name))
+        MergeTreeTable.all(writer).values().stream()
+            .filter(
+                table -> !StagingTables.isStaging(table.name()) && !table.name().startsWith("."))
+            .map(table -> "TABLE " + table.quoted())
             .collect(Collectors.joining(", "));
     if (tables.isEmpty()) {
       throw HooklineException.error(writer.database() + " has no tables; run 'hookline migrate'");
     }
     Instant now = now();
     String name = Backup.nameAt(now);
-    Backup backup =
-        new Backup(
-            name,
-            newest
-                .map(Backup::full)
-                .filter(base -> now.isBefore(base.time().plus(fullInterval)))
-                .map(Backup::name)
-                .orElse(name));
-    location.read(
-        "INSERT INTO %s SETTINGS async_insert = 0 VALUES ('%s')".formatted(STARTED, name));
-    location.copy("BACKUP %s TO %s, id = '%s'".formatted(tables, location.clause(backup), id));
+    String base =
+        newest
+            .map(Backup::full)
+            .filter(full -> now.isBefore(full.time().plus(fullInterval)))
+            .map(Backup::name)
+            .orElse(name);
+    Backup backup = new Backup(name, base);
+    writer.insert(STARTED, "TSV", name.getBytes(UTF_8));
+    location.copy(
+        "BACKUP %s TO %s, id = %s".formatted(tables, location.clause(backup), Literals.of(id)));
     return backup;
   }
 
   private void requireInDatabase(Backup newest) {
-    if (location
-        .read("SELECT 1 FROM %s WHERE name = '%s'".formatted(STARTED, newest.name()))
-        .isEmpty()) {
+    Sql sql = Sql.of("SELECT name FROM started_backups WHERE name = {name:String}");
+    if (writer.text(sql.bind("name", newest.name()), "TSV").isEmpty()) {
       throw HooklineException.error(
           "the database lacks the newest backup, %s: restore it with 'hookline recover --backup latest', or go on without it with 'hookline backup --full'"
               .formatted(newest.name()));
@@ -174,16 +176,17 @@ public final class Backups {
    */
   private Optional<String> nextId() {
     String prefix = "hookline-" + writer.database() + "-";
-    String sql =
-        """
-        SELECT max(toUInt64OrZero(substring(id, %d))) + 1 FROM system.backups
-        WHERE startsWith(id, '%s') HAVING countIf(status = 'CREATING_BACKUP') = 0"""
-            .formatted(prefix.length() + 1, prefix);
-    return location.read(sql).stream().findFirst().map(number -> prefix + number);
+    Sql sql =
+        Sql.of(
+            """
+            SELECT concat({prefix:String}, max(toUInt64OrZero(substring(id, length({prefix:String}) + 1))) + 1)
+            FROM system.backups WHERE startsWith(id, {prefix:String})
+            HAVING countIf(status = 'CREATING_BACKUP') = 0""");
+    return writer.text(sql.bind("prefix", prefix), "TSV").lines().findFirst();
   }
 
   private Instant now() {
-    return Instant.ofEpochMilli(
-        Long.parseLong(location.read("SELECT toUnixTimestamp64Milli(now64(3))").get(0)));
+    String millis = writer.text("SELECT toUnixTimestamp64Milli(now64(3))", "TSV");
+    return Instant.ofEpochMilli(Long.parseLong(millis.strip()));
   }
 }

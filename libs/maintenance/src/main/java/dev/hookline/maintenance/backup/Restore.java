@@ -1,60 +1,68 @@
 package dev.hookline.maintenance.backup;
 
-import static dev.hookline.maintenance.backup.Table.quote;
+import static dev.hookline.maintenance.table.MergeTreeTable.quote;
 
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Replicas;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.maintenance.table.MergeTreeTable;
+import dev.hookline.maintenance.table.StagingTables;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
- * One restore. Each table is restored into a staging table, from which the rows that the live table
- * lacks are copied. The staging tables' names are never used again, so a statement of a restore
- * that was killed cannot fill those of the next one.
+ * One restore. Each table is restored into a staging table. The rows that the live table lacks are
+ * then copied from there.
  */
 final class Restore {
 
+  private static final String COMMAND = "restore";
   private static final String MIGRATIONS = "schema_migrations";
-  private static final String ANY_PREFIX = "restore_[0-9a-f]{12}_";
-
-  /** By default a server refuses to drop over 50 GB. */
-  private static final String ANY_SIZE = "SETTINGS max_table_size_to_drop = 0";
+  private static final Pattern VERSION_COLUMN = Pattern.compile("ReplacingMergeTree\\((\\w+)");
 
   /** Small blocks bound the memory, because a row may have a payload of 1 MiB. */
   private static final String INSERT_SETTINGS =
-      "SETTINGS max_threads = 1, max_block_size = 1024, min_insert_block_size_bytes = 67108864,"
-          + " async_insert = 0, insert_deduplicate = 0";
+      """
+      SETTINGS max_threads = 1, max_block_size = 1024, min_insert_block_size_bytes = 67108864,
+          async_insert = 0, insert_deduplicate = 0""";
+
+  private record Source(String database, String table, boolean hasRows) {}
 
   private final ClickHouseClient writer;
-  private final Location location;
+  private final BackupLocation location;
   private final Backup backup;
-  private final String prefix = "restore_" + UUID.randomUUID().toString().substring(24) + "_";
-  private final String staged = prefix + "staged";
-  private final String missing = prefix + "missing";
+  private final StagingTables staging;
+  private final String staged;
+  private final String missing;
 
-  Restore(ClickHouseClient writer, Location location, Backup backup) {
-    this.writer = writer.withTimeout(Location.COPY_TIMEOUT);
+  Restore(ClickHouseClient writer, BackupLocation location, Backup backup) {
+    this.writer = writer.withTimeout(BackupLocation.COPY_TIMEOUT);
     this.location = location;
     this.backup = backup;
+    this.staging = StagingTables.ofNewRun(this.writer, COMMAND);
+    this.staged = staging.name("staged");
+    this.missing = staging.name("missing");
   }
 
   RestoreResult run(Consumer<String> progress) {
-    drop(ANY_PREFIX);
-    Map<String, Table> live = Table.all(writer);
+    StagingTables.dropAllRuns(writer, COMMAND);
+    Map<String, MergeTreeTable> live = MergeTreeTable.all(writer);
     long added = 0;
     List<String> skipped = new ArrayList<>();
     for (Source source : sources()) {
       progress.accept("restoring " + source.table());
-      Table target = live.get(source.table());
-      if (target != null && !target.replacesDuplicates() && count(target.name()) > 0) {
+      MergeTreeTable target = live.get(source.table());
+      if (target != null && !source.hasRows()) {
+        continue;
+      } else if (target != null && !target.replacesDuplicates() && count(target.name()) > 0) {
         skipped.add(target.name());
         continue;
       }
@@ -67,7 +75,7 @@ final class Restore {
                   staged,
                   location.clause(backup)));
       if (source.table().equals(MIGRATIONS)) {
-        // It is not copied: the live log describes the live tables.
+        // The migrations are not copied, because the live list describes the live tables.
         if (target != null) {
           requireNoNewerSchema();
         }
@@ -77,29 +85,29 @@ final class Restore {
       } else {
         added += addMissingRows(target);
       }
-      drop(prefix);
+      staging.dropAll();
     }
     return new RestoreResult(backup, added, List.copyOf(skipped));
   }
 
-  private record Source(String database, String table) {}
-
-  /** Reads the tables from the backup's index. The last one marks the restore as complete. */
+  /** Lists the backup's tables. The migrations come first. The last table completes the restore. */
   private List<Source> sources() {
     String sql =
         """
-        SELECT arrayJoin(extractAll(raw_blob, '<name>metadata/([^/<]+/[^/<]+)[.]sql</name>')) AS path
-        FROM %s ORDER BY NOT endsWith(path, '/%s'), endsWith(path, '/%s'), path"""
-            .formatted(
-                location.files(backup.path() + "/.backup", "RawBLOB"), MIGRATIONS, Backups.STARTED);
+        SELECT arrayJoin(extractAll(raw_blob, '<name>metadata/([^/<]+/[^/<]+)[.]sql</name>')) AS path,
+            position(raw_blob, concat('<name>data/', path, '/')) > 0 AS has_rows
+        FROM %s ORDER BY NOT endsWith(path, '/schema_migrations'), endsWith(path, '/started_backups'), path"""
+            .formatted(location.files(backup.path() + "/.backup", "RawBLOB"));
     List<Source> sources =
         location.read(sql).stream()
-            .map(path -> path.split("/", 2))
-            .map(names -> new Source(unescape(names[0]), unescape(names[1])))
+            .map(line -> line.split("[/\t]", 3))
+            .map(
+                fields ->
+                    new Source(unescape(fields[0]), unescape(fields[1]), fields[2].equals("1")))
             .toList();
     if (sources.isEmpty()) {
       throw HooklineException.error(
-          "the backup " + backup.name() + " is damaged: it lists no table; choose another one");
+          "the backup " + backup.name() + " is damaged: it lists no table; choose another backup");
     }
     return sources;
   }
@@ -111,10 +119,10 @@ final class Restore {
   private void requireNoNewerSchema() {
     List<String> unknown =
         execute(
-            "SELECT DISTINCT name FROM %s WHERE version NOT IN (SELECT version FROM %s)"
-                .formatted(staged, MIGRATIONS));
+            "SELECT DISTINCT name FROM %s WHERE version NOT IN (SELECT version FROM schema_migrations)"
+                .formatted(staged));
     if (!unknown.isEmpty()) {
-      drop(prefix);
+      staging.dropAll();
       throw HooklineException.error(
           "the backup %s has migrations that the database lacks: %s; run 'hookline migrate' of the release that made it"
               .formatted(backup.name(), String.join(", ", unknown)));
@@ -125,44 +133,54 @@ final class Restore {
    * Copies one partition at a time. Columns that the backup lacks get their defaults. A row of the
    * same key and version stays as it is in the live table, where it may have been erased.
    */
-  private long addMissingRows(Table target) {
-    Table source = Objects.requireNonNull(Table.all(writer).get(staged), "the staging table");
+  private long addMissingRows(MergeTreeTable target) {
+    MergeTreeTable source = Objects.requireNonNull(MergeTreeTable.all(writer).get(staged));
     String columns =
-        target.columns().stream()
-            .filter(source.columns()::contains)
-            .map(Table::quote)
-            .collect(Collectors.joining(", "));
-    String name = quote(target.name());
+        quote(target.columns().stream().filter(column -> source.hasColumn(column.name())).toList());
+    String statement =
+        target.replacesDuplicates()
+            ? """
+            INSERT INTO %1$s (%2$s) SELECT %2$s FROM %3$s FINAL WHERE _partition_id = {partition:String}
+                AND %6$s NOT IN (SELECT %6$s FROM %5$s WHERE _partition_id = {partition:String}) %4$s"""
+            : "INSERT INTO %1$s (%2$s) SELECT %2$s FROM %3$s WHERE _partition_id = {partition:String} %4$s";
+    Sql copy =
+        Sql.of(
+            statement.formatted(
+                missing, columns, staged, INSERT_SETTINGS, target.quoted(), keyAndVersion(target)));
     long added = 0;
     Replicas.createLocalTable(writer, missing, target.name());
     for (String partition : partitions(staged)) {
-      String inPartition = "_partition_id = '" + partition + "'";
-      String rows = "SELECT %s FROM %s".formatted(columns, staged);
-      rows +=
-          target.replacesDuplicates()
-              ? " FINAL WHERE %1$s AND %2$s NOT IN (SELECT %2$s FROM %3$s WHERE %1$s)"
-                  .formatted(inPartition, target.identity(), name)
-              : " WHERE " + inPartition;
-      execute("INSERT INTO %s (%s) %s %s".formatted(missing, columns, rows, INSERT_SETTINGS));
+      writer.execute(copy.bind("partition", partition));
       added += count(missing);
       publish(target);
-      execute("TRUNCATE TABLE " + missing + " " + ANY_SIZE);
+      execute("TRUNCATE TABLE %s SETTINGS max_table_size_to_drop = 0".formatted(missing));
     }
     return added;
   }
 
-  private void publish(Table target) {
-    String name = quote(target.name());
+  /** Returns an SQL expression that is equal for rows of the same key and version. */
+  private static String keyAndVersion(MergeTreeTable table) {
+    Matcher version = VERSION_COLUMN.matcher(Replicas.localEngine(table.engine()));
+    // As text, because the hash of a NULL is NULL.
+    return "sipHash128(toString(tuple(%s, %s)))"
+        .formatted(
+            table.sortingKey().isEmpty() ? "0" : table.sortingKey(),
+            version.lookingAt() ? version.group(1) : "0");
+  }
+
+  private void publish(MergeTreeTable target) {
     if (target.feedsViews()) {
-      // An INSERT would fire the views, whose own tables are in the backup, too.
-      for (String partition : partitions(missing)) {
-        execute(
-            "ALTER TABLE %s ATTACH PARTITION ID '%s' FROM %s SETTINGS alter_sync = 2"
-                .formatted(name, partition, missing));
-      }
+      // An INSERT would fire the views, whose own tables are in the backup too.
+      Sql attach =
+          Sql.of(
+              "ALTER TABLE %s ATTACH PARTITION ID {partition:String} FROM %s SETTINGS alter_sync = 2"
+                  .formatted(target.quoted(), missing));
+      partitions(missing).forEach(partition -> writer.execute(attach.bind("partition", partition)));
     } else {
       // Attached rows would keep their _block_number, by which the worker finds new rows.
-      execute("INSERT INTO %s SELECT * FROM %s %s".formatted(name, missing, INSERT_SETTINGS));
+      execute(
+          "INSERT INTO %s SELECT * FROM %s %s"
+              .formatted(target.quoted(), missing, INSERT_SETTINGS));
     }
   }
 
@@ -172,13 +190,6 @@ final class Restore {
 
   private long count(String table) {
     return Long.parseLong(execute("SELECT count() FROM " + quote(table)).get(0));
-  }
-
-  private void drop(String pattern) {
-    execute(
-            "SELECT name FROM system.tables WHERE database = currentDatabase() AND match(name, '^%s')"
-                .formatted(pattern))
-        .forEach(name -> execute("DROP TABLE IF EXISTS " + name + " SYNC " + ANY_SIZE));
   }
 
   private List<String> execute(String sql) {

@@ -4,13 +4,13 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What is kept of an erased {@link Term}: a row of the table {@code erasures}. */
+/** A row of the table {@code erasures}. It is all that Hookline keeps of an erased {@link Term}. */
 record Erasure(String keyId, String hash, int length, boolean isWord) {
 
   private static final Pattern LINE =
       Pattern.compile("([0-9a-f]{16})\t([0-9a-f]{64})\t([0-9]{1,3})\t(true|false)");
 
-  /** Reads a {@link #line}; empty if it is none. */
+  /** Parses a {@link #line}. Returns empty for any other text, such as a truncated line. */
   static Optional<Erasure> parse(String line) {
     Matcher fields = LINE.matcher(line);
     return fields.matches()

@@ -13,7 +13,7 @@ import java.util.Optional;
  */
 public record ErasureConfig(Optional<String> directory, Optional<Secret> key) {
 
-  /** Enough while nothing has been erased. */
+  /** No directory and no key. That is enough while nothing has been erased. */
   public static final ErasureConfig NONE = new ErasureConfig(Optional.empty(), Optional.empty());
 
   private static final int MIN_KEY_LENGTH = 32;

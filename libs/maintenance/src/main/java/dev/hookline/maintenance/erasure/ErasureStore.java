@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 
 /**
  * Keeps the erasures twice: in ClickHouse, for all processes, and in a file, which a restored
- * backup cannot set back. Erasures are only ever added, so the union of both is right.
+ * backup cannot roll back. Erasures are only ever added, so the union of both copies is correct.
  */
 final class ErasureStore {
 
@@ -49,34 +49,34 @@ final class ErasureStore {
     }
   }
 
-  /** Copies to each place what it lacks, and returns all erasures. */
+  /** Adds erasures, copies missing erasures between the table and the file, and returns all. */
   Set<Erasure> synchronize(Collection<Erasure> added) {
     Set<Erasure> inTable = readTable();
     Set<Erasure> inFile = parse(read(LIST_FILE).orElse("").lines());
-    Set<Erasure> all = new HashSet<>(added);
-    all.addAll(inTable);
-    all.addAll(inFile);
-    if (all.isEmpty()) {
-      return all;
+    Set<Erasure> erasures = new HashSet<>(added);
+    erasures.addAll(inTable);
+    erasures.addAll(inFile);
+    if (erasures.isEmpty()) {
+      return erasures;
     }
-    // Before any copy, so that erasures of two keys are never mixed.
-    key(all);
-    if (directory.isPresent() && !inFile.containsAll(all)) {
+    // Validates the key before any copy, so that erasures of two keys are never mixed.
+    key(erasures);
+    if (directory.isPresent() && !inFile.containsAll(erasures)) {
       // The first line break ends a line that a killed process has left.
-      write(LIST_FILE, "\n" + lines(all, inFile));
+      write(LIST_FILE, "\n" + lines(erasures, inFile));
     }
-    if (!inTable.containsAll(all)) {
-      writer.insert("erasures", "TabSeparated", lines(all, inTable).getBytes(UTF_8));
+    if (!inTable.containsAll(erasures)) {
+      writer.insert("erasures", "TabSeparated", lines(erasures, inTable).getBytes(UTF_8));
     }
-    return all;
+    return erasures;
   }
 
   /** Returns the key of these erasures. If there are none, it creates a missing key. */
-  Key key(Set<Erasure> erasures) {
+  ErasureKey key(Set<Erasure> erasures) {
     if (erasures.isEmpty() && secret().isEmpty() && directory.isPresent()) {
       createKey(directory.get());
     }
-    Optional<Key> key = secret().map(Key::new);
+    Optional<ErasureKey> key = secret().map(ErasureKey::new);
     String advice =
         "set erasure.directory to the directory of the first 'hookline erase', or erasure.key to"
             + " the content of its file 'key'; see docs/operate/personal-data.md";
@@ -106,27 +106,27 @@ final class ErasureStore {
     return lines.flatMap(line -> Erasure.parse(line).stream()).collect(Collectors.toSet());
   }
 
-  private static String lines(Set<Erasure> all, Set<Erasure> known) {
-    return all.stream()
+  private static String lines(Set<Erasure> erasures, Set<Erasure> known) {
+    return erasures.stream()
         .filter(erasure -> !known.contains(erasure))
         .map(erasure -> erasure.line() + "\n")
         .sorted()
         .collect(Collectors.joining());
   }
 
-  /** A link appears whole or not at all, and never replaces the key of another process. */
-  private void createKey(Path in) {
+  /** Creates the key file as a hard link, which is atomic and never replaces an existing key. */
+  private void createKey(Path folder) {
     byte[] random = new byte[32];
     new SecureRandom().nextBytes(random);
     String draft = KEY_FILE + "." + ProcessHandle.current().pid() + "." + System.nanoTime();
     write(draft, HexFormat.of().formatHex(random) + "\n");
     try {
       try {
-        Files.createLink(in.resolve(KEY_FILE), in.resolve(draft));
+        Files.createLink(folder.resolve(KEY_FILE), folder.resolve(draft));
       } finally {
-        Files.delete(in.resolve(draft));
+        Files.delete(folder.resolve(draft));
       }
-      force(in);
+      force(folder);
     } catch (FileAlreadyExistsException e) {
       // Another process was first, and its key applies.
     } catch (IOException e) {
@@ -147,13 +147,14 @@ final class ErasureStore {
 
   /** Appends to a file that only its owner can read, and returns once the text is on disk. */
   private void write(String name, String text) {
-    Path in = directory.orElseThrow();
+    Path folder = directory.orElseThrow();
     try {
       Files.createDirectories(
-          in, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+          folder,
+          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
       try (FileChannel file =
           FileChannel.open(
-              in.resolve(name),
+              folder.resolve(name),
               Set.of(StandardOpenOption.CREATE, StandardOpenOption.APPEND),
               PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))) {
         ByteBuffer bytes = ByteBuffer.wrap(text.getBytes(UTF_8));
@@ -162,7 +163,7 @@ final class ErasureStore {
         }
         file.force(true);
       }
-      force(in);
+      force(folder);
     } catch (IOException e) {
       throw failure("write", e);
     }

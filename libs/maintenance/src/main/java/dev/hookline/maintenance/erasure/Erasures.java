@@ -7,12 +7,12 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.clients.clickhouse.Replicas;
 import dev.hookline.contract.ContentHash;
-import dev.hookline.maintenance.erasure.SweptTable.Partition;
+import dev.hookline.maintenance.table.MergeTreeTable;
+import dev.hookline.maintenance.table.StagingTables;
 import dev.hookline.outbox.OutboxConfig;
 import dev.hookline.outbox.OutboxDatabase;
 import dev.hookline.schema.PersonHours;
-import dev.hookline.schema.objects.Literals;
-import java.util.HashMap;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,39 +22,56 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Records erasures, and sweeps them out of all tables and the outbox. A sweep can be repeated,
- * killed, or run beside another one. Without erasures it costs one small query. Not thread-safe.
+ * Records erasures, and applies them to all tables and the outbox. Such a pass is a sweep. A sweep
+ * can be repeated, killed, or run concurrently with another sweep. Without erasures it costs one
+ * small query. Not thread-safe.
  *
  * <p>Sweeps return the number of changed rows by table. Every method throws {@link
  * HooklineException} if a server fails, or if there are erasures and their key is missing.
  */
 public final class Erasures implements AutoCloseable {
 
-  private static final String OUTBOX = "outbox";
+  /**
+   * What an erasure would do.
+   *
+   * @param rows the number of rows that would change, by table
+   * @param remainders the strings that would still contain the name
+   */
+  public record Preview(Map<String, Long> rows, Remainders remainders) {}
 
-  /** Only in Jira Data Center can the id of a person be a login. So other events are not read. */
-  private static final String ERASED_IDS =
+  private static final String OUTBOX = "outbox";
+  private static final Set<String> TABLES_WITHOUT_NAMES =
+      Set.of("schema_migrations", "erasures", "erasure_sweeps");
+
+  /** Events come first, so that a rebuild cannot bring a name back. Facts follow their objects. */
+  private static final Comparator<MergeTreeTable> SWEEP_ORDER =
+      Comparator.comparing((MergeTreeTable table) -> !table.name().equals("normalized_events"))
+          .thenComparing(table -> table.name().startsWith("fact_"));
+
+  /**
+   * Selects the events whose person_id is a placeholder. Only Jira Data Center has logins as ids,
+   * so the subquery skips the events of all other providers.
+   */
+  private static final String HAS_ERASED_PERSON_ID =
       """
       startsWith(person_id, 'erased-') AND (org, source) IN (
           SELECT org, source FROM employee_metrics_hourly WHERE startsWith(person_id, 'erased-'))""";
 
+  /** Changes with the scrubber's rules, so that the worker applies new rules to old rows. */
+  private static final String RULES_VERSION = "2";
+
   private final ClickHouseClient writer;
   private final ErasureStore store;
-  private final Optional<MessageSweep> messages;
-
-  /** The erasures that the last sweep of the outbox knew. */
-  private String sweptMessages = "";
+  private final Optional<OutboxSweep> outbox;
 
   /** True at first, because another process may have been killed before its recount. */
   private boolean needsRecount = true;
 
-  /**
-   * Works on the writer's database, and on the outbox if there is one. It connects on first use.
-   */
+  /** Works on the writer's database, and on the outbox if there is one. Connects on first use. */
   public Erasures(ClickHouseClient writer, ErasureConfig config, OutboxConfig outbox) {
     this.writer = writer;
     this.store = new ErasureStore(writer, config);
-    this.messages = outbox.url().map(url -> new MessageSweep(new OutboxDatabase(outbox)));
+    this.outbox = outbox.url().map(url -> new OutboxSweep(new OutboxDatabase(outbox)));
   }
 
   /** Returns whether nothing was ever erased. */
@@ -64,145 +81,144 @@ public final class Erasures implements AutoCloseable {
 
   /** Returns a text, such as a catalog in JSON, with placeholders for all erased strings. */
   public String scrub(String text) {
-    Set<Erasure> all = store.synchronize(List.of());
-    return all.isEmpty() ? text : new Scrubber(store.key(all), all).scrub(text, Field.OTHER);
+    Set<Erasure> erasures = store.synchronize(List.of());
+    return erasures.isEmpty()
+        ? text
+        : new Scrubber(store.key(erasures), erasures).scrub(text, FieldRole.TEXT);
   }
 
-  /** Counts the rows that contain the terms, by table. It changes nothing. */
-  public Map<String, Long> preview(List<Term> terms, Consumer<String> progress) {
-    Key key = new Key("no hash of a preview is kept");
-    Scrubber scrubber = new Scrubber(key, terms.stream().map(key::erasureOf).toList());
-    Map<String, List<Partition>> partitions = SweptTable.partitions(writer);
+  /** Returns what an erasure of the terms would do. It changes nothing. */
+  public Preview preview(List<Term> terms, Consumer<String> progress) {
+    Scrubber scrubber = Scrubber.forPreview(terms);
+    Remainders remainders = new Remainders(terms);
+    Map<String, List<PartitionHead>> partitions = PartitionHead.all(writer);
     Map<String, Long> counts = new LinkedHashMap<>();
-    for (SweptTable table : SweptTable.all(writer)) {
-      for (Partition partition : partitions.getOrDefault(table.name(), List.of())) {
-        if (!table.isStaging()) {
-          progress.accept("searching " + table.name() + ", partition " + partition.id());
-          count(counts, table.name(), sweepOf(scrubber, table, partition, 0).count());
-        }
+    for (MergeTreeTable table : sweptTables(false)) {
+      for (PartitionHead partition : partitions.getOrDefault(table.name(), List.of())) {
+        progress.accept("searching " + table.name() + ", partition " + partition.id());
+        SweptRows rows = new SweptRows(table, partition.id(), 0);
+        count(counts, table.name(), new PartitionSweep(writer, scrubber, rows).preview(remainders));
       }
     }
-    messages.ifPresent(sweep -> count(counts, OUTBOX, sweep.count(scrubber)));
-    return counts;
+    outbox.ifPresent(sweep -> count(counts, OUTBOX, sweep.preview(scrubber, remainders)));
+    return new Preview(counts, remainders);
   }
 
-  /** Records terms for good. Every later sweep replaces them, in any process. */
+  /** Records terms permanently. Every later sweep replaces them, in any process. */
   public void add(List<Term> terms) {
     store.requireDirectory();
-    Key key = store.key(store.synchronize(List.of()));
+    ErasureKey key = store.key(store.synchronize(List.of()));
     store.synchronize(terms.stream().map(key::erasureOf).toList());
   }
 
   /** Sweeps all rows. Use it after a new erasure, and after a restore. */
-  public Map<String, Long> sweep(Consumer<String> progress) throws InterruptedException {
+  public Map<String, Long> sweep(Consumer<String> progress) {
     return sweep(true, progress);
   }
 
   /** Sweeps the rows that no sweep with the same erasures has covered. */
-  public Map<String, Long> sweepNew(Consumer<String> progress) throws InterruptedException {
+  public Map<String, Long> sweepNew(Consumer<String> progress) {
     return sweep(false, progress);
   }
 
-  private Map<String, Long> sweep(boolean everything, Consumer<String> progress)
-      throws InterruptedException {
-    Map<String, Long> counts = new LinkedHashMap<>();
-    Set<Erasure> all = store.synchronize(List.of());
-    if (all.isEmpty()) {
-      return counts;
+  private Map<String, Long> sweep(boolean allRows, Consumer<String> progress) {
+    Set<Erasure> erasures = store.synchronize(List.of());
+    if (erasures.isEmpty()) {
+      return Map.of();
     }
-    Scrubber scrubber = new Scrubber(store.key(all), all);
-    String id =
-        ContentHash.of(
-            all.stream().map(Erasure::line).sorted().collect(Collectors.joining()).getBytes(UTF_8));
-    Map<String, Long> swept = everything ? Map.of() : readProgress(id);
-    Replacements.dropAbandoned(writer);
-    Map<String, List<Partition>> partitions = SweptTable.partitions(writer);
-    if (Replicas.areUsed(writer)) {
-      Replicas.awaitRunningInserts(writer);
+    Scrubber scrubber = new Scrubber(store.key(erasures), erasures);
+    String lines = erasures.stream().map(Erasure::line).sorted().collect(Collectors.joining());
+    String erasuresHash = ContentHash.of((RULES_VERSION + lines).getBytes(UTF_8));
+    SweepProgress swept = new SweepProgress(writer, erasuresHash);
+    if (!allRows) {
+      swept.load();
     }
-    StringBuilder done = new StringBuilder();
-    for (SweptTable table : SweptTable.all(writer)) {
-      for (Partition partition : partitions.getOrDefault(table.name(), List.of())) {
-        String name = table.uuid() + "/" + table.name() + "/" + partition.id();
-        // The first block of a replicated table has the number 0.
-        long last = swept.getOrDefault(name, -1L);
-        if (last == partition.head() || (table.isStaging() && !everything)) {
-          continue;
-        }
-        progress.accept("erasing in " + table.name() + ", partition " + partition.id());
-        // Numbers start again if a table was emptied.
-        long changed = run(scrubber, table, partition, last < partition.head() ? last + 1 : 0);
-        count(counts, table.name(), changed);
-        needsRecount |= changed > 0;
-        done.append(done.isEmpty() ? "" : ", ")
-            .append("('%s', %s, %d)".formatted(id, Literals.of(name), partition.head()));
-        if (table.marksPayloads()) {
-          // A month of payloads takes long, so a restart must not repeat it.
-          writeProgress(done);
-        }
-      }
-    }
-    writeProgress(done);
+    Map<String, Long> counts = sweepTables(sweptTables(allRows), scrubber, swept, progress);
     recountHours();
-    if (messages.isPresent()) {
+    if (outbox.isPresent()) {
       progress.accept("erasing in the outbox");
-      if (everything || !id.equals(sweptMessages)) {
-        messages.get().reset();
-      }
-      sweptMessages = id;
-      count(counts, OUTBOX, messages.get().run(scrubber));
+      count(counts, OUTBOX, outbox.get().run(scrubber, erasuresHash, allRows));
     }
     return counts;
   }
 
-  /**
-   * After a recovery the job counts an hour in two parts: stored events under the placeholder, and
-   * new ones under the id. The sweep gives both rows one key, and only one of them would remain.
-   */
-  private void recountHours() {
-    if (needsRecount) {
-      writer.text(PersonHours.recount(ERASED_IDS), "TSV");
-      needsRecount = false;
+  private Map<String, Long> sweepTables(
+      List<MergeTreeTable> tables,
+      Scrubber scrubber,
+      SweepProgress swept,
+      Consumer<String> progress) {
+    RowRewrite.completeCommitted(writer, tables);
+    Replacements.dropAbandoned(writer);
+    Map<String, List<PartitionHead>> partitions = PartitionHead.all(writer);
+    if (tables.stream().anyMatch(MergeTreeTable::isReplicated)) {
+      Replicas.awaitRunningInserts(writer);
     }
+    Map<String, Long> counts = new LinkedHashMap<>();
+    for (MergeTreeTable table : tables) {
+      for (PartitionHead partition : partitions.getOrDefault(table.name(), List.of())) {
+        long firstBlock = swept.firstUnsweptBlock(table, partition);
+        if (firstBlock > partition.lastBlock()) {
+          continue;
+        }
+        progress.accept("erasing in " + table.name() + ", partition " + partition.id());
+        long changedRows = sweepRows(scrubber, new SweptRows(table, partition.id(), firstBlock));
+        count(counts, table.name(), changedRows);
+        needsRecount |= changedRows > 0;
+        swept.markSwept(table, partition);
+        if (table.hasColumn("payload")) {
+          // A month of payloads takes long, so a restart must not repeat it.
+          swept.save();
+        }
+      }
+    }
+    swept.save();
+    return counts;
   }
 
-  private long run(Scrubber scrubber, SweptTable table, Partition partition, long first)
-      throws InterruptedException {
+  private long sweepRows(Scrubber scrubber, SweptRows rows) {
     try {
-      return sweepOf(scrubber, table, partition, first).run();
+      return new PartitionSweep(writer, scrubber, rows).run();
     } catch (ClickHouseException e) {
-      if (table.isStaging()
-          && writer.text("EXISTS TABLE " + table.quoted(), "TSV").strip().equals("0")) {
-        return 0;
+      String table = rows.table().name();
+      if (StagingTables.isStaging(table) && StagingTables.list(writer, table).isEmpty()) {
+        return 0; // Its rebuild or restore has ended meanwhile.
       }
       throw e;
     }
   }
 
-  private PartitionSweep sweepOf(
-      Scrubber scrubber, SweptTable table, Partition partition, long first) {
-    return new PartitionSweep(writer, scrubber, table, partition.id(), first);
+  /**
+   * Returns the tables that have text, including the user's own tables.
+   *
+   * @param withStaging whether to include what a rebuild or a restore has staged
+   */
+  private List<MergeTreeTable> sweptTables(boolean withStaging) {
+    return MergeTreeTable.all(writer).values().stream()
+        .filter(table -> !TABLES_WITHOUT_NAMES.contains(table.name()))
+        .filter(table -> !SweptRows.textColumns(table).isEmpty())
+        .filter(
+            table ->
+                !StagingTables.isStaging(table.name())
+                    || (withStaging && !table.name().startsWith(Replacements.COMMAND + "_")))
+        .sorted(SWEEP_ORDER)
+        .toList();
   }
 
-  private Map<String, Long> readProgress(String id) {
-    Map<String, Long> blocks = new HashMap<>();
-    writer.rows(
-        "SELECT partition, block FROM erasure_sweeps FINAL WHERE erasures = " + Literals.of(id),
-        row -> blocks.put(row.get(0).asText(), row.get(1).asLong()));
-    return blocks;
-  }
-
-  private void writeProgress(StringBuilder rows) {
-    if (!rows.isEmpty()) {
-      writer.insert(
-          "erasure_sweeps (erasures, partition, block)", "Values", rows.toString().getBytes(UTF_8));
-      rows.setLength(0);
+  /**
+   * Recomputes the hourly totals of erased people. After a recovery the job counts an hour in two
+   * rows: stored events under the placeholder, and new events under the id. The sweep gives both
+   * rows one key, so a merge would keep only one of the two totals.
+   */
+  private void recountHours() {
+    if (needsRecount) {
+      writer.text(PersonHours.recount(HAS_ERASED_PERSON_ID), "TSV");
+      needsRecount = false;
     }
   }
 
   @Override
   public void close() {
-    messages.ifPresent(MessageSweep::close);
+    outbox.ifPresent(OutboxSweep::close);
   }
 
   private static void count(Map<String, Long> counts, String table, long rows) {

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.maintenance.erasure.SweptTable.Column;
-import dev.hookline.schema.objects.Literals;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.maintenance.table.MergeTreeTable.Column;
 import dev.hookline.schema.objects.RowBinary;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
@@ -15,141 +15,144 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Sweeps the rows of one partition that were inserted after some block, also those that FINAL
- * hides. It reads in pages, because the server buffers each result and limits the time of a query.
+ * Sweeps the rows of one partition. It reads them in pages, because the server buffers each result
+ * and limits the time of a query.
  */
 final class PartitionSweep {
 
   private static final int MAX_PAGE_ROWS = 20_000;
   private static final int MAX_ROUNDS = 5;
 
-  /** Receives a value that has an erased string. */
-  private interface Changes {
-    void add(Column column, byte[] before, String after);
+  /** The block numbers of a page, both inclusive. A merge moves no row to another page. */
+  private record Page(long firstBlock, long lastBlock) {}
+
+  private interface ValueVisitor {
+    void visit(Column column, byte[] stored, String scrubbed, boolean isChanged);
   }
 
   private final ClickHouseClient writer;
   private final Scrubber scrubber;
-  private final SweptTable table;
-  private final String partition;
-  private final String rows;
+  private final SweptRows rows;
+  private final List<Column> columns;
+  private final List<FieldRole> roles;
 
-  /**
-   * Prepares the sweep.
-   *
-   * @param first the first block that needs a sweep; 0 for all rows
-   */
-  PartitionSweep(
-      ClickHouseClient writer, Scrubber scrubber, SweptTable table, String partition, long first) {
+  PartitionSweep(ClickHouseClient writer, Scrubber scrubber, SweptRows rows) {
     this.writer = writer;
     this.scrubber = scrubber;
-    this.table = table;
-    this.partition = partition;
-    String condition = "_partition_id = " + Literals.of(partition);
-    if (first > 0) {
-      // The name of a part, such as all_3_9_1, has its last block. So older parts are not read.
-      condition += " AND toInt64(splitByChar('_', _part)[3]) >= " + first;
-      condition += table.numbersRows() ? " AND _block_number >= " + first : "";
-    }
-    this.rows = condition;
+    this.rows = rows;
+    this.columns = SweptRows.textColumns(rows.table());
+    this.roles = columns.stream().map(column -> FieldRole.ofColumn(column.name())).toList();
   }
 
-  /** Returns the number of rows that {@link #run} would change. */
-  long count() {
-    return pages().stream().mapToLong(page -> scan(page, (column, before, after) -> {})).sum();
+  /** Returns the number of rows that {@link #run} would change, and collects what would remain. */
+  long preview(Remainders remainders) {
+    ValueVisitor collector =
+        (column, stored, scrubbed, isChanged) -> {
+          if (!(isChanged && rows.isPayload(column))) {
+            remainders.search(scrubbed);
+          }
+        };
+    return pages().stream().mapToLong(page -> scan(page, collector)).sum();
   }
 
   /**
-   * Changes the rows, and returns their number. It reads changed pages again until they are clean:
-   * another sweep may have replaced a value between the read and the mutation.
+   * Changes the rows, and returns their number. It reads changed pages again until they are clean,
+   * because another sweep may have replaced a value between the read and the mutation.
    */
-  long run() throws InterruptedException {
-    List<String> pages = pages();
-    long changed = 0;
+  long run() {
+    List<Page> pages = pages();
+    long changedRows = 0;
     for (int round = 0; !pages.isEmpty(); round++) {
       if (round == MAX_ROUNDS) {
         throw HooklineException.error(
-            "%s still has erased strings after %d rounds; run it again"
-                .formatted(table.name(), MAX_ROUNDS));
+            "%s still has erased strings after %d rounds; run the command again"
+                .formatted(rows.table().name(), MAX_ROUNDS));
       }
-      List<String> dirty = new ArrayList<>();
-      Replacements replacements = new Replacements(writer, table, partition, rows);
-      for (String page : pages) {
-        long found = scan(page, replacements::add);
-        if (found > 0) {
-          dirty.add(page);
-          changed += round == 0 ? found : 0;
+      List<Page> dirtyPages = new ArrayList<>();
+      Replacements replacements = new Replacements(writer, rows);
+      ValueVisitor collector =
+          (column, stored, scrubbed, isChanged) -> {
+            if (isChanged) {
+              replacements.add(column, stored, scrubbed);
+            }
+          };
+      for (Page page : pages) {
+        long dirtyRows = scan(page, collector);
+        if (dirtyRows > 0) {
+          dirtyPages.add(page);
+          changedRows += round == 0 ? dirtyRows : 0;
         }
-        if (replacements.isFull()) {
-          replacements.apply();
-          replacements = new Replacements(writer, table, partition, rows);
-        }
+        replacements.applyIfFull();
       }
       replacements.apply();
-      pages = dirty;
+      pages = dirtyPages;
     }
-    return changed;
+    return changedRows;
   }
 
-  /** Returns SQL conditions for the rows that exist now. A merge moves no row to another page. */
-  private List<String> pages() {
-    if (!table.numbersRows()) {
-      return List.of(rows);
+  /** Returns the pages of the rows that exist now. A table without block numbers is one page. */
+  private List<Page> pages() {
+    if (!rows.hasBlockNumbers()) {
+      return List.of(new Page(0, Long.MAX_VALUE));
     }
-    List<String> pages = new ArrayList<>();
-    writer.rows(
+    String sql =
         """
         SELECT min(block) AS first, max(block) FROM (
             SELECT block, sum(n) OVER (ORDER BY block) AS total
             FROM (SELECT _block_number AS block, count() AS n FROM %s WHERE %s GROUP BY block))
-        GROUP BY intDiv(total - 1, %d) ORDER BY first"""
-            .formatted(table.quoted(), rows, MAX_PAGE_ROWS),
-        row ->
-            pages.add(
-                "%s AND _block_number BETWEEN %s AND %s"
-                    .formatted(rows, row.get(0).asText(), row.get(1).asText())));
-    return List.copyOf(pages);
+        GROUP BY intDiv(total - 1, {page_rows:UInt32}) ORDER BY first"""
+            .formatted(rows.table().quoted(), rows.condition());
+    List<Page> pages = new ArrayList<>();
+    writer.rows(
+        rows.bind(sql).bind("page_rows", MAX_PAGE_ROWS),
+        row -> pages.add(new Page(row.get(0).asLong(), row.get(1).asLong())));
+    return pages;
   }
 
-  /** Passes the values with erased strings, and returns the number of their rows. */
-  private long scan(String page, Changes changes) {
-    String values =
-        table.columns().stream()
-            .map(column -> column.isArray() ? column.quoted() : "[" + column.quoted() + "]")
+  /** Visits each string of a page, and returns the number of rows that have an erased string. */
+  private long scan(Page page, ValueVisitor visitor) {
+    String arrays =
+        columns.stream()
+            .map(
+                column -> SweptRows.isArray(column) ? column.quoted() : "[" + column.quoted() + "]")
             .map("arrayMap(x -> ifNull(x, ''), %s)"::formatted)
             .collect(Collectors.joining(", "));
-    String sql =
-        "SELECT %s FROM %s WHERE %s SETTINGS max_block_size = 1024, max_threads = 2"
-            .formatted(values, table.quoted(), page);
-    List<Field> fields = table.columns().stream().map(c -> Field.ofColumn(c.name())).toList();
-    long dirty = 0;
+    String statement =
+        """
+        SELECT %s FROM %s WHERE %s AND _block_number BETWEEN {page_first:Int64} AND {page_last:Int64}
+        SETTINGS max_block_size = 1024, max_threads = 2"""
+            .formatted(arrays, rows.table().quoted(), rows.condition());
+    Sql sql =
+        rows.bind(statement)
+            .bind("page_first", page.firstBlock())
+            .bind("page_last", page.lastBlock());
+    long dirtyRows = 0;
     try (DataInputStream in =
         new DataInputStream(new BufferedInputStream(writer.run(sql, "RowBinary"), 1 << 16))) {
       for (in.mark(1); in.read() >= 0; in.mark(1)) {
         in.reset();
-        dirty += scanRow(in, fields, changes) ? 1 : 0;
+        dirtyRows += scanRow(in, visitor) ? 1 : 0;
       }
     } catch (IOException e) {
       throw HooklineException.error(
-          "ClickHouse at %s stopped sending %s: %s".formatted(writer.url(), table.name(), e), e);
+          "ClickHouse at %s stopped sending %s: %s".formatted(writer.url(), rows.table().name(), e),
+          e);
     }
-    return dirty;
+    return dirtyRows;
   }
 
-  private boolean scanRow(DataInputStream in, List<Field> fields, Changes changes)
-      throws IOException {
-    boolean dirty = false;
-    for (int i = 0; i < fields.size(); i++) {
-      for (int left = RowBinary.readLength(in); left > 0; left--) {
-        byte[] bytes = RowBinary.readBytes(in);
-        String before = new String(bytes, UTF_8);
-        String after = scrubber.scrub(before, fields.get(i));
-        if (!after.equals(before)) {
-          changes.add(table.columns().get(i), bytes, after);
-          dirty = true;
-        }
+  private boolean scanRow(DataInputStream in, ValueVisitor visitor) throws IOException {
+    boolean isDirty = false;
+    for (int i = 0; i < columns.size(); i++) {
+      for (int remaining = RowBinary.readLength(in); remaining > 0; remaining--) {
+        byte[] stored = RowBinary.readBytes(in);
+        String value = new String(stored, UTF_8);
+        String scrubbed = scrubber.scrub(value, roles.get(i));
+        boolean isChanged = !scrubbed.equals(value);
+        visitor.visit(columns.get(i), stored, scrubbed, isChanged);
+        isDirty |= isChanged;
       }
     }
-    return dirty;
+    return isDirty;
   }
 }

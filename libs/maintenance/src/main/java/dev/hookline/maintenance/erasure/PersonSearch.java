@@ -1,142 +1,167 @@
 package dev.hookline.maintenance.erasure;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.schema.objects.Literals;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import dev.hookline.clients.clickhouse.Sql;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
-/** Finds the other strings of a person: in the accounts, the catalogs and the payloads. */
+/** Finds the other strings of a person in the accounts, the catalogs and the payloads. */
 public final class PersonSearch {
+
+  /**
+   * What the user asks to erase.
+   *
+   * @param strings logins, names or addresses of one person
+   * @param words logins to treat as ordinary words
+   * @param everywhere strings to replace everywhere, even if they look like ordinary words
+   * @param findOtherStrings whether to search for the person's other strings
+   */
+  public record Request(
+      List<String> strings,
+      List<String> words,
+      List<String> everywhere,
+      boolean findOtherStrings) {}
+
+  /**
+   * What the search found.
+   *
+   * @param terms the strings to erase, the given strings first
+   * @param accounts the accounts that lose their login, such as {@code github:583231 in acme}
+   */
+  public record Result(List<Term> terms, List<String> accounts) {}
 
   /** More strings mean that a shared address or name has led to other people. */
   private static final int MAX_TERMS = 50;
 
   private static final int MAX_ROUNDS = 4;
-  private static final ObjectMapper JSON = new ObjectMapper();
 
-  /** With all logins that an account has had. */
+  /** Chinese, Japanese and Korean full names are written without a space. */
+  private static final Pattern FULL_NAME_WITHOUT_SPACE =
+      Pattern.compile("[\\p{IsHan}\\p{IsHangul}][\\p{IsHan}\\p{IsHangul}\\p{IsHiragana}]{2,}");
+
+  /** Selects each account with all logins that it has had. */
   private static final String ACCOUNTS =
       """
-      SELECT source, id, groupUniqArray(login) FROM (
-          SELECT source, account_id AS id, login FROM accounts
-          UNION ALL SELECT DISTINCT source, actor_id, actor_login FROM normalized_events
-          UNION ALL SELECT DISTINCT source, person_id, person_login FROM normalized_events
-          UNION ALL SELECT DISTINCT source, author_id, author_login FROM pull_requests)
-      WHERE id <> '' GROUP BY source, id""";
+      SELECT source, id, groupUniqArray(login), arrayStringConcat(arraySort(groupUniqArray(org)), ', ')
+      FROM (
+          SELECT org, source, account_id AS id, login FROM accounts
+          UNION ALL SELECT DISTINCT org, source, actor_id, actor_login FROM normalized_events
+          UNION ALL SELECT DISTINCT org, source, person_id, person_login FROM normalized_events
+          UNION ALL SELECT DISTINCT org, source, author_id, author_login FROM pull_requests)
+      WHERE id <> '' GROUP BY source, id ORDER BY source, id""";
 
-  /** The words that mean something in this installation. */
-  private static final String VOCABULARY =
+  /** The values are personal data, so the statement must stay out of the server's query log. */
+  private static final String PAYLOADS =
       """
-      SELECT DISTINCT arrayJoin([toString(org), toString(event_type), toString(action)]) FROM normalized_events
-      UNION ALL SELECT DISTINCT default_branch FROM repositories
-      UNION ALL SELECT DISTINCT toString(environment) FROM deployment_statuses
-      UNION ALL SELECT DISTINCT environment FROM deployment_reports
-      UNION ALL SELECT DISTINCT arrayJoin(arrayConcat(labels, [toString(type), toString(priority), status])) FROM issues""";
+      SELECT payload FROM normalized_events
+      WHERE _partition_id = {partition:String}
+          AND multiSearchAnyCaseInsensitiveUTF8(ifNull(payload, ''), {strings:Array(String)})
+      SETTINGS log_queries = 0, max_block_size = 1024, max_threads = 2""";
 
-  private record Account(String id, List<String> logins) {}
+  private record KnownAccount(String id, List<String> logins, String organisations) {}
 
   private final ClickHouseClient clickHouse;
-  private final Map<String, String> origins = new LinkedHashMap<>();
+  private final Consumer<String> progress;
+  private final List<KnownAccount> accounts = new ArrayList<>();
+  private final Map<String, String> originByString = new LinkedHashMap<>();
 
-  /** Logins, addresses and full names. A first name alone leads to nobody. */
+  /** Logins, addresses and full names. A first name alone identifies nobody. */
   private final Set<String> identifying = new HashSet<>();
 
-  /** Such as {@code github:583231}. */
+  /** The person's accounts, such as {@code github:583231}. */
   private final Set<String> accountIds = new HashSet<>();
 
-  private PersonSearch(ClickHouseClient clickHouse) {
+  private PersonSearch(ClickHouseClient clickHouse, Consumer<String> progress) {
     this.clickHouse = clickHouse;
+    this.progress = progress;
   }
 
   /**
-   * Returns the strings to erase, the given ones first.
+   * Returns what to erase. It changes nothing.
    *
    * @param clickHouse must be allowed to read payloads
-   * @param given logins, names or addresses of one person
-   * @param words those to treat as ordinary words, besides the ones that it recognises
-   * @param search whether to look for the person's other strings
-   * @throws HooklineException if a given string can name no person, or the search finds over 50
+   * @throws HooklineException if a given string cannot name a person, or the search finds over 50
    */
-  public static List<Term> find(
-      ClickHouseClient clickHouse,
-      List<String> given,
-      List<String> words,
-      boolean search,
-      Consumer<String> progress) {
-    PersonSearch person = new PersonSearch(clickHouse);
-    for (String text : given) {
+  public static Result find(
+      ClickHouseClient clickHouse, Request request, Consumer<String> progress) {
+    return new PersonSearch(clickHouse, progress).find(request);
+  }
+
+  private Result find(Request request) {
+    for (String text : request.strings()) {
       if (!Term.isErasable(Term.normalize(text))) {
         throw HooklineException.error(
             "'%s' names no person: give a login, a name or an address of 1 to %d characters, and no bot or placeholder"
                 .formatted(text, Term.MAX_LENGTH));
       }
-      person.add(text, true, "given");
+      add(text, true, "given");
     }
-    if (search) {
-      person.search(progress);
+    clickHouse.rows(ACCOUNTS, row -> accounts.add(parseAccount(row)));
+    if (request.findOtherStrings()) {
+      findOtherStrings();
     }
-    Set<String> vocabulary = person.vocabulary();
-    words.forEach(word -> vocabulary.add(Term.normalize(word)));
+    return new Result(
+        terms(request),
+        accounts.stream()
+            .filter(account -> account.logins().stream().anyMatch(originByString::containsKey))
+            .map(account -> account.id() + " in " + account.organisations())
+            .toList());
+  }
+
+  private List<Term> terms(Request request) {
+    OrdinaryWords ordinaryWords = new OrdinaryWords(clickHouse, originByString.keySet());
+    List<String> words = request.words().stream().map(Term::normalize).toList();
+    List<String> everywhere = request.everywhere().stream().map(Term::normalize).toList();
     List<Term> terms = new ArrayList<>();
-    person.origins.forEach(
+    originByString.forEach(
         (text, origin) -> {
           boolean isWord =
-              !person.identifying.contains(text)
-                  || vocabulary.contains(text)
-                  || text.matches("\\p{ASCII}{1,2}|\\d+");
-          terms.add(new Term(text, isWord && Term.isSingle(text), origin));
+              Term.isSingleWord(text)
+                  && !everywhere.contains(text)
+                  && (words.contains(text)
+                      || !identifying.contains(text)
+                      || ordinaryWords.contains(text));
+          terms.add(new Term(text, isWord, origin));
         });
     return terms;
   }
 
-  private void search(Consumer<String> progress) {
-    List<Account> accounts = readAccounts();
+  private void findOtherStrings() {
     List<JsonNode> catalogs = new ArrayList<>();
-    clickHouse.rows("SELECT document FROM catalogs", row -> catalogs.add(parse(row.get(0))));
+    clickHouse.rows(
+        "SELECT document FROM catalogs",
+        row -> catalogs.add(JsonStrings.parse(row.get(0).asText())));
     Set<String> searched = new HashSet<>();
     for (int round = 0; round < MAX_ROUNDS && !searched.containsAll(identifying); round++) {
-      accounts.forEach(this::follow);
-      catalogs.forEach(catalog -> catalog.path("people").forEachEntry(this::follow));
-      accounts.forEach(this::follow);
-      List<String> wanted = identifying.stream().filter(text -> !searched.contains(text)).toList();
-      searched.addAll(wanted);
-      searchPayloads(wanted, progress);
+      accounts.forEach(this::followAccount);
+      catalogs.forEach(catalog -> catalog.path("people").forEachEntry(this::followCatalogEntry));
+      accounts.forEach(this::followAccount);
+      List<String> strings = identifying.stream().filter(text -> !searched.contains(text)).toList();
+      searched.addAll(strings);
+      searchPayloads(strings);
     }
   }
 
-  private List<Account> readAccounts() {
-    List<Account> accounts = new ArrayList<>();
-    clickHouse.rows(
-        ACCOUNTS,
-        row -> {
-          String source = row.get(0).asText();
-          String id = row.get(1).asText();
-          List<String> logins = new ArrayList<>();
-          row.get(2).forEach(login -> logins.add(Term.normalize(login.asText())));
-          if (source.equals("jira") && !Signature.isOpaqueJiraId(id)) {
-            logins.add(Term.normalize(id));
-          }
-          accounts.add(new Account(Term.lower(source + ":" + id), logins));
-        });
-    return accounts;
+  private static KnownAccount parseAccount(JsonNode row) {
+    String source = row.get(0).asText();
+    String id = row.get(1).asText();
+    List<String> logins = new ArrayList<>();
+    row.get(2).forEach(login -> logins.add(Term.normalize(login.asText())));
+    if (source.equals("jira") && !PersonFields.isOpaqueJiraId(id)) {
+      logins.add(Term.normalize(id));
+    }
+    return new KnownAccount(Term.lower(source + ":" + id), logins, row.get(3).asText());
   }
 
-  private void follow(Account account) {
+  private void followAccount(KnownAccount account) {
     if (accountIds.contains(account.id())
         || account.logins().stream().anyMatch(identifying::contains)) {
       accountIds.add(account.id());
@@ -144,49 +169,50 @@ public final class PersonSearch {
     }
   }
 
-  /** Follows an entry of the catalog, such as {@code Ada Lovelace: [github:ada, jira:5b10ac]}. */
-  private void follow(String person, JsonNode listed) {
-    List<String> ids = listed.valueStream().map(id -> Term.lower(id.asText())).toList();
+  /** Follows an entry such as {@code Ada Lovelace: [github:ada, jira:5b10ac]}. */
+  private void followCatalogEntry(String name, JsonNode listedAccounts) {
+    List<String> ids = listedAccounts.valueStream().map(id -> Term.lower(id.asText())).toList();
     List<String> logins =
         ids.stream()
             .map(id -> id.substring(id.indexOf(':') + 1))
-            .filter(login -> !Signature.isOpaqueJiraId(login))
+            .filter(login -> !PersonFields.isOpaqueJiraId(login))
             .map(Term::normalize)
             .toList();
-    if (identifying.contains(Term.normalize(person))
+    if (identifying.contains(Term.normalize(name))
         || ids.stream().anyMatch(accountIds::contains)
         || logins.stream().anyMatch(identifying::contains)) {
       accountIds.addAll(ids);
-      addName(person, "catalog");
+      addName(name, "catalog");
       logins.forEach(login -> add(login, true, "catalog"));
     }
   }
 
-  private void searchPayloads(List<String> wanted, Consumer<String> progress) {
-    for (SweptTable.Partition month :
-        SweptTable.partitions(clickHouse).getOrDefault("normalized_events", List.of())) {
+  private void searchPayloads(List<String> strings) {
+    List<String> needles = new ArrayList<>(strings);
+    if (strings.stream().anyMatch(text -> !text.matches("\\p{ASCII}*"))) {
+      // JSON may escape these characters, so each payload with such an escape must be parsed.
+      needles.add("\\u");
+    }
+    for (PartitionHead month :
+        PartitionHead.all(clickHouse).getOrDefault("normalized_events", List.of())) {
       progress.accept("reading the payloads of " + month.id());
-      // The statement has the names, so it must stay out of the server's query log.
       clickHouse.rows(
-          """
-          SELECT payload FROM normalized_events
-          WHERE _partition_id = %s AND multiSearchAnyCaseInsensitiveUTF8(ifNull(payload, ''), %s)
-          SETTINGS log_queries = 0, max_block_size = 1024, max_threads = 2"""
-              .formatted(Literals.of(month.id()), Literals.of(wanted)),
-          row -> Signature.findAll(parse(row.get(0)), "", this::follow));
+          Sql.of(PAYLOADS).bind("partition", month.id()).bind("strings", needles),
+          row -> PersonFields.findAll(JsonStrings.parse(row.get(0).asText()), "", this::follow));
     }
   }
 
-  private void follow(Signature signature) {
-    if (signature.isOf(identifying)) {
-      signature.logins().forEach(login -> add(login, true, "payloads"));
-      signature.names().forEach(name -> addName(name, "payloads"));
-      signature.addresses().forEach(address -> add(address, true, "payloads"));
+  private void follow(PersonFields fields) {
+    if (fields.belongTo(identifying)) {
+      fields.logins().forEach(login -> add(login, true, "payloads"));
+      fields.names().forEach(name -> addName(name, "payloads"));
+      fields.addresses().forEach(address -> add(address, true, "payloads"));
     }
   }
 
   private void addName(String name, String origin) {
-    add(name, !Term.isSingle(Term.normalize(name)), origin);
+    String text = Term.normalize(name);
+    add(text, !Term.isSingleWord(text) || FULL_NAME_WITHOUT_SPACE.matcher(text).matches(), origin);
   }
 
   private void add(String found, boolean identifies, String origin) {
@@ -194,35 +220,14 @@ public final class PersonSearch {
     if (!Term.isErasable(text)) {
       return;
     }
-    origins.putIfAbsent(text, origin);
+    originByString.putIfAbsent(text, origin);
     if (identifies) {
       identifying.add(text);
     }
-    if (origins.size() > MAX_TERMS) {
+    if (originByString.size() > MAX_TERMS) {
       throw HooklineException.error(
-          "over %d strings belong to this person, so some probably are of others: %s; give the right ones, with --only"
-              .formatted(MAX_TERMS, String.join(", ", origins.keySet())));
-    }
-  }
-
-  private Set<String> vocabulary() {
-    Set<String> words = new HashSet<>();
-    try (InputStream list =
-        Objects.requireNonNull(PersonSearch.class.getResourceAsStream("words.txt"))) {
-      words.addAll(List.of(new String(list.readAllBytes(), UTF_8).split("\\s+", -1)));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    clickHouse.rows(VOCABULARY, row -> words.add(Term.normalize(row.get(0).asText())));
-    return words;
-  }
-
-  /** A payload that is no JSON names nobody in a known field. The sweep still reads it as text. */
-  private static JsonNode parse(JsonNode text) {
-    try {
-      return JSON.readTree(text.asText());
-    } catch (JsonProcessingException e) {
-      return JSON.missingNode();
+          "the search found over %d strings, so some probably belong to other people: %s; give the right strings, and add --only"
+              .formatted(MAX_TERMS, String.join(", ", originByString.keySet())));
     }
   }
 }

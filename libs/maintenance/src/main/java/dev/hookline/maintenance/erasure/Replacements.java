@@ -1,254 +1,189 @@
 package dev.hookline.maintenance.erasure;
 
 import dev.hookline.clients.HooklineException;
-import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.clients.clickhouse.Replicas;
+import dev.hookline.clients.clickhouse.ClickHouseException;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.contract.ContentHash;
-import dev.hookline.maintenance.erasure.SweptTable.Column;
+import dev.hookline.maintenance.table.MergeTreeTable;
+import dev.hookline.maintenance.table.MergeTreeTable.Column;
+import dev.hookline.maintenance.table.StagingTables;
 import dev.hookline.schema.objects.BufferedInserts;
-import dev.hookline.schema.objects.Literals;
 import dev.hookline.schema.objects.RowBinary;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.UUID;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * New values for one partition, applied by one mutation. A mutation keeps each row's version and
- * block, fires no materialized view, and is finished by the server if this process dies.
+ * Collects new values for one partition, and applies them by a mutation. A mutation keeps each
+ * row's version and block, and fires no materialized view. The server finishes it even if this
+ * process dies. {@link RowRewrite} handles what a mutation cannot change.
  *
- * <p>The new values are staged in a table, under the hash of the old ones. So no statement contains
- * an erased string, and a value that somebody else has changed meanwhile is left alone.
- *
- * <p>A mutation of a replicated table cannot read the staged values. There it attaches changed
- * copies of the rows, and then deletes the old ones.
+ * <p>The new values are staged in a table, under the hash of the old values. So no statement
+ * contains an erased string, and a value that somebody else has changed meanwhile is left alone.
  */
 final class Replacements {
 
-  /** The server holds the staged values in memory. */
-  private static final long MAX_BYTES = 256L << 20;
+  /** The command in the names of the staging tables. */
+  static final String COMMAND = "erase";
 
-  private static final Duration MUTATION_TIMEOUT = Duration.ofHours(1);
-  private static final long MAX_POLL_MILLIS = 1_000;
-  private static final String ANY_NAME = "^erase_[0-9a-f]{12}_";
+  static final Duration MUTATION_TIMEOUT = Duration.ofHours(1);
+
+  /** The server holds the staged values in memory. */
+  private static final long MAX_STAGED_CHARS = 256L << 20;
 
   private final ClickHouseClient writer;
-  private final SweptTable table;
-  private final String partition;
-  private final String rows;
-  private final String prefix;
-  private final String values;
+  private final SweptRows rows;
   private final BufferedInserts inserts;
-  private final Set<Column> columns = new LinkedHashSet<>();
-  private final Set<String> staged = new HashSet<>();
-  private long bytes;
+  private final Set<Column> changedColumns = new LinkedHashSet<>();
+  private final Set<String> stagedKeys = new HashSet<>();
+  private String valuesTable = "";
+  private long stagedChars;
 
-  /**
-   * Creates no table yet.
-   *
-   * @param rows an SQL condition for the rows that may have old values
-   */
-  Replacements(ClickHouseClient writer, SweptTable table, String partition, String rows) {
-    this.writer = writer;
-    this.table = table;
-    this.partition = partition;
+  Replacements(ClickHouseClient writer, SweptRows rows) {
+    this.writer = writer.withTimeout(MUTATION_TIMEOUT);
     this.rows = rows;
-    this.prefix = "erase_" + UUID.randomUUID().toString().substring(24) + "_";
-    this.values = writer.database() + "." + prefix + "values";
     this.inserts = new BufferedInserts(writer);
   }
 
-  /** Drops the tables of killed sweeps. A mutation that reads a dropped table would never end. */
+  /** Drops the staging tables of killed sweeps, unless an unfinished mutation reads them. */
   static void dropAbandoned(ClickHouseClient writer) {
-    writer
-        .text(
-            """
-            SELECT name FROM system.tables
-            WHERE database = currentDatabase() AND match(name, '%s') AND metadata_modification_time < now() - %d
-                AND substring(name, 1, 19) NOT IN (
-                    SELECT extract(command, 'erase_[0-9a-f]{12}_') FROM system.mutations
-                    WHERE database = currentDatabase() AND NOT is_done)"""
-                .formatted(ANY_NAME, MUTATION_TIMEOUT.toSeconds()),
-            "TSV")
-        .lines()
-        .forEach(name -> writer.text("DROP TABLE IF EXISTS " + name + " SYNC", "TSV"));
+    Sql abandoned =
+        Sql.of(
+                """
+                SELECT name FROM system.tables
+                WHERE database = currentDatabase() AND match(name, concat('^', {prefix:String}))
+                    AND metadata_modification_time < now() - {timeout:UInt32}
+                    AND extract(name, {prefix:String}) NOT IN (
+                        SELECT extract(command, {prefix:String}) FROM system.mutations
+                        WHERE database = currentDatabase() AND NOT is_done)""")
+            .bind("prefix", StagingTables.anyPrefix(COMMAND))
+            .bind("timeout", MUTATION_TIMEOUT.toSeconds());
+    writer.text(abandoned, "TSV").lines().forEach(table -> StagingTables.drop(writer, table));
   }
 
-  void add(Column column, byte[] before, String after) {
-    if (columns.isEmpty()) {
-      run(
-          "CREATE TABLE %s (old String, new String) ENGINE = Join(ANY, LEFT, old)"
-              .formatted(values));
+  /** Stages a new value. A payload is removed instead, so its new value is not kept. */
+  void add(Column column, byte[] oldValue, String newValue) {
+    if (changedColumns.isEmpty()) {
+      valuesTable =
+          writer.database() + "." + StagingTables.ofNewRun(writer, COMMAND).name("values");
+      writer.execute(
+          Sql.of(
+              "CREATE TABLE %s (old String, new String) ENGINE = Join(ANY, LEFT, old)"
+                  .formatted(valuesTable)));
     }
-    columns.add(column);
-    String old = column.name() + ":" + ContentHash.of(before);
-    if (staged.add(old)) {
-      bytes += old.length() + after.length();
-      inserts.add(values, row -> List.of(old, after).forEach(text -> RowBinary.write(text, row)));
+    changedColumns.add(column);
+    String key = columnId(column) + ContentHash.of(oldValue);
+    String value = rows.isPayload(column) ? "" : newValue;
+    if (stagedKeys.add(key)) {
+      stagedChars += key.length() + value.length();
+      inserts.add(
+          valuesTable, row -> List.of(key, value).forEach(text -> RowBinary.write(text, row)));
     }
   }
 
-  boolean isFull() {
-    return bytes >= MAX_BYTES;
+  void applyIfFull() {
+    if (stagedChars >= MAX_STAGED_CHARS) {
+      apply();
+    }
   }
 
-  /** Returns when all added values are replaced. Call it once. */
-  void apply() throws InterruptedException {
-    if (columns.isEmpty()) {
+  /** Replaces all staged values, and returns when ClickHouse has done so. */
+  void apply() {
+    if (changedColumns.isEmpty()) {
       return;
     }
     inserts.flush();
-    List<Column> keys = columns.stream().filter(Column::isKey).toList();
-    List<Column> others = columns.stream().filter(column -> !column.isKey()).toList();
-    if (table.isReplicated()) {
-      replaceRows(List.copyOf(columns));
-    } else {
-      if (!others.isEmpty()) {
-        update(others);
+    // A mutation cannot change a key. On a replicated table it cannot read the staged values.
+    Map<Boolean, List<Column>> needsRewrite =
+        changedColumns.stream()
+            .collect(
+                Collectors.partitioningBy(column -> column.isKey() || rows.table().isReplicated()));
+    List<Column> updated = needsRewrite.get(false);
+    List<Column> rewritten = needsRewrite.get(true);
+    if (!updated.isEmpty()) {
+      update(updated);
+    }
+    if (!rewritten.isEmpty()) {
+      new RowRewrite(writer, rows.table()).run(rows, hasOldValue(rewritten), newValues(rewritten));
+    }
+    StagingTables.drop(writer, valuesTable);
+    changedColumns.clear();
+    stagedKeys.clear();
+    stagedChars = 0;
+  }
+
+  private void update(List<Column> columns) {
+    String assignments =
+        newValues(columns).entrySet().stream()
+            .map(column -> MergeTreeTable.quote(column.getKey()) + " = " + column.getValue())
+            .collect(Collectors.joining(", "));
+    try {
+      writer.execute(
+          rows.bind(
+              "ALTER TABLE %s UPDATE %s IN PARTITION ID {partition:String} WHERE %s AND (%s) SETTINGS mutations_sync = 2"
+                  .formatted(
+                      rows.table().quoted(), assignments, rows.condition(), hasOldValue(columns))));
+    } catch (ClickHouseException e) {
+      if (e.isRejected()) {
+        // The server would retry a failed mutation for ever, and it would block later mutations.
+        writer.execute(
+            Sql.of(
+                    "KILL MUTATION WHERE database = {database:String} AND position(command, {table:String}) > 0")
+                .bind("database", writer.database())
+                .bind("table", valuesTable));
       }
-      if (!keys.isEmpty()) {
-        move(keys);
+      throw HooklineException.error(
+          "ClickHouse has not changed %s; see system.mutations, and run the command again: %s"
+              .formatted(rows.table().name(), e.getMessage()),
+          e);
+    }
+  }
+
+  /** Returns an SQL expression for the new value of each column, by the column's name. */
+  private Map<String, String> newValues(List<Column> columns) {
+    Map<String, String> expressions = new LinkedHashMap<>();
+    for (Column column : columns) {
+      expressions.put(column.name(), newValue(column));
+      if (rows.isPayload(column) && rows.table().hasColumn("erased")) {
+        expressions.put("erased", "erased OR " + hasOldValue(column));
       }
     }
-    run("DROP TABLE IF EXISTS " + values + " SYNC");
-  }
-
-  private void update(List<Column> changed) throws InterruptedException {
-    List<String> assignments = new ArrayList<>();
-    for (Column column : changed) {
-      assignments.add(column.quoted() + " = " + newValue(column));
-      if (table.marksPayloads() && column.name().equals("payload")) {
-        assignments.add("erased = erased OR " + isOld(column));
-      }
-    }
-    mutate("UPDATE " + String.join(", ", assignments), isAnyOld(changed));
-  }
-
-  /** A key cannot be updated. So it copies the rows, and then deletes exactly the copied ones. */
-  private void move(List<Column> keys) throws InterruptedException {
-    String moved = copyOldRows(keys);
-    // The same rows may have been moved before, and deleted since: they must not count as a retry.
-    run(
-        "INSERT INTO %s SELECT * REPLACE (%s) FROM %s SETTINGS async_insert = 0, insert_deduplication_token = '%s'"
-            .formatted(
-                table.quoted(),
-                join(keys, key -> newValue(key) + " AS " + key.quoted(), ", "),
-                moved,
-                prefix));
-    mutate("DELETE", isIn(moved));
-    run("DROP TABLE IF EXISTS " + moved + " SYNC");
-  }
-
-  /** Attaches the copies, because an INSERT would fire the views. */
-  private void replaceRows(List<Column> changed) {
-    ClickHouseClient patient = writer.withTimeout(MUTATION_TIMEOUT);
-    String old = copyOldRows(changed);
-    String copies = prefix + "copies";
-    List<String> replaced = new ArrayList<>();
-    for (Column column : changed) {
-      replaced.add(newValue(column) + " AS " + column.quoted());
-      if (table.marksPayloads() && column.name().equals("payload")) {
-        replaced.add("(erased OR " + isOld(column) + ") AS erased");
-      }
-    }
-    Replicas.createLocalTable(writer, copies, table.name());
-    // Without the last setting, one new value would be computed from another.
-    run(
-        "INSERT INTO %s SELECT * REPLACE (%s) FROM %s SETTINGS async_insert = 0, insert_deduplicate = 0, prefer_column_name_to_alias = 1"
-            .formatted(copies, String.join(", ", replaced), old));
-    for (String id : run("SELECT DISTINCT _partition_id FROM " + copies).lines().toList()) {
-      // No replica may delete a row before it has the copy.
-      patient.text(
-          "ALTER TABLE %s ATTACH PARTITION ID %s FROM %s SETTINGS alter_sync = 2"
-              .formatted(table.quoted(), Literals.of(id), copies),
-          "TSV");
-    }
-    Replicas.deleteByHash(patient, table.name(), partition, rows + " AND " + isIn(old));
-    run("DROP TABLE IF EXISTS " + copies + " SYNC");
-    run("DROP TABLE IF EXISTS " + old + " SYNC");
-  }
-
-  /** Copies the rows that have old values into a new table, and returns its name. */
-  private String copyOldRows(List<Column> changed) {
-    String copy = writer.database() + "." + prefix + "rows";
-    run(
-        "CREATE TABLE %s ENGINE = MergeTree ORDER BY tuple() AS SELECT * FROM %s WHERE %s AND %s"
-            .formatted(copy, table.quoted(), rows, isAnyOld(changed)));
-    return copy;
-  }
-
-  private String isIn(String copy) {
-    String all =
-        run("SELECT * FROM %s LIMIT 0 FORMAT TSVWithNames".formatted(table.quoted()))
-            .replace("\t", "`, `");
-    // As text, because the hash of a NULL is NULL.
-    String content = "sipHash128(toString(tuple(`" + all + "`)))";
-    return "%1$s IN (SELECT %1$s FROM %2$s)".formatted(content, copy);
-  }
-
-  private void mutate(String command, String condition) throws InterruptedException {
-    run(
-        "ALTER TABLE %s %s IN PARTITION ID %s WHERE %s AND %s SETTINGS mutations_sync = 0"
-            .formatted(table.quoted(), command, Literals.of(partition), rows, condition));
-    String own =
-        "database = %s AND position(command, '%s') > 0"
-            .formatted(Literals.of(writer.database()), prefix);
-    long deadline = Sleeper.SYSTEM.nanoTime() + MUTATION_TIMEOUT.toNanos();
-    for (long pause = 5;
-        Sleeper.SYSTEM.nanoTime() - deadline < 0;
-        pause = Math.min(MAX_POLL_MILLIS, pause * 2)) {
-      List<String> failures = new ArrayList<>();
-      writer.rows(
-          "SELECT latest_fail_reason FROM system.mutations WHERE NOT is_done AND " + own,
-          row -> failures.add(row.get(0).asText()));
-      if (failures.isEmpty()) {
-        return;
-      } else if (!failures.get(0).isEmpty()) {
-        // Otherwise the server would retry it for ever, and block later mutations.
-        run("KILL MUTATION WHERE " + own);
-        throw HooklineException.error(
-            "ClickHouse cannot change %s; run it again when this is fixed: %s"
-                .formatted(table.name(), failures.get(0).lines().findFirst().orElse("")));
-      }
-      Sleeper.SYSTEM.sleep(Duration.ofMillis(pause));
-    }
-    throw HooklineException.error(
-        "ClickHouse has not changed %s within an hour; see system.mutations, and run it again"
-            .formatted(table.name()));
+    return expressions;
   }
 
   private String newValue(Column column) {
-    return column.isArray()
+    if (rows.isPayload(column)) {
+      return "if(%s, NULL, payload)".formatted(hasOldValue(column));
+    }
+    return SweptRows.isArray(column)
         ? "arrayMap(x -> coalesce(%s, x), %s)".formatted(lookUp(column, "x"), column.quoted())
         : "coalesce(%s, %s)".formatted(lookUp(column, column.quoted()), column.quoted());
   }
 
-  private String isOld(Column column) {
-    return column.isArray()
+  private String hasOldValue(List<Column> columns) {
+    return columns.stream().map(this::hasOldValue).collect(Collectors.joining(" OR "));
+  }
+
+  private String hasOldValue(Column column) {
+    return SweptRows.isArray(column)
         ? "arrayExists(x -> isNotNull(%s), %s)".formatted(lookUp(column, "x"), column.quoted())
         : "isNotNull(%s)".formatted(lookUp(column, column.quoted()));
   }
 
-  private String isAnyOld(List<Column> changed) {
-    return "(" + join(changed, this::isOld, " OR ") + ")";
+  /** Returns an SQL expression for the staged new value, or NULL if there is none. */
+  private String lookUp(Column column, String oldValue) {
+    return "joinGetOrNull('%s', 'new', concat('%s', lower(hex(SHA256(CAST(ifNull(%s, '') AS String))))))"
+        .formatted(valuesTable, columnId(column), oldValue);
   }
 
-  private String lookUp(Column column, String value) {
-    return "joinGetOrNull('%s', 'new', concat(%s, lower(hex(SHA256(CAST(ifNull(%s, '') AS String))))))"
-        .formatted(values, Literals.of(column.name() + ":"), value);
-  }
-
-  private static String join(List<Column> list, Function<Column, String> sql, String separator) {
-    return list.stream().map(sql).collect(Collectors.joining(separator));
-  }
-
-  private String run(String sql) {
-    return writer.text(sql, "TSV").strip();
+  /** Separates the columns' values, because one text can name a person in only one column. */
+  private String columnId(Column column) {
+    return rows.table().columns().indexOf(column) + ":";
   }
 }

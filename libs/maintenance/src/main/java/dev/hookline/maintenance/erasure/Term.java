@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
  *
  * @param text a login, name or address as {@link #normalize} returns it
  * @param isWord whether it is also an ordinary word, such as {@code main}. It is then replaced only
- *     where it names a person
+ *     where it identifies the person
  * @param origin where it was found, for the preview
  */
 public record Term(String text, boolean isWord, String origin) {
@@ -20,7 +20,7 @@ public record Term(String text, boolean isWord, String origin) {
   private static final Pattern EDGES =
       Pattern.compile("^[^\\p{L}\\p{Nd}\\p{M}]+|[^\\p{L}\\p{Nd}\\p{M}]+$");
 
-  /** GitHub's deleted user, its bots and its committer, and what GitLab sends for no address. */
+  /** Matches GitHub's deleted user, bots and committer, and GitLab's hidden addresses. */
   private static final Pattern NOBODY =
       Pattern.compile("ghost|unknown|redacted|github|web-flow|.*\\[bot.*|(no-?reply|root)@.*");
 
@@ -31,7 +31,7 @@ public record Term(String text, boolean isWord, String origin) {
     return lower(EDGES.matcher(Normalizer.normalize(text, Normalizer.Form.NFC)).replaceAll(""));
   }
 
-  /** Keeps the length, unlike {@link String#toLowerCase}. */
+  /** Converts to lower case. Unlike {@link String#toLowerCase}, it keeps the length. */
   static String lower(String text) {
     char[] chars = text.toCharArray();
     for (int i = 0; i < chars.length; i++) {
@@ -49,7 +49,7 @@ public record Term(String text, boolean isWord, String origin) {
   }
 
   /** Returns whether a text is neither an address nor a name of several words. */
-  static boolean isSingle(String text) {
+  static boolean isSingleWord(String text) {
     return text.indexOf(' ') < 0 && text.indexOf('@') < 0;
   }
 }

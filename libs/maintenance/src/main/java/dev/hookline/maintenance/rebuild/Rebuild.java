@@ -22,13 +22,13 @@ import java.util.function.Consumer;
  * <ol>
  *   <li>It stages the objects of all events.
  *   <li>For each table, it deletes the outdated rows and inserts all staged ones. An insert alone
- *       could not replace a row with a higher version, or remove one.
+ *       could not replace a row with a higher version, or remove a row.
  *   <li>It waits for the job, and inserts the objects of the events that arrived meanwhile. A merge
  *       may have dropped them in favour of an outdated row.
  * </ol>
  *
  * <p>It deletes only rows of events whose payload it has read. So after a kill at any point, the
- * next rebuild can restore everything. That one starts over, because its providers may differ.
+ * next rebuild can restore everything. That rebuild starts over, because its providers may differ.
  */
 public final class Rebuild {
 
@@ -65,12 +65,12 @@ public final class Rebuild {
     long start = System.nanoTime();
     Map<ObjectType, ObjectTable> byType = ObjectTable.all(writer);
     List<ObjectTable> tables = new ArrayList<>(byType.values());
-    // Repositories follow their objects: who tracks inserts then also learns of deletions.
+    // Repositories come last. Their insert makes the fact store notice the earlier deletions.
     Collections.reverse(tables);
-    Staging staging = new Staging(writer, byType);
+    StagedObjects staging = new StagedObjects(writer, byType);
     progress.accept("creating the staging tables");
     staging.create();
-    Optional<String> behind;
+    Optional<String> timeoutReason;
     try {
       String total = writer.text("SELECT count() FROM normalized_events", "TSV").strip();
       new StoredEvents(writer).read(event -> stage(event, staging, total));
@@ -78,7 +78,7 @@ public final class Rebuild {
       tables.forEach(table -> correct(table, staging));
 
       progress.accept("waiting for the job");
-      behind = job.await();
+      timeoutReason = job.await();
       progress.accept("reading the events that arrived meanwhile");
       new StoredEvents(writer).read(staging::isNew, event -> stage(event, staging, total));
       staging.flush();
@@ -92,11 +92,10 @@ public final class Rebuild {
           e);
     }
     staging.drop();
-    if (behind.isPresent()) {
+    if (timeoutReason.isPresent()) {
       throw HooklineException.error(
-          "the stored events are rebuilt, but objects of events in flight may be missing."
-              + " Run it again when the job has caught up; it timed out "
-              + behind.get());
+          "the stored events are rebuilt, but objects of events in flight may be missing. Run it again when the job has caught up; it timed out "
+              + timeoutReason.get());
     }
     return new RebuildResult(
         events,
@@ -107,7 +106,7 @@ public final class Rebuild {
         Duration.ofNanos(System.nanoTime() - start));
   }
 
-  private void stage(StoredEvent event, Staging staging, String total) {
+  private void stage(StoredEvent event, StagedObjects staging, String total) {
     long scanned = events + withoutPayload + unreadable;
     if (scanned % 1_000 == 0) {
       progress.accept(scanned + " of about " + total + " events read");
@@ -122,7 +121,7 @@ public final class Rebuild {
     staging.add(event);
   }
 
-  private void correct(ObjectTable table, Staging staging) {
+  private void correct(ObjectTable table, StagedObjects staging) {
     progress.accept("comparing " + table.name());
     long outdated = staging.countOutdated(table);
     if (outdated > 0) {
@@ -131,7 +130,7 @@ public final class Rebuild {
       staging.deleteOutdated(table);
       corrected += outdated;
     }
-    // Also the successors again: a merge may have dropped them before the deletion.
+    // Includes the successors, because a merge may have dropped them before the deletion.
     progress.accept("inserting into " + table.name());
     staging.publish(table);
   }

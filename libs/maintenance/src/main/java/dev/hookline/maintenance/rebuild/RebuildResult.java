@@ -7,9 +7,10 @@ import java.util.List;
  * What a rebuild did.
  *
  * @param events events whose objects were made again
- * @param withoutPayload events whose payload is not stored; their objects stay
+ * @param withoutPayload events whose payload was too large, has expired or was erased; their
+ *     objects stay
  * @param unreadable events whose provider cannot read the payload; their objects stay
- * @param unreadableExamples the identities of up to five of them
+ * @param unreadableExamples the identities of up to five unreadable events
  * @param corrected rows that readers saw and that were replaced or removed
  * @param duration the time of all steps
  */

@@ -2,9 +2,12 @@ package dev.hookline.maintenance.recovery;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Replicas;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.schema.PersonHours;
 import dev.hookline.schema.objects.ObjectTable;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 
 /** Repairs the tables that the job writes. The job must be stopped. Idempotent. */
 final class EventTables {
@@ -20,7 +23,7 @@ final class EventTables {
           SELECT _partition_id AS id, -toInt64(count()) AS rows FROM normalized_events FINAL GROUP BY id)
       GROUP BY id HAVING duplicates > 0""";
 
-  /** As views/fill_events_by_hour.sql. */
+  /** Counts as views/fill_events_by_hour.sql does. */
   private static final String EVENTS_BY_HOUR =
       """
       INSERT INTO events_by_hour (org, source, event_type, hour, ingest_block, events, payload_size_avg)
@@ -42,13 +45,11 @@ final class EventTables {
 
   /** Merges the partitions that hold an event twice, and returns how many rows that removed. */
   long removeDuplicates() {
-    long removed = 0;
-    for (String line : writer.text(DUPLICATES, "TSV").lines().toList()) {
-      String[] fields = line.split("\t", 2);
-      writer.text("OPTIMIZE TABLE normalized_events PARTITION ID '" + fields[0] + "' FINAL", "TSV");
-      removed += Long.parseLong(fields[1]);
-    }
-    return removed;
+    Map<String, Long> duplicates = new HashMap<>();
+    writer.rows(DUPLICATES, row -> duplicates.put(row.get(0).asText(), row.get(1).asLong()));
+    Sql merge = Sql.of("OPTIMIZE TABLE normalized_events PARTITION ID {partition:String} FINAL");
+    duplicates.keySet().forEach(partition -> writer.execute(merge.bind("partition", partition)));
+    return duplicates.values().stream().mapToLong(Long::longValue).sum();
   }
 
   /**

@@ -10,8 +10,8 @@ import java.util.Optional;
 
 /**
  * The time between the last record that ClickHouse has and the first that Kafka has. Events that
- * the gateway received in it may be in neither. It depends only on rows whose records have left
- * Kafka, so a recovery that runs again finds it again.
+ * the gateway received in this span may be missing from both. The span depends only on rows whose
+ * records have left Kafka, so a repeated recovery finds the same span.
  *
  * @param from the epoch if ClickHouse has nothing older than Kafka
  */
@@ -20,7 +20,7 @@ public record MissingSpan(Instant from, Instant until) {
   /** How far the times of receipt may be out of order within a partition. */
   private static final Duration MARGIN = Duration.ofMinutes(1);
 
-  /** The rows whose records have left Kafka. A reject may have no time, which counts as 1970. */
+  /** Selects the last row of each partition whose record has left Kafka. No time counts as 1970. */
   private static final String LAST_STORED =
       """
       SELECT topic_id, kafka_partition, max(kafka_offset), toUnixTimestamp64Milli(max(received_at))
@@ -32,7 +32,7 @@ public record MissingSpan(Instant from, Instant until) {
       GROUP BY topic_id, kafka_partition
       ORDER BY max(max(received_at)) OVER (PARTITION BY topic_id), topic_id""";
 
-  private record Last(long offset, Instant receivedAt) {}
+  private record LastRecord(long offset, Instant receivedAt) {}
 
   /**
    * Compares the stored rows with the start of the topic.
@@ -44,30 +44,33 @@ public record MissingSpan(Instant from, Instant until) {
       OffsetRanges topic,
       Map<Integer, Instant> firstRecords,
       Instant now) {
-    Map<Integer, Last> ofTopic = new HashMap<>();
+    Map<Integer, LastRecord> lastOfThisTopic = new HashMap<>();
     Map<String, Instant> earlierTopics = new HashMap<>();
-    String[] previous = {""};
+    String[] newestEarlierTopic = {""};
     clickHouse.rows(
         LAST_STORED.formatted(topic.containsSql(), topic.beyondSql()),
         row -> {
           String id = row.get(0).asText();
-          Last last = new Last(row.get(2).asLong(), Instant.ofEpochMilli(row.get(3).asLong()));
+          LastRecord last =
+              new LastRecord(row.get(2).asLong(), Instant.ofEpochMilli(row.get(3).asLong()));
           if (topic.isTopic(id)) {
-            ofTopic.put(row.get(1).asInt(), last);
+            lastOfThisTopic.put(row.get(1).asInt(), last);
           } else {
             // Any partition may have been the one that the job had not read to its end.
             earlierTopics.merge(id, last.receivedAt(), MissingSpan::min);
-            previous[0] = id;
+            newestEarlierTopic[0] = id;
           }
         });
-    // Once rows of this topic have outlived their records, the replacement is history.
+    // A replaced topic no longer counts once records of the new topic have expired too.
     Optional<Instant> replacedAt =
-        Optional.ofNullable(earlierTopics.get(previous[0])).filter(time -> ofTopic.isEmpty());
+        Optional.ofNullable(earlierTopics.get(newestEarlierTopic[0]))
+            .filter(time -> lastOfThisTopic.isEmpty());
     Instant firstOfAll = firstRecords.values().stream().reduce(now, MissingSpan::min);
     Optional<MissingSpan> span = replacedAt.map(from -> new MissingSpan(from, firstOfAll));
     for (Map.Entry<Integer, OffsetRanges.Range> partition : topic.ranges().entrySet()) {
-      Last last =
-          ofTopic.getOrDefault(partition.getKey(), new Last(-1, replacedAt.orElse(Instant.EPOCH)));
+      LastRecord last =
+          lastOfThisTopic.getOrDefault(
+              partition.getKey(), new LastRecord(-1, replacedAt.orElse(Instant.EPOCH)));
       if (last.offset() + 1 < partition.getValue().from()) {
         MissingSpan gap =
             new MissingSpan(last.receivedAt(), firstRecords.getOrDefault(partition.getKey(), now));

@@ -23,7 +23,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Makes all views exact for the events that ClickHouse or Kafka still has, while deliveries go on.
+ * Makes all views exact for the events that ClickHouse or Kafka still has, while deliveries
+ * continue.
  *
  * <ol>
  *   <li>It stops the job, and restores a backup if there is one.
@@ -32,7 +33,7 @@ import java.util.function.Consumer;
  *   <li>It starts the job without state. The job then takes its state from the stored events, reads
  *       Kafka from its first record, and writes only what is missing.
  *   <li>It rebuilds the objects, which makes the worker compute the facts, and runs a full audit.
- *   <li>It repeats all erasures: a backup and Kafka both have names that were erased later.
+ *   <li>It repeats all erasures, because a backup and Kafka may still have erased names.
  * </ol>
  *
  * <p>It keeps no state. After a failure or a kill at any step, run it again.
@@ -52,7 +53,7 @@ public final class Recovery {
    * Creates a recovery. The schema and the topics must exist: migrate first.
    *
    * @param connections as for an audit
-   * @param erasures the caller closes them
+   * @param erasures the caller must close this
    * @param timeout how long the job may take to start and to read Kafka
    * @param progress receives the current step
    */
@@ -81,7 +82,7 @@ public final class Recovery {
     progress.accept("stopping the job");
     job.stop();
     try (WebhookLog log = new WebhookLog(connections.kafka())) {
-      // The old offsets would say that the job has caught up, here and on the web page.
+      // Resets the committed offsets, which would wrongly say that the job has caught up.
       log.rewindJob();
     }
     restore.run();
@@ -109,7 +110,8 @@ public final class Recovery {
             writer,
             JobBarrier.of(connections, timeout, Sleeper.SYSTEM),
             step -> progress.accept("rebuild: " + step));
-    // Otherwise the audit could see the worker's sweep half done, and fail.
+    // Sweeps before the audit. Otherwise the audit could see the worker's sweep half done, and
+    // fail.
     erasures.sweep(progress);
     AuditReport audit = audit();
     // The audit's stored report can name a person too.

@@ -200,7 +200,7 @@ class BackupIT {
     Map<String, String> s3 =
         Map.of(
             "to", "http://127.0.0.1:1/b", "accessKeyId", "my-id", "secretAccessKey", "my'secret");
-    Location location = new Location(writer, Settings.of(BackupConfig.class, s3));
+    BackupLocation location = new BackupLocation(writer, Settings.of(BackupConfig.class, s3));
 
     assertThatThrownBy(() -> location.read("SELECT FROM FROM ) " + location.files("*", "One")))
         .hasMessageContaining("'****', '****'")

@@ -10,19 +10,17 @@ import dev.hookline.clients.kafka.OffsetRanges;
 import dev.hookline.clients.progress.JobBarrier;
 import dev.hookline.factstore.FactStore;
 import dev.hookline.maintenance.rebuild.Rebuild;
+import dev.hookline.maintenance.rebuild.RebuildResult;
 import dev.hookline.outbox.Message;
 import dev.hookline.outbox.MessageIds;
 import dev.hookline.outbox.Outbox;
 import dev.hookline.outbox.OutboxConfig;
 import dev.hookline.outbox.OutboxDatabase;
 import dev.hookline.schema.AuditQueries;
-import dev.hookline.schema.MigrationSettings;
-import dev.hookline.schema.Migrator;
+import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.schema.objects.Literals;
 import dev.hookline.standalone.servers.ServerType;
-import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.testsupport.junit.ServersExtension;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -49,8 +47,6 @@ class ErasuresIT {
   static final ServersExtension STACK =
       ServersExtension.with(ServerType.CLICKHOUSE, ServerType.POSTGRES);
 
-  private static final String DATABASE = "erased";
-
   /** Numbers of teams, the versions and identities of events, and what is not hers. */
   private static final List<String> NUMBERS =
       List.of(
@@ -73,18 +69,7 @@ class ErasuresIT {
 
   @BeforeAll
   static void create() {
-    EmbeddedClickHouse server = STACK.clickHouse();
-    URI url = URI.create(server.httpUrl());
-    new Migrator(
-            MigrationSettings.of(
-                    url,
-                    EmbeddedClickHouse.WRITER,
-                    server.writerPassword(),
-                    server.analystPassword())
-                .withDatabase(DATABASE))
-        .migrate();
-    writer =
-        new ClickHouseClient(url, EmbeddedClickHouse.WRITER, server.writerPassword(), DATABASE);
+    writer = MigratedDatabase.empty(STACK.clickHouse()).writer();
     OutboxConfig postgres = OutboxConfig.at(STACK.postgres().endpoint());
     outbox = new OutboxDatabase(postgres);
     erasures = new Erasures(writer, ErasureConfig.in(home.resolve("erasures")), postgres);
@@ -107,13 +92,13 @@ class ErasuresIT {
     outbox.update("TRUNCATE outbox");
     outbox.close();
     erasures.close();
-    run("DROP DATABASE " + DATABASE);
+    run("DROP TABLE added_later SYNC");
   }
 
   @Test
   @Order(1)
   void aLoginLeadsToHerOtherStringsAndThePreviewChangesNothing() throws Exception {
-    List<String> before = traces();
+    List<String> tablesWithHerName = traces();
     List<Term> terms = find("Barbara");
 
     assertThat(terms)
@@ -127,13 +112,13 @@ class ErasuresIT {
             "b@mit.example",
             "liskov@acme.example",
             "ID+barbara@users.noreply.github.com");
-    assertThat(erasures.preview(terms, step -> {}).keySet())
-        .containsExactlyInAnyOrderElementsOf(before)
+    assertThat(erasures.preview(terms, step -> {}).rows().keySet())
+        .containsExactlyInAnyOrderElementsOf(tablesWithHerName)
         .contains("normalized_events", "rejected_events", "employee_metrics_hourly", "tags")
         .contains("pull_requests", "fact_changes", "fact_reviews")
         .contains("catalogs", "audits", "fact_teams", "added_later", "outbox");
     assertThat(erasures.sweep(step -> assertThat(step).isNull())).isEmpty();
-    assertThat(traces()).isEqualTo(before);
+    assertThat(traces()).isEqualTo(tablesWithHerName);
     assertThat(home.resolve("erasures")).doesNotExist();
     assertThat(find("main")).singleElement().matches(Term::isWord);
     assertThatThrownBy(() -> find("dependabot[bot]")).hasMessageContaining("names no person");
@@ -160,8 +145,9 @@ class ErasuresIT {
 
     assertErased();
     assertThat(run("SELECT sum(events) FROM events_by_hour")).isEqualTo(hourly);
-    assertThat(run("SELECT DISTINCT erased, payload LIKE '%erased-%' FROM normalized_events"))
+    assertThat(run("SELECT DISTINCT erased, isNull(payload) FROM normalized_events"))
         .containsExactlyInAnyOrder("true\t1", "false\t0");
+    assertThat(run("SELECT isNull(payload) FROM rejected_events")).containsExactly("1");
     assertThat(run("SELECT command FROM system.mutations WHERE database = currentDatabase()"))
         .isNotEmpty()
         .noneMatch(command -> command.matches("(?s).*(" + Company.HER_STRINGS + ").*"));
@@ -195,8 +181,12 @@ class ErasuresIT {
 
   @Test
   @Order(4)
-  void aRebuildMakesTheSameObjects() throws Exception {
-    assertThat(Rebuild.run(writer, JobBarrier.IDLE, step -> {}).corrected()).isZero();
+  void aRebuildSkipsTheRemovedPayloadsAndKeepsTheirObjects() throws Exception {
+    RebuildResult rebuild = Rebuild.run(writer, JobBarrier.IDLE, step -> {});
+
+    assertThat(rebuild.corrected()).isZero();
+    assertThat(run("SELECT countIf(erased) FROM v_events"))
+        .containsExactly(Long.toString(rebuild.withoutPayload()));
     assertThat(traces()).isEmpty();
   }
 
@@ -251,17 +241,16 @@ class ErasuresIT {
     assertThat(numbers()).isEqualTo(numbersBefore);
     assertThat(traces()).as("with new facts").isEmpty();
     assertThat(ObjectComparison.ofIdleJob(writer))
-        .allSatisfy(table -> assertThat(table.differences()).isEmpty())
-        .allSatisfy(table -> assertThat(table.unverified()).as(table.table()).isZero());
+        .allSatisfy(table -> assertThat(table.differences()).isEmpty());
     AuditQueries audit =
         new AuditQueries(
-            DATABASE, "events", new OffsetRanges(Map.of(0, new OffsetRanges.Range(0, 1))));
+            writer.database(), "events", new OffsetRanges(Map.of(0, new OffsetRanges.Range(0, 1))));
     assertThat(
             run(
-                "SELECT cells > 0, unverified_cells, examples FROM ("
+                "SELECT cells > unverified_cells, examples FROM ("
                     + audit.aggregateSummary()
                     + ")"))
-        .containsExactly("1\t0\t[]");
+        .containsExactly("1\t[]");
   }
 
   /** Returns the tables in which any column of any stored row has one of her strings. */
@@ -305,7 +294,8 @@ class ErasuresIT {
   }
 
   private static List<Term> find(String login) {
-    return PersonSearch.find(writer, List.of(login), List.of(), true, step -> {});
+    var request = new PersonSearch.Request(List.of(login), List.of(), List.of(), true);
+    return PersonSearch.find(writer, request, step -> {}).terms();
   }
 
   private static List<List<String>> numbers() {

@@ -2,6 +2,7 @@ package dev.hookline.maintenance.erasure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.model.Mentions;
 import java.util.List;
 import java.util.stream.Stream;
@@ -14,11 +15,11 @@ class ScrubberTest {
 
   private static final String PLACEHOLDER = "erased-[g-z]{10}";
 
-  private final Key key = new Key("key");
+  private final ErasureKey key = new ErasureKey("key");
   private final Scrubber scrubber =
       new Scrubber(
           key,
-          Stream.of("ann", "ann müller", "a.m+x@example.com", "main", "open")
+          Stream.of("ann", "ann müller", "a.m+x@example.com", "main", "open", "山田太郎", "김민수")
               .map(
                   text -> key.erasureOf(new Term(text, List.of("main", "open").contains(text), "")))
               .toList());
@@ -40,11 +41,29 @@ class ScrubberTest {
         "https://example.com/?q=by%3A«Ann%20M%C3%BCller»&to=«a.m%2Bx%40example.com»",
         "{'body':'one\\n«ann» «Ann M\\u00fcller» \\'«\\u0061nn»\\' C:\\\\«ann» \\u003c«a.m+x@example.com»\\u003e'}",
         "{'url':'https:\\/\\/github.com\\/«ann»', 'ann' : 1.50}",
+        "{'payload':'{\\'note\\':\\'by\\\\n«ann»\\'}'}",
+        "{'same key':'«ann»','same key':1}",
         "{'cut off':'«ann»",
         "payload=%7B%22name%22%3A%22«Ann+M%C3%BCller»%5Cn«ann»%22%7D",
       })
   void replacesWholeValuesAndMentionsAndNothingElse(String example) {
-    assertScrubs(example, Field.OTHER);
+    assertScrubs(example, FieldRole.TEXT);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "@«ann»さん、请@«ann»看一下 «a.m+x@example.com»まで",
+        "«Ann»さんに聞く。«ann»님이 คุณ«ann»ครับ ユーザー«ann»ー 见«Ann Müller».请 «ann»-さん",
+        "ל«ann» و«ann» спасибо«ann»",
+        "請«山田太郎»確認、«山田太郎»さん «김민수»님이",
+        "＠«main»さん 请@«main»看一下 mainブランチ annualの",
+        "{'body':'\\u8bf7@«ann»\\u770b \\ud842\\udfb7«ann» «\\u5c71\\u7530太郎»'}",
+        "cut off: @«ann»\\u3055\\u3093",
+        "id=1&payload=%7B%22body%22%3A%22%40«ann»%E3%81%95+%F0%A0%AE%B7«Ann+M%5Cu00fcller»",
+      })
+  void findsANameNextToTextWithoutSpaces(String example) {
+    assertScrubs(example, FieldRole.TEXT);
   }
 
   @ParameterizedTest
@@ -54,36 +73,57 @@ class ScrubberTest {
         "open the main door, src/main/java, actions/checkout@main, main: fix",
         "{'state':'open','ref':'refs/heads/main','base':{'ref':'main','label':'acme:main'},'labels':[{'name':'open'}]}",
         "{'user':{'login':'«main»','html_url':'https://github.com/«main»'},'pusher':{'name':'«main»'}}",
-        "{'head':{'label':'«main»:main','repo':{'full_name':'«main»/shop'}},'author':{'name':'Main Street'}}",
-        "https://api.github.com/repos/«main»/shop/tree/main 7+«main»@users.noreply.github.com",
+        "{'repo':{'full_name':'main/shop'},'author':{'name':'Main Street'}}",
+        "{'organization':{'login':'main'},'owner':{'login':'main','type':'Organization'}}",
+        "https://example.com/main https://github.com/main/shop @main/client 7+«main»@users.noreply.github.com",
+        "payload=%7B%22login%22%3A+%22«MAIN»%22%2C%22ref%22%3A%22main%22",
         "Merge pull request #1 from «main»/main, thanks @«open»\nCo-authored-by: «main» <x@y.z>",
-        "{'people':{'«main»':['github:«main»']},'teams':{'open':['«main»']},'deployments':{'branch':'main'}}",
+        "{'people':{'«main»':['github:«main»']},'teams':{'open':['«main»']},'bots':['«main»'],'deployments':{'branch':'main'}}",
       })
   void replacesAnOrdinaryWordOnlyWhereItNamesAPerson(String example) {
-    assertScrubs(example, Field.OTHER);
+    assertScrubs(example, FieldRole.TEXT);
   }
 
   @Test
   void theColumnTellsALoginFromABranch() {
-    assertScrubs("«main»", Field.ofColumn("author_login"));
-    assertScrubs("Ann", Field.ofColumn("assistant"));
-    assertScrubs("main", Field.ofColumn("base_ref"));
-    assertScrubs("open", Field.ofColumn("state"));
+    assertScrubs("«main»", FieldRole.ofColumn("author_login"));
+    assertScrubs("Ann", FieldRole.ofColumn("assistant"));
+    assertScrubs("main", FieldRole.ofColumn("base_ref"));
+    assertScrubs("open", FieldRole.ofColumn("state"));
   }
 
   @Test
   void eachStringHasOnePlaceholderThatIsNoCommitHash() {
-    String ann = scrubber.scrub("ann", Field.OTHER);
-    assertThat(scrubber.scrub("[\"A\\u006eN\"]", Field.OTHER)).isEqualTo("[\"" + ann + "\"]");
-    assertThat(scrubber.scrub("Ann Müller", Field.OTHER)).isNotEqualTo(ann);
+    String ann = scrubber.scrub("ann", FieldRole.TEXT);
+    assertThat(scrubber.scrub("[\"A\\u006eN\"]", FieldRole.TEXT)).isEqualTo("[\"" + ann + "\"]");
+    assertThat(scrubber.scrub("Ann Müller", FieldRole.TEXT)).isNotEqualTo(ann);
     assertThat(Term.normalize("Ann Mu\u0308ller")).isEqualTo("ann müller");
     assertThat(Mentions.parse(ann)).isEqualTo(Mentions.NONE);
   }
 
-  private void assertScrubs(String example, Field field) {
+  /** The line is one that release 0.1.0 writes into erasures.tsv. */
+  @Test
+  void anErasureOfTheFirstReleaseKeepsItsPlaceholder() {
+    Erasure released =
+        Erasure.parse(
+                "5d5d139563c95b59\t9d77c3180ff81edfbc099a7e91843e415e1f4b0e1aa641c00fba6bd4b0d4dd91\t3\tfalse")
+            .orElseThrow();
+
+    assertThat(key.erasureOf(new Term("ann", false, ""))).isEqualTo(released);
+    assertThat(new Scrubber(key, List.of(released)).scrub("thanks Ann", FieldRole.TEXT))
+        .isEqualTo("thanks erased-sxqqwkhrgz");
+  }
+
+  private void assertScrubs(String example, FieldRole role) {
     String marked = example.replace('\'', '"');
-    String once = scrubber.scrub(marked.replaceAll("[«»]", ""), field);
-    assertThat(once.replaceAll(PLACEHOLDER, "«»")).isEqualTo(marked.replaceAll("«[^»]*»", "«»"));
-    assertThat(scrubber.scrub(once, field)).as("a second time").isEqualTo(once);
+    String scrubbed = scrubber.scrub(marked.replaceAll("[«»]", ""), role);
+    assertThat(withoutFormatting(scrubbed.replaceAll(PLACEHOLDER, "«»")))
+        .isEqualTo(withoutFormatting(marked.replaceAll("«[^»]*»", "«»")));
+    assertThat(scrubber.scrub(scrubbed, role)).as("a second time").isEqualTo(scrubbed);
+  }
+
+  private static String withoutFormatting(String text) {
+    JsonNode json = JsonStrings.parse(text);
+    return json.isMissingNode() ? text : json.toString();
   }
 }

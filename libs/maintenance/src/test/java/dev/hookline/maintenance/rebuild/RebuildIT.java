@@ -11,12 +11,9 @@ import dev.hookline.contract.EventIdentity;
 import dev.hookline.model.PullRequest;
 import dev.hookline.provider.EventLoader;
 import dev.hookline.provider.NormalizedEvent;
-import dev.hookline.schema.MigrationSettings;
-import dev.hookline.schema.Migrator;
+import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
-import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.testsupport.junit.ServersExtension;
-import java.net.URI;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -36,7 +32,6 @@ class RebuildIT {
   @RegisterExtension
   static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
-  private static final String DATABASE = "rebuilt";
   private static final Instant NOON = Instant.parse("2024-05-01T12:00:00Z");
   private static final String DELETING = "deleting 4 outdated rows of pull_requests";
   private static final List<String> CORRECT =
@@ -46,23 +41,7 @@ class RebuildIT {
 
   @BeforeAll
   static void create() {
-    EmbeddedClickHouse server = STACK.clickHouse();
-    URI url = URI.create(server.httpUrl());
-    new Migrator(
-            MigrationSettings.of(
-                    url,
-                    EmbeddedClickHouse.WRITER,
-                    server.writerPassword(),
-                    server.analystPassword())
-                .withDatabase(DATABASE))
-        .migrate();
-    writer =
-        new ClickHouseClient(url, EmbeddedClickHouse.WRITER, server.writerPassword(), DATABASE);
-  }
-
-  @AfterAll
-  static void drop() {
-    run("DROP DATABASE " + DATABASE);
+    writer = MigratedDatabase.empty(STACK.clickHouse()).writer();
   }
 
   @BeforeEach
@@ -102,7 +81,6 @@ class RebuildIT {
     assertThat(run("SELECT number FROM pull_requests FINAL WHERE empty(ingest_block) ORDER BY 1"))
         .as("all other rows were inserted again")
         .containsExactly("4", "6");
-    assertThat(Rebuild.run(writer, JobBarrier.IDLE, step -> {}).corrected()).isZero();
   }
 
   @Test
@@ -117,6 +95,7 @@ class RebuildIT {
     merge();
     assertThat(pullRequests()).isEqualTo(CORRECT);
     assertThat(result.withoutPayload()).isEqualTo(7);
+    assertThat(result.corrected()).isZero();
   }
 
   @Test
@@ -170,13 +149,14 @@ class RebuildIT {
   }
 
   @Test
-  void cancelsTheUnfinishedDeletionOfAKilledRebuild() throws Exception {
+  void cancelsTheDeletionOfAKilledRebuildAndReportsAJobThatIsBehind() {
     run("CREATE TABLE rebuild_0123456789ab_events ENGINE = Log AS SELECT 1 AS n");
     run(
         "ALTER TABLE pull_requests DELETE WHERE throwIf(number IN (SELECT n FROM rebuild_0123456789ab_events))"
             + " SETTINGS mutations_sync = 0");
 
-    Rebuild.run(writer, JobBarrier.IDLE, step -> {});
+    assertThatThrownBy(() -> Rebuild.run(writer, () -> Optional.of("waiting for x"), step -> {}))
+        .hasMessageContainingAll("Run it again when the job has caught up", "waiting for x");
 
     assertCorrect();
   }
@@ -193,20 +173,14 @@ class RebuildIT {
     assertCorrect();
   }
 
-  @Test
-  void aJobThatDoesNotCatchUpIsAnError() {
-    assertThatThrownBy(() -> Rebuild.run(writer, () -> Optional.of("waiting for x"), step -> {}))
-        .hasMessageContainingAll("Run it again when the job has caught up", "waiting for x");
-    assertCorrect();
-  }
-
   private static void assertCorrect() {
     assertThat(pullRequests()).isEqualTo(CORRECT);
     assertThat(run("SELECT version FROM pull_requests FINAL WHERE number = 1"))
         .containsExactly(Long.toString(versionOfPullRequest(event("backwards", 1, 0))));
     assertThat(run("SHOW TABLES LIKE 'rebuild%'")).isEmpty();
     assertThat(
-            run("SELECT command FROM system.mutations WHERE database = 'rebuilt' AND NOT is_done"))
+            run(
+                "SELECT command FROM system.mutations WHERE database = currentDatabase() AND NOT is_done"))
         .isEmpty();
   }
 

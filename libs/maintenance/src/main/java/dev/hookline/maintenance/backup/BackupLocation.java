@@ -4,22 +4,26 @@ import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
 import dev.hookline.config.Secret;
+import dev.hookline.schema.objects.Literals;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The folder or bucket with the backups. Only ClickHouse reads and writes it. */
-final class Location {
+/**
+ * The folder or bucket with the backups. Only ClickHouse reads and writes it. Paths and credentials
+ * are literals: BACKUP and RESTORE are DDL, and a query parameter would put a secret into a URL.
+ */
+final class BackupLocation {
 
-  /** For a statement that copies data. */
+  /** The timeout of a statement that copies data. */
   static final Duration COPY_TIMEOUT = Duration.ofHours(12);
 
   private final ClickHouseClient writer;
   private final String root;
   private final List<String> credentials;
 
-  Location(ClickHouseClient writer, BackupConfig config) {
+  BackupLocation(ClickHouseClient writer, BackupConfig config) {
     this.writer = writer;
     this.root =
         config
@@ -49,8 +53,8 @@ final class Location {
     return isFolder() || credentials.isEmpty()
         ? clause + ", base_backup = " + engine(backup.full())
         : clause
-            + ", base_backup = S3('%s/%s'), use_same_s3_credentials_for_base_backup = 1"
-                .formatted(root, backup.full().path());
+            + ", base_backup = S3(%s), use_same_s3_credentials_for_base_backup = 1"
+                .formatted(Literals.of(root + "/" + backup.full().path()));
   }
 
   /** Returns a table function that reads the files that match a glob. */
@@ -75,7 +79,7 @@ final class Location {
       // An error may quote the statement. So the cause is dropped, too.
       String message = String.valueOf(e.getMessage());
       for (String secret : credentials) {
-        message = message.replace(escape(secret), "****").replace(secret, "****");
+        message = message.replace(Literals.of(secret), "'****'").replace(secret, "****");
       }
       throw HooklineException.error("backups in " + root + ": " + message);
     }
@@ -88,15 +92,11 @@ final class Location {
   private String arguments(String path) {
     return Stream.concat(Stream.of(root + "/" + path), credentials.stream())
         .limit(isFolder() ? 1 : 3)
-        .map(value -> "'" + escape(value) + "'")
+        .map(Literals::of)
         .collect(Collectors.joining(", "));
   }
 
   private boolean isFolder() {
     return root.startsWith("/");
-  }
-
-  static String escape(String text) {
-    return text.replace("\\", "\\\\").replace("'", "\\'");
   }
 }

@@ -2,6 +2,8 @@ package dev.hookline.maintenance.rebuild;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Replicas;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.maintenance.table.StagingTables;
 import dev.hookline.model.ModelObject;
 import dev.hookline.model.ObjectType;
 import dev.hookline.model.ObjectTypes;
@@ -10,18 +12,18 @@ import dev.hookline.schema.objects.ObjectTable;
 import dev.hookline.schema.objects.RowBinary;
 import dev.hookline.schema.objects.StoredEvent;
 import dev.hookline.schema.objects.StoredEvents;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
+import java.util.Set;
 
 /**
- * The staging tables of one rebuild: one for each table of objects, and one that lists the events
- * that were scanned. Their names are never used again. So a statement of an earlier rebuild fails
- * once they are dropped, and cannot act on half-filled ones. Not thread-safe.
+ * The staging tables of one rebuild: one for each table of objects, and one that lists the scanned
+ * events. Not thread-safe.
  */
-final class Staging {
+final class StagedObjects {
 
-  private static final String ANY_PREFIX = "rebuild_[0-9a-f]{12}_";
+  private static final String COMMAND = "rebuild";
   private static final String IDENTITY = "sipHash64(org, source, event_id)";
 
   /** As in the migrations: on a full disk, an insert must fail. */
@@ -30,24 +32,28 @@ final class Staging {
 
   private final ClickHouseClient writer;
   private final Map<ObjectType, ObjectTable> tables;
-  private final String prefix = "rebuild_" + UUID.randomUUID().toString().substring(24) + "_";
+  private final StagingTables staging;
   private final String events;
   private final BufferedInserts inserts;
+  private final Set<String> tablesWithRows = new HashSet<>();
 
-  Staging(ClickHouseClient writer, Map<ObjectType, ObjectTable> tables) {
+  StagedObjects(ClickHouseClient writer, Map<ObjectType, ObjectTable> tables) {
     this.writer = writer;
     this.tables = tables;
+    this.staging = StagingTables.ofNewRun(writer, COMMAND);
     this.events = staged("events");
     this.inserts = new BufferedInserts(writer);
   }
 
-  /** Drops what other rebuilds have staged, whether they were killed or still run. */
+  /** Creates the tables, and drops the tables of all other rebuilds, whether killed or active. */
   void create() {
-    drop(ANY_PREFIX);
+    StagingTables.dropAllRuns(writer, COMMAND);
     // A mutation that reads a dropped table would be retried for ever.
-    run(
-        "KILL MUTATION WHERE database = '%s' AND match(command, '%s')"
-            .formatted(writer.database(), ANY_PREFIX));
+    writer.execute(
+        Sql.of(
+                "KILL MUTATION WHERE database = {database:String} AND match(command, {tables:String})")
+            .bind("database", writer.database())
+            .bind("tables", StagingTables.anyPrefix(COMMAND)));
     run(
         """
         CREATE TABLE %1$s ENGINE = MergeTree ORDER BY (toYYYYMM(payload_time), %2$s) %3$s
@@ -77,6 +83,7 @@ final class Staging {
         });
     for (ModelObject object : event.objects().orElse(List.of())) {
       ObjectTable table = tables.get(ObjectTypes.of(object));
+      tablesWithRows.add(table.name());
       inserts.add(staged(table.name()), row -> table.write(object, row));
     }
   }
@@ -96,7 +103,7 @@ final class Staging {
         run("SELECT count() FROM %s FINAL WHERE %s".formatted(table.name(), isOutdated(table))));
   }
 
-  /** Inserts the successors of outdated rows, so that readers see them once those are deleted. */
+  /** Inserts the successors of outdated rows, so that readers see them after the deletion. */
   void publishSuccessors(ObjectTable table) {
     publish(
         table,
@@ -110,10 +117,9 @@ final class Staging {
 
   /** Inserts all staged rows into their table, and empties the staging table. */
   void publish(ObjectTable table) {
-    String staged = staged(table.name());
-    if (!run("SELECT count() FROM " + staged).equals("0")) {
+    if (tablesWithRows.remove(table.name())) {
       publish(table, "true");
-      run("TRUNCATE TABLE " + staged);
+      run("TRUNCATE TABLE " + staged(table.name()));
     }
   }
 
@@ -125,25 +131,14 @@ final class Staging {
 
   /** Returns false if a later rebuild has dropped the tables. */
   boolean exists() {
-    return names(prefix).size() == tables.size() + 1;
+    return staging.existing().size() == tables.size() + 1;
   }
 
   void drop() {
-    drop(prefix);
+    staging.dropAll();
   }
 
-  private void drop(String pattern) {
-    names(pattern).forEach(name -> run("DROP TABLE IF EXISTS " + name + " SYNC"));
-  }
-
-  private List<String> names(String pattern) {
-    return run("SELECT name FROM system.tables WHERE database = currentDatabase() AND match(name, '^%s')"
-            .formatted(pattern))
-        .lines()
-        .toList();
-  }
-
-  /** A row is outdated if its event's payload was read, and no staged row equals it. */
+  /** Returns an SQL condition: the row's payload was read, and no staged row equals the row. */
   private String isOutdated(ObjectTable table) {
     // As text, because the hash of a NULL is NULL.
     String content = "sipHash64(toString(tuple(" + table.columns() + ")))";
@@ -152,7 +147,7 @@ final class Staging {
   }
 
   private String staged(String table) {
-    return writer.database() + "." + prefix + table;
+    return writer.database() + "." + staging.name(table);
   }
 
   private String run(String sql) {

@@ -9,15 +9,15 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /**
- * Strings that one place of a payload gives for one person: an account, the author of a commit, or
- * a trailer. All are normalized.
+ * The normalized strings that one place in a payload has for one person. Such a place is an
+ * account, the author of a commit, or a trailer.
  */
-record Signature(List<String> logins, List<String> names, List<String> addresses) {
+record PersonFields(List<String> logins, List<String> names, List<String> addresses) {
 
   private static final Pattern TRAILER =
       Pattern.compile("(?i)-by: {0,8}+([^<\r\n]{1,160})<([^<>\\s]{3,254})>");
 
-  /** The ids of Jira that say nothing about a person. Older ones are the first login. */
+  /** Matches the Jira ids that say nothing about a person. An older id is the first login. */
   private static final Pattern OPAQUE_JIRA_ID =
       Pattern.compile("(?i)jirauser\\d+|\\d+|[0-9a-f-]{24,}|.*:.*");
 
@@ -25,8 +25,8 @@ record Signature(List<String> logins, List<String> names, List<String> addresses
     return OPAQUE_JIRA_ID.matcher(id).matches();
   }
 
-  /** Passes each signature within a payload. */
-  static void findAll(JsonNode node, String name, Consumer<Signature> reader) {
+  /** Passes the fields of each person within a payload. */
+  static void findAll(JsonNode node, String name, Consumer<PersonFields> reader) {
     if (node.isTextual()) {
       TRAILER
           .matcher(node.asText())
@@ -34,43 +34,45 @@ record Signature(List<String> logins, List<String> names, List<String> addresses
           .forEach(
               found ->
                   reader.accept(
-                      new Signature(List.of(), clean(found.group(1)), clean(found.group(2)))));
+                      new PersonFields(
+                          List.of(), erasable(found.group(1)), erasable(found.group(2)))));
     } else if (node.isArray()) {
       node.forEach(element -> findAll(element, name, reader));
-    } else if (node.isObject()) {
+    } else if (node.isObject() && !JsonStrings.isOrganisation(name, node)) {
       reader.accept(of(node, name));
       node.forEachEntry((key, value) -> findAll(value, key, reader));
     }
   }
 
-  private static Signature of(JsonNode object, String name) {
+  private static PersonFields of(JsonNode object, String name) {
     List<String> addresses = texts(object, "email", "emailAddress");
     if (object.has("user_username") || object.has("user_name")) {
       // GitLab's push, whose other fields are not about its user.
-      return new Signature(
+      return new PersonFields(
           texts(object, "user_username"), texts(object, "user_name"), texts(object, "user_email"));
     } else if (object.has("displayName")) {
-      return new Signature(
+      return new PersonFields(
           texts(object, "name", "key").stream().filter(id -> !isOpaqueJiraId(id)).toList(),
           texts(object, "displayName"),
           addresses);
     } else if (name.equals("pusher")) {
-      return new Signature(texts(object, "name"), List.of(), addresses);
+      return new PersonFields(texts(object, "name"), List.of(), addresses);
     }
     List<String> logins = texts(object, "login", "username");
     boolean isPerson = !logins.isEmpty() || !addresses.isEmpty();
-    return new Signature(logins, isPerson ? texts(object, "name") : List.of(), addresses);
+    return new PersonFields(logins, isPerson ? texts(object, "name") : List.of(), addresses);
   }
 
   /**
-   * Returns whether this is the person with these strings. A login decides. Without one, an address
-   * or a name of several words does.
+   * Returns whether these fields belong to the person with the known strings. A login or an address
+   * decides. A full name decides only if the fields have no login.
    */
-  boolean isOf(Set<String> known) {
+  boolean belongTo(Set<String> known) {
     return containsAny(known, logins)
         || containsAny(known, addresses)
         || (logins.isEmpty()
-            && containsAny(known, names.stream().filter(name -> !Term.isSingle(name)).toList()));
+            && containsAny(
+                known, names.stream().filter(name -> !Term.isSingleWord(name)).toList()));
   }
 
   private static boolean containsAny(Set<String> known, Collection<String> texts) {
@@ -78,7 +80,7 @@ record Signature(List<String> logins, List<String> names, List<String> addresses
   }
 
   private static List<String> texts(JsonNode object, String... fields) {
-    return clean(
+    return erasable(
         Arrays.stream(fields)
             .map(object::path)
             .filter(JsonNode::isTextual)
@@ -86,7 +88,7 @@ record Signature(List<String> logins, List<String> names, List<String> addresses
             .toArray(String[]::new));
   }
 
-  private static List<String> clean(String... texts) {
+  private static List<String> erasable(String... texts) {
     return Arrays.stream(texts)
         .filter(text -> text.length() <= Term.MAX_LENGTH)
         .map(Term::normalize)

@@ -12,18 +12,20 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A text without the escapes of JSON, URLs and forms, in Unicode's composed form (NFC), and the way
- * back to the original.
+ * A text without the escapes of JSON, URLs and forms, in Unicode's composed form (NFC). It maps
+ * each offset back to the original text.
  */
-final class Decoded {
+final class DecodedText {
 
   private static final Pattern LOOKS_LIKE_JSON = Pattern.compile("[\\s\\uFEFF]*+[{\\[]");
+  private static final Pattern LOOKS_LIKE_FORM = Pattern.compile("[\\w.%\\[\\]-]++=[^\\s@]*+\\s*+");
   private static final Pattern JSON_ESCAPE =
       Pattern.compile("\\\\(u\\p{XDigit}{4}|[\"\\\\/bfnrt])");
 
-  /** One character in UTF-8. */
+  /** Matches one percent-encoded character in UTF-8. */
   private static final String PERCENT =
-      "%[0-7]\\p{XDigit}|%[cdCD]\\p{XDigit}%[89abAB]\\p{XDigit}|%[eE]\\p{XDigit}(%[89abAB]\\p{XDigit}){2}";
+      "%[0-7]\\p{XDigit}|%[cdCD]\\p{XDigit}%[89abAB]\\p{XDigit}|%[eE]\\p{XDigit}(%[89abAB]\\p{XDigit}){2}"
+          + "|%[fF][0-4](%[89abAB]\\p{XDigit}){3}";
 
   private static final Pattern URL_ESCAPE = Pattern.compile(PERCENT);
   private static final Pattern FORM_ESCAPE = Pattern.compile(PERCENT + "|\\+");
@@ -34,20 +36,22 @@ final class Decoded {
   /** For each character and for the end, the offset in the original. Null if they are equal. */
   private final int @Nullable [] offsets;
 
-  private Decoded(String text, int @Nullable [] offsets) {
+  private DecodedText(String text, int @Nullable [] offsets) {
     this.text = text;
     this.offsets = offsets;
   }
 
-  static Decoded of(String original) {
-    Decoded decoded = new Decoded(original, null);
+  static DecodedText of(String original) {
+    DecodedText decoded = new DecodedText(original, null);
     // A rejected record keeps its form as it was received.
-    boolean isForm = original.startsWith("payload=");
+    boolean isForm = original.startsWith("payload=") || LOOKS_LIKE_FORM.matcher(original).matches();
     if (isForm) {
       decoded = decoded.replace(FORM_ESCAPE, escape -> URLDecoder.decode(escape, UTF_8));
     }
-    if ((isForm || looksLikeJson(original)) && decoded.text.contains("\\")) {
-      decoded = decoded.replace(JSON_ESCAPE, Decoded::unescape);
+    // Elsewhere a backslash can be literal, as in C:\tom.
+    boolean hasJsonEscapes = isForm || looksLikeJson(original) || original.contains("\\u");
+    if (hasJsonEscapes && decoded.text.contains("\\")) {
+      decoded = decoded.replace(JSON_ESCAPE, DecodedText::unescape);
     }
     if (decoded.text.contains("%")) {
       decoded = decoded.replace(URL_ESCAPE, escape -> URLDecoder.decode(escape, UTF_8));
@@ -81,27 +85,27 @@ final class Decoded {
     };
   }
 
-  /** Replaces each escape by its meaning. */
-  private Decoded replace(Pattern escapes, UnaryOperator<String> meaning) {
+  /** Replaces each escape by its decoded text. */
+  private DecodedText replace(Pattern escapes, UnaryOperator<String> decoder) {
     StringBuilder result = new StringBuilder(text.length());
     IntStream.Builder origins = IntStream.builder();
     Matcher escape = escapes.matcher(text);
-    int next = escape.find() ? escape.start() : -1;
+    int nextEscape = escape.find() ? escape.start() : -1;
     int index = 0;
     while (index < text.length()) {
-      if (index == next) {
-        String meant = meaning.apply(escape.group());
-        for (int i = 0; i < meant.length(); i++) {
+      if (index == nextEscape) {
+        String replacement = decoder.apply(escape.group());
+        for (int i = 0; i < replacement.length(); i++) {
           origins.add(originalOffset(Math.min(index + i, escape.end() - 1)));
         }
-        result.append(meant);
+        result.append(replacement);
         index = escape.end();
-        next = escape.find() ? escape.start() : -1;
+        nextEscape = escape.find() ? escape.start() : -1;
       } else {
         origins.add(originalOffset(index));
         result.append(text.charAt(index++));
       }
     }
-    return new Decoded(result.toString(), origins.add(originalOffset(index)).build().toArray());
+    return new DecodedText(result.toString(), origins.add(originalOffset(index)).build().toArray());
   }
 }

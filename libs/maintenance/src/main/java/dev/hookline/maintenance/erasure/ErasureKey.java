@@ -8,16 +8,16 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The key of the hashes. Without it, a hash cannot be tested against a guessed name. Not
+ * The HMAC key of the erasures. Without it, a hash cannot be tested against a guessed name. Not
  * thread-safe.
  */
-final class Key {
+final class ErasureKey {
 
   private static final String ALGORITHM = "HmacSHA256";
 
   private final Mac mac;
 
-  Key(String secret) {
+  ErasureKey(String secret) {
     try {
       mac = Mac.getInstance(ALGORITHM);
       mac.init(new SecretKeySpec(secret.getBytes(UTF_8), ALGORITHM));
@@ -30,7 +30,7 @@ final class Key {
     return HexFormat.of().formatHex(mac.doFinal(text.getBytes(UTF_8)));
   }
 
-  /** No term is empty, so this is the hash of none. */
+  /** Returns an id of the key: the hash of the empty string, which is never a term. */
   String id() {
     return hash("").substring(0, 16);
   }

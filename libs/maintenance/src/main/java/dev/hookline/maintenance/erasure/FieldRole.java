@@ -1,0 +1,66 @@
+package dev.hookline.maintenance.erasure;
+
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/** What a column or a JSON string holds. The role decides whether a word in it means a person. */
+enum FieldRole {
+  /** A login or a name. */
+  PERSON,
+  /** The id of an account. In Jira Data Center the id can be the login. */
+  ACCOUNT_ID,
+  /** A name that is no person's: a provider's JSON key, an AI assistant or an organisation. */
+  RESERVED,
+  /** Any other text. */
+  TEXT;
+
+  private static final Pattern PERSON_COLUMN =
+      Pattern.compile("(.*_)?(login|username|author|person|email)");
+  private static final Pattern ACCOUNT_COLUMN =
+      Pattern.compile("(account|actor|assignee|author|person|pusher|reviewer)_id");
+
+  private static final Pattern PERSON_KEY =
+      Pattern.compile("(.*_)?(login|username)|user_name|displayName|nickname|accountId");
+  private static final Pattern PERSON_OBJECT =
+      Pattern.compile(
+          "(user|author|updateAuthor|committer|pusher|tagger|sender|owner|actor|agent|member|creator|reporter|assignee|reviewer)s?");
+  private static final Set<String> NAME_KEYS = Set.of("name", "key", "summary");
+  private static final Set<String> CATALOG_LISTS_OF_PEOPLE = Set.of("teams", "bots", "agents");
+
+  static FieldRole ofColumn(String name) {
+    if (PERSON_COLUMN.matcher(name).matches()) {
+      return PERSON;
+    } else if (name.equals("assistant")) {
+      return RESERVED;
+    }
+    return ACCOUNT_COLUMN.matcher(name).matches() ? ACCOUNT_ID : TEXT;
+  }
+
+  /**
+   * Returns the role of a JSON string.
+   *
+   * @param path the keys that lead to the string, the outermost first
+   */
+  static FieldRole ofJsonValue(List<String> path) {
+    if (path.isEmpty()) {
+      return TEXT;
+    }
+    String key = path.get(path.size() - 1);
+    String parent = path.size() > 1 ? path.get(path.size() - 2) : "";
+    boolean isPerson =
+        PERSON_KEY.matcher(key).matches()
+            || (NAME_KEYS.contains(key) && PERSON_OBJECT.matcher(parent).matches())
+            || (path.size() <= 2 && CATALOG_LISTS_OF_PEOPLE.contains(path.get(0)));
+    return isPerson ? PERSON : TEXT;
+  }
+
+  /** Returns the role of the keys of a JSON object. Users choose keys only in the catalog. */
+  static FieldRole ofJsonKeys(List<String> path) {
+    return switch (path.size() == 1 ? path.get(0) : "") {
+      case "people" -> PERSON;
+      case "teams", "services" -> TEXT;
+      default -> RESERVED;
+    };
+  }
+}

@@ -1,0 +1,88 @@
+package dev.hookline.maintenance.erasure;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
+
+/** Applies a function to a value, or to each of its strings if the value is JSON. */
+final class JsonStrings {
+
+  /** Rejects each document that a tree would not hold completely. It is then read as text. */
+  private static final ObjectMapper JSON =
+      JsonMapper.builder()
+          .enable(DeserializationFeature.FAIL_ON_READING_DUP_TREE_KEY)
+          .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+          .enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)
+          .disable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES)
+          .build();
+
+  /** Returns the new text. The role is lazy, because few strings need it. */
+  interface Replacer extends BiFunction<String, Supplier<FieldRole>, String> {}
+
+  private final Replacer replacer;
+  private final List<String> path = new ArrayList<>();
+
+  private JsonStrings(Replacer replacer) {
+    this.replacer = replacer;
+  }
+
+  /** Returns the new value. JSON keeps its formatting unless one of its strings changes. */
+  static String replace(String value, Supplier<FieldRole> role, Replacer replacer) {
+    JsonNode document = parse(value);
+    if (!document.isContainerNode()) {
+      return replacer.apply(value, role);
+    }
+    JsonNode replaced = new JsonStrings(replacer).replace(document, false);
+    return replaced.equals(document) ? value : replaced.toString();
+  }
+
+  /** Returns a missing node unless the text is a JSON object or array. */
+  static JsonNode parse(String text) {
+    try {
+      return DecodedText.looksLikeJson(text) ? JSON.readTree(text) : JSON.missingNode();
+    } catch (JsonProcessingException | NumberFormatException e) {
+      return JSON.missingNode();
+    }
+  }
+
+  /** Returns whether an object describes a GitHub organisation, which has a login too. */
+  static boolean isOrganisation(String key, JsonNode object) {
+    return key.equals("organization") || object.path("type").asText().equals("Organization");
+  }
+
+  private JsonNode replace(JsonNode node, boolean inOrganisation) {
+    if (node.isTextual()) {
+      Supplier<FieldRole> role =
+          () -> inOrganisation ? FieldRole.RESERVED : FieldRole.ofJsonValue(path);
+      // A string can hold JSON itself, such as the payload of a deployment.
+      return TextNode.valueOf(replace(node.asText(), role, replacer));
+    } else if (node.isArray()) {
+      return JSON.createArrayNode()
+          .addAll(node.valueStream().map(element -> replace(element, inOrganisation)).toList());
+    }
+    return node.isObject() ? replaceProperties(node) : node;
+  }
+
+  private JsonNode replaceProperties(JsonNode object) {
+    boolean isOrganisation =
+        isOrganisation(path.isEmpty() ? "" : path.get(path.size() - 1), object);
+    ObjectNode replaced = JSON.createObjectNode();
+    for (Map.Entry<String, JsonNode> property : object.properties()) {
+      String key = replacer.apply(property.getKey(), () -> FieldRole.ofJsonKeys(path));
+      path.add(property.getKey());
+      replaced.set(key, replace(property.getValue(), isOrganisation));
+      path.remove(path.size() - 1);
+    }
+    return replaced;
+  }
+}

@@ -1,0 +1,118 @@
+package dev.hookline.maintenance.erasure;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * Decides whether a login is also an ordinary word, such as {@code main} or {@code kafka}. No list
+ * has all words, so it also looks at how other people of this installation use the login.
+ */
+final class OrdinaryWords {
+
+  /** Selects the words that have a meaning in this installation. */
+  private static final String VOCABULARY =
+      """
+      SELECT DISTINCT arrayJoin([toString(org), toString(event_type), toString(action)]) FROM normalized_events
+      UNION ALL SELECT DISTINCT arrayJoin([default_branch, splitByChar('/', name)[-1]]) FROM repositories
+      UNION ALL SELECT DISTINCT toString(environment) FROM deployment_statuses
+      UNION ALL SELECT DISTINCT arrayJoin([environment, service]) FROM deployment_reports
+      UNION ALL SELECT DISTINCT service FROM service_incidents
+      UNION ALL SELECT DISTINCT team FROM fact_teams
+      UNION ALL SELECT DISTINCT service FROM fact_services
+      UNION ALL SELECT DISTINCT arrayJoin(arrayConcat(labels, [toString(type), toString(priority), status])) FROM issues""";
+
+  /**
+   * Selects the paths, branches and titles of other people that contain the login. The values are
+   * personal data, so the statement must stay out of the server's query log.
+   */
+  private static final String USES_BY_OTHERS =
+      """
+      SELECT DISTINCT text, is_title FROM (
+          SELECT author, arrayJoin(paths) AS text, false AS is_title FROM commits
+          UNION ALL SELECT '', workflow, false FROM workflow_runs
+          UNION ALL SELECT author, subject, true FROM commits
+          UNION ALL SELECT author_login, arrayJoin([title, head_ref]), true FROM pull_requests
+          UNION ALL SELECT '', title, true FROM issues
+          UNION ALL SELECT '', title, true FROM service_incidents
+          UNION ALL SELECT '', title, true FROM incident_reports)
+      WHERE positionCaseInsensitive(text, {login:String}) > 0
+          AND lowerUTF8(author) NOT IN {person:Array(String)}
+      SETTINGS log_queries = 0""";
+
+  private static final int MIN_NAME_CHARS = 3;
+
+  private final ClickHouseClient clickHouse;
+  private final Set<String> person;
+  private final Set<String> words = new HashSet<>();
+
+  /**
+   * Reads the vocabulary.
+   *
+   * @param person all normalized strings of the person
+   */
+  OrdinaryWords(ClickHouseClient clickHouse, Set<String> person) {
+    this.clickHouse = clickHouse;
+    this.person = person;
+    try (InputStream list =
+        Objects.requireNonNull(OrdinaryWords.class.getResourceAsStream("words.txt"))) {
+      words.addAll(List.of(new String(list.readAllBytes(), UTF_8).split("\\s+", -1)));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    clickHouse.rows(VOCABULARY, row -> words.add(Term.normalize(row.get(0).asText())));
+  }
+
+  /** Returns whether a normalized login can also mean something other than the person. */
+  boolean contains(String login) {
+    return words.contains(login)
+        || login.matches("\\p{ASCII}{1,2}|\\d+")
+        || (login.matches("[a-z0-9-]+") && isUsedByOthers(login));
+  }
+
+  /** Returns whether other people wrote the login where nothing marks it as a person. */
+  private boolean isUsedByOthers(String login) {
+    Scrubber asWord = Scrubber.forPreview(List.of(new Term(login, true, "")));
+    // "Upgrade Kafka Streams" must count, so the scrubbers get lower case.
+    Scrubber everywhere = Scrubber.forPreview(List.of(new Term(login, false, "")));
+    boolean titlesMeanThePerson = isDerivedFromName(login);
+    List<String> uses = new ArrayList<>();
+    clickHouse.rows(
+        Sql.of(USES_BY_OTHERS).bind("login", login).bind("person", person),
+        row -> {
+          String text = Term.lower(row.get(0).asText());
+          if (uses.isEmpty()
+              && !(row.get(1).asBoolean() && titlesMeanThePerson)
+              && !asWord
+                  .scrub(text, FieldRole.TEXT)
+                  .equals(everywhere.scrub(text, FieldRole.TEXT))) {
+            uses.add(text);
+          }
+        });
+    return !uses.isEmpty();
+  }
+
+  /** Returns true for barbara or bliskov of Barbara Liskov, but false for kafka of Franz Kafka. */
+  private boolean isDerivedFromName(String login) {
+    for (String name : person) {
+      String[] parts = name.split(" ", -1);
+      String surname = parts[parts.length - 1];
+      if (parts.length > 1
+          && !login.equals(surname)
+          && (login.equals(parts[0])
+              || (surname.length() >= MIN_NAME_CHARS && login.contains(surname)))) {
+        return true;
+      }
+    }
+    return false;
+  }
+}

@@ -1,0 +1,133 @@
+package dev.hookline.maintenance.erasure;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.hookline.clients.HooklineException;
+import dev.hookline.outbox.OutboxDatabase;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Sweeps the messages that alert rules have put into the outbox. An event that waits there for
+ * Kafka keeps its body, which must match its hash. It leaves the outbox when it is sent.
+ */
+final class OutboxSweep {
+
+  private static final int MAX_PAGE_ROWS = 200;
+  private static final int MAX_ATTEMPTS = 5;
+
+  /**
+   * Selects a page of messages. A message is settled after a minute. Until then, an insert with a
+   * lower seq may still commit.
+   */
+  private static final String PAGE =
+      """
+      SELECT seq, id::text, created_at < now() - interval '1 minute', subject, text, headers, body, history::text
+      FROM outbox WHERE rule <> '' AND seq > ? ORDER BY seq LIMIT ?""";
+
+  /** Updates a row only if it is unchanged, because a sender may add to its history at any time. */
+  private static final String UPDATE =
+      """
+      UPDATE outbox SET subject = ?, text = ?, headers = ?, body = convert_to(?, 'UTF8'), history = ?::jsonb
+      WHERE id = ?::uuid AND subject = ? AND text = ? AND headers = ? AND body = convert_to(?, 'UTF8')
+          AND history = ?::jsonb""";
+
+  private record StoredMessage(long seq, String id, boolean isSettled, List<String> texts) {}
+
+  private final OutboxDatabase outbox;
+  private long lastSweptSeq;
+  private String lastErasuresHash = "";
+
+  OutboxSweep(OutboxDatabase outbox) {
+    this.outbox = outbox;
+  }
+
+  /** Returns the number of messages that {@link #run} would change, and collects the remainders. */
+  long preview(Scrubber scrubber, Remainders remainders) {
+    long dirtyMessages = 0;
+    for (List<StoredMessage> page = page(0, MAX_PAGE_ROWS); !page.isEmpty(); page = next(page)) {
+      for (StoredMessage message : page) {
+        List<String> scrubbed = scrub(message, scrubber);
+        scrubbed.forEach(remainders::search);
+        dirtyMessages += scrubbed.equals(message.texts()) ? 0 : 1;
+      }
+    }
+    return dirtyMessages;
+  }
+
+  /**
+   * Sweeps the messages, and returns the number of changed messages.
+   *
+   * @param erasuresHash identifies the scrubber's erasures
+   * @param allRows whether to read messages again that were swept with the same erasures
+   */
+  long run(Scrubber scrubber, String erasuresHash, boolean allRows) {
+    if (allRows || !erasuresHash.equals(lastErasuresHash)) {
+      lastSweptSeq = 0;
+      lastErasuresHash = erasuresHash;
+    }
+    long changed = 0;
+    for (List<StoredMessage> page = page(lastSweptSeq, MAX_PAGE_ROWS);
+        !page.isEmpty();
+        page = next(page)) {
+      for (StoredMessage message : page) {
+        changed += update(message, scrubber) ? 1 : 0;
+        lastSweptSeq = message.isSettled() ? message.seq() : lastSweptSeq;
+      }
+    }
+    return changed;
+  }
+
+  void close() {
+    outbox.close();
+  }
+
+  private boolean update(StoredMessage first, Scrubber scrubber) {
+    StoredMessage row = first;
+    for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+      List<String> values = new ArrayList<>(scrub(row, scrubber));
+      if (values.equals(row.texts())) {
+        return false;
+      }
+      values.add(row.id());
+      values.addAll(row.texts());
+      if (outbox.update(UPDATE, values.toArray()) > 0) {
+        return true;
+      }
+      List<StoredMessage> reloaded = page(first.seq() - 1, 1);
+      if (reloaded.isEmpty() || reloaded.get(0).seq() != first.seq()) {
+        return false;
+      }
+      row = reloaded.get(0);
+    }
+    throw HooklineException.error(
+        "the message " + first.id() + " keeps changing; run the command again");
+  }
+
+  private static List<String> scrub(StoredMessage row, Scrubber scrubber) {
+    return row.texts().stream().map(text -> scrubber.scrub(text, FieldRole.TEXT)).toList();
+  }
+
+  private List<StoredMessage> next(List<StoredMessage> page) {
+    return page(page.get(page.size() - 1).seq(), MAX_PAGE_ROWS);
+  }
+
+  private List<StoredMessage> page(long after, int limit) {
+    return outbox.query(PAGE, OutboxSweep::read, after, limit);
+  }
+
+  private static StoredMessage read(ResultSet row) throws SQLException {
+    return new StoredMessage(
+        row.getLong(1),
+        row.getString(2),
+        row.getBoolean(3),
+        List.of(
+            row.getString(4),
+            row.getString(5),
+            row.getString(6),
+            new String(row.getBytes(7), UTF_8),
+            row.getString(8)));
+  }
+}

@@ -1,0 +1,123 @@
+package dev.hookline.maintenance.erasure;
+
+import java.text.Normalizer;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * Collects examples of the strings that will still contain a person's name after the erasure, such
+ * as {@code feature/ann-cache} or {@code Müller, Ann}. The search is looser than the {@link
+ * Scrubber}: it finds parts of words and parts of a name, and it ignores accents. Not thread-safe.
+ */
+public final class Remainders {
+
+  private static final int MAX_EXAMPLES = 100;
+
+  /** Keeps one frequent word, such as main, from displacing all other examples. */
+  private static final int MAX_EXAMPLES_PER_WORD = 10;
+
+  /** A shorter name counts only between word boundaries: ann is in planning. */
+  private static final int MIN_SUBSTRING_CHARS = 5;
+
+  private static final int MAX_CONTEXT_CHARS = 40;
+  private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Cs}]");
+
+  private final List<String> names;
+  private final Set<String> examples = new LinkedHashSet<>();
+  private final Map<String, Integer> examplesByWord = new HashMap<>();
+  private boolean isTruncated;
+
+  Remainders(List<Term> terms) {
+    this.names =
+        terms.stream()
+            .flatMap(term -> Arrays.stream(fold(term.text()).split("[\\s,]+", -1)))
+            .filter(name -> !name.matches("\\p{ASCII}?\\.?"))
+            .distinct()
+            .toList();
+  }
+
+  /** Returns up to 100 distinct excerpts, in the order in which they were found. */
+  public List<String> examples() {
+    return List.copyOf(examples);
+  }
+
+  /** Returns whether there are more remainders than {@link #examples}. */
+  public boolean isTruncated() {
+    return isTruncated;
+  }
+
+  /** Searches a value as it will be stored after the erasure. */
+  void search(String value) {
+    JsonStrings.replace(
+        value,
+        () -> FieldRole.TEXT,
+        (string, role) -> {
+          searchText(DecodedText.of(string).text());
+          return string;
+        });
+  }
+
+  private void searchText(String text) {
+    String folded = fold(text);
+    for (String name : names) {
+      for (int start = folded.indexOf(name); start >= 0; start = folded.indexOf(name, start + 1)) {
+        int end = start + name.length();
+        if (name.length() >= MIN_SUBSTRING_CHARS || isWholeWord(text, start, end)) {
+          add(wordAround(folded, start, end), excerpt(text, start, end));
+        }
+      }
+    }
+  }
+
+  /** Digits do not continue the word here, so ann2 is a remainder. */
+  private static boolean isWholeWord(String text, int start, int end) {
+    return !(WordBoundaries.isSameWord(text, start, start - 1)
+            && Character.isLetter(text.charAt(start - 1)))
+        && !(WordBoundaries.isSameWord(text, end - 1, end)
+            && Character.isLowerCase(text.charAt(end)));
+  }
+
+  private void add(String word, String excerpt) {
+    if (examples.contains(excerpt)) {
+      return;
+    }
+    if (examples.size() < MAX_EXAMPLES
+        && examplesByWord.merge(word, 1, Integer::sum) <= MAX_EXAMPLES_PER_WORD) {
+      examples.add(excerpt);
+    } else {
+      isTruncated = true;
+    }
+  }
+
+  /** Returns the name with the characters attached to it, which tell ann_wip from ann.yaml. */
+  private static String wordAround(String text, int start, int end) {
+    int from = start > 0 && text.charAt(start - 1) != ' ' ? start - 1 : start;
+    int to = end < text.length() && text.charAt(end) != ' ' ? end + 2 : end;
+    return text.substring(from, Math.min(text.length(), to));
+  }
+
+  /** Returns the name with its context. Payloads are untrusted, so it strips terminal controls. */
+  private static String excerpt(String text, int start, int end) {
+    int from = Math.max(0, start - MAX_CONTEXT_CHARS);
+    int to = Math.min(text.length(), end + MAX_CONTEXT_CHARS);
+    String excerpt = INVISIBLE.matcher(text.substring(from, to)).replaceAll(" ").strip();
+    return (from > 0 ? "..." : "") + excerpt + (to < text.length() ? "..." : "");
+  }
+
+  /** Removes case, accents and full width. Each character keeps its offset. */
+  private static String fold(String text) {
+    char[] chars = text.toCharArray();
+    for (int i = 0; i < chars.length; i++) {
+      if (chars[i] > 127 && (Character.isLowerCase(chars[i]) || Character.isUpperCase(chars[i]))) {
+        chars[i] = Normalizer.normalize(String.valueOf(chars[i]), Normalizer.Form.NFKD).charAt(0);
+      }
+      chars[i] = Character.toLowerCase(Character.toUpperCase(chars[i]));
+    }
+    return new String(chars);
+  }
+}

@@ -1,0 +1,174 @@
+package dev.hookline.maintenance.erasure;
+
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.ClickHouseException;
+import dev.hookline.clients.clickhouse.Replicas;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.maintenance.table.MergeTreeTable;
+import dev.hookline.maintenance.table.MergeTreeTable.Column;
+import dev.hookline.maintenance.table.StagingTables;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Replaces rows of a table by changed copies, exactly once. ClickHouse cannot add the copies and
+ * delete the old rows in one transaction, so a journal connects the two steps:
+ *
+ * <ol>
+ *   <li>The old rows go into the staging table {@code draft}, the changed rows into {@code copies}.
+ *   <li>Renaming {@code draft} to {@code journal} commits the rewrite.
+ *   <li>The parts of {@code copies} move to the table, and the rows in the journal are deleted. Any
+ *       sweep can repeat this step. A moved part fires no materialized view.
+ * </ol>
+ *
+ * <p>Before a rewrite reads a row, it aborts all other drafts of the table and completes all
+ * journals. So neither a rerun after a kill nor a concurrent sweep copies a row twice.
+ */
+final class RowRewrite {
+
+  /** In these engines a merge adds up the rows of one key, which changes their content. */
+  private static final Pattern AGGREGATING_ENGINE =
+      Pattern.compile("(Summing|Aggregating|Coalescing)MergeTree");
+
+  private final ClickHouseClient writer;
+  private final MergeTreeTable table;
+
+  RowRewrite(ClickHouseClient writer, MergeTreeTable table) {
+    this.writer = writer.withTimeout(Replacements.MUTATION_TIMEOUT);
+    this.table = table;
+  }
+
+  /** Completes the rewrites that were committed by a sweep that is dead, or still active. */
+  static void completeCommitted(ClickHouseClient writer, List<MergeTreeTable> tables) {
+    List<String> journals =
+        StagingTables.list(writer, StagingTables.anyPrefix(Replacements.COMMAND) + ".*_journal");
+    for (MergeTreeTable table : tables) {
+      RowRewrite rewrite = new RowRewrite(writer, table);
+      journals.stream()
+          .filter(journal -> journal.contains(rewrite.tableId()))
+          .forEach(journal -> rewrite.completeOrAbort(prefixOf(journal)));
+    }
+  }
+
+  /**
+   * Rewrites rows. If a concurrent sweep aborts this rewrite, it returns without a change.
+   *
+   * @param condition SQL that selects the rows to change
+   * @param newValues an SQL expression for each changed column, by the column's name
+   */
+  void run(SweptRows rows, String condition, Map<String, String> newValues) {
+    String prefix = StagingTables.ofNewRun(writer, Replacements.COMMAND).name(tableId());
+    String columns = MergeTreeTable.quote(table.columns());
+    String oldRows =
+        "SELECT %s, toString(_partition_id) AS erase_partition FROM %s WHERE %s AND (%s)"
+            .formatted(columns, table.quoted(), rows.condition(), condition);
+    // The draft must exist first. Of two concurrent rewrites, at least one then sees the other.
+    writer.execute(
+        rows.bind(
+            "CREATE TABLE %sdraft ENGINE = MergeTree ORDER BY tuple() EMPTY AS %s"
+                .formatted(prefix, oldRows)));
+    StagingTables.list(writer, StagingTables.anyPrefix(Replacements.COMMAND) + tableId()).stream()
+        .map(RowRewrite::prefixOf)
+        .filter(otherPrefix -> !otherPrefix.equals(prefix))
+        .distinct()
+        .forEach(this::completeOrAbort);
+    try {
+      writer.execute(rows.bind("INSERT INTO %sdraft %s".formatted(prefix, oldRows)));
+      createCopies(prefix, newValues);
+      execute("RENAME TABLE %1$sdraft TO %1$sjournal".formatted(prefix));
+    } catch (ClickHouseException e) {
+      if (exists(prefix + "draft")) {
+        throw e;
+      }
+    }
+    completeOrAbort(prefix);
+  }
+
+  private void createCopies(String prefix, Map<String, String> newValues) {
+    Replicas.createLocalTable(writer, prefix + "copies", table.name());
+    // Without merges the parts keep their checksums, by which a replicated table skips a
+    // repetition.
+    execute(
+        "ALTER TABLE %scopies MODIFY SETTING max_bytes_to_merge_at_max_space_in_pool = 0"
+            .formatted(prefix));
+    String values =
+        table.columns().stream()
+            .map(column -> newValues.getOrDefault(column.name(), column.quoted()))
+            .collect(Collectors.joining(", "));
+    execute(
+        "INSERT INTO %1$scopies (%2$s) SELECT %3$s FROM %1$sdraft SETTINGS async_insert = 0, insert_deduplicate = 0"
+            .formatted(prefix, MergeTreeTable.quote(table.columns()), values));
+  }
+
+  /** Ends a rewrite, and drops its tables. Idempotent, and safe while its owner is active. */
+  private void completeOrAbort(String prefix) {
+    // After this, the rewrite has either been committed or can never be.
+    StagingTables.drop(writer, prefix + "draft");
+    String journal = prefix + "journal";
+    try {
+      if (exists(journal)) {
+        publishCopies(prefix + "copies");
+        deleteOldRows(journal);
+      }
+    } catch (ClickHouseException e) {
+      // Without the journal, a concurrent sweep has completed the rewrite.
+      if (exists(journal)) {
+        throw e;
+      }
+    }
+    StagingTables.drop(writer, journal);
+    StagingTables.drop(writer, prefix + "copies");
+  }
+
+  /** Waits for all replicas, because no replica may delete a row before it has the copy. */
+  private void publishCopies(String copies) {
+    String statement =
+        table.isReplicated()
+            ? "ALTER TABLE %2$s ATTACH PARTITION ID {partition:String} FROM %1$s SETTINGS alter_sync = 2"
+            : "ALTER TABLE %1$s MOVE PARTITION ID {partition:String} TO TABLE %2$s";
+    for (String partition : execute("SELECT DISTINCT _partition_id FROM " + copies)) {
+      writer.execute(
+          Sql.of(statement.formatted(copies, table.quoted())).bind("partition", partition));
+    }
+  }
+
+  /** Deletes until no old row is left, because a merge can change a row before its deletion. */
+  private void deleteOldRows(String journal) {
+    List<Column> identity =
+        AGGREGATING_ENGINE.matcher(table.engine()).lookingAt()
+            ? table.columns().stream().filter(Column::isKey).toList()
+            : table.columns();
+    // As text, because the hash of a NULL is NULL.
+    String isOld =
+        """
+        _partition_id IN (SELECT erase_partition FROM %2$s)
+        AND sipHash128(toString(tuple(%1$s))) IN (SELECT sipHash128(toString(tuple(%1$s))) FROM %2$s)"""
+            .formatted(MergeTreeTable.quote(identity), journal);
+    String anyOldRow =
+        "SELECT _partition_id FROM %s WHERE %s LIMIT 1".formatted(table.quoted(), isOld);
+    for (List<String> partition = execute(anyOldRow);
+        !partition.isEmpty();
+        partition = execute(anyOldRow)) {
+      Replicas.deleteByHash(writer, table.name(), partition.get(0), isOld);
+    }
+  }
+
+  /** Returns the part of a staging table's name that identifies the rewritten table. */
+  private String tableId() {
+    return table.uuid().replace("-", "") + "_";
+  }
+
+  private static String prefixOf(String stagingTable) {
+    return stagingTable.substring(0, stagingTable.lastIndexOf('_') + 1);
+  }
+
+  private boolean exists(String stagingTable) {
+    return !StagingTables.list(writer, stagingTable).isEmpty();
+  }
+
+  private List<String> execute(String statement) {
+    return writer.text(statement, "TSV").lines().toList();
+  }
+}

@@ -1,0 +1,66 @@
+package dev.hookline.maintenance.erasure;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.maintenance.table.MergeTreeTable;
+import java.util.HashMap;
+import java.util.Map;
+
+/** The table {@code erasure_sweeps}: up to which block each partition is free of erased strings. */
+final class SweepProgress {
+
+  private final ClickHouseClient writer;
+  private final String erasuresHash;
+  private final Map<String, Long> lastBlocks = new HashMap<>();
+  private final StringBuilder unsavedRows = new StringBuilder();
+
+  /**
+   * Starts without progress.
+   *
+   * @param erasuresHash identifies the set of erasures; a new erasure invalidates all progress
+   */
+  SweepProgress(ClickHouseClient writer, String erasuresHash) {
+    this.writer = writer;
+    this.erasuresHash = erasuresHash;
+  }
+
+  /** Reads the progress of earlier sweeps. */
+  void load() {
+    writer.rows(
+        Sql.of("SELECT partition, block FROM erasure_sweeps FINAL WHERE erasures = {hash:String}")
+            .bind("hash", erasuresHash),
+        row -> lastBlocks.put(row.get(0).asText(), row.get(1).asLong()));
+  }
+
+  /** Returns the first block that needs a sweep. It is after the head if no block does. */
+  long firstUnsweptBlock(MergeTreeTable table, PartitionHead partition) {
+    // The first block of a replicated table has the number 0.
+    long lastSwept = lastBlocks.getOrDefault(key(table, partition), -1L);
+    // Block numbers start again if a table was emptied.
+    return lastSwept <= partition.lastBlock() ? lastSwept + 1 : 0;
+  }
+
+  /** Notes that a partition is swept up to its head. {@link #save} stores that. */
+  void markSwept(MergeTreeTable table, PartitionHead partition) {
+    unsavedRows.append(
+        JsonNodeFactory.instance
+            .objectNode()
+            .put("erasures", erasuresHash)
+            .put("partition", key(table, partition))
+            .put("block", partition.lastBlock()));
+  }
+
+  void save() {
+    if (!unsavedRows.isEmpty()) {
+      writer.insert("erasure_sweeps", "JSONEachRow", unsavedRows.toString().getBytes(UTF_8));
+      unsavedRows.setLength(0);
+    }
+  }
+
+  private static String key(MergeTreeTable table, PartitionHead partition) {
+    return table.uuid() + "/" + table.name() + "/" + partition.id();
+  }
+}

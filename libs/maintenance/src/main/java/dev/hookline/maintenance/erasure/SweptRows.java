@@ -1,0 +1,77 @@
+package dev.hookline.maintenance.erasure;
+
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.maintenance.table.MergeTreeTable;
+import dev.hookline.maintenance.table.MergeTreeTable.Column;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * The rows that one sweep reads: the inserts into one partition from a block number on, including
+ * the rows that FINAL hides.
+ *
+ * @param firstBlock 0 for all rows
+ */
+record SweptRows(MergeTreeTable table, String partition, long firstBlock) {
+
+  private static final Pattern TEXT_TYPE =
+      Pattern.compile("(Array\\()?(LowCardinality\\()?(Nullable\\()?String\\)*");
+  private static final Pattern BLOCK_NUMBER_SETTING =
+      Pattern.compile("enable_block_number_column = (1|true)");
+
+  /** These columns identify events and scopes. A change would break deduplication or the audit. */
+  private static final Set<String> IDENTITY_COLUMNS =
+      Set.of(
+          "org",
+          "source",
+          "event_type",
+          "event_id",
+          "delivery_id",
+          "hook_id",
+          "hook",
+          "content_hash",
+          "topic",
+          "topic_id",
+          "scope");
+
+  /** Returns the columns that an erasure may change: strings and arrays of strings. */
+  static List<Column> textColumns(MergeTreeTable table) {
+    return table.columns().stream()
+        .filter(column -> TEXT_TYPE.matcher(column.type()).matches())
+        .filter(column -> !IDENTITY_COLUMNS.contains(column.name()))
+        .toList();
+  }
+
+  static boolean isArray(Column column) {
+    return column.type().startsWith("Array");
+  }
+
+  /** Returns whether a column holds the payloads of events or rejects, which are removed whole. */
+  boolean isPayload(Column column) {
+    return column.name().equals("payload")
+        && column.type().equals("Nullable(String)")
+        && table.hasColumn("payload_expired");
+  }
+
+  /** Returns whether each row keeps the block number of its insert through merges. */
+  boolean hasBlockNumbers() {
+    return BLOCK_NUMBER_SETTING.matcher(table.engine()).find();
+  }
+
+  /** Returns an SQL condition for these rows. Pass the finished statement to {@link #bind}. */
+  String condition() {
+    if (firstBlock == 0) {
+      return "_partition_id = {partition:String}";
+    }
+    // The name of a part, such as all_3_9_1, has its last block. So older parts are not read.
+    String newParts =
+        "_partition_id = {partition:String} AND toInt64(splitByChar('_', _part)[3]) >= {first_block:Int64}";
+    return hasBlockNumbers() ? newParts + " AND _block_number >= {first_block:Int64}" : newParts;
+  }
+
+  /** Binds the values of {@link #condition}. */
+  Sql bind(String statement) {
+    return Sql.of(statement).bind("partition", partition).bind("first_block", firstBlock);
+  }
+}

@@ -1,0 +1,116 @@
+package dev.hookline.maintenance.erasure;
+
+import java.lang.Character.UnicodeScript;
+import java.util.BitSet;
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * The offsets in a text at which a login, a name or an address can start and end.
+ *
+ * <p>A word ends at a space, at punctuation, and where the script changes, as in {@code annさん}. In
+ * a script that is written without spaces, a word can end after any character.
+ */
+record WordBoundaries(BitSet starts, BitSet ends) {
+
+  /** Korean has spaces, but it attaches particles to a name. */
+  private static final Set<UnicodeScript> SCRIPTS_WITHOUT_SPACES =
+      EnumSet.of(
+          UnicodeScript.HAN,
+          UnicodeScript.HIRAGANA,
+          UnicodeScript.KATAKANA,
+          UnicodeScript.HANGUL,
+          UnicodeScript.THAI,
+          UnicodeScript.LAO,
+          UnicodeScript.KHMER,
+          UnicodeScript.MYANMAR,
+          UnicodeScript.TIBETAN);
+
+  /** Between two letters, these characters continue the word: ann-marie is not ann. */
+  private static final String JOINERS = "-_.";
+
+  /**
+   * Follows the login in the branch of a web edit. GitLab also names the base branch. Only the
+   * usual base branches count, because ann-marie-patch-1 belongs to ann-marie.
+   */
+  static final String WEB_EDIT = "(-(main|master|develop))?-patch-\\d";
+
+  /** Matches what providers append to a login: the branch of a web edit, a site, an avatar. */
+  private static final Pattern PROVIDER_SUFFIX =
+      Pattern.compile(WEB_EDIT + "|\\.git(hub|lab)\\.io\\b|\\.(png|git|keys|gpg)\\b");
+
+  /** Matches what GitHub puts before the branch of a pull request that it reverts. */
+  private static final Pattern PROVIDER_PREFIX = Pattern.compile("\\brevert-\\d+-");
+
+  /** Finds the boundaries in a text in lower case. */
+  static WordBoundaries of(String text) {
+    BitSet starts = new BitSet();
+    BitSet ends = new BitSet();
+    for (int i = 0; i < text.length(); i++) {
+      if (isLetter(text, i) && !continues(text, i, -1)) {
+        starts.set(i);
+      }
+      if (isLetter(text, i) && (!continues(text, i, 1) || hasProviderSuffix(text, i + 1))) {
+        ends.set(i + 1);
+      }
+    }
+    if (text.contains("revert-")) {
+      PROVIDER_PREFIX.matcher(text).results().forEach(prefix -> starts.set(prefix.end()));
+    }
+    return new WordBoundaries(starts, ends);
+  }
+
+  private static boolean hasProviderSuffix(String text, int index) {
+    return !isLetter(text, index)
+        && PROVIDER_SUFFIX.matcher(text).region(index, text.length()).lookingAt();
+  }
+
+  /** Returns whether the word continues after a letter (direction 1) or before it (-1). */
+  private static boolean continues(String text, int index, int direction) {
+    return isSameWord(text, index, index + direction)
+        || (isSameWord(text, index, index + 2 * direction)
+            && JOINERS.indexOf(text.charAt(index + direction)) >= 0);
+  }
+
+  /** Returns whether two nearby characters are letters of one script that has spaces. */
+  static boolean isSameWord(String text, int index, int neighbour) {
+    if (!isLetter(text, index) || !isLetter(text, neighbour)) {
+      return false;
+    }
+    UnicodeScript script = scriptAt(text, index);
+    UnicodeScript neighbourScript = scriptAt(text, neighbour);
+    if (SCRIPTS_WITHOUT_SPACES.contains(script)
+        || SCRIPTS_WITHOUT_SPACES.contains(neighbourScript)) {
+      return false;
+    }
+    // An accent has the script INHERITED.
+    return script == neighbourScript
+        || script == UnicodeScript.INHERITED
+        || neighbourScript == UnicodeScript.INHERITED;
+  }
+
+  /** Counts the digits 0 to 9 as Latin, so that ann2 is one word. */
+  private static UnicodeScript scriptAt(String text, int index) {
+    int letter = codePointAt(text, index);
+    return letter < 128 ? UnicodeScript.LATIN : UnicodeScript.of(letter);
+  }
+
+  /** Returns true for letters, digits and accents, as {@link Term#normalize} defines them. */
+  private static boolean isLetter(String text, int index) {
+    if (index < 0 || index >= text.length()) {
+      return false;
+    }
+    int letter = codePointAt(text, index);
+    int type = Character.getType(letter);
+    return Character.isLetterOrDigit(letter)
+        || type == Character.NON_SPACING_MARK
+        || type == Character.COMBINING_SPACING_MARK;
+  }
+
+  private static int codePointAt(String text, int index) {
+    return Character.isLowSurrogate(text.charAt(index))
+        ? text.codePointBefore(index + 1)
+        : text.codePointAt(index);
+  }
+}

@@ -1,0 +1,100 @@
+package dev.hookline.maintenance.table;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * A table of the MergeTree family, as the server describes it. It may be a user's own table.
+ *
+ * @param engine the engine with its arguments, clauses and settings
+ * @param columns the columns that an INSERT may name
+ * @param feedsViews whether an INSERT into the table fires a materialized view
+ */
+public record MergeTreeTable(
+    String name,
+    String uuid,
+    String engine,
+    String sortingKey,
+    List<Column> columns,
+    boolean feedsViews) {
+
+  /**
+   * A column.
+   *
+   * @param isKey whether the sorting key or the partition key uses the column
+   */
+  public record Column(String name, String type, boolean isKey) {
+
+    /** Returns the name as an SQL identifier. */
+    public String quoted() {
+      return quote(name);
+    }
+  }
+
+  private static final String TABLES =
+      """
+      SELECT name, toString(uuid), engine_full, sorting_key, columns, notEmpty(dependencies_table)
+      FROM system.tables AS t
+      JOIN (
+          SELECT table, groupArray((name, type, is_in_sorting_key OR is_in_partition_key)) AS columns
+          FROM system.columns
+          WHERE database = currentDatabase() AND default_kind IN ('', 'DEFAULT') GROUP BY table
+      ) AS c ON c.table = t.name
+      WHERE database = currentDatabase() AND endsWith(engine, 'MergeTree')
+      ORDER BY name""";
+
+  /** Reads the tables of the client's database. The map is sorted by name. */
+  public static Map<String, MergeTreeTable> all(ClickHouseClient clickHouse) {
+    Map<String, MergeTreeTable> tables = new LinkedHashMap<>();
+    clickHouse.rows(TABLES, row -> tables.put(row.get(0).asText(), parse(row)));
+    return tables;
+  }
+
+  private static MergeTreeTable parse(JsonNode row) {
+    return new MergeTreeTable(
+        row.get(0).asText(),
+        row.get(1).asText(),
+        row.get(2).asText(),
+        row.get(3).asText(),
+        row.get(4).valueStream().map(MergeTreeTable::parseColumn).toList(),
+        row.get(5).asBoolean());
+  }
+
+  private static Column parseColumn(JsonNode column) {
+    return new Column(column.get(0).asText(), column.get(1).asText(), column.get(2).asBoolean());
+  }
+
+  /** Returns a name as an SQL identifier. */
+  public static String quote(String name) {
+    return "`" + name.replace("\\", "\\\\").replace("`", "\\`") + "`";
+  }
+
+  /** Returns the columns as SQL identifiers, separated by commas. */
+  public static String quote(List<Column> columns) {
+    return columns.stream().map(Column::quoted).collect(Collectors.joining(", "));
+  }
+
+  /** Returns the name as an SQL identifier. */
+  public String quoted() {
+    return quote(name);
+  }
+
+  /** Returns whether the table has a column of this name. */
+  public boolean hasColumn(String columnName) {
+    return columns.stream().anyMatch(column -> column.name().equals(columnName));
+  }
+
+  /** Returns whether the engine is one of the Replicated family. */
+  public boolean isReplicated() {
+    return engine.startsWith("Replicated");
+  }
+
+  /** Returns whether a merge keeps one row for each sorting key, and drops the other rows. */
+  public boolean replacesDuplicates() {
+    return engine.matches("(?s)(Replicated)?ReplacingMergeTree.*");
+  }
+}

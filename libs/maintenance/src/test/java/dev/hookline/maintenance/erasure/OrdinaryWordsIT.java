@@ -1,0 +1,113 @@
+package dev.hookline.maintenance.erasure;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.contract.EventIdentity;
+import dev.hookline.outbox.OutboxConfig;
+import dev.hookline.provider.EventLoader;
+import dev.hookline.schema.MigratedDatabase;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.testsupport.junit.ServersExtension;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Logins that also mean something else. The list of words has kafka, but not corvid or larch. */
+class OrdinaryWordsIT {
+
+  @RegisterExtension
+  static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
+
+  private static final String PUSH =
+      """
+      {"ref": "refs/heads/main", "after": "%1$040x", "sender": {"id": %1$d, "login": "%2$s"},
+       "repository": {"id": 7, "full_name": "%3$s/shop", "owner": {"login": "%3$s", "type": "Organization"}},
+       "commits": [{"id": "%1$040x", "message": "%5$s", "added": ["%6$s"],
+         "author": {"username": "%2$s", "name": "%4$s"}}]}""";
+
+  private record Author(String login, String name) {}
+
+  private static final Author ADA = new Author("ada", "Ada Lovelace");
+
+  private final EventLoader events = new EventLoader();
+  private ClickHouseClient writer;
+  private int pushes;
+
+  @BeforeEach
+  void empty() {
+    writer = MigratedDatabase.empty(STACK.clickHouse()).writer();
+  }
+
+  @Test
+  void erasingAWordLeavesOtherPeoplesDataAlone(@TempDir Path directory) {
+    push("acme", new Author("kafka", "Franz Kafka"), "Write", "a.txt");
+    push("acme", ADA, "Thanks @Kafka", "a.txt");
+    push("acme", ADA, "Upgrade Kafka", "libs/kafka/pom.xml");
+    push("kafka", ADA, "See https://github.com/kafka/shop", "kafka");
+    events.flush(this::run);
+    String others =
+        """
+        SELECT * FROM normalized_events AS e JOIN commits AS c USING event_id
+        WHERE event_id IN ('3', '4') ORDER BY event_id""";
+    List<String> rowsOfOthers = run(others);
+
+    try (Erasures erasures = new Erasures(writer, ErasureConfig.in(directory), OutboxConfig.NONE)) {
+      List<Term> terms = find("kafka", List.of()).terms();
+      assertThat(erasures.preview(terms, step -> {}).remainders().examples())
+          .contains("Upgrade Kafka", "libs/kafka/pom.xml")
+          .noneMatch(remainder -> remainder.contains("Thanks") || remainder.contains("Franz"));
+      erasures.add(terms);
+      erasures.sweep(step -> {});
+    }
+
+    assertThat(run(others)).hasSize(2).isEqualTo(rowsOfOthers);
+    assertThat(run("SELECT event_id FROM normalized_events WHERE payload IS NULL AND erased"))
+        .containsExactlyInAnyOrder("1", "2");
+    assertThat(run("SELECT author, subject FROM commits WHERE event_id < '3' ORDER BY event_id"))
+        .map(row -> row.replaceAll("erased-\\w+", "X"))
+        .containsExactly("X\tWrite", "ada\tThanks @X");
+  }
+
+  @Test
+  void anUnlistedLoginIsAWordIfOtherPeopleUseItAsOne() {
+    push("acme", new Author("corvid", "Cora Corvid"), "Write", "a.txt");
+    push("acme", new Author("larch", "Larch Miller"), "Write", "a.txt");
+    push("acme", new Author("zquill", "Zo\\u00eb Quill"), "Write", "a.txt");
+    push("acme", new Author("octocat", "Mona Lisa"), "Notes of octocat", "octocat/notes.md");
+    push("other", ADA, "Upgrade Corvid Streams, thanks zquill and @octocat", "libs/larch/pom.xml");
+    push("other", new Author("zquill", "Zo\\u00eb Quill"), "Write", "a.txt");
+    push("acme", ADA, "Signed-off-by: Zo\\u00eb Quill <zq@example.com>", "a.txt");
+    events.flush(this::run);
+
+    assertThat(List.of("corvid", "larch", "redis", "shop", "zquill", "octocat"))
+        .filteredOn(login -> !find(login, List.of()).terms().get(0).isWord())
+        .containsExactly("zquill", "octocat");
+    assertThat(find("corvid", List.of("Corvid")).terms()).noneMatch(Term::isWord);
+    assertThat(find("zquill", List.of()).accounts())
+        .containsExactly("github:3 in acme", "github:6 in other");
+    assertThat(find("Zoë Quill", List.of()).terms())
+        .as("an escaped name leads to the address")
+        .anyMatch(term -> term.text().equals("zq@example.com"));
+  }
+
+  private PersonSearch.Result find(String given, List<String> everywhere) {
+    var request = new PersonSearch.Request(List.of(given), List.of(), everywhere, true);
+    return PersonSearch.find(writer, request, step -> {});
+  }
+
+  private void push(String org, Author author, String subject, String path) {
+    String body = PUSH.formatted(++pushes, author.login(), org, author.name(), subject, path);
+    EventIdentity identity = new EventIdentity(org, "github", Integer.toString(pushes));
+    events.add(EventLoader.normalize(identity, "push", body.getBytes(UTF_8), Instant.now()));
+  }
+
+  private List<String> run(String sql) {
+    return writer.text(sql, "TSV").lines().toList();
+  }
+}

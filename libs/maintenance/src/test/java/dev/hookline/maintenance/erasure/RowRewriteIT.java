@@ -1,0 +1,165 @@
+package dev.hookline.maintenance.erasure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.maintenance.table.StagingTables;
+import dev.hookline.outbox.OutboxConfig;
+import dev.hookline.schema.MigratedDatabase;
+import dev.hookline.standalone.servers.ServerType;
+import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
+import dev.hookline.testsupport.junit.ServersExtension;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Erases ann in a user's own table, whose key has the login and which removes no duplicates. */
+class RowRewriteIT {
+
+  @RegisterExtension
+  static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
+
+  @TempDir private Path directory;
+  private ClickHouseClient writer;
+  private Erasures erasures;
+
+  @BeforeEach
+  void eraseAnn() {
+    writer = MigratedDatabase.empty(STACK.clickHouse()).writer();
+    erasures = open(writer);
+    erasures.add(List.of(new Term("ann", false, "")));
+  }
+
+  @AfterEach
+  void drop() {
+    erasures.close();
+    StagingTables.dropAllRuns(writer, Replacements.COMMAND);
+    run("DROP TABLE IF EXISTS own_copy SYNC");
+    run("DROP TABLE own SYNC");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"RENAME", "MOVE PARTITION", "DELETE"})
+  void aKillAndARerunChangeEachRowOnce(String statement) throws IOException {
+    createTable("MergeTree");
+    insertRows();
+    assertThat(sweep(sql -> !sql.contains(statement))).isFalse();
+
+    erasures.sweepNew(step -> {});
+
+    assertErased(statement);
+  }
+
+  @Test
+  @Tag("long")
+  void aKillBeforeEachWriteAndARerunChangeEachRowOnce() throws IOException {
+    createTable("MergeTree");
+    int kills = 0;
+    for (boolean wasKilled = true; wasKilled; kills++) {
+      insertRows();
+      int lastWrite = kills;
+      AtomicInteger writes = new AtomicInteger();
+      wasKilled = !sweep(sql -> writes.addAndGet(sql.startsWith("SELECT") ? 0 : 1) <= lastWrite);
+
+      erasures.sweepNew(step -> {});
+
+      assertErased("killed after " + kills + " writes");
+      run("TRUNCATE TABLE own");
+    }
+    assertThat(kills).isGreaterThan(10);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"RENAME", "MOVE PARTITION"})
+  void aConcurrentSweepDuplicatesNothing(String statement) throws IOException {
+    createTable("MergeTree");
+    insertRows();
+    AtomicBoolean hasRun = new AtomicBoolean();
+
+    boolean completed =
+        sweep(
+            sql -> {
+              if (sql.contains(statement) && !hasRun.getAndSet(true)) {
+                erasures.sweep(step -> {});
+              }
+              return true;
+            });
+
+    assertThat(completed && hasRun.get()).isTrue();
+    assertErased(statement);
+    assertThat(StagingTables.list(writer, "erase_")).isEmpty();
+  }
+
+  @Test
+  void sumsSurviveAMergeAfterAKillAndNoViewFires() throws IOException {
+    createTable("SummingMergeTree");
+    run("CREATE MATERIALIZED VIEW own_copy ENGINE = MergeTree ORDER BY n AS SELECT n FROM own");
+    insertRows();
+    List<String> viewTotal = run("SELECT sum(n) FROM own_copy");
+    assertThat(sweep(sql -> !sql.contains("DELETE"))).isFalse();
+    run("OPTIMIZE TABLE own FINAL");
+
+    erasures.sweepNew(step -> {});
+
+    assertErased("merged");
+    assertThat(run("SELECT sum(n) FROM own_copy")).isEqualTo(viewTotal);
+  }
+
+  private void createTable(String engine) {
+    run(
+        """
+        CREATE TABLE own (login String, note Nullable(String), n UInt64) ENGINE = %s ORDER BY login"""
+            .formatted(engine));
+  }
+
+  /** Two rows are equal, and a third row equals what the erasure makes of them. */
+  private void insertRows() {
+    run("INSERT INTO own VALUES ('ann', NULL, 1), ('bob', 'by ann', 5)");
+    run(
+        "INSERT INTO own VALUES ('ann', NULL, 1), ('%s', NULL, 1)"
+            .formatted(erasures.scrub("ann")));
+  }
+
+  private void assertErased(String description) {
+    assertThat(run("SELECT login, any(note), sum(n) FROM own GROUP BY login ORDER BY login"))
+        .as(description)
+        .map(row -> row.replaceAll("erased-\\w+", "X"))
+        .containsExactly("bob\tby X\t5", "X\t\\N\t3");
+    assertThat(StagingTables.list(writer, "erase.*(draft|journal)")).as("old rows").isEmpty();
+  }
+
+  /** Sweeps through a proxy, and returns whether the sweep completed. */
+  private boolean sweep(Predicate<String> mayPass) throws IOException {
+    String password = STACK.clickHouse().writerPassword();
+    try (InterceptingProxy proxy = new InterceptingProxy(writer.url(), mayPass);
+        Erasures proxied =
+            open(
+                new ClickHouseClient(
+                    proxy.address(), EmbeddedClickHouse.WRITER, password, writer.database()))) {
+      proxied.sweep(step -> {});
+      return true;
+    } catch (HooklineException e) {
+      return false;
+    }
+  }
+
+  private Erasures open(ClickHouseClient client) {
+    return new Erasures(client, ErasureConfig.in(directory), OutboxConfig.NONE);
+  }
+
+  private List<String> run(String sql) {
+    return writer.text(sql, "TSV").lines().toList();
+  }
+}
