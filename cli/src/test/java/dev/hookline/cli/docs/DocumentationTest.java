@@ -29,7 +29,8 @@ class DocumentationTest {
       Pattern.compile("\\b(docs/[\\w-]+/[\\w-]+\\.\\w+)(?:#([\\w-]+))?");
   private static final Pattern CODE_BLOCK = Pattern.compile("(?s)```.*?```");
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");
-  private static final Pattern TEST_NAME = Pattern.compile("`(\\w+(?:Test|IT|Contract))\\.(\\w+)`");
+  private static final Pattern TEST_NAME =
+      Pattern.compile("`(\\w+(?:Test|IT|Contract))(?:\\.(\\w+))?`");
 
   @Test
   void everyRelativeLinkLeadsToAFileAndItsHeading() throws IOException {
@@ -66,21 +67,22 @@ class DocumentationTest {
   }
 
   @Test
-  void everyTestThatTheGuaranteesNameExists() throws IOException {
+  void everyTestThatAPageNamesExists() throws IOException {
     Map<String, String> tests = testSources();
-    String guarantees =
-        Files.readString(ROOT.resolve("docs/reference/guarantees.md"))
-            + Files.readString(ROOT.resolve("docs/internals/sink-guarantees.md"));
-    Matcher name = TEST_NAME.matcher(guarantees);
     List<String> missing = new ArrayList<>();
     int named = 0;
-    while (name.find()) {
-      named++;
-      if (!hasTest(tests, name.group(1), name.group(2))) {
-        missing.add(name.group());
+    for (Path document : documents()) {
+      Matcher name = TEST_NAME.matcher(Files.readString(document));
+      while (name.find()) {
+        named++;
+        String type = name.group(1);
+        String method = name.group(2);
+        if (method == null ? !tests.containsKey(type) : !hasTest(tests, type, method)) {
+          missing.add(ROOT.relativize(document) + " → " + name.group());
+        }
       }
     }
-    assertThat(named).as("tests named in the pages of guarantees").isGreaterThan(80);
+    assertThat(named).as("tests named in the pages").isGreaterThan(120);
     assertThat(missing).isEmpty();
   }
 

@@ -11,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -28,22 +29,26 @@ class MetricsDocTest {
 
   @Test
   void listsGithubsEventTimesAsTheCodeDoes() throws IOException {
-    assertThat(eventTimes("### GitHub event times")).isEqualTo(GitHubEventTimes.TABLE.rules());
+    assertThat(eventTimes("### GitHub event times"))
+        .isEqualTo(byEventType(GitHubEventTimes.TABLE.rules().stream()));
   }
 
   @Test
   void listsJirasEventTimesAsTheCodeDoes() throws IOException {
-    assertThat(eventTimes("### Jira event times")).isEqualTo(JiraEventTimes.TABLE.rules());
+    assertThat(eventTimes("### Jira event times"))
+        .isEqualTo(byEventType(JiraEventTimes.TABLE.rules().stream()));
   }
 
   @Test
   void listsGithubsEntitiesAsTheCodeDoes() throws IOException {
-    assertThat(entities("### GitHub entities")).isEqualTo(GitHubEntities.TABLE.rules());
+    assertThat(entities("### GitHub entities"))
+        .containsExactlyInAnyOrderElementsOf(GitHubEntities.TABLE.rules());
   }
 
   @Test
   void listsJirasEntitiesAsTheCodeDoes() throws IOException {
-    assertThat(entities("### Jira entities")).isEqualTo(JiraEntities.TABLE.rules());
+    assertThat(entities("### Jira entities"))
+        .containsExactlyInAnyOrderElementsOf(JiraEntities.TABLE.rules());
   }
 
   @Test
@@ -63,25 +68,35 @@ class MetricsDocTest {
   }
 
   private static List<EventTimeRule> eventTimes(String heading) throws IOException {
-    return rows(heading)
-        .map(
-            cells ->
-                new EventTimeRule(
-                    cells.get(0).equals("any other")
-                        ? EventTimeRule.ANY
-                        : code(cells.get(0)).get(0),
-                    cells.get(1),
-                    code(cells.get(2))))
-        .toList();
+    return byEventType(
+        rows(heading)
+            .flatMap(
+                cells ->
+                    eventTypes(cells)
+                        .map(type -> new EventTimeRule(type, cells.get(1), code(cells.get(2))))));
   }
 
   private static List<EntityRule> entities(String heading) throws IOException {
     return rows(heading)
-        .map(
+        .flatMap(
             cells ->
-                new EntityRule(
-                    code(cells.get(0)).get(0), code(cells.get(1)).get(0), code(cells.get(2))))
+                eventTypes(cells)
+                    .map(
+                        type ->
+                            new EntityRule(type, code(cells.get(1)).get(0), code(cells.get(2)))))
         .toList();
+  }
+
+  /** Returns the event types of a row, which may list several. */
+  private static Stream<String> eventTypes(List<String> cells) {
+    return cells.get(0).equals("any other")
+        ? Stream.of(EventTimeRule.ANY)
+        : code(cells.get(0)).stream();
+  }
+
+  /** Sorts by event type, and keeps the order of the rules of one type. */
+  private static List<EventTimeRule> byEventType(Stream<EventTimeRule> rules) {
+    return rules.sorted(Comparator.comparing(EventTimeRule::eventType)).toList();
   }
 
   /** The cells of the first table below a heading, without its two header lines. */
