@@ -20,6 +20,8 @@ final class TrackedRepository {
   record OpenPullRequest(
       SimulatedPullRequest simulated, String title, String branch, String base) {}
 
+  private static final List<MergeMethod> MERGE_METHODS = List.of(MergeMethod.values());
+
   private final Journal journal;
   private final SimulatedRepository repository;
   private final User author;
@@ -70,7 +72,7 @@ final class TrackedRepository {
 
   /** Merges new work by a merge commit, a squash or a rebase. */
   Revision merge(OpenPullRequest pullRequest) {
-    return merge(pullRequest, MergeMethod.values()[journal.randomInt(3)], true);
+    return merge(pullRequest, MERGE_METHODS.get(journal.randomInt(MERGE_METHODS.size())), true);
   }
 
   private Revision merge(OpenPullRequest pullRequest, MergeMethod method, boolean isNewWork) {
