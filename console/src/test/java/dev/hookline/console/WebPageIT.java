@@ -16,8 +16,11 @@ import dev.hookline.testsupport.proxy.FaultyProxy;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -55,8 +58,14 @@ class WebPageIT {
     console = new ConsoleBrowser(SERVERS.clickHouse(), DATABASE, directory);
     browser = console.browser();
     Instant now = Instant.now();
+    // Histories that end on a Monday are the same whenever the test runs.
+    Instant monday =
+        LocalDate.now(ZoneOffset.UTC)
+            .with(DayOfWeek.MONDAY)
+            .atStartOfDay(ZoneOffset.UTC)
+            .toInstant();
     OrganisationHistory history =
-        new OrganisationHistory(1, now).span(Duration.ofDays(28)).size(4, 1);
+        new OrganisationHistory(1, monday).span(Duration.ofDays(28)).size(4, 1);
     Stream<Webhook> waiting =
         Stream.of(
                 HOSTILE_PULL_REQUEST,
@@ -80,7 +89,7 @@ class WebPageIT {
         SERVERS.clickHouse(),
         DATABASE,
         "umbrella",
-        new OrganisationHistory(2, now).span(Duration.ofDays(14)).size(4, 1).webhooks(),
+        new OrganisationHistory(2, monday).span(Duration.ofDays(14)).size(4, 1).webhooks(),
         List.of("Deploy", "lint", "Release " + HTML));
     new ClickHouseClient(
             URI.create(SERVERS.clickHouse().httpUrl()),
