@@ -24,6 +24,8 @@
 
   <properties>
     <test.reruns>0</test.reruns>
+    <!-- A second JVM would load Flink and start ClickHouse again. -->
+    <test.forks>1</test.forks>
   </properties>
 
   <dependencies>

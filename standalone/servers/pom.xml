@@ -12,7 +12,7 @@
   <description>Runs Kafka, Redis, PostgreSQL and ClickHouse as child processes.</description>
 
   <properties>
-    <test.forks>4</test.forks>
+    <test.forks>1</test.forks>
     <hookline.standalone>true</hookline.standalone>
   </properties>
 

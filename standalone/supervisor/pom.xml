@@ -12,7 +12,7 @@
   <description>Runs all of Hookline on one machine. Adds the commands up, down and logs.</description>
 
   <properties>
-    <test.forks>3</test.forks>
+    <test.forks>1</test.forks>
     <hookline.standalone>true</hookline.standalone>
   </properties>
 

@@ -41,6 +41,8 @@ import org.apache.flink.runtime.testutils.MiniClusterResourceConfiguration;
 import org.apache.flink.streaming.api.environment.StreamExecutionEnvironment;
 import org.apache.flink.test.junit5.InjectMiniCluster;
 import org.apache.flink.test.junit5.MiniClusterExtension;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,19 +78,31 @@ class BlockedJobIT {
 
   @TempDir Path directory;
 
-  /** The rows 6 and 7 are in two blocks. The sink retries 241, and 469 restarts the job. */
+  /** The rows 6 and 7 are in two blocks. Code 469, a violated constraint, restarts the job. */
+  @Test
+  void statusNamesTheBlockAndTheWayOutLosesNoRow(@InjectMiniCluster MiniCluster cluster)
+      throws Exception {
+    blockAndSkip(DeliveryMode.EXACTLY_ONCE, 469, "n NOT IN (6, 7)", cluster);
+  }
+
+  /** The sink retries code 241, an exceeded memory limit, without a restart. */
+  @Tag("long")
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
       textBlock =
           """
-          EXACTLY_ONCE  | 469 | n NOT IN (6, 7)
           AT_LEAST_ONCE | 469 | n NOT IN (6, 7)
           EXACTLY_ONCE  | 241 | notEmpty(repeat(repeat(toString(n), 900), if(n IN (6, 7), 1000000, 1)))
           AT_LEAST_ONCE | 241 | notEmpty(repeat(repeat(toString(n), 900), if(n IN (6, 7), 1000000, 1)))
           """)
-  void statusNamesTheBlockAndTheWayOutLosesNoRow(
+  void theSameHoldsForEachModeAndForARetriedError(
       DeliveryMode mode, int code, String check, @InjectMiniCluster MiniCluster cluster)
+      throws Exception {
+    blockAndSkip(mode, code, check, cluster);
+  }
+
+  private void blockAndSkip(DeliveryMode mode, int code, String check, MiniCluster cluster)
       throws Exception {
     String table = DATABASE + "." + mode + code;
     sql("CREATE DATABASE IF NOT EXISTS " + DATABASE);

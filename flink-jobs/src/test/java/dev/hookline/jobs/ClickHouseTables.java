@@ -21,21 +21,26 @@ public final class ClickHouseTables {
   private static final HttpClient HTTP =
       HttpClient.newBuilder().connectTimeout(Duration.ofMinutes(1)).build();
 
+  private static boolean migrated;
+
   private final EmbeddedClickHouse server;
 
   private ClickHouseTables(EmbeddedClickHouse server) {
     this.server = server;
   }
 
-  /** Migrates the schema and truncates the job's tables. */
+  /** Migrates the schema, once in each JVM, and truncates the job's tables. */
   public static ClickHouseTables migrateAndTruncate(EmbeddedClickHouse server) {
-    new Migrator(
-            MigrationSettings.of(
-                URI.create(server.httpUrl()),
-                EmbeddedClickHouse.WRITER,
-                server.writerPassword(),
-                server.analystPassword()))
-        .migrate();
+    if (!migrated) {
+      new Migrator(
+              MigrationSettings.of(
+                  URI.create(server.httpUrl()),
+                  EmbeddedClickHouse.WRITER,
+                  server.writerPassword(),
+                  server.analystPassword()))
+          .migrate();
+      migrated = true;
+    }
     ClickHouseTables tables = new ClickHouseTables(server);
     for (String table :
         List.of(

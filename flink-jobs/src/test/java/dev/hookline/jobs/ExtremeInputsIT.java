@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** No input stops another: extreme inputs through the whole job into ClickHouse. */
@@ -75,7 +76,9 @@ class ExtremeInputsIT extends PipelineFixture {
     assertThat(number("SELECT count() FROM v_rejected_events")).isEqualTo(PARTITIONS);
   }
 
+  /** {@link MutantsTest} checks the same mutants without servers. */
   @Test
+  @Tag("long")
   void everyMutantEndsAsOneRowOrOneReject() throws Exception {
     int mutants = 400;
     startFrom(null);

@@ -13,6 +13,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The whole job, from the topic to the tables. */
@@ -161,6 +162,7 @@ class WebhookPipelineIT extends PipelineFixture {
   }
 
   @Test
+  @Tag("long")
   void failsOnARecreatedTopicUntilStartedWithoutState() throws Exception {
     append(merged("a", now));
     awaitEvents(1);
@@ -198,6 +200,7 @@ class WebhookPipelineIT extends PipelineFixture {
   }
 
   @Test
+  @Tag("long")
   void failsWhenTheTopicIsRecreatedWhileTheJobRuns() throws Exception {
     append(merged("a", now));
     awaitEvents(1);

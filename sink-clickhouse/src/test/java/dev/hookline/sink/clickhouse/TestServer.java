@@ -91,8 +91,11 @@ public final class TestServer implements AutoCloseable {
         target);
   }
 
+  /** Drops the database, because its tables would keep the shared server busy. */
   @Override
   public void close() {
-    client.close();
+    try (client) {
+      run("DROP DATABASE $db SYNC");
+    }
   }
 }

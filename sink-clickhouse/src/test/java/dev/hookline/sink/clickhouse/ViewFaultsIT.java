@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -93,6 +94,7 @@ class ViewFaultsIT {
   }
 
   @Test
+  @Tag("long")
   void everyBlockOnceWhenTheServerIsKilledWhileItFillsTheViews() throws Exception {
     EmbeddedClickHouse engine = SERVER.engine();
     table.prepareSlowViews();

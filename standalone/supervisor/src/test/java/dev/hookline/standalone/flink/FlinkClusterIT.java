@@ -14,10 +14,12 @@ import java.util.Map;
 import java.util.function.Supplier;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("long")
 class FlinkClusterIT {
   private static final Path LIB = Path.of(System.getProperty("hookline.dist"), "lib", "flink");
   private static final Duration TIMEOUT = Duration.ofMinutes(5);
@@ -25,7 +27,7 @@ class FlinkClusterIT {
   /**
    * Nothing is frozen here: a process that is silent for longer than usual is on a busy machine.
    */
-  private static final Duration PATIENT = Duration.ofMinutes(2);
+  private static final Duration HEARTBEAT_TIMEOUT = Duration.ofMinutes(2);
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   Path temp;
@@ -47,13 +49,10 @@ class FlinkClusterIT {
   }
 
   /**
-   * Set-up: a JobManager, two TaskManagers, a job that counts in keyed state. The jar that the
-   * cluster was given is spoilt, the TaskManager that stands by is killed and comes back, and the
-   * working one is killed: the job continues at the other. Then the JobManager is killed,
-   * everything is ended and restarted on the same directory with other arguments: the job continues
-   * from its newest checkpoint, with those. Proves that state and source position survive both,
-   * since the count always equals the number read; and that a process that comes back runs the code
-   * that the cluster was started with, whatever a build has made of the jar meanwhile.
+   * Kills the standby TaskManager, the active one and the JobManager, and then restarts the whole
+   * cluster with other arguments. The job's keyed count must always equal the number of records
+   * read. A restarted process must run the jar that the cluster started with, even if a build has
+   * overwritten the file.
    */
   @Test
   void resumesFromItsStateAfterATaskManagersDeathAndAfterARestartOfEverything() throws Exception {
@@ -61,7 +60,7 @@ class FlinkClusterIT {
     try (FlinkCluster flink = cluster().start()) {
       awaitCheckpointAfter(flink, 0);
       String working = reply(() -> workingTaskManager(flink));
-      byte[] jar = spoilTheJarThatWasGiven();
+      byte[] jar = corruptOriginalJar();
       restartStandby(flink, working);
 
       long atTaskManagerKill = lastNumber();
@@ -90,7 +89,7 @@ class FlinkClusterIT {
   }
 
   /** As a build may do while the cluster runs. No job can be loaded from what it leaves. */
-  private byte[] spoilTheJarThatWasGiven() throws IOException {
+  private byte[] corruptOriginalJar() throws IOException {
     byte[] jar = Files.readAllBytes(job.jars().get(0));
     Files.writeString(job.jars().get(0), "no jar any more");
     return jar;
@@ -98,10 +97,10 @@ class FlinkClusterIT {
 
   /** So that it has loaded nothing of the job yet when it has to take over. */
   private static void restartStandby(FlinkCluster flink, String working) {
-    for (ManagedService one : flink.taskManagers()) {
-      if (!one.name().equals("flink-" + working)) {
-        one.kill();
-        one.restart();
+    for (ManagedService taskManager : flink.taskManagers()) {
+      if (!taskManager.name().equals("flink-" + working)) {
+        taskManager.kill();
+        taskManager.restart();
       }
     }
   }
@@ -121,7 +120,7 @@ class FlinkClusterIT {
       awaitCheckpointAfter(flink, 0);
       long atKill = lastNumber();
 
-      spoilTheJarThatWasGiven(); // its main is the job's, and it has to find it in the copy
+      corruptOriginalJar(); // its main is the job's, and it has to find it in the copy
       flink.jobManager().kill();
       flink.jobManager().restart();
 
@@ -131,7 +130,7 @@ class FlinkClusterIT {
   }
 
   private FlinkCluster.Builder cluster() {
-    return FlinkCluster.builder(LIB, directory, job).heartbeatTimeout(PATIENT);
+    return FlinkCluster.builder(LIB, directory, job).heartbeatTimeout(HEARTBEAT_TIMEOUT);
   }
 
   private long lastNumber() throws IOException {
