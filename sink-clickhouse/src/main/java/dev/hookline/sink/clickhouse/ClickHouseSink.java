@@ -19,7 +19,6 @@ import org.apache.flink.streaming.api.functions.ProcessFunction;
 // One class per delivery mode: Flink adds a commit step for each sink that implements
 // SupportsCommitter.
 public sealed interface ClickHouseSink<T> extends Sink<T> permits AtLeastOnceSink, ExactlyOnceSink {
-
   /** Returns a builder with default settings. */
   static <T> ClickHouseSinkBuilder<T> builder() {
     return new ClickHouseSinkBuilder<>();
@@ -35,8 +34,8 @@ public sealed interface ClickHouseSink<T> extends Sink<T> permits AtLeastOnceSin
    * valid.getSideOutput(INVALID).sinkTo(…);
    * }</pre>
    *
-   * <p>It encodes each row, and the sink does so again. If the row mapper throws another exception
-   * than {@link InvalidRowException}, the job fails.
+   * <p>It encodes each row, and the sink does so again. If the row mapper throws any exception
+   * other than {@link InvalidRowException}, the job fails.
    *
    * @throws IllegalStateException if the sink has no such side output
    */

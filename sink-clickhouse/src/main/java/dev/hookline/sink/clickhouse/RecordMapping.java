@@ -67,7 +67,8 @@ public final class RecordMapping<R> implements Serializable {
   /**
    * Returns the columns in the order of the components.
    *
-   * @throws IllegalArgumentException if a component has no ClickHouse type, or two have one name
+   * @throws IllegalArgumentException if a component has no ClickHouse type, or two columns have the
+   *     same name
    */
   public TableSchema schema() {
     try {
@@ -92,7 +93,7 @@ public final class RecordMapping<R> implements Serializable {
 
   private Column column(RecordComponent component) {
     String name = RecordFields.name(component);
-    String chosen = byColumn.get(name);
-    return Column.of(name, chosen != null ? chosen : new JavaTypes(byJavaType).of(component));
+    String override = byColumn.get(name);
+    return Column.of(name, override != null ? override : new JavaTypes(byJavaType).of(component));
   }
 }

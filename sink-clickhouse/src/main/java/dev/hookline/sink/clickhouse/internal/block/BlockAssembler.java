@@ -91,15 +91,15 @@ public final class BlockAssembler {
     }
     if (block == null) {
       if (open.size() >= limits.maxOpenPartitions()) {
-        sealed.add(seal(largest()));
+        sealed.add(seal(largestPartition()));
       }
       block = new OpenBlock(tokens.get(), header);
       open.put(partition, block);
     } else {
-      subtract(block);
+      subtractFromTotals(block);
     }
     block.add(row, length);
-    count(block);
+    addToTotals(block);
     if (block.rows() >= limits.maxRows()
         || block.compressedBytes() >= BlockLimits.MAX_COMPRESSED_BYTES) {
       sealed.add(seal(partition));
@@ -108,7 +108,7 @@ public final class BlockAssembler {
       releaseBuffers();
     }
     while (openCompressedBytes > limits.maxOpenBytes()) {
-      sealed.add(seal(largest()));
+      sealed.add(seal(largestPartition()));
     }
     return sealed;
   }
@@ -124,24 +124,24 @@ public final class BlockAssembler {
 
   private void releaseBuffers() {
     for (OpenBlock block : open.values()) {
-      subtract(block);
+      subtractFromTotals(block);
       block.releaseBuffer();
-      count(block);
+      addToTotals(block);
     }
   }
 
-  private void count(OpenBlock block) {
+  private void addToTotals(OpenBlock block) {
     openCompressedBytes += block.compressedBytes();
     bufferBytes += block.bufferBytes();
   }
 
-  private void subtract(OpenBlock block) {
+  private void subtractFromTotals(OpenBlock block) {
     openCompressedBytes -= block.compressedBytes();
     bufferBytes -= block.bufferBytes();
   }
 
   /** Returns the partition of the largest open block; the oldest one on a tie. */
-  private Object largest() {
+  private Object largestPartition() {
     return open.entrySet().stream()
         .max(Comparator.comparingInt(entry -> entry.getValue().rawBytes()))
         .orElseThrow()
@@ -150,7 +150,7 @@ public final class BlockAssembler {
 
   private SealedBlock seal(Object partition) {
     OpenBlock block = open.remove(partition);
-    subtract(block);
+    subtractFromTotals(block);
     return block.seal(clock.millis());
   }
 }

@@ -2,7 +2,6 @@ package dev.hookline.sink.clickhouse.internal.block;
 
 import com.fasterxml.uuid.Generators;
 import com.fasterxml.uuid.NoArgGenerator;
-import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Supplier;
 
@@ -16,10 +15,8 @@ import java.util.function.Supplier;
  * @param value a UUID of version 7
  */
 public record BlockToken(UUID value) {
-
   /** Rejects other versions: readers sort blocks by the time in the UUID. */
   public BlockToken {
-    Objects.requireNonNull(value, "value");
     if (value.version() != 7) {
       throw new IllegalArgumentException(
           "a token must be a UUID of version 7, not " + value.version());

@@ -1,6 +1,10 @@
 package dev.hookline.sink.clickhouse.internal.block;
 
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import net.jpountz.lz4.LZ4Compressor;
 import net.jpountz.lz4.LZ4Factory;
 import net.jpountz.xxhash.StreamingXXHash32;
@@ -21,21 +25,28 @@ final class Lz4Frame {
   private static final byte[] DESCRIPTOR = {0x64, 0x50};
 
   private static final int NOT_COMPRESSED = 0x8000_0000;
+  private static final int END_MARK = 0;
   private static final byte[] EMPTY = {};
   private static final LZ4Compressor COMPRESSOR = compressor();
 
-  /** Java code: each native hash would allocate memory outside the heap. */
+  /** The Java implementation, because each native hash would allocate memory outside the heap. */
   private static final XXHashFactory HASHES = XXHashFactory.fastestJavaInstance();
 
-  private final FrameBuffer out = new FrameBuffer();
+  /** The frame so far, in arrays of exact size. One growing array would need twice the memory. */
+  private final List<byte[]> pieces = new ArrayList<>();
+
   private final StreamingXXHash32 checksum = HASHES.newStreamingHash32(0);
   private byte[] buffer = EMPTY;
   private int buffered;
+  private int frameBytes;
 
   Lz4Frame() {
-    writeInt(MAGIC);
-    out.write(DESCRIPTOR, 0, DESCRIPTOR.length);
-    out.write(HASHES.hash32().hash(DESCRIPTOR, 0, DESCRIPTOR.length, 0) >> 8);
+    byte headerChecksum = (byte) (HASHES.hash32().hash(DESCRIPTOR, 0, DESCRIPTOR.length, 0) >> 8);
+    append(
+        piece(Integer.BYTES + DESCRIPTOR.length + 1)
+            .putInt(MAGIC)
+            .put(DESCRIPTOR)
+            .put(headerChecksum));
   }
 
   private static LZ4Compressor compressor() {
@@ -69,7 +80,7 @@ final class Lz4Frame {
 
   /** The size of the frame so far, without the buffered bytes. */
   int compressedBytes() {
-    return out.size();
+    return frameBytes;
   }
 
   /** The capacity of the buffer for bytes that are not compressed yet. */
@@ -86,9 +97,10 @@ final class Lz4Frame {
   /** Ends the frame and returns it. */
   byte[] finish() {
     releaseBuffer();
-    writeInt(0);
-    writeInt(checksum.getValue());
-    return out.toByteArray();
+    append(piece(2 * Integer.BYTES).putInt(END_MARK).putInt(checksum.getValue()));
+    ByteBuffer frame = ByteBuffer.allocate(frameBytes);
+    pieces.forEach(frame::put);
+    return frame.array();
   }
 
   private void compress() {
@@ -99,18 +111,22 @@ final class Lz4Frame {
     byte[] chunk = new byte[COMPRESSOR.maxCompressedLength(buffered)];
     int length = COMPRESSOR.compress(buffer, 0, buffered, chunk, 0);
     if (length < buffered) {
-      writeInt(length);
-      out.write(chunk, 0, length);
+      append(piece(Integer.BYTES + length).putInt(length).put(chunk, 0, length));
     } else {
-      writeInt(buffered | NOT_COMPRESSED);
-      out.write(buffer, 0, buffered);
+      append(
+          piece(Integer.BYTES + buffered)
+              .putInt(buffered | NOT_COMPRESSED)
+              .put(buffer, 0, buffered));
     }
     buffered = 0;
   }
 
-  private void writeInt(int value) {
-    for (int shift = 0; shift < Integer.SIZE; shift += Byte.SIZE) {
-      out.write(value >>> shift);
-    }
+  private static ByteBuffer piece(int bytes) {
+    return ByteBuffer.allocate(bytes).order(ByteOrder.LITTLE_ENDIAN);
+  }
+
+  private void append(ByteBuffer piece) {
+    pieces.add(piece.array());
+    frameBytes = Math.addExact(frameBytes, piece.capacity());
   }
 }

@@ -3,7 +3,6 @@ package dev.hookline.sink.clickhouse.internal.block;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
-import java.util.Objects;
 
 /**
  * An immutable block. Every attempt sends the same bytes under the same token.
@@ -23,15 +22,11 @@ public record SealedBlock(
     int rawBytes,
     byte[] contentHash,
     byte[] frame) {
-
   /** The length of a SHA-256. */
   static final int HASH_BYTES = 32;
 
   /** Rejects a block without rows. */
   public SealedBlock {
-    Objects.requireNonNull(token, "token");
-    Objects.requireNonNull(contentHash, "contentHash");
-    Objects.requireNonNull(frame, "frame");
     if (rows < 1) {
       throw new IllegalArgumentException("a block must have at least one row");
     }

@@ -25,19 +25,19 @@ public final class CheckedConnection implements InsertAttempt {
   private final ServerConnection server;
   private final TargetCheck check;
   private final TableSchema storedSchema;
-  private final VerifyingInserter blocks;
+  private final VerifyingInserter verifyingInserter;
 
   private CheckedConnection(
       SinkSettings settings,
       ServerConnection server,
       TargetCheck check,
       TableSchema storedSchema,
-      VerifyingInserter blocks) {
+      VerifyingInserter verifyingInserter) {
     this.settings = settings;
     this.server = server;
     this.check = check;
     this.storedSchema = storedSchema;
-    this.blocks = blocks;
+    this.verifyingInserter = verifyingInserter;
   }
 
   /**
@@ -73,7 +73,7 @@ public final class CheckedConnection implements InsertAttempt {
 
   /**
    * The sink's columns with the table's types, which may differ in LowCardinality. The server
-   * requires these in a block's header.
+   * requires the table's types in a block's header.
    */
   public TableSchema storedSchema() {
     return storedSchema;
@@ -91,7 +91,7 @@ public final class CheckedConnection implements InsertAttempt {
 
   @Override
   public InsertOutcome insert(SealedBlock block) throws InterruptedException {
-    InsertOutcome outcome = blocks.insert(block);
+    InsertOutcome outcome = verifyingInserter.insert(block);
     return outcome instanceof Failed failed && !failed.kind().isRetried()
         ? check.explain(failed)
         : outcome;

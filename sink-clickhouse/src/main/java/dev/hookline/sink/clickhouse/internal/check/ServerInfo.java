@@ -8,12 +8,9 @@ import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The server's version, and the reserved settings in the user's profile.
@@ -26,6 +23,14 @@ record ServerInfo(String version, Map<String, Setting> settings) {
   private static final int MIN_MONTH = 8;
   private static final Pattern VERSION = Pattern.compile("(\\d+)\\.(\\d+)\\..*");
   private static final String TOKEN = "insert_deduplication_token";
+
+  private static final String SETTINGS =
+      """
+      SELECT version() AS version, name, toString(value) AS current,
+          toString(readonly) AS is_readonly,
+          ifNull(toString(min), '') AS min_value, ifNull(toString(max), '') AS max_value
+      FROM system.settings
+      WHERE name IN {names:Array(String)}""";
 
   /**
    * A setting in the user's profile.
@@ -50,24 +55,12 @@ record ServerInfo(String version, Map<String, Setting> settings) {
 
   static ServerInfo read(ServerConnection server)
       throws QueryFailedException, InterruptedException {
-    String names =
-        Stream.of(
-                ReservedSettings.sent().keySet(),
-                ReservedSettings.required().keySet(),
-                Set.of(ReservedSettings.DEDUPLICATE_INSERT, TOKEN))
-            .flatMap(Set::stream)
-            .map(SqlText::literal)
-            .collect(Collectors.joining(", "));
+    List<String> names = new ArrayList<>(List.of(ReservedSettings.DEDUPLICATE_INSERT, TOKEN));
+    names.addAll(ReservedSettings.sent().keySet());
+    names.addAll(ReservedSettings.required().keySet());
     String version = "";
     Map<String, Setting> settings = new TreeMap<>();
-    for (GenericRecord row :
-        server.query(
-            "SELECT version() AS version, name, toString(value) AS current, toString(readonly) AS"
-                + " is_readonly, ifNull(toString(min), '') AS min_value,"
-                + " ifNull(toString(max), '') AS max_value"
-                + " FROM system.settings WHERE name IN ("
-                + names
-                + ")")) {
+    for (GenericRecord row : server.query(SETTINGS, Map.of("names", names))) {
       version = row.getString("version");
       settings.put(
           row.getString("name"),
@@ -97,20 +90,20 @@ record ServerInfo(String version, Map<String, Setting> settings) {
     ReservedSettings.required()
         .forEach(
             (name, value) -> {
-              Setting found = settings.get(name);
-              if (found != null && !found.value().equals(value)) {
+              Setting setting = settings.get(name);
+              if (setting != null && !setting.value().equals(value)) {
                 problems.add(
                     ("the user's profile sets '%1$s' to %2$s, but %3$s: ALTER SETTINGS PROFILE …"
                             + " MODIFY SETTINGS %1$s = %4$s")
-                        .formatted(name, found.value(), ReservedSettings.reason(name), value));
+                        .formatted(name, setting.value(), ReservedSettings.reason(name), value));
               }
             });
     return problems;
   }
 
   private void checkSent(String name, String value, List<String> problems) {
-    Setting found = settings.get(name);
-    if (found != null && !found.allows(value)) {
+    Setting setting = settings.get(name);
+    if (setting != null && !setting.allows(value)) {
       problems.add(notWritable(name, value));
     }
   }
@@ -122,13 +115,13 @@ record ServerInfo(String version, Map<String, Setting> settings) {
   }
 
   private void checkVersion(List<String> problems) {
-    Matcher numbers = VERSION.matcher(version);
-    if (!numbers.matches()) {
+    Matcher matcher = VERSION.matcher(version);
+    if (!matcher.matches()) {
       problems.add("the server's version '" + version + "' is not recognised");
       return;
     }
-    int year = Integer.parseInt(numbers.group(1));
-    int month = Integer.parseInt(numbers.group(2));
+    int year = Integer.parseInt(matcher.group(1));
+    int month = Integer.parseInt(matcher.group(2));
     if (year < MIN_YEAR || (year == MIN_YEAR && month < MIN_MONTH)) {
       problems.add(
           "the server's version is %s: upgrade it to %d.%d or later"

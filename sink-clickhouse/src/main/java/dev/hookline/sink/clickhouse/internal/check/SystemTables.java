@@ -15,25 +15,44 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
- * Reads the definitions of tables and views: two queries for any number of them, and one for each
- * view whose target has a version column.
+ * Reads the definitions of tables and views from ClickHouse's system tables. Two queries read any
+ * number of definitions. A view whose target has a version column needs another query for its plan.
  */
 final class SystemTables {
   private static final String WINDOW = "deduplication_window";
 
-  /** Each engine's default for a table that does not set its window. */
-  private static final String DEFAULT_WINDOW =
-      "multiIf(startsWith(engine, 'Replicated'), (SELECT toString(value) FROM"
-          + " system.replicated_merge_tree_settings WHERE name ="
-          + " 'replicated_deduplication_window'),"
-          + " startsWith(engine, 'Shared'), (SELECT toString(value) FROM system.merge_tree_settings"
-          + " WHERE name = 'replicated_deduplication_window'), (SELECT toString(value) FROM"
-          + " system.merge_tree_settings WHERE name = 'non_replicated_deduplication_window'))";
+  /**
+   * Reads tables and views. The filter may also match a table of the same name in another database.
+   * With an exact filter on pairs, the server would first build the definitions of all its tables.
+   */
+  private static final String DEFINITIONS =
+      """
+      SELECT database, name, engine, engine_full AS full, sorting_key, toString(uuid) AS id,
+          create_table_query, as_select, dependencies_database, dependencies_table,
+          formatQuerySingleLine('SELECT ' || if(empty(partition_key), 'tuple()', partition_key))
+              AS partition,
+          multiIf(
+              startsWith(engine, 'Replicated'),
+              (SELECT toString(value) FROM system.replicated_merge_tree_settings
+               WHERE name = 'replicated_deduplication_window'),
+              startsWith(engine, 'Shared'),
+              (SELECT toString(value) FROM system.merge_tree_settings
+               WHERE name = 'replicated_deduplication_window'),
+              (SELECT toString(value) FROM system.merge_tree_settings
+               WHERE name = 'non_replicated_deduplication_window')) AS default_window
+      FROM system.tables
+      WHERE database IN {databases:Array(String)} AND name IN {tables:Array(String)}""";
+
+  private static final String COLUMNS =
+      """
+      SELECT database, table, name, type, toString(default_kind) AS kind,
+          toUInt64(is_in_partition_key AND NOT is_in_sorting_key) AS only_partitions
+      FROM system.columns
+      WHERE database IN {databases:Array(String)} AND table IN {tables:Array(String)}
+      ORDER BY position""";
 
   private static final String IDENTIFIER = "(`(?:[^`\\\\]|\\\\.)*`|[A-Za-z_][A-Za-z0-9_]*)";
 
@@ -45,8 +64,8 @@ final class SystemTables {
               .formatted(IDENTIFIER));
 
   /**
-   * Matches an engine with a version column. It follows the ZooKeeper path and replica name, if
-   * any.
+   * Matches an engine with a version column. That column follows the ZooKeeper path and replica
+   * name, if any.
    */
   private static final Pattern VERSIONED =
       Pattern.compile("\\w*ReplacingMergeTree\\((?:'[^']*', )*[^')]");
@@ -64,28 +83,25 @@ final class SystemTables {
 
   /** Returns all views that an insert into the table triggers, breadth first, each once. */
   List<ViewInfo> dependentViews(TableInfo table) throws QueryFailedException, InterruptedException {
-    List<ViewInfo> all = new ArrayList<>();
+    List<ViewInfo> dependents = new ArrayList<>();
     Set<TableName> seen = new HashSet<>();
     List<TableName> next = table.directViews();
     while (!next.isEmpty()) {
       List<ViewInfo> views = views(next.stream().filter(seen::add).toList());
-      all.addAll(views);
+      dependents.addAll(views);
       next = views.stream().flatMap(view -> view.target().directViews().stream()).toList();
     }
-    return all;
+    return dependents;
   }
 
-  /** Formats an expression as the server does; empty stays empty. */
-  String normalized(String expression) throws QueryFailedException, InterruptedException {
+  /** Returns an expression in the server's notation. An empty expression stays empty. */
+  String formatExpression(String expression) throws QueryFailedException, InterruptedException {
     if (expression.isEmpty()) {
       return "";
     }
-    String select = "SELECT " + expression;
+    String sql = "SELECT formatQuerySingleLine('SELECT ' || {expression:String}) AS text";
     return partitionKey(
-        server
-            .query("SELECT formatQuerySingleLine(" + SqlText.literal(select) + ") AS text")
-            .get(0)
-            .getString("text"));
+        server.query(sql, Map.of("expression", expression)).get(0).getString("text"));
   }
 
   private Map<TableName, TableInfo> tables(Collection<TableName> names)
@@ -104,7 +120,7 @@ final class SystemTables {
     String engine = row.getString("engine");
     boolean replicated = engine.startsWith("Replicated") || engine.startsWith("Shared");
     String windowSetting = (replicated ? "replicated_" : "non_replicated_") + WINDOW;
-    Matcher own =
+    Matcher explicitWindow =
         Pattern.compile("\\b" + windowSetting + " = '?(\\d+)").matcher(row.getString("full"));
     List<String> databases = row.getList("dependencies_database");
     List<String> views = row.getList("dependencies_table");
@@ -115,7 +131,8 @@ final class SystemTables {
         withoutParentheses(row.getString("sorting_key")),
         VERSIONED.matcher(row.getString("full")).lookingAt(),
         windowSetting,
-        Long.parseLong(own.find() ? own.group(1) : row.getString("default_window")),
+        Long.parseLong(
+            explicitWindow.find() ? explicitWindow.group(1) : row.getString("default_window")),
         columns,
         IntStream.range(0, views.size())
             .mapToObj(i -> new TableName(databases.get(i), views.get(i)))
@@ -128,7 +145,7 @@ final class SystemTables {
     Map<TableName, GenericRecord> definitions = definitions(names);
     Map<TableName, Map<String, TableInfo.Column>> columns = columns(names);
     Map<TableName, List<TableName>> candidates = new HashMap<>();
-    definitions.forEach((name, row) -> candidates.put(name, targets(name, row)));
+    definitions.forEach((name, row) -> candidates.put(name, targetCandidates(name, row)));
     Map<TableName, TableInfo> targets =
         tables(candidates.values().stream().flatMap(List::stream).toList());
     List<ViewInfo> views = new ArrayList<>();
@@ -164,7 +181,7 @@ final class SystemTables {
    * Returns the possible names of a view's target table. A view without TO has an inner table. It
    * is named after the view's UUID in an Atomic database, and after the view in an Ordinary one.
    */
-  private static List<TableName> targets(TableName view, GenericRecord row) {
+  private static List<TableName> targetCandidates(TableName view, GenericRecord row) {
     Matcher to = TO.matcher(row.getString("create_table_query"));
     if (to.lookingAt()) {
       String database = to.group(3) == null ? view.database() : unquoted(to.group(3));
@@ -178,18 +195,7 @@ final class SystemTables {
   private Map<TableName, GenericRecord> definitions(Collection<TableName> names)
       throws QueryFailedException, InterruptedException {
     Map<TableName, GenericRecord> rows = new HashMap<>();
-    if (names.isEmpty()) {
-      return rows;
-    }
-    for (GenericRecord row :
-        server.query(
-            "SELECT database, name, engine, engine_full AS full, sorting_key, toString(uuid) AS id,"
-                + " create_table_query, as_select, dependencies_database, dependencies_table,"
-                + " formatQuerySingleLine('SELECT ' || if(empty(partition_key), 'tuple()',"
-                + " partition_key)) AS partition, "
-                + DEFAULT_WINDOW
-                + " AS default_window FROM system.tables WHERE "
-                + matching("name", names))) {
+    for (GenericRecord row : queryAbout(names, DEFINITIONS)) {
       rows.put(new TableName(row.getString("database"), row.getString("name")), row);
     }
     return rows;
@@ -198,16 +204,7 @@ final class SystemTables {
   private Map<TableName, Map<String, TableInfo.Column>> columns(Collection<TableName> names)
       throws QueryFailedException, InterruptedException {
     Map<TableName, Map<String, TableInfo.Column>> columns = new HashMap<>();
-    if (names.isEmpty()) {
-      return columns;
-    }
-    for (GenericRecord row :
-        server.query(
-            "SELECT database, table, name, type, toString(default_kind) AS kind,"
-                + " toUInt64(is_in_partition_key AND NOT is_in_sorting_key) AS only_partitions"
-                + " FROM system.columns WHERE "
-                + matching("table", names)
-                + " ORDER BY position")) {
+    for (GenericRecord row : queryAbout(names, COLUMNS)) {
       columns
           .computeIfAbsent(
               new TableName(row.getString("database"), row.getString("table")),
@@ -222,21 +219,14 @@ final class SystemTables {
     return columns;
   }
 
-  /**
-   * Returns a WHERE condition for these tables. It may also match tables of the same name in the
-   * other databases. With an exact condition on pairs, the server would first build the definitions
-   * of all its tables.
-   */
-  private static String matching(String tableColumn, Collection<TableName> names) {
-    return "database IN %s AND %s IN %s"
-        .formatted(
-            list(names.stream().map(TableName::database)),
-            tableColumn,
-            list(names.stream().map(TableName::table)));
-  }
-
-  private static String list(Stream<String> values) {
-    return values.distinct().map(SqlText::literal).collect(Collectors.joining(", ", "(", ")"));
+  private List<GenericRecord> queryAbout(Collection<TableName> names, String sql)
+      throws QueryFailedException, InterruptedException {
+    if (names.isEmpty()) {
+      return List.of();
+    }
+    List<String> databases = names.stream().map(TableName::database).distinct().toList();
+    List<String> tables = names.stream().map(TableName::table).distinct().toList();
+    return server.query(sql, Map.of("databases", databases, "tables", tables));
   }
 
   /** Extracts the key from {@code SELECT key}, and normalizes {@code tuple(…)}. */
@@ -256,7 +246,11 @@ final class SystemTables {
     }
     int depth = 0;
     for (int i = 0; i < text.length() - 1; i++) {
-      depth += text.charAt(i) == '(' ? 1 : text.charAt(i) == ')' ? -1 : 0;
+      if (text.charAt(i) == '(') {
+        depth++;
+      } else if (text.charAt(i) == ')') {
+        depth--;
+      }
       if (depth == 0) {
         return text;
       }

@@ -61,7 +61,10 @@ final class TableRules {
     return problems;
   }
 
-  /** A block that is sent twice changes nothing if versions decide and no view reads the table. */
+  /**
+   * Returns whether the table needs a deduplication window. An at-least-once sink needs none if the
+   * table has a version column and no views, because a duplicate block then changes nothing.
+   */
   private boolean needsWindow() {
     return mode == DeliveryMode.EXACTLY_ONCE
         || !table.versioned()
@@ -87,18 +90,18 @@ final class TableRules {
   }
 
   private void checkColumn(String name, String type) {
-    TableInfo.Column found = table.columns().get(name);
-    if (found == null) {
+    TableInfo.Column stored = table.columns().get(name);
+    if (stored == null) {
       problems.add(missingColumn(name, type));
-    } else if (!withoutLowCardinality(found.type()).equals(withoutLowCardinality(type))) {
+    } else if (!withoutLowCardinality(stored.type()).equals(withoutLowCardinality(type))) {
       problems.add(
           ("column '%s' is %s and the sink writes %s: change the sink's schema, or ALTER TABLE"
                   + " %s MODIFY COLUMN `%s` %s")
-              .formatted(name, found.type(), type, table.name(), name, type));
-    } else if (NOT_INSERTABLE.contains(found.defaultKind())) {
+              .formatted(name, stored.type(), type, table.name(), name, type));
+    } else if (NOT_INSERTABLE.contains(stored.defaultKind())) {
       problems.add(
           "column '%s' is %s and cannot be inserted: remove it from the sink's schema"
-              .formatted(name, found.defaultKind()));
+              .formatted(name, stored.defaultKind()));
     }
   }
 
@@ -126,7 +129,10 @@ final class TableRules {
     }
   }
 
-  /** After a restore a block may be inserted again when its token has left the window. */
+  /**
+   * Validates that the table absorbs a replayed block. After a restore a block may be inserted
+   * again when its token has left the window.
+   */
   private void checkReplay() {
     if (!table.isReplacing() || table.sortingKey().isEmpty()) {
       problems.add(

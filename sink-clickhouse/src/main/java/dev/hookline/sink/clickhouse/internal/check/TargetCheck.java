@@ -24,7 +24,7 @@ final class TargetCheck {
   private static final Logger LOG = LoggerFactory.getLogger(TargetCheck.class);
 
   /**
-   * What a passed check has read.
+   * The result of a check that has passed.
    *
    * @param storedSchema the sink's columns with the table's types
    */
@@ -95,7 +95,7 @@ final class TargetCheck {
     ServerInfo info = ServerInfo.read(server);
     SystemTables systemTables = new SystemTables(server);
     TableInfo table = systemTables.table(new TableName(target.database(), target.table()));
-    String partitionKey = systemTables.normalized(target.partitionExpression());
+    String partitionKey = systemTables.formatExpression(target.partitionExpression());
     List<String> problems = new ArrayList<>(info.problems());
     problems.addAll(new TableRules(target, table, partitionKey, mode).problems());
     if (table.isMergeTree()) {

@@ -22,7 +22,6 @@ record ViewInfo(
     boolean selectsBlock,
     List<String> combiningSteps,
     TableInfo target) {
-
   /**
    * What a second insert of the same block does to the view's target. {@link ViewRules} and {@link
    * ViewRepair} each handle every form.
@@ -49,7 +48,7 @@ record ViewInfo(
     return writesVersionedRows() && target.window() == 0 ? Form.REPLACED_BY_VERSION : Form.ADDITIVE;
   }
 
-  /** Whether each row comes from one row of the source, and the target keeps its newest version. */
+  /** Whether the view maps rows one by one into a table that keeps their newest version. */
   boolean writesVersionedRows() {
     return target.versioned() && combiningSteps.isEmpty();
   }

@@ -7,14 +7,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
  * Reads the query plan of a view's SELECT.
  *
  * <p>Plans are cached for a minute: each takes the server about 30 ms, and all tasks of a starting
- * job request the same ones. A cached plan is stale only if the SELECT reads another view that has
+ * job request the same plans. A cached plan is stale only if the SELECT reads another view that has
  * changed.
  */
 final class ViewPlan {
@@ -58,12 +57,12 @@ final class ViewPlan {
       throws QueryFailedException, InterruptedException {
     // Unoptimized, so that the plan does not depend on the table's current rows.
     StringBuilder plan = new StringBuilder();
-    for (GenericRecord line : server.query("EXPLAIN json = 1, optimize = 0 " + select)) {
+    for (GenericRecord line : server.query("EXPLAIN json = 1, optimize = 0 " + select, Map.of())) {
       plan.append(line.getString("explain")).append('\n');
     }
     return STEP.matcher(plan)
         .results()
-        .map((MatchResult step) -> step.group(1))
+        .map(step -> step.group(1))
         .filter(step -> !ROW_BY_ROW.matcher(step).matches())
         .distinct()
         .toList();

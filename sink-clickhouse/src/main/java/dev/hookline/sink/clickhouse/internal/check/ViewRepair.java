@@ -1,6 +1,5 @@
 package dev.hookline.sink.clickhouse.internal.check;
 
-import dev.hookline.sink.clickhouse.TableSchema;
 import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
 import dev.hookline.sink.clickhouse.internal.client.BlockFinder;
 import dev.hookline.sink.clickhouse.internal.client.DependentViews;
@@ -37,7 +36,7 @@ public final class ViewRepair implements DependentViews {
   private final TargetTable table;
   private final Map<TableName, BlockFinder> finders = new HashMap<>();
 
-  /** Null before the first block. */
+  /** The cached view definitions; null before the first block. */
   private List<ViewInfo> views;
 
   private long viewsReadAt;
@@ -63,7 +62,7 @@ public final class ViewRepair implements DependentViews {
       if (missing) {
         LOG.warn(
             "{} is in {} but missing from {}: backfilling the view", block, table, view.name());
-        server.query(backfillSql(view, block, countRows(block)));
+        server.query(backfillSql(view, block, countRows(block)), Map.of());
       }
     }
   }
@@ -85,12 +84,11 @@ public final class ViewRepair implements DependentViews {
         .contains(block);
   }
 
-  /**
-   * Counts in the whole source table. The result exceeds the block's rows if it is stored twice.
-   */
+  /** Counts the block's rows in the source table. A block that is stored twice counts twice. */
   private long countRows(SealedBlock block) throws QueryFailedException, InterruptedException {
+    String sql = "SELECT count() AS c FROM %s WHERE ingest_block = {block:String}";
     return server
-        .query("SELECT count() AS c FROM " + table.quoted() + " WHERE " + condition(block))
+        .query(sql.formatted(table.quoted()), Map.of("block", block.token()))
         .get(0)
         .getLong("c");
   }
@@ -100,9 +98,11 @@ public final class ViewRepair implements DependentViews {
    * FINAL reads the whole table, so it is used only if the block is stored twice.
    *
    * <p>The result is inserted as one block, and so atomically: after a partial insert the view
-   * would look complete. The settings precede the SELECT, which may have its own.
+   * would look complete. The settings precede the SELECT, which may have its own. The filters are
+   * SQL inside a setting, so their token cannot be a query parameter.
    */
   private String backfillSql(ViewInfo view, SealedBlock block, long rows) {
+    String blockFilter = SqlText.literal("ingest_block = '%s'".formatted(block.token()));
     String filters =
         Stream.concat(
                 Stream.of(table.toString()),
@@ -110,13 +110,17 @@ public final class ViewRepair implements DependentViews {
                     .map(ViewInfo::target)
                     .map(target -> target.name().database() + "." + target.name().table()))
             .distinct()
-            .map(name -> SqlText.literal(name) + ": " + SqlText.literal(condition(block)))
+            .map(name -> SqlText.literal(name) + ": " + blockFilter)
             .collect(Collectors.joining(", ", "{", "}"));
     String oneBlock =
         ReservedSettings.oneBlock().entrySet().stream()
             .map(setting -> setting.getKey() + " = " + setting.getValue())
             .collect(Collectors.joining(", "));
-    return "INSERT INTO %s (%s) SETTINGS insert_deduplicate = 0, async_insert = 0, max_insert_threads = 1, %s, final = %d, additional_table_filters = %s %s"
+    return """
+        INSERT INTO %s (%s)
+        SETTINGS insert_deduplicate = 0, async_insert = 0, max_insert_threads = 1, %s,
+            final = %d, additional_table_filters = %s
+        %s"""
         .formatted(
             view.target().name(),
             view.columns().stream().map(SqlText::identifier).collect(Collectors.joining(", ")),
@@ -124,9 +128,5 @@ public final class ViewRepair implements DependentViews {
             rows > block.rows() ? 1 : 0,
             filters,
             view.select());
-  }
-
-  private static String condition(SealedBlock block) {
-    return TableSchema.INGEST_BLOCK + " = '" + block.token() + "'";
   }
 }

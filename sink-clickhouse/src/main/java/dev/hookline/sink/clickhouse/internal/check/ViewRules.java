@@ -74,13 +74,13 @@ final class ViewRules {
       case ADDITIVE -> {
         checkDeduplication(target, problems);
         if (exactlyOnce) {
-          problems.add(whyAdditive(target));
+          problems.add(additiveProblem(target));
         }
       }
     }
   }
 
-  private String whyAdditive(TableInfo target) {
+  private String additiveProblem(TableInfo target) {
     if (view.writesVersionedRows()) {
       return ("%1$s is %2$d, so a killed server can keep a block's token without its rows,"
               + " and discard the retry: ALTER TABLE %3$s MODIFY SETTING %1$s = 0")
@@ -102,9 +102,8 @@ final class ViewRules {
     TableRules.checkWindow(target).ifPresent(problems::add);
     if (!target.partitionKey().isEmpty() && !target.partitionKey().equals(table.partitionKey())) {
       problems.add(
-          ("its partition key is '%s', which splits a block into several parts, each with"
-                  + " an entry in"
-                  + " the deduplication window: create it with %s")
+          ("its partition key is '%s', which splits a block into several parts, each with an"
+                  + " entry in the deduplication window: create it with %s")
               .formatted(
                   target.partitionKey(),
                   table.partitionKey().isEmpty()

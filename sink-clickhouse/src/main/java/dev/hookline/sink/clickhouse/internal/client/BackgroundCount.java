@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /**
- * Serves a count from a remote file system without waiting for it. Flink reads all gauges of a
- * TaskManager on one thread, as often as once a second. Thread-safe.
+ * Caches a slow count, and refreshes it in a background thread. A gauge must not block, because
+ * Flink reads all gauges of a TaskManager on one thread, as often as once a second. Thread-safe.
  */
 final class BackgroundCount implements LongSupplier {
   private final LongSupplier source;
@@ -14,14 +14,17 @@ final class BackgroundCount implements LongSupplier {
   private volatile boolean running;
   private long startedAt;
 
-  /** Starts the first count. Later ones start when it is read, at most once in an interval. */
+  /** Starts the first count. A read starts a refresh, at most once in each interval. */
   BackgroundCount(LongSupplier source, Duration interval) {
     this.source = source;
     this.intervalNanos = interval.toNanos();
     start();
   }
 
-  /** Returns the last count. It is -1 before the first, and if one takes over an interval. */
+  /**
+   * Returns the last count; -1 if there is none yet, or if a refresh takes longer than the
+   * interval.
+   */
   @Override
   public synchronized long getAsLong() {
     if (System.nanoTime() - startedAt > intervalNanos) {

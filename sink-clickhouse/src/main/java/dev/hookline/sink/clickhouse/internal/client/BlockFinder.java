@@ -1,19 +1,24 @@
 package dev.hookline.sink.clickhouse.internal.client;
 
 import com.clickhouse.client.api.query.GenericRecord;
-import dev.hookline.sink.clickhouse.TableSchema;
 import dev.hookline.sink.clickhouse.internal.block.SealedBlock;
+import java.util.Map;
 
 /**
  * Looks for the rows of blocks in one table, by their column {@code ingest_block}.
  *
  * <p>Without an index a search reads every part. But the blocks of a checkpoint are in neighbouring
- * parts. So it first reads the parts from the previous block on, and the whole table only if they
- * have no row. Not thread-safe.
+ * parts. So the finder starts at the part of the previous block, and reads the whole table only if
+ * that finds no row. Not thread-safe.
  */
 public final class BlockFinder {
-  /** The number of a part's latest insert. A part's name is partition_first_last_level. */
-  private static final String PART_NUMBER = "toInt64OrZero(splitByChar('_', _part)[3])";
+  /** A part's name is partition_first_last_level. Its third segment numbers its latest insert. */
+  private static final String FIND_BLOCK =
+      """
+      WITH toInt64OrZero(splitByChar('_', _part)[3]) AS _part_number
+      SELECT count() AS found_rows, max(_part_number) AS last_part
+      FROM %s
+      WHERE ingest_block = {block:String} AND _part_number >= {first_part:Int64}""";
 
   /** How many inserts a block may precede the previous one, because inserts run in parallel. */
   private static final int MAX_REORDERING = 16;
@@ -30,22 +35,17 @@ public final class BlockFinder {
 
   /** Whether the table has a row of the block. */
   public boolean contains(SealedBlock block) throws QueryFailedException, InterruptedException {
-    return (firstPart > 0 && find(block, " AND " + PART_NUMBER + " >= " + firstPart))
-        || find(block, "");
+    return (firstPart > 0 && find(block, firstPart)) || find(block, 0);
   }
 
-  private boolean find(SealedBlock block, String parts)
+  private boolean find(SealedBlock block, long fromPart)
       throws QueryFailedException, InterruptedException {
-    GenericRecord found =
-        server
-            .query(
-                "SELECT count() AS c, max(%s) AS part FROM %s WHERE %s = '%s'%s"
-                    .formatted(PART_NUMBER, table, TableSchema.INGEST_BLOCK, block.token(), parts))
-            .get(0);
-    if (found.getLong("c") == 0) {
+    Map<String, Object> parameters = Map.of("block", block.token(), "first_part", fromPart);
+    GenericRecord result = server.query(FIND_BLOCK.formatted(table), parameters).get(0);
+    if (result.getLong("found_rows") == 0) {
       return false;
     }
-    firstPart = found.getLong("part") - MAX_REORDERING;
+    firstPart = result.getLong("last_part") - MAX_REORDERING;
     return true;
   }
 }

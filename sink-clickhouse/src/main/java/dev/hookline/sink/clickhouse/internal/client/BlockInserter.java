@@ -17,7 +17,10 @@ public final class BlockInserter implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(BlockInserter.class);
   private static final int MAX_ERROR_CHARS = 1500;
 
-  /** A retried error may have nothing to do with the block, so its first attempts skip nothing. */
+  /**
+   * Retries before a block may be skipped. A retryable error often has another cause than the
+   * block.
+   */
   private static final int MIN_RETRIES_BEFORE_SKIP = 3;
 
   private final InsertAttempt attempts;
@@ -61,13 +64,13 @@ public final class BlockInserter implements AutoCloseable {
       throws BlockNotWrittenException, InterruptedException {
     budget.nextRequest();
     try {
-      retry(block, budget);
+      insertWithRetries(block, budget);
     } finally {
       metrics.ended(block);
     }
   }
 
-  private void retry(SealedBlock block, RetryBudget budget)
+  private void insertWithRetries(SealedBlock block, RetryBudget budget)
       throws BlockNotWrittenException, InterruptedException {
     while (true) {
       long started = System.nanoTime();
@@ -116,12 +119,15 @@ public final class BlockInserter implements AutoCloseable {
     return isSkippable(failed) && rejectedBlocks.skipIfRequested(block, failed);
   }
 
-  /** An unreachable server or a wrong configuration would fail every block. */
+  /** Returns false for an unreachable server or a wrong configuration, which fail every block. */
   private static boolean isSkippable(Failed failed) {
     return failed.code() != 0 && failed.kind() != FailureKind.MISCONFIGURED;
   }
 
-  /** Returns one line without control characters: the server's message may quote a row. */
+  /**
+   * Describes a failure and its fix in one line. Removes control characters, because the server's
+   * message may quote a row.
+   */
   private String describe(SealedBlock block, Failed failed, String reason) {
     String fix;
     if (isSkippable(failed)) {
@@ -140,13 +146,15 @@ public final class BlockInserter implements AutoCloseable {
             reason,
             failed.kind(),
             failed.code(),
-            shortened(String.valueOf(failed.cause().getMessage())),
+            truncate(String.valueOf(failed.cause().getMessage())),
             fix)
         .replaceAll("[\\s\\p{Cc}]+", " ");
   }
 
-  /** Keeps both ends: the server's message starts with the error, and names the view at its end. */
-  private static String shortened(String error) {
+  /**
+   * Cuts the middle of a long message. The server starts with the error, and ends with the view.
+   */
+  private static String truncate(String error) {
     int half = MAX_ERROR_CHARS / 2;
     return error.length() <= MAX_ERROR_CHARS
         ? error

@@ -7,9 +7,7 @@ import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.UnknownHostException;
 import java.security.GeneralSecurityException;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import org.apache.hc.client5.http.ConnectTimeoutException;
 import org.apache.hc.core5.http.ConnectionRequestTimeoutException;
@@ -33,17 +31,6 @@ final class FailureClassifier {
           252, // TOO_MANY_PARTS
           285, // TOO_FEW_LIVE_REPLICAS
           425); // SYSTEM_ERROR
-
-  /** The block may have been written. */
-  private static final Set<Integer> UNKNOWN =
-      Set.of(
-          3, // UNEXPECTED_END_OF_FILE: the body was incomplete
-          159, // TIMEOUT_EXCEEDED
-          209, // SOCKET_TIMEOUT
-          210, // NETWORK_ERROR
-          236, // ABORTED
-          319, // UNKNOWN_STATUS_OF_INSERT
-          999); // KEEPER_EXCEPTION
 
   private static final Set<Integer> DATA_REJECTED =
       Set.of(
@@ -87,8 +74,6 @@ final class FailureClassifier {
           497, // ACCESS_DENIED
           516); // AUTHENTICATION_FAILED
 
-  private static final Map<Integer, FailureKind> BY_CODE = byCode();
-
   private FailureClassifier() {}
 
   /** Classifies an exception, or the first of its causes with a known meaning. */
@@ -122,16 +107,16 @@ final class FailureClassifier {
         default -> FailureKind.OUTCOME_UNKNOWN;
       };
     }
-    // An unlisted error may have occurred during the write.
-    return BY_CODE.getOrDefault(server.getCode(), FailureKind.OUTCOME_UNKNOWN);
-  }
-
-  private static Map<Integer, FailureKind> byCode() {
-    Map<Integer, FailureKind> kinds = new TreeMap<>();
-    RETRYABLE.forEach(code -> kinds.put(code, FailureKind.RETRYABLE));
-    UNKNOWN.forEach(code -> kinds.put(code, FailureKind.OUTCOME_UNKNOWN));
-    DATA_REJECTED.forEach(code -> kinds.put(code, FailureKind.DATA_REJECTED));
-    MISCONFIGURED.forEach(code -> kinds.put(code, FailureKind.MISCONFIGURED));
-    return Map.copyOf(kinds);
+    if (RETRYABLE.contains(server.getCode())) {
+      return FailureKind.RETRYABLE;
+    }
+    if (DATA_REJECTED.contains(server.getCode())) {
+      return FailureKind.DATA_REJECTED;
+    }
+    if (MISCONFIGURED.contains(server.getCode())) {
+      return FailureKind.MISCONFIGURED;
+    }
+    // Any other error, such as a timeout or a lost Keeper session, may have followed the write.
+    return FailureKind.OUTCOME_UNKNOWN;
   }
 }

@@ -1,10 +1,7 @@
 package dev.hookline.sink.clickhouse.internal.client;
 
-import java.util.Objects;
-
 /** The outcome of one attempt to insert a block. */
 public sealed interface InsertOutcome {
-
   /** The block is in the table. This attempt or an earlier one wrote it. */
   record Written() implements InsertOutcome {}
 
@@ -15,11 +12,5 @@ public sealed interface InsertOutcome {
    * @param code the server's error code; 0 if there is none
    * @param cause the client's exception
    */
-  record Failed(FailureKind kind, int code, Throwable cause) implements InsertOutcome {
-    /** Rejects null. */
-    public Failed {
-      Objects.requireNonNull(kind, "kind");
-      Objects.requireNonNull(cause, "cause");
-    }
-  }
+  record Failed(FailureKind kind, int code, Throwable cause) implements InsertOutcome {}
 }

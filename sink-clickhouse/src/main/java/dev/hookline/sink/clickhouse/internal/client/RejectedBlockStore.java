@@ -25,17 +25,22 @@ import org.slf4j.LoggerFactory;
  * bytes as sent, and {@code <token>.txt} a description.
  *
  * <p>An operator creates the file {@code skip} to let the sink continue without such blocks. They
- * are then saved in {@code skipped}. The request cannot name a block, because an at-least-once sink
- * seals new blocks after each restart. For the same reason it is not used up by one block.
+ * are then saved in {@code skipped}. The file cannot name a block, because an at-least-once sink
+ * seals new blocks after each restart. For the same reason the sink does not delete the file after
+ * one block.
  */
 public final class RejectedBlockStore {
-  /** The first rejected block fails the job, so there are usually few. */
+  /**
+   * The maximum number of saved blocks. There are usually few, because the first one fails the job.
+   */
   static final int MAX_BLOCKS = 100;
 
   static final int MAX_SKIPPED_BLOCKS = 1000;
 
-  /** A request expires, so that a forgotten file does not skip blocks in a later outage. */
-  static final Duration MAX_REQUEST_AGE = Duration.ofMinutes(10);
+  /**
+   * The file {@code skip} expires, so that a forgotten file does not skip blocks in a later outage.
+   */
+  static final Duration MAX_SKIP_FILE_AGE = Duration.ofMinutes(10);
 
   private static final Logger LOG = LoggerFactory.getLogger(RejectedBlockStore.class);
   private static final Duration LISTING_INTERVAL = Duration.ofSeconds(30);
@@ -59,7 +64,7 @@ public final class RejectedBlockStore {
   String howToSkip() {
     return directory.isEmpty()
         ? "to save or skip such blocks, set rejectedBlocksDirectory()"
-        : "to set such blocks aside and continue, touch the file " + request();
+        : "to set such blocks aside and continue, touch the file " + skipFile();
   }
 
   /**
@@ -90,15 +95,15 @@ public final class RejectedBlockStore {
       return false;
     }
     try {
-      FileSystem files = root().getFileSystem();
+      FileSystem fileSystem = root().getFileSystem();
       // A restore sends a skipped block again, possibly after the request has expired.
-      if (files.exists(new Path(skipped(), block.token() + DESCRIPTION))) {
+      if (fileSystem.exists(new Path(skipped(), block.token() + DESCRIPTION))) {
         return true;
       }
-      files.mkdirs(root()); // so that "touch" works
-      if (!files.exists(request())
-          || files.getFileStatus(request()).getModificationTime()
-              < System.currentTimeMillis() - MAX_REQUEST_AGE.toMillis()) {
+      fileSystem.mkdirs(root()); // so that "touch" works
+      if (!fileSystem.exists(skipFile())
+          || fileSystem.getFileStatus(skipFile()).getModificationTime()
+              < System.currentTimeMillis() - MAX_SKIP_FILE_AGE.toMillis()) {
         return false;
       }
       Path saved = write(skipped(), MAX_SKIPPED_BLOCKS, block, failure);
@@ -133,7 +138,7 @@ public final class RejectedBlockStore {
     return new Path(directory, target.toString());
   }
 
-  private Path request() {
+  private Path skipFile() {
     return new Path(root(), "skip");
   }
 
@@ -141,27 +146,31 @@ public final class RejectedBlockStore {
     return new Path(root(), "skipped");
   }
 
-  private static long count(Path in) throws IOException {
-    FileSystem files = in.getFileSystem();
-    if (!files.exists(in)) {
+  private static long count(Path folder) throws IOException {
+    FileSystem fileSystem = folder.getFileSystem();
+    if (!fileSystem.exists(folder)) {
       return 0;
     }
-    FileStatus[] existing = files.listStatus(in);
+    FileStatus[] existing = fileSystem.listStatus(folder);
     if (existing == null) {
-      throw new IOException(in + " cannot be listed");
+      throw new IOException(folder + " cannot be listed");
     }
     return Arrays.stream(existing).filter(file -> file.getPath().getName().endsWith(ROWS)).count();
   }
 
-  /** Writes the description last, so that it proves that the rows are complete. */
-  private Path write(Path in, int maxBlocks, SealedBlock block, Failed failure) throws IOException {
-    Path rows = new Path(in, block.token() + ROWS);
-    if (!in.getFileSystem().exists(rows) && count(in) >= maxBlocks) {
-      throw new IOException("%s has %d blocks already: delete some".formatted(in, maxBlocks));
+  /**
+   * Saves a block. The description is written last, so its presence proves that the rows are
+   * complete.
+   */
+  private Path write(Path folder, int maxBlocks, SealedBlock block, Failed failure)
+      throws IOException {
+    Path rows = new Path(folder, block.token() + ROWS);
+    if (!folder.getFileSystem().exists(rows) && count(folder) >= maxBlocks) {
+      throw new IOException("%s has %d blocks already: delete some".formatted(folder, maxBlocks));
     }
     write(rows, block.frame());
     write(
-        new Path(in, block.token() + DESCRIPTION),
+        new Path(folder, block.token() + DESCRIPTION),
         description(block, failure).getBytes(StandardCharsets.UTF_8));
     return rows;
   }

@@ -18,7 +18,10 @@ import java.io.OutputStream;
 import java.net.URI;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -28,6 +31,7 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 
 /**
  * A task's connection to the server, through client-v2. Each request ends within {@code
@@ -100,18 +104,38 @@ public final class ServerConnection implements BlockStore, AutoCloseable {
   /**
    * Runs a statement and returns its rows.
    *
-   * @throws QueryFailedException if the server rejects it or does not respond
+   * @param parameters the value of each <code>{name:Type}</code>: a string, a number, or a
+   *     collection of strings
+   * @throws QueryFailedException if the server rejects the statement or does not respond
    */
-  public List<GenericRecord> query(String sql) throws QueryFailedException, InterruptedException {
+  public List<GenericRecord> query(String sql, Map<String, ?> parameters)
+      throws QueryFailedException, InterruptedException {
+    Map<String, Object> encoded = new HashMap<>();
+    parameters.forEach((name, value) -> encoded.put(name, encodeParameter(value)));
     try {
-      return await(() -> client().queryAll(sql));
-    } catch (ExecutionException e) {
-      throw new QueryFailedException(FailureClassifier.classify(e.getCause()));
-    } catch (TimeoutException e) {
-      throw new QueryFailedException(FailureClassifier.classify(e));
-    } catch (RejectedExecutionException e) {
-      throw new QueryFailedException(new Failed(FailureKind.RETRYABLE, 0, e));
+      return await(() -> client().queryAll(sql, encoded));
+    } catch (ExecutionException | TimeoutException | RejectedExecutionException e) {
+      throw new QueryFailedException(classify(e));
     }
+  }
+
+  /** Classifies an exception of {@link #await}. A request that got no thread was not sent. */
+  private static Failed classify(Exception failure) {
+    if (failure instanceof RejectedExecutionException) {
+      return new Failed(FailureKind.RETRYABLE, 0, failure);
+    }
+    return FailureClassifier.classify(
+        failure instanceof ExecutionException ? failure.getCause() : failure);
+  }
+
+  /** Encodes a value as a field of the format TabSeparated, which is how the server parses it. */
+  private static String encodeParameter(Object value) {
+    if (value instanceof Collection<?> strings) {
+      return strings.stream()
+          .map(string -> "'" + encodeParameter(string).replace("'", "\\'") + "'")
+          .collect(Collectors.joining(",", "[", "]"));
+    }
+    return value.toString().replace("\\", "\\\\").replace("\t", "\\t").replace("\n", "\\n");
   }
 
   @Override
@@ -135,12 +159,8 @@ public final class ServerConnection implements BlockStore, AutoCloseable {
                 .close();
             return new Written();
           });
-    } catch (ExecutionException e) {
-      return FailureClassifier.classify(e.getCause());
-    } catch (TimeoutException e) {
-      return FailureClassifier.classify(e);
-    } catch (RejectedExecutionException e) {
-      return new Failed(FailureKind.RETRYABLE, 0, e);
+    } catch (ExecutionException | TimeoutException | RejectedExecutionException e) {
+      return classify(e);
     }
   }
 
@@ -192,10 +212,10 @@ public final class ServerConnection implements BlockStore, AutoCloseable {
       ended = true;
       throw e;
     } catch (TimeoutException e) {
-      TimeoutException named =
+      TimeoutException withTimeout =
           new TimeoutException("no response within requestTimeout " + settings.requestTimeout());
-      named.initCause(e);
-      throw named;
+      withTimeout.initCause(e);
+      throw withTimeout;
     } finally {
       if (!ended) {
         abort(response);
@@ -232,6 +252,8 @@ public final class ServerConnection implements BlockStore, AutoCloseable {
               .compressClientRequest(false)
               .compressServerResponse(false)
               .useAsyncRequests(false)
+              // Query parameters go into the body, so that only an insert's URL names the table.
+              .useHttpFormDataForQuery(true)
               .setClientName("hookline-sink");
       if (!settings.caCertificate().isEmpty()) {
         builder.setRootCertificate(settings.caCertificate());
@@ -242,8 +264,8 @@ public final class ServerConnection implements BlockStore, AutoCloseable {
   }
 
   /**
-   * Runs when a request thread has left the pool. A request's thread joins it before it gets the
-   * client.
+   * Closes the client when the last request thread has left the pool. That is safe, because a new
+   * request's thread joins the pool before it gets the client.
    */
   private synchronized void closeClientIfIdle() {
     if (requests.getPoolSize() == 0) {

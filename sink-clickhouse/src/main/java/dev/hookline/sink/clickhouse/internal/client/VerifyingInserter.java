@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
  * <p>ClickHouse logs a deduplication token before it publishes the part. A server that is killed in
  * between knows the token but has no rows. It then discards the retry as a duplicate and reports
  * success. A block is inserted atomically, so one row proves that it is there. If two queries find
- * none, the same bytes are sent with a new token.
+ * no row, the same bytes are sent with a new token.
  *
  * <p>The same can happen in the target table of a materialized view. So the views are repaired once
  * the block is found in the table.
@@ -33,7 +33,7 @@ public final class VerifyingInserter {
   private final DependentViews views;
   private final long unverifiedBeforeMillis;
   private String currentToken = "";
-  private boolean verify;
+  private boolean needsVerification;
   private int misses;
   private int tokenSuffix;
 
@@ -54,7 +54,7 @@ public final class VerifyingInserter {
     String token = block.token().toString();
     if (!token.equals(currentToken)) {
       currentToken = token;
-      verify = block.sealedAtMillis() < unverifiedBeforeMillis;
+      needsVerification = block.sealedAtMillis() < unverifiedBeforeMillis;
       misses = 0;
       tokenSuffix = 0;
     }
@@ -64,10 +64,10 @@ public final class VerifyingInserter {
   private InsertOutcome send(SealedBlock block) throws InterruptedException {
     InsertOutcome outcome = table.insert(block, deduplicationToken(block));
     if (outcome instanceof Failed) {
-      verify = true;
+      needsVerification = true;
       return outcome;
     }
-    return verify ? verify(block) : outcome;
+    return needsVerification ? verify(block) : outcome;
   }
 
   private String deduplicationToken(SealedBlock block) {

@@ -23,7 +23,6 @@ import java.util.function.Consumer;
  * <p>Not thread-safe; another thread may call {@link #close()}.
  */
 final class ParallelInserter implements AutoCloseable {
-
   /** Opens a connection. */
   @FunctionalInterface
   interface Opener {
@@ -50,13 +49,13 @@ final class ParallelInserter implements AutoCloseable {
    */
   void insert(Collection<SealedBlock> blocks, Consumer<SealedBlock> written)
       throws IOException, InterruptedException {
-    int needed = Math.max(1, Math.min(connections, blocks.size()));
-    while (inserters.size() < needed) {
+    int neededConnections = Math.max(1, Math.min(connections, blocks.size()));
+    while (inserters.size() < neededConnections) {
       inserters.add(opener.open());
     }
     Queue<SealedBlock> pending = new ConcurrentLinkedQueue<>(blocks);
     AtomicBoolean failed = new AtomicBoolean();
-    if (needed == 1) {
+    if (neededConnections == 1) {
       insertAll(inserters.get(0), pending, failed, written);
       return;
     }
@@ -64,7 +63,7 @@ final class ParallelInserter implements AutoCloseable {
       threads = Executors.newFixedThreadPool(connections, ParallelInserter::thread);
     }
     List<Future<?>> running = new ArrayList<>();
-    for (BlockInserter inserter : inserters.subList(0, needed)) {
+    for (BlockInserter inserter : inserters.subList(0, neededConnections)) {
       running.add(
           threads.submit(
               () -> {
@@ -110,35 +109,37 @@ final class ParallelInserter implements AutoCloseable {
   }
 
   private static void awaitAll(List<Future<?>> running) throws IOException, InterruptedException {
-    IOException first = null;
+    IOException firstFailure = null;
     try {
-      for (Future<?> one : running) {
+      for (Future<?> insert : running) {
         try {
-          one.get();
+          insert.get();
         } catch (ExecutionException e) {
-          first = combine(first, e.getCause());
+          firstFailure = combine(firstFailure, e.getCause());
         }
       }
     } finally {
       // Has an effect only if this wait was interrupted.
-      running.forEach(one -> one.cancel(true));
+      running.forEach(insert -> insert.cancel(true));
     }
-    if (first != null) {
-      throw first;
+    if (firstFailure != null) {
+      throw firstFailure;
     }
   }
 
-  private static IOException combine(IOException first, Throwable next) {
+  private static IOException combine(IOException firstFailure, Throwable next) {
     if (next instanceof Error error) {
       throw error;
     }
     IOException failure =
-        next instanceof IOException known ? known : new IOException("a block was not sent", next);
-    if (first == null) {
+        next instanceof IOException ioFailure
+            ? ioFailure
+            : new IOException("a block was not sent", next);
+    if (firstFailure == null) {
       return failure;
     }
-    first.addSuppressed(failure);
-    return first;
+    firstFailure.addSuppressed(failure);
+    return firstFailure;
   }
 
   /** Aborts running inserts. */

@@ -29,7 +29,7 @@ public final class PreCommitTopology {
   }
 
   /**
-   * Sends everything of a writer's subtask to one subtask of the committer. Flink counts the blocks
+   * Sends all blocks of a writer's subtask to one subtask of the committer. Flink counts the blocks
    * of a checkpoint per writer subtask, and the committer that gets the count waits for all of
    * them.
    *

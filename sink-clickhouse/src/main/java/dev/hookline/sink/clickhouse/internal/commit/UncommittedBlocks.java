@@ -32,7 +32,6 @@ public final class UncommittedBlocks {
    *     the blocks of other writers, so the two must not share
    */
   public record Key(UUID sinkId, JobID job, int subtask, int subtasks, int attempt) {
-
     /** Returns the key of the task with this context. */
     public static Key of(UUID sinkId, InitContext context) {
       return new Key(
@@ -112,7 +111,7 @@ public final class UncommittedBlocks {
     bytes = 0;
   }
 
-  /** Removes a block that is in the table; ignores unknown ones, such as restored blocks. */
+  /** Removes a block that is in the table; ignores an unknown block, such as a restored block. */
   public synchronized void committed(BlockToken token) {
     Entry entry = blocks.remove(token);
     if (entry != null) {

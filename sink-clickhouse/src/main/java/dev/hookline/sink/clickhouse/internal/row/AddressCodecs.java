@@ -12,9 +12,9 @@ final class AddressCodecs {
   private AddressCodecs() {}
 
   /** Writes a little-endian number of four bytes. */
-  static final class Ipv4Codec extends ValueCodec {
+  static final class Ipv4Codec implements ValueCodec {
     @Override
-    void write(RowBinaryFormatSerializer out, Object value) throws IOException {
+    public void write(RowBinaryFormatSerializer out, Object value) throws IOException {
       if (!(value instanceof Inet4Address address)) {
         throw InvalidValueException.wrongType("IPv4 addresses (Inet4Address)", value);
       }
@@ -23,12 +23,12 @@ final class AddressCodecs {
   }
 
   /** Writes sixteen bytes; an IPv4 address as ::ffff:a.b.c.d. */
-  static final class Ipv6Codec extends ValueCodec {
+  static final class Ipv6Codec implements ValueCodec {
     /** A mapped IPv4 address has ten zeros, then two bytes 0xFF. */
-    private static final int FF_BEGIN = 10;
+    private static final int MAPPED_MARKER_OFFSET = 10;
 
     @Override
-    void write(RowBinaryFormatSerializer out, Object value) throws IOException {
+    public void write(RowBinaryFormatSerializer out, Object value) throws IOException {
       if (!(value instanceof InetAddress address)) {
         throw InvalidValueException.wrongType("IP addresses (InetAddress)", value);
       }
@@ -38,8 +38,8 @@ final class AddressCodecs {
         return;
       }
       byte[] mapped = new byte[16];
-      Arrays.fill(mapped, FF_BEGIN, FF_BEGIN + 2, (byte) 0xFF);
-      System.arraycopy(bytes, 0, mapped, FF_BEGIN + 2, bytes.length);
+      Arrays.fill(mapped, MAPPED_MARKER_OFFSET, MAPPED_MARKER_OFFSET + 2, (byte) 0xFF);
+      System.arraycopy(bytes, 0, mapped, MAPPED_MARKER_OFFSET + 2, bytes.length);
       out.writeIPV6Address(Inet6Address.getByAddress(null, mapped, -1));
     }
   }

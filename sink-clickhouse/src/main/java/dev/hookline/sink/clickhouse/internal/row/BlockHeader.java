@@ -10,13 +10,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The header of RowBinaryWithNamesAndTypes: the number of columns, their names, their types. The
- * server matches columns by name, so it accepts a block that was sealed before an ADD COLUMN.
+ * Encodes the header of RowBinaryWithNamesAndTypes: the number of columns, then their names, then
+ * their types. The server matches columns by name, so it accepts a block that was sealed before an
+ * ADD COLUMN.
  */
 public final class BlockHeader {
   private BlockHeader() {}
 
-  /** The header for a schema and the column {@code ingest_block}. */
+  /** Returns the header for a schema's columns, followed by {@code ingest_block}. */
   public static byte[] of(TableSchema schema) {
     List<Column> columns = new ArrayList<>(schema.columns());
     columns.add(Column.of(TableSchema.INGEST_BLOCK, "UUID"));

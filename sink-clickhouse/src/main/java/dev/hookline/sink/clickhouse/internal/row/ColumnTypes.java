@@ -18,8 +18,7 @@ public final class ColumnTypes {
       "Int8 to Int256, UInt8 to UInt256, Float32, Float64, Decimal(p, s), Bool, String,"
           + " FixedString(n), Date, Date32, DateTime, DateTime64(p, 'zone'), Enum8('a' = 1, …),"
           + " Enum16(…), UUID, IPv4, IPv6, JSON, LowCardinality(T), Nullable(T), Array(T),"
-          + " Map(K, V),"
-          + " Tuple(…), Nested(…)";
+          + " Map(K, V), Tuple(…), Nested(…)";
   private static final Pattern INTEGER = Pattern.compile("(U?)Int(8|16|32|64|128|256)");
   private static final Pattern SIZED_DECIMAL = Pattern.compile("Decimal(32|64|128|256)");
   private static final Map<String, Integer> DIGITS =
@@ -66,10 +65,8 @@ public final class ColumnTypes {
 
   private static boolean containsJson(String type) {
     ParsedType parsed = ParsedType.parse(type);
-    if (parsed.name().equals("JSON")) {
-      return true;
-    }
     return switch (parsed.name()) {
+      case "JSON" -> true;
       case "Array", "Map" -> parsed.arguments().stream().anyMatch(ColumnTypes::containsJson);
       case "Tuple", "Nested" ->
           parsed.arguments().stream()
@@ -89,13 +86,13 @@ public final class ColumnTypes {
       return "Decimal(%s, 0)".formatted(parsed.arguments().get(0));
     }
     if (ENUMS.contains(parsed.name())) {
-      return sorted(parsed);
+      return sortedEnum(parsed);
     }
     return parsed.canonical();
   }
 
-  /** The server sorts an enum's values by their numbers. */
-  private static String sorted(ParsedType parsed) {
+  /** Sorts an enum's values by their numbers, as the server does. */
+  private static String sortedEnum(ParsedType parsed) {
     List<String> values = ParsedType.parse(parsed.canonical()).arguments();
     if (!values.stream().allMatch(value -> ENUM_VALUE.matcher(value).matches())) {
       return parsed.canonical();
@@ -121,7 +118,8 @@ public final class ColumnTypes {
       case "Tuple" -> tuple(parsed, row);
       // An array of tuples. With flatten_nested = 1 the table has other columns instead.
       case "Nested" -> new CompositeCodecs.ArrayCodec(tuple(parsed, row), row);
-      default -> parsed.arguments().isEmpty() ? plain(parsed, row) : withArguments(parsed, row);
+      default ->
+          parsed.arguments().isEmpty() ? withoutArguments(parsed, row) : withArguments(parsed, row);
     };
   }
 
@@ -176,12 +174,11 @@ public final class ColumnTypes {
 
   private static void rejectNested(ParsedType outer, String inner, List<String> names) {
     if (names.contains(ParsedType.parse(inner).name())) {
-      throw new IllegalArgumentException(
-          "type " + outer.canonical() + ": ClickHouse has no " + outer.name() + " of " + inner);
+      throw invalid(outer, "ClickHouse has no " + outer.name() + " of " + inner);
     }
   }
 
-  private static ValueCodec plain(ParsedType parsed, RowBuffer row) {
+  private static ValueCodec withoutArguments(ParsedType parsed, RowBuffer row) {
     Matcher integer = INTEGER.matcher(parsed.name());
     if (integer.matches()) {
       int bits = Integer.parseInt(integer.group(2));
@@ -231,25 +228,24 @@ public final class ColumnTypes {
   }
 
   private static ValueCodec dateTime(ParsedType parsed) {
-    zone(parsed, argument(parsed, 0, 1));
+    validateZone(parsed, argument(parsed, 0, 1));
     return new TimeCodecs.DateTimeCodec();
   }
 
   private static ValueCodec dateTime64(ParsedType parsed, RowBuffer row) {
     List<String> arguments = parsed.arguments();
     if (arguments.size() > 2) {
-      throw new IllegalArgumentException(
-          "type " + parsed.canonical() + ": DateTime64 takes a precision and a time zone");
+      throw invalid(parsed, "DateTime64 takes a precision and a time zone");
     }
     int precision = number(parsed, arguments.get(0), 0, 9, "a precision");
     if (arguments.size() == 2) {
-      zone(parsed, arguments.get(1));
+      validateZone(parsed, arguments.get(1));
     }
     return new DateTime64Codec(row, precision);
   }
 
   /** Checks a time zone, because the server would reject an unknown one. */
-  private static void zone(ParsedType parsed, String quoted) {
+  private static void validateZone(ParsedType parsed, String quoted) {
     try {
       if (quoted.length() > 2 && quoted.startsWith("'") && quoted.endsWith("'")) {
         ZoneId.of(quoted.substring(1, quoted.length() - 1));
@@ -259,19 +255,16 @@ public final class ColumnTypes {
       throw new IllegalArgumentException(
           "type " + parsed.canonical() + ": " + quoted + " is not a time zone", e);
     }
-    throw new IllegalArgumentException(
-        "type " + parsed.canonical() + ": quote its time zone, such as 'UTC'");
+    throw invalid(parsed, "quote its time zone, such as 'UTC'");
   }
 
   private static ValueCodec json(ParsedType parsed) {
     for (String argument : ParsedType.parse(parsed.canonical()).arguments()) {
       if (!JSON_LIMIT.matcher(argument).matches()) {
-        throw new IllegalArgumentException(
-            "type "
-                + parsed.canonical()
-                + ": the sink does not support '"
-                + argument
-                + "', only max_dynamic_paths and max_dynamic_types");
+        throw invalid(
+            parsed,
+            "the sink does not support '%s', only max_dynamic_paths and max_dynamic_types"
+                .formatted(argument));
       }
     }
     return new TextCodecs.JsonCodec();
@@ -282,37 +275,38 @@ public final class ColumnTypes {
     for (String argument : ParsedType.parse(parsed.canonical()).arguments()) {
       Matcher value = ENUM_VALUE.matcher(argument);
       if (!value.matches()) {
-        throw new IllegalArgumentException(
-            "type " + parsed.canonical() + ": write each value as 'name' = number");
+        throw invalid(parsed, "write each value as 'name' = number");
       }
       int number = Integer.parseInt(value.group(2));
       if (number != (wide ? (short) number : (byte) number)) {
-        throw new IllegalArgumentException(
-            "type " + parsed.canonical() + ": " + number + " does not fit " + parsed.name());
+        throw invalid(parsed, number + " does not fit " + parsed.name());
       }
       numbers.put(value.group(1).replaceAll("\\\\(.)", "$1"), number);
     }
     return new ScalarCodecs.EnumCodec(numbers, wide);
   }
 
-  private static int number(ParsedType parsed, String argument, int min, int max, String what) {
+  private static int number(
+      ParsedType parsed, String argument, int min, int max, String description) {
     if (argument.matches("[0-9]{1,9}")) {
       int number = Integer.parseInt(argument);
       if (number >= min && number <= max) {
         return number;
       }
     }
-    throw new IllegalArgumentException(
-        "type %s: %s needs %s of %d to %d"
-            .formatted(parsed.canonical(), parsed.name(), what, min, max));
+    throw invalid(
+        parsed, "%s needs %s of %d to %d".formatted(parsed.name(), description, min, max));
   }
 
   private static String argument(ParsedType parsed, int index, int count) {
     if (parsed.arguments().size() != count) {
-      throw new IllegalArgumentException(
-          "type " + parsed.canonical() + ": " + parsed.name() + " takes " + count + " argument(s)");
+      throw invalid(parsed, parsed.name() + " takes " + count + " argument(s)");
     }
     return parsed.arguments().get(index);
+  }
+
+  private static IllegalArgumentException invalid(ParsedType parsed, String problem) {
+    return new IllegalArgumentException("type " + parsed.canonical() + ": " + problem);
   }
 
   private static IllegalArgumentException unsupported(ParsedType parsed) {

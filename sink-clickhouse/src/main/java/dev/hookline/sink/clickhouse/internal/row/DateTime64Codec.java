@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.time.Instant;
 
 /** Writes units of 10^-precision seconds since the epoch, in 64 bits. */
-final class DateTime64Codec extends ValueCodec {
+final class DateTime64Codec implements ValueCodec {
   private static final Instant FIRST = Instant.parse("1900-01-01T00:00:00Z");
   private static final Instant END = Instant.parse("2300-01-01T00:00:00Z");
 
@@ -29,7 +29,7 @@ final class DateTime64Codec extends ValueCodec {
   }
 
   @Override
-  void write(RowBinaryFormatSerializer out, Object value) throws IOException {
+  public void write(RowBinaryFormatSerializer out, Object value) throws IOException {
     Instant instant = TimeCodecs.instant(value);
     if (instant.isBefore(FIRST) || !instant.isBefore(end)) {
       throw outOfRange();
@@ -39,7 +39,7 @@ final class DateTime64Codec extends ValueCodec {
   }
 
   @Override
-  void writeEpochMillis(RowBinaryFormatSerializer out, long value) throws IOException {
+  public void writeEpochMillis(RowBinaryFormatSerializer out, long value) throws IOException {
     if (value < FIRST.toEpochMilli() || value >= end.toEpochMilli()) {
       throw outOfRange();
     }

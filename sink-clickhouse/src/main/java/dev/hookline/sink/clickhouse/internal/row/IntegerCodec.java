@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.math.BigInteger;
 
 /** Codec of Int8 to Int64 and UInt8 to UInt64. */
-final class IntegerCodec extends ValueCodec {
+final class IntegerCodec implements ValueCodec {
   private static final BigInteger MAX_UINT64 =
       BigInteger.ONE.shiftLeft(64).subtract(BigInteger.ONE);
 
@@ -20,8 +20,9 @@ final class IntegerCodec extends ValueCodec {
     this.bits = bits;
     this.signed = signed;
     this.min = signed ? Long.MIN_VALUE >> (64 - bits) : 0;
-    this.max =
-        signed ? Long.MAX_VALUE >> (64 - bits) : bits == 64 ? Long.MAX_VALUE : (1L << bits) - 1;
+    // A long holds at most 63 bits of an unsigned value. Larger values come as BigInteger.
+    int valueBits = signed ? bits - 1 : Math.min(bits, 63);
+    this.max = Long.MAX_VALUE >> (63 - valueBits);
   }
 
   /** Whether the value is a Long, Integer, Short or Byte. */
@@ -33,7 +34,7 @@ final class IntegerCodec extends ValueCodec {
   }
 
   @Override
-  void write(RowBinaryFormatSerializer out, Object value) throws IOException {
+  public void write(RowBinaryFormatSerializer out, Object value) throws IOException {
     if (isSmall(value)) {
       writeLong(out, ((Number) value).longValue());
     } else if (value instanceof BigInteger big) {
@@ -44,7 +45,7 @@ final class IntegerCodec extends ValueCodec {
   }
 
   @Override
-  void writeLong(RowBinaryFormatSerializer out, long value) throws IOException {
+  public void writeLong(RowBinaryFormatSerializer out, long value) throws IOException {
     if (value < min || value > max) {
       throw outOfRange();
     }
@@ -52,8 +53,8 @@ final class IntegerCodec extends ValueCodec {
   }
 
   private void writeBig(RowBinaryFormatSerializer out, BigInteger value) throws IOException {
-    boolean wide = bits == 64 && !signed;
-    if (wide && value.signum() >= 0 && value.compareTo(MAX_UINT64) <= 0) {
+    boolean isUInt64 = bits == 64 && !signed;
+    if (isUInt64 && value.signum() >= 0 && value.compareTo(MAX_UINT64) <= 0) {
       row.writeLittleEndian(value.longValue(), bits / 8);
     } else if (value.bitLength() < 64) {
       writeLong(out, value.longValue());

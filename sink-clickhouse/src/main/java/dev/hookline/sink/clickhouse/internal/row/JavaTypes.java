@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds the ClickHouse type of a record's component.
  *
- * @param chosen replaces defaults; the keys are {@linkplain #boxed boxed}
+ * @param overrides types that replace the defaults; the keys are {@linkplain #boxed boxed}
  */
-public record JavaTypes(Map<Class<?>, String> chosen) {
+public record JavaTypes(Map<Class<?>, String> overrides) {
   private static final String TIME = "DateTime64(3, 'UTC')";
   private static final Map<Class<?>, String> DEFAULTS =
       Map.ofEntries(
@@ -72,9 +72,9 @@ public record JavaTypes(Map<Class<?>, String> chosen) {
         return "Map(" + of(arguments[0], component) + ", " + of(arguments[1], component) + ")";
       }
     } else if (type.getType() instanceof Class<?> plain) {
-      String known = chosen.getOrDefault(boxed(plain), DEFAULTS.get(boxed(plain)));
-      if (known != null) {
-        return known;
+      String clickHouseType = overrides.getOrDefault(boxed(plain), DEFAULTS.get(boxed(plain)));
+      if (clickHouseType != null) {
+        return clickHouseType;
       }
       if (plain.isEnum()) {
         return "String";

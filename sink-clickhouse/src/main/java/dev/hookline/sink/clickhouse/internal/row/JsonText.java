@@ -41,7 +41,7 @@ final class JsonText {
       if (parser.nextToken() != JsonToken.START_OBJECT) {
         throw new InvalidValueException("it is not a JSON object");
       }
-      object(parser, "", new HashSet<>());
+      validateObject(parser, "", new HashSet<>());
       if (parser.nextToken() != null) {
         throw new InvalidValueException("there is more text after the JSON object");
       }
@@ -53,32 +53,32 @@ final class JsonText {
   }
 
   /** Reads to the end of an object. The path of a value is its keys, joined by dots. */
-  private static void object(JsonParser parser, String prefix, Set<String> paths)
+  private static void validateObject(JsonParser parser, String prefix, Set<String> paths)
       throws IOException {
     while (parser.nextToken() != JsonToken.END_OBJECT) {
-      String key = wellFormed(parser.currentName());
+      String key = requireWellFormed(parser.currentName());
       String path = prefix + key;
       if (!paths.add(path)) {
         throw new InvalidValueException("it has the path '" + path + "' twice");
       }
       if (parser.nextToken() == JsonToken.START_OBJECT) {
-        object(parser, path + ".", paths);
+        validateObject(parser, path + ".", paths);
       } else {
-        value(parser);
+        validateValue(parser);
       }
     }
   }
 
   /** Reads a scalar or an array. Objects in an array have their own paths. */
-  private static void value(JsonParser parser) throws IOException {
+  private static void validateValue(JsonParser parser) throws IOException {
     switch (parser.currentToken()) {
       case START_ARRAY -> {
         while (parser.nextToken() != JsonToken.END_ARRAY) {
-          value(parser);
+          validateValue(parser);
         }
       }
-      case START_OBJECT -> object(parser, "", new HashSet<>());
-      case VALUE_STRING -> wellFormed(parser.getText());
+      case START_OBJECT -> validateObject(parser, "", new HashSet<>());
+      case VALUE_STRING -> requireWellFormed(parser.getText());
       case VALUE_NUMBER_INT -> {
         BigInteger number = parser.getBigIntegerValue();
         if (number.compareTo(MIN_INTEGER) < 0 || number.compareTo(MAX_INTEGER) > 0) {
@@ -94,16 +94,9 @@ final class JsonText {
     }
   }
 
-  private static String wellFormed(String text) {
-    for (int i = 0; i < text.length(); i++) {
-      char c = text.charAt(i);
-      if (Character.isHighSurrogate(c)
-          && i + 1 < text.length()
-          && Character.isLowSurrogate(text.charAt(i + 1))) {
-        i++;
-      } else if (Character.isSurrogate(c)) {
-        throw new InvalidValueException("it has a string with an unpaired surrogate");
-      }
+  private static String requireWellFormed(String text) {
+    if (text.codePoints().anyMatch(point -> Character.getType(point) == Character.SURROGATE)) {
+      throw new InvalidValueException("it has a string with an unpaired surrogate");
     }
     return text;
   }

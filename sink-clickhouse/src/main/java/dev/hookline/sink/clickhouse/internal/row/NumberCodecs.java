@@ -11,7 +11,7 @@ final class NumberCodecs {
   private NumberCodecs() {}
 
   /** Codec of Int128, Int256, UInt128 and UInt256. */
-  static final class WideIntegerCodec extends ValueCodec {
+  static final class WideIntegerCodec implements ValueCodec {
     private final int bits;
     private final BigInteger min;
     private final BigInteger max;
@@ -24,7 +24,7 @@ final class NumberCodecs {
     }
 
     @Override
-    void write(RowBinaryFormatSerializer out, Object value) throws IOException {
+    public void write(RowBinaryFormatSerializer out, Object value) throws IOException {
       BigInteger number;
       if (value instanceof BigInteger big) {
         number = big;
@@ -40,25 +40,15 @@ final class NumberCodecs {
     }
 
     @Override
-    void writeLong(RowBinaryFormatSerializer out, long value) throws IOException {
+    public void writeLong(RowBinaryFormatSerializer out, long value) throws IOException {
       write(out, BigInteger.valueOf(value));
     }
   }
 
   /** Writes an integer multiple of 10^-scale, in 32, 64, 128 or 256 bits. */
-  static final class DecimalCodec extends ValueCodec {
-    private final int precision;
-    private final int scale;
-    private final int bits;
-
-    DecimalCodec(int precision, int scale) {
-      this.precision = precision;
-      this.scale = scale;
-      this.bits = precision <= 9 ? 32 : precision <= 18 ? 64 : precision <= 38 ? 128 : 256;
-    }
-
+  record DecimalCodec(int precision, int scale) implements ValueCodec {
     @Override
-    void write(RowBinaryFormatSerializer out, Object value) throws IOException {
+    public void write(RowBinaryFormatSerializer out, Object value) throws IOException {
       BigDecimal number;
       if (value instanceof BigDecimal decimal) {
         number = decimal;
@@ -78,23 +68,25 @@ final class NumberCodecs {
             "it has more than " + (precision - scale) + " digits before the point");
       }
       BigInteger unscaled = number.setScale(scale, RoundingMode.UNNECESSARY).unscaledValue();
-      switch (bits) {
-        case 32 -> out.writeInt32(unscaled.intValueExact());
-        case 64 -> out.writeInt64(unscaled.longValueExact());
-        default -> writeTwosComplement(out, bits, unscaled);
+      if (precision <= 9) {
+        out.writeInt32(unscaled.intValueExact());
+      } else if (precision <= 18) {
+        out.writeInt64(unscaled.longValueExact());
+      } else {
+        writeTwosComplement(out, precision <= 38 ? 128 : 256, unscaled);
       }
     }
 
     @Override
-    void writeLong(RowBinaryFormatSerializer out, long value) throws IOException {
+    public void writeLong(RowBinaryFormatSerializer out, long value) throws IOException {
       write(out, BigDecimal.valueOf(value));
     }
   }
 
   /** Codec of Float64. */
-  static final class Float64Codec extends ValueCodec {
+  static final class Float64Codec implements ValueCodec {
     @Override
-    void write(RowBinaryFormatSerializer out, Object value) throws IOException {
+    public void write(RowBinaryFormatSerializer out, Object value) throws IOException {
       if (value instanceof Double || value instanceof Float) {
         out.writeFloat64(((Number) value).doubleValue());
       } else {
@@ -103,15 +95,15 @@ final class NumberCodecs {
     }
 
     @Override
-    void writeDouble(RowBinaryFormatSerializer out, double value) throws IOException {
+    public void writeDouble(RowBinaryFormatSerializer out, double value) throws IOException {
       out.writeFloat64(value);
     }
   }
 
   /** Codec of Float32. Rounds a {@code double}, but not to infinity. */
-  static final class Float32Codec extends ValueCodec {
+  static final class Float32Codec implements ValueCodec {
     @Override
-    void write(RowBinaryFormatSerializer out, Object value) throws IOException {
+    public void write(RowBinaryFormatSerializer out, Object value) throws IOException {
       if (value instanceof Float number) {
         out.writeFloat32(number);
       } else if (value instanceof Double number) {
@@ -122,7 +114,7 @@ final class NumberCodecs {
     }
 
     @Override
-    void writeDouble(RowBinaryFormatSerializer out, double value) throws IOException {
+    public void writeDouble(RowBinaryFormatSerializer out, double value) throws IOException {
       float nearest = (float) value;
       if (Float.isInfinite(nearest) && !Double.isInfinite(value)) {
         throw new InvalidValueException(

@@ -45,7 +45,7 @@ public final class RecordFields<R> implements RowMapper<R> {
   }
 
   /**
-   * Returns the components that are columns. A nested record is replaced by its own.
+   * Returns the components that are columns. A nested record is replaced by its own components.
    *
    * @throws IllegalArgumentException if a nested record is nullable or contains itself
    */
@@ -80,13 +80,13 @@ public final class RecordFields<R> implements RowMapper<R> {
 
   @Override
   public void map(R value, RowWriter row) {
-    Field all = fields;
-    if (all == null) {
-      all = fieldsOf(type);
-      fields = all;
+    Field writer = fields;
+    if (writer == null) {
+      writer = fieldsOf(type);
+      fields = writer;
     }
     try {
-      all.write(value, row);
+      writer.write(value, row);
     } catch (RuntimeException | Error e) {
       throw e;
     } catch (Throwable e) {
@@ -95,10 +95,10 @@ public final class RecordFields<R> implements RowMapper<R> {
   }
 
   private static Field fieldsOf(Class<?> type) {
-    Field[] all =
+    Field[] components =
         Arrays.stream(type.getRecordComponents()).map(RecordFields::field).toArray(Field[]::new);
     return (owner, row) -> {
-      for (Field field : all) {
+      for (Field field : components) {
         field.write(owner, row);
       }
     };

@@ -4,7 +4,7 @@ import java.io.OutputStream;
 import java.util.Arrays;
 import java.util.Objects;
 
-/** The bytes of one row. The buffer is reused for the next one. */
+/** The bytes of one row. The buffer is reused for the next row. */
 public final class RowBuffer extends OutputStream {
   /** After a larger row the buffer shrinks to this size. */
   private static final int MAX_RETAINED_BYTES = 1 << 20;
@@ -79,8 +79,8 @@ public final class RowBuffer extends OutputStream {
     return true;
   }
 
-  private void ensureCapacity(int more) {
-    int needed = Math.addExact(size, more);
+  private void ensureCapacity(int additionalBytes) {
+    int needed = Math.addExact(size, additionalBytes);
     if (needed > bytes.length) {
       bytes = Arrays.copyOf(bytes, Math.max(needed, (int) Math.min(2L * bytes.length, 1 << 30)));
     }

@@ -29,8 +29,8 @@ public final class RowEncoder<T> {
   private final RowBuffer buffer = new RowBuffer();
   private final RowBinaryFormatSerializer out = new RowBinaryFormatSerializer(buffer);
   private final Writer writer = new Writer();
-  private Object current;
-  private int next;
+  private Object currentValue;
+  private int nextColumn;
 
   /** Creates an encoder for a schema. */
   public RowEncoder(TableSchema schema, RowMapper<T> mapper) {
@@ -50,43 +50,38 @@ public final class RowEncoder<T> {
    */
   public RowBuffer encode(T value) {
     buffer.clear();
-    next = 0;
-    current = value;
+    nextColumn = 0;
+    currentValue = value;
     try {
       mapper.map(value, writer);
     } finally {
-      current = null;
+      currentValue = null;
     }
-    if (next != codecs.length) {
+    if (nextColumn != codecs.length) {
       throw new IllegalStateException(
-          "the row mapper set "
-              + next
-              + " of "
-              + codecs.length
-              + " columns: '"
-              + columns.get(next).name()
-              + "' is missing");
+          "the row mapper set %d of %d columns: '%s' is missing"
+              .formatted(nextColumn, codecs.length, columns.get(nextColumn).name()));
     }
     return buffer;
   }
 
   private ValueCodec nextCodec(String column) {
-    if (next >= codecs.length) {
+    if (nextColumn >= codecs.length) {
       throw new IllegalStateException(
           "the row mapper set column '" + column + "' after the last one of the schema");
     }
-    String expected = columns.get(next).name();
+    String expected = columns.get(nextColumn).name();
     if (!expected.equals(column)) {
       throw new IllegalStateException(
           "the row mapper set column '" + column + "' instead of '" + expected + "'");
     }
-    return codecs[next++];
+    return codecs[nextColumn++];
   }
 
   private InvalidRowException invalid(Object value, InvalidValueException failure) {
-    Column column = columns.get(next - 1);
+    Column column = columns.get(nextColumn - 1);
     return new InvalidRowException(
-        column.name(), column.type(), value, failure.getMessage(), current);
+        column.name(), column.type(), value, failure.getMessage(), currentValue);
   }
 
   private static UncheckedIOException unexpected(IOException e) {
@@ -148,15 +143,7 @@ public final class RowEncoder<T> {
 
     @Override
     public RowWriter bool(String column, boolean value) {
-      ValueCodec codec = nextCodec(column);
-      try {
-        codec.writeBoolean(out, value);
-      } catch (InvalidValueException e) {
-        throw invalid(value, e);
-      } catch (IOException e) {
-        throw unexpected(e);
-      }
-      return this;
+      return value(column, value);
     }
 
     @Override

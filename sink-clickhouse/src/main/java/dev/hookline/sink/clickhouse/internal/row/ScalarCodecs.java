@@ -9,25 +9,20 @@ import java.util.UUID;
 final class ScalarCodecs {
   private ScalarCodecs() {}
 
-  static final class BoolCodec extends ValueCodec {
+  static final class BoolCodec implements ValueCodec {
     @Override
-    void write(RowBinaryFormatSerializer out, Object value) throws IOException {
+    public void write(RowBinaryFormatSerializer out, Object value) throws IOException {
       if (value instanceof Boolean bool) {
         out.writeBool(bool);
       } else {
         throw InvalidValueException.wrongType("true or false", value);
       }
     }
-
-    @Override
-    void writeBoolean(RowBinaryFormatSerializer out, boolean value) throws IOException {
-      out.writeBool(value);
-    }
   }
 
-  static final class UuidCodec extends ValueCodec {
+  static final class UuidCodec implements ValueCodec {
     @Override
-    void write(RowBinaryFormatSerializer out, Object value) throws IOException {
+    public void write(RowBinaryFormatSerializer out, Object value) throws IOException {
       if (value instanceof UUID uuid) {
         out.writeUUID(uuid.getLeastSignificantBits(), uuid.getMostSignificantBits());
       } else {
@@ -36,18 +31,10 @@ final class ScalarCodecs {
     }
   }
 
-  /** Writes the number of an enum's value. */
-  static final class EnumCodec extends ValueCodec {
-    private final Map<String, Integer> numbers;
-    private final boolean wide;
-
-    EnumCodec(Map<String, Integer> numbers, boolean wide) {
-      this.numbers = numbers;
-      this.wide = wide;
-    }
-
+  /** Writes the number of an enum's value, in 16 bits if {@code wide} and otherwise in 8. */
+  record EnumCodec(Map<String, Integer> numbers, boolean wide) implements ValueCodec {
     @Override
-    void write(RowBinaryFormatSerializer out, Object value) throws IOException {
+    public void write(RowBinaryFormatSerializer out, Object value) throws IOException {
       String name;
       if (value instanceof String text) {
         name = text;

@@ -9,15 +9,9 @@ final class TextCodecs {
   private TextCodecs() {}
 
   /** Writes text as UTF-8, and bytes unchanged. */
-  static final class StringCodec extends ValueCodec {
-    private final RowBuffer row;
-
-    StringCodec(RowBuffer row) {
-      this.row = row;
-    }
-
+  record StringCodec(RowBuffer row) implements ValueCodec {
     @Override
-    void write(RowBinaryFormatSerializer out, Object value) throws IOException {
+    public void write(RowBinaryFormatSerializer out, Object value) throws IOException {
       if (value instanceof String text) {
         if (!row.writeShortAscii(text)) {
           out.writeString(text);
@@ -33,15 +27,9 @@ final class TextCodecs {
   }
 
   /** Writes {@code length} bytes, with zeros after a shorter value. */
-  static final class FixedStringCodec extends ValueCodec {
-    private final int length;
-
-    FixedStringCodec(int length) {
-      this.length = length;
-    }
-
+  record FixedStringCodec(int length) implements ValueCodec {
     @Override
-    void write(RowBinaryFormatSerializer out, Object value) throws IOException {
+    public void write(RowBinaryFormatSerializer out, Object value) throws IOException {
       byte[] bytes;
       if (value instanceof String text) {
         bytes = text.getBytes(StandardCharsets.UTF_8);
@@ -61,9 +49,9 @@ final class TextCodecs {
    * Writes a JSON object as a string, which the server parses. It is validated first, because the
    * server would reject the whole block.
    */
-  static final class JsonCodec extends ValueCodec {
+  static final class JsonCodec implements ValueCodec {
     @Override
-    void write(RowBinaryFormatSerializer out, Object value) throws IOException {
+    public void write(RowBinaryFormatSerializer out, Object value) throws IOException {
       if (!(value instanceof String text)) {
         throw InvalidValueException.wrongType("a JSON object as text", value);
       }

@@ -26,37 +26,37 @@ final class TimeCodecs {
   }
 
   /** Writes epoch days in 16 bits. */
-  static final class DateCodec extends ValueCodec {
+  static final class DateCodec implements ValueCodec {
     private static final LocalDate LAST = LocalDate.ofEpochDay(0xFFFF);
 
     @Override
-    void write(RowBinaryFormatSerializer out, Object value) throws IOException {
+    public void write(RowBinaryFormatSerializer out, Object value) throws IOException {
       out.writeInt16((short) epochDay(value, LocalDate.EPOCH, LAST));
     }
   }
 
   /** Writes epoch days in 32 bits. */
-  static final class Date32Codec extends ValueCodec {
+  static final class Date32Codec implements ValueCodec {
     private static final LocalDate FIRST = LocalDate.of(1900, 1, 1);
     private static final LocalDate LAST = LocalDate.of(2299, 12, 31);
 
     @Override
-    void write(RowBinaryFormatSerializer out, Object value) throws IOException {
+    public void write(RowBinaryFormatSerializer out, Object value) throws IOException {
       out.writeInt32((int) epochDay(value, FIRST, LAST));
     }
   }
 
   /** Writes epoch seconds in 32 bits, without fractions. */
-  static final class DateTimeCodec extends ValueCodec {
+  static final class DateTimeCodec implements ValueCodec {
     private static final Instant LAST = Instant.ofEpochSecond(0xFFFF_FFFFL);
 
     @Override
-    void write(RowBinaryFormatSerializer out, Object value) throws IOException {
+    public void write(RowBinaryFormatSerializer out, Object value) throws IOException {
       writeSecond(out, instant(value).getEpochSecond());
     }
 
     @Override
-    void writeEpochMillis(RowBinaryFormatSerializer out, long value) throws IOException {
+    public void writeEpochMillis(RowBinaryFormatSerializer out, long value) throws IOException {
       writeSecond(out, Math.floorDiv(value, 1000L));
     }
 

@@ -7,28 +7,23 @@ import java.io.IOException;
  * Checks the values of one type and writes them in RowBinary. The methods for primitives avoid
  * boxing; by default they call {@link #write}.
  */
-abstract class ValueCodec {
-
+interface ValueCodec {
   /**
    * Writes a value.
    *
    * @throws InvalidValueException if the type cannot hold it
    */
-  abstract void write(RowBinaryFormatSerializer out, Object value) throws IOException;
+  void write(RowBinaryFormatSerializer out, Object value) throws IOException;
 
-  void writeLong(RowBinaryFormatSerializer out, long value) throws IOException {
+  default void writeLong(RowBinaryFormatSerializer out, long value) throws IOException {
     write(out, value);
   }
 
-  void writeDouble(RowBinaryFormatSerializer out, double value) throws IOException {
+  default void writeDouble(RowBinaryFormatSerializer out, double value) throws IOException {
     write(out, value);
   }
 
-  void writeBoolean(RowBinaryFormatSerializer out, boolean value) throws IOException {
-    write(out, value);
-  }
-
-  void writeEpochMillis(RowBinaryFormatSerializer out, long value) throws IOException {
+  default void writeEpochMillis(RowBinaryFormatSerializer out, long value) throws IOException {
     throw new InvalidValueException("it does not accept times");
   }
 }

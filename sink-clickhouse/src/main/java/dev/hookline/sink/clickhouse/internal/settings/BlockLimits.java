@@ -12,7 +12,6 @@ import java.io.Serializable;
  */
 public record BlockLimits(int maxRows, int maxBytes, int maxOpenPartitions, long maxOpenBytes)
     implements Serializable {
-
   /** 50,000 rows and 8 MB. */
   public static final BlockLimits DEFAULT = of(50_000, 8_000_000);
 
@@ -34,8 +33,6 @@ public record BlockLimits(int maxRows, int maxBytes, int maxOpenPartitions, long
   public BlockLimits {
     requireBetween("maxBlockRows", maxRows, 1, SERVER_MAX_ROWS);
     requireBetween("maxBlockBytes", maxBytes, 1024, SERVER_MAX_BYTES);
-    requireBetween("maxOpenPartitions", maxOpenPartitions, 1, MAX_OPEN_PARTITIONS);
-    requireBetween("maxOpenBytes", maxOpenBytes, maxBytes, Long.MAX_VALUE);
   }
 
   /** Returns limits under which all open blocks together may hold twice {@code maxBytes}. */

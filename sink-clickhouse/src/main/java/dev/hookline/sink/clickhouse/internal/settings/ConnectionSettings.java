@@ -24,12 +24,11 @@ public record ConnectionSettings(
     Map<String, String> serverSettings,
     String caCertificate)
     implements Serializable {
-
   /** Rejects values that cannot work, and server settings that would break the guarantee. */
   public ConnectionSettings {
     Objects.requireNonNull(endpoint, "endpoint is missing: such as http://127.0.0.1:8123");
     Objects.requireNonNull(user, "user is missing");
-    Objects.requireNonNull(password, "password");
+
     Objects.requireNonNull(requestTimeout, "requestTimeout");
     Objects.requireNonNull(caCertificate, "caCertificate");
     boolean https = "https".equals(endpoint.getScheme());

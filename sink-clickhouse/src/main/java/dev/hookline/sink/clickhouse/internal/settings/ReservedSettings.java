@@ -31,7 +31,10 @@ public final class ReservedSettings {
           // With its default 1 the values of a dropped column would vanish silently.
           Map.entry("input_format_skip_unknown_fields", "0"));
 
-  /** Not sent, because a query cannot change them or some supported versions do not know them. */
+  /**
+   * Required in the user's profile. They are not sent, because a query cannot change them or some
+   * supported versions do not know them.
+   */
   private static final Map<String, String> REQUIRED =
       Map.ofEntries(
           Map.entry("materialized_views_ignore_errors", "0"),

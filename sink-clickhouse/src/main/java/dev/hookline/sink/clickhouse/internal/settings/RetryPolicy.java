@@ -13,22 +13,16 @@ import java.util.Objects;
  */
 public record RetryPolicy(Duration budget, Duration initialBackoff, Duration maxBackoff)
     implements Serializable {
-
   /** A budget of 60 s, and a backoff from 100 ms to 3 s. */
   public static final RetryPolicy DEFAULT =
       new RetryPolicy(Duration.ofSeconds(60), Duration.ofMillis(100), Duration.ofSeconds(3));
 
-  /** Rejects a negative budget and an initial backoff above the maximum. */
+  /** Rejects a negative budget. */
   public RetryPolicy {
     Objects.requireNonNull(budget, "retryBudget");
-    Objects.requireNonNull(initialBackoff, "initialBackoff");
-    Objects.requireNonNull(maxBackoff, "maxBackoff");
+
     if (budget.isNegative()) {
       throw new IllegalArgumentException("retryBudget is " + budget + " and must not be negative");
-    }
-    if (initialBackoff.toMillis() < 1 || initialBackoff.compareTo(maxBackoff) > 0) {
-      throw new IllegalArgumentException(
-          "initialBackoff is " + initialBackoff + " and must be between 1 ms and " + maxBackoff);
     }
   }
 

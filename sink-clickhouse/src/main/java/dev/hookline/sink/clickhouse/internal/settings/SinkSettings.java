@@ -21,24 +21,20 @@ public record SinkSettings(
     int parallelInserts,
     String rejectedBlocksDirectory)
     implements Serializable {
-
   /** Each parallel insert holds a block in memory, and the server gains nothing from more. */
   private static final int MAX_PARALLEL_INSERTS = 8;
 
   /** Rejects a missing value and a number out of range. */
   public SinkSettings {
-    Objects.requireNonNull(connection, "connection");
-    Objects.requireNonNull(target, "target");
     Objects.requireNonNull(deliveryMode, "deliveryMode is missing: AT_LEAST_ONCE or EXACTLY_ONCE");
-    Objects.requireNonNull(blocks, "blocks");
-    Objects.requireNonNull(retries, "retries");
+
     Objects.requireNonNull(flushInterval, "flushInterval");
     Objects.requireNonNull(rejectedBlocksDirectory, "rejectedBlocksDirectory");
-    int oneBlock = Math.min(blocks.maxBytes(), BlockLimits.MAX_COMPRESSED_BYTES);
-    if (deliveryMode == DeliveryMode.EXACTLY_ONCE && maxUncommittedBytes < oneBlock) {
+    int maxCompressedBlock = Math.min(blocks.maxBytes(), BlockLimits.MAX_COMPRESSED_BYTES);
+    if (deliveryMode == DeliveryMode.EXACTLY_ONCE && maxUncommittedBytes < maxCompressedBlock) {
       throw new IllegalArgumentException(
           "maxUncommittedBytes is %d and must hold one compressed block of %d bytes"
-              .formatted(maxUncommittedBytes, oneBlock));
+              .formatted(maxUncommittedBytes, maxCompressedBlock));
     }
     if (parallelInserts < 1 || parallelInserts > MAX_PARALLEL_INSERTS) {
       throw new IllegalArgumentException(

@@ -59,7 +59,7 @@ final class BackgroundInserter implements AutoCloseable {
   /**
    * Returns when all blocks are in the table.
    *
-   * @throws IOException if one could not be inserted
+   * @throws IOException if a block could not be inserted
    */
   void awaitInserted() throws IOException, InterruptedException {
     if (running == null) {
@@ -70,8 +70,8 @@ final class BackgroundInserter implements AutoCloseable {
       running = null;
     } catch (ExecutionException e) {
       // A failed insert stays in "running", so that the next call fails as well.
-      if (e.getCause() instanceof IOException known) {
-        throw known;
+      if (e.getCause() instanceof IOException ioFailure) {
+        throw ioFailure;
       }
       if (e.getCause() instanceof Error error) {
         throw error;

@@ -13,14 +13,14 @@ import org.apache.flink.api.connector.sink2.SinkWriter;
  * Inserts blocks at least once. All rows are flushed before a checkpoint, so the writer has no
  * state.
  *
- * <p>One full block is inserted in the background while the next one is filled. If that one is full
- * too, the task blocks, which causes backpressure and bounds memory. Checkpoints and the flush
- * timer wait until all rows are in the table.
+ * <p>A full block is inserted in the background while the task fills the next block. If the next
+ * block fills up first, the task waits. That causes backpressure and bounds memory. Checkpoints and
+ * the flush timer wait until all rows are in the table.
  *
  * @param <T> the stream's type
  */
 final class InsertingWriter<T> implements SinkWriter<T> {
-  private final RowBatcher<T> rows;
+  private final RowBatcher<T> batcher;
   private final BackgroundInserter inserter;
   private final WriterMetrics metrics;
   private final ProcessingTimeService timers;
@@ -31,12 +31,12 @@ final class InsertingWriter<T> implements SinkWriter<T> {
 
   /** Takes ownership of {@code inserter}. */
   InsertingWriter(
-      RowBatcher<T> rows,
+      RowBatcher<T> batcher,
       BlockInserter inserter,
       WriterMetrics metrics,
       ProcessingTimeService timers,
       Duration flushInterval) {
-    this.rows = rows;
+    this.batcher = batcher;
     this.inserter = new BackgroundInserter(inserter);
     this.metrics = metrics;
     this.timers = timers;
@@ -45,8 +45,8 @@ final class InsertingWriter<T> implements SinkWriter<T> {
 
   @Override
   public void write(T value, Context context) throws IOException, InterruptedException {
-    insert(rows.add(value));
-    if (timer == null && !rows.isEmpty()) {
+    insert(batcher.add(value));
+    if (timer == null && !batcher.isEmpty()) {
       timer =
           timers.registerTimer(
               timers.getCurrentProcessingTime() + flushInterval.toMillis(), time -> onTimer());
@@ -65,7 +65,7 @@ final class InsertingWriter<T> implements SinkWriter<T> {
   }
 
   private void flush() throws IOException, InterruptedException {
-    insert(rows.sealAll());
+    insert(batcher.sealAll());
     long started = System.nanoTime();
     inserter.awaitInserted();
     countBackPressure(started);

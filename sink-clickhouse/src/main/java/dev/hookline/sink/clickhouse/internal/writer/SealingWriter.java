@@ -16,7 +16,7 @@ import org.apache.flink.api.connector.sink2.CommittingSinkWriter;
  * @param <T> the stream's type
  */
 final class SealingWriter<T> implements CommittingSinkWriter<T, SealedBlock> {
-  private final RowBatcher<T> rows;
+  private final RowBatcher<T> batcher;
   private final UncommittedBlocks uncommitted;
   private final Throttle throttle;
   private final WriterMetrics metrics;
@@ -25,8 +25,11 @@ final class SealingWriter<T> implements CommittingSinkWriter<T, SealedBlock> {
 
   /** Takes ownership of {@code uncommitted}. */
   SealingWriter(
-      RowBatcher<T> rows, UncommittedBlocks uncommitted, Throttle throttle, WriterMetrics metrics) {
-    this.rows = rows;
+      RowBatcher<T> batcher,
+      UncommittedBlocks uncommitted,
+      Throttle throttle,
+      WriterMetrics metrics) {
+    this.batcher = batcher;
     this.uncommitted = uncommitted;
     this.throttle = throttle;
     this.metrics = metrics;
@@ -34,10 +37,11 @@ final class SealingWriter<T> implements CommittingSinkWriter<T, SealedBlock> {
 
   @Override
   public void write(T value, Context context) throws InterruptedException {
-    long openBefore = rows.openBytes();
-    long newlySealed = buffer(rows.add(value));
-    long open = rows.openBytes();
-    throttle.pace(Math.max(0, newlySealed + open - openBefore), uncommitted.bytes() + open);
+    long openBefore = batcher.openBytes();
+    long newlySealed = keepUntilCheckpoint(batcher.add(value));
+    long openAfter = batcher.openBytes();
+    throttle.pace(
+        Math.max(0, newlySealed + openAfter - openBefore), uncommitted.bytes() + openAfter);
   }
 
   /** Does nothing: Flink calls {@link #prepareCommit()} next. */
@@ -46,7 +50,7 @@ final class SealingWriter<T> implements CommittingSinkWriter<T, SealedBlock> {
 
   @Override
   public Collection<SealedBlock> prepareCommit() {
-    buffer(rows.sealAll());
+    keepUntilCheckpoint(batcher.sealAll());
     List<SealedBlock> emitted = sealed;
     sealed = new ArrayList<>();
     uncommitted.emitted();
@@ -55,7 +59,7 @@ final class SealingWriter<T> implements CommittingSinkWriter<T, SealedBlock> {
   }
 
   /** Buffers the blocks until the next checkpoint, and returns their compressed size. */
-  private long buffer(List<SealedBlock> blocks) {
+  private long keepUntilCheckpoint(List<SealedBlock> blocks) {
     long bytes = 0;
     for (SealedBlock block : blocks) {
       uncommitted.sealed(block);

@@ -9,15 +9,20 @@ import java.util.function.LongConsumer;
  * because the commit needs the next barrier, which is queued behind the rows.
  *
  * <p>Below half the limit there is no delay. Above it each row is delayed in proportion to its
- * size, so that the second half takes one checkpoint interval to fill. Each further half takes four
- * times as long as the previous one. So a checkpoint holds about the limit, and the size grows ever
- * more slowly if checkpoints are aborted or commits are stuck.
+ * size, so that the second half takes one checkpoint interval to fill. Each further half of the
+ * limit takes four times as long as the previous half. So a checkpoint holds about the limit, and
+ * the size grows ever more slowly if checkpoints are aborted or commits are stuck.
  */
 final class Throttle {
-  /** Used until the interval has been measured between two checkpoints. */
+  /**
+   * The checkpoint interval that is assumed until the interval has been measured between two
+   * checkpoints.
+   */
   static final Duration ASSUMED_INTERVAL = Duration.ofSeconds(5);
 
-  /** A savepoint may follow a checkpoint immediately. */
+  /**
+   * A lower bound for the measured interval, because a savepoint may directly follow a checkpoint.
+   */
   static final Duration MIN_INTERVAL = Duration.ofMillis(100);
 
   static final Duration MAX_INTERVAL = Duration.ofSeconds(60);
@@ -29,7 +34,7 @@ final class Throttle {
   /** A slow stream may build up a credit of at most the interval divided by this. */
   private static final long MAX_CREDIT_DIVISOR = 20;
 
-  private final long half;
+  private final long halfLimit;
   private final TimeSource time;
   private final LongConsumer waitedMillis;
   private long intervalNanos = ASSUMED_INTERVAL.toNanos();
@@ -45,7 +50,7 @@ final class Throttle {
    * @param waitedMillis called after each wait
    */
   Throttle(long limit, TimeSource time, LongConsumer waitedMillis) {
-    this.half = Math.max(1, limit / 2);
+    this.halfLimit = Math.max(1, limit / 2);
     this.time = time;
     this.waitedMillis = waitedMillis;
     this.lastCall = time.nanoTime();
@@ -73,18 +78,18 @@ final class Throttle {
     // Time since the last row counts as waited.
     delayNanos = Math.max(-intervalNanos / MAX_CREDIT_DIVISOR, delayNanos - (now - lastCall));
     lastCall = now;
-    if (uncommitted <= half) {
+    if (uncommitted <= halfLimit) {
       delayNanos = 0;
       return;
     }
-    long doublings = DOUBLINGS_PER_HALF * ((uncommitted - half) / half);
-    delayNanos += (added * intervalNanos / half) << Math.min(MAX_DOUBLINGS, doublings);
+    long doublings = DOUBLINGS_PER_HALF * ((uncommitted - halfLimit) / halfLimit);
+    delayNanos += (added * intervalNanos / halfLimit) << Math.min(MAX_DOUBLINGS, doublings);
     if (delayNanos >= MIN_WAIT_NANOS) {
       time.sleep(Duration.ofNanos(Math.min(delayNanos, intervalNanos)));
-      long after = time.nanoTime();
-      waitedMillis.accept(Duration.ofNanos(after - now).toMillis());
+      long wokeAt = time.nanoTime();
+      waitedMillis.accept(Duration.ofNanos(wokeAt - now).toMillis());
       delayNanos = 0;
-      lastCall = after;
+      lastCall = wokeAt;
     }
   }
 }

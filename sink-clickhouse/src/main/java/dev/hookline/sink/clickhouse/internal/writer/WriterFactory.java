@@ -28,8 +28,8 @@ import org.apache.flink.streaming.api.functions.ProcessFunction;
 import org.apache.flink.util.OutputTag;
 
 /**
- * Creates a sink's writers. Each checks the table first, so that the job does not accept rows that
- * it cannot write.
+ * Creates a sink's writers. Each writer checks the table first, so that the job does not accept
+ * rows that it cannot write.
  *
  * @param invalidRows the side output for invalid rows; null if they fail the job
  * @param <T> the stream's type
@@ -40,7 +40,6 @@ public record WriterFactory<T>(
     PartitionKey<T> partitionKey,
     OutputTag<InvalidRow<T>> invalidRows)
     implements Serializable {
-
   /**
    * Creates the at-least-once writer, which inserts blocks.
    *
@@ -49,7 +48,7 @@ public record WriterFactory<T>(
   public SinkWriter<T> createInsertingWriter(WriterInitContext context) throws IOException {
     InsertMetrics inserts = new InsertMetrics(context.metricGroup());
     context.metricGroup().setCurrentSendTimeGauge(inserts::lastLatencyMillis);
-    CheckedConnection connection = wrapInterrupt(() -> CheckedConnection.open(settings, 0));
+    CheckedConnection connection = connectAndCheck();
     return new InsertingWriter<>(
         rowBatcher(connection.storedSchema()),
         connection.inserter(inserts),
@@ -66,7 +65,7 @@ public record WriterFactory<T>(
    */
   public CommittingSinkWriter<T, SealedBlock> createSealingWriter(
       UUID sinkId, WriterInitContext context) throws IOException {
-    CheckedConnection connection = wrapInterrupt(() -> CheckedConnection.open(settings, 0));
+    CheckedConnection connection = connectAndCheck();
     connection.close();
     WriterMetrics metrics = writerMetrics(context);
     UncommittedBlocks uncommitted =
@@ -118,14 +117,10 @@ public record WriterFactory<T>(
         invalidRows != null);
   }
 
-  private interface Opener<C> {
-    C open() throws IOException, InterruptedException;
-  }
-
-  /** Wraps an InterruptedException, which Flink's {@code createWriter} cannot throw. */
-  private static <C> C wrapInterrupt(Opener<C> opener) throws IOException {
+  /** Connects and checks the table. Flink's {@code createWriter} cannot throw an interrupt. */
+  private CheckedConnection connectAndCheck() throws IOException {
     try {
-      return opener.open();
+      return CheckedConnection.open(settings, /* unverifiedBeforeMillis= */ 0);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("the task was cancelled while it checked the table", e);

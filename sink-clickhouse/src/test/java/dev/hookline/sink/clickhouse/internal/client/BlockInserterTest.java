@@ -70,7 +70,7 @@ class BlockInserterTest {
 
     insert(block, sent -> NO_MEMORY);
     insert(ServerConnectionTest.block(1), sent -> NO_MEMORY);
-    Instant expired = Instant.now().minus(RejectedBlockStore.MAX_REQUEST_AGE).minusSeconds(5);
+    Instant expired = Instant.now().minus(RejectedBlockStore.MAX_SKIP_FILE_AGE).minusSeconds(5);
     Files.setLastModifiedTime(request, FileTime.from(expired));
     insert(block, sent -> NO_MEMORY); // as after a restore
 

@@ -93,7 +93,8 @@ class TlsIT {
       throws Exception {
     try (ServerConnection connection = connection(caCertificate, port)) {
       QueryFailedException failed =
-          catchThrowableOfType(QueryFailedException.class, () -> connection.query("SELECT 1"));
+          catchThrowableOfType(
+              QueryFailedException.class, () -> connection.query("SELECT 1", Map.of()));
       assertThat(failed).isNotNull();
       assertThat(failed.kind()).as("%s", failed).isEqualTo(FailureKind.MISCONFIGURED);
       return failed;
