@@ -5,14 +5,16 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Finds the AI assistant that a trailer names. The result is from a fixed list, never the text. */
+/**
+ * Finds the AI assistant that a trailer names. Returns a name from a fixed list, never text from
+ * the message.
+ */
 final class Assistants {
-
   /**
-   * An assistant. The patterns match lower case.
+   * An assistant and the patterns that recognise it in lower-case text.
    *
-   * @param isFirstName whether people have this name too, so that it proves nothing by itself
-   * @param word matches the start of a trailer's value
+   * @param isFirstName whether people have this name too, so the name alone is not enough
+   * @param word matches its name at the start of a trailer's value
    * @param address matches the addresses that it signs with
    */
   private record Assistant(String name, boolean isFirstName, Pattern word, Pattern address) {}
@@ -49,12 +51,12 @@ final class Assistants {
           "(?i)\n[^\\w\r\n>\\[`\"'-]{0,8}+(?:(co-authored-by):|(?:ai-)?(?:assisted|generated|made)"
               + "(?:-by:|-with:| with)) {0,8}+\\[?([^\r\n]{1,160})");
 
-  /** What follows a product's name, and no person's: a variant, a model or a version. */
+  /** Matches a variant, model or version, which can follow a product's name but not a person's. */
   private static final Pattern VARIANT =
       Pattern.compile(
           "\\[bot]| \\d| <noreply@(anthropic|google|openai)\\.com>|[ -](code|cli|agent|ai|assistant|swe|autofix|opus|sonnet|haiku)\\b");
 
-  /** What follows a name that stands by itself, such as in {@code Claude:claude-opus-4}. */
+  /** Matches the delimiter after a complete name, such as in {@code Claude:claude-opus-4}. */
   private static final Pattern END = Pattern.compile("\\.?$|[:/,\\]]|-\\d| ?[(<]| (via|in) ");
 
   private Assistants() {}

@@ -5,11 +5,10 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Collects the files that a commit changed, in bounded space. If they do not fit, the deepest are
- * replaced by their directories. So every changed file starts with one of the entries.
+ * Collects the files that a commit changed, in bounded space. If the paths do not fit, the deepest
+ * paths are replaced by their directories. So every changed file starts with one of the entries.
  */
 public final class ChangedPaths {
-
   /** The maximum total length of one commit's paths. */
   public static final int MAX_COMMIT_LENGTH = 16 * 1024;
 
@@ -33,10 +32,10 @@ public final class ChangedPaths {
     insert(path);
     while (length > maxLength && depth > 0) {
       depth = Math.min(depth - 1, MAX_DIRECTORY_DEPTH);
-      SortedSet<String> deeper = paths;
+      SortedSet<String> previousPaths = paths;
       paths = new TreeSet<>();
       length = 0;
-      deeper.forEach(this::insert);
+      previousPaths.forEach(this::insert);
     }
   }
 
@@ -52,13 +51,13 @@ public final class ChangedPaths {
   }
 
   private void insert(String path) {
-    String entry = upToDepth(path);
+    String entry = truncateToDepth(path);
     if (paths.add(entry)) {
       length += entry.length() + 1;
     }
   }
 
-  private String upToDepth(String path) {
+  private String truncateToDepth(String path) {
     int end = 0;
     for (int level = 0; level < depth; level++) {
       end = path.indexOf('/', end) + 1;

@@ -8,7 +8,6 @@ import java.util.regex.Pattern;
 
 /** Finds the issues that a text closes, with the keywords of both GitHub and GitLab. */
 final class ClosingKeywords {
-
   private static final Pattern KEYWORD =
       Pattern.compile(
           "(?i)\\b(?:clos(?:e[sd]?|ing)|fix(?:e[sd]|ing)?|resolv(?:e[sd]?|ing)"
@@ -28,18 +27,18 @@ final class ClosingKeywords {
     if (!text.contains("#") && !text.contains("://")) {
       return List.of();
     }
-    Set<String> found = new LinkedHashSet<>();
+    Set<String> references = new LinkedHashSet<>();
     Matcher keyword = KEYWORD.matcher(text);
     Matcher reference = REFERENCE.matcher(text);
-    while (found.size() < Mentions.MAX_ENTRIES && keyword.find()) {
-      int at = keyword.end();
-      while (found.size() < Mentions.MAX_ENTRIES
-          && reference.region(at, text.length()).lookingAt()) {
+    while (references.size() < Mentions.MAX_ENTRIES && keyword.find()) {
+      int position = keyword.end();
+      while (references.size() < Mentions.MAX_ENTRIES
+          && reference.region(position, text.length()).lookingAt()) {
         String repository = reference.group(reference.group(1) == null ? 2 : 1);
-        found.add(repository + "#" + reference.group(3));
-        at = reference.end();
+        references.add(repository + "#" + reference.group(3));
+        position = reference.end();
       }
     }
-    return List.copyOf(found);
+    return List.copyOf(references);
   }
 }

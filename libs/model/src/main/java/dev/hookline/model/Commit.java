@@ -16,9 +16,10 @@ import java.util.List;
  * @param author login of the author, or else the name
  * @param authorIsBot whether the author is a bot
  * @param subject first line of the message
- * @param paths changed files; if there are many, an entry ending in / stands for files below it,
- *     and an empty entry for any file
- * @param parents its parents in git; empty unless it was imported, because webhooks name none
+ * @param paths changed files. If there are too many, an entry that ends in / stands for files in
+ *     that directory, and an empty entry stands for any file
+ * @param parents its parents in git; empty unless it was imported, because webhooks do not list
+ *     parents
  * @param mentions what its message refers to
  */
 public record Commit(
@@ -38,7 +39,6 @@ public record Commit(
     List<String> parents,
     Mentions mentions)
     implements ModelObject {
-
   public Commit {
     sha = Limits.id(sha);
     branch = Limits.id(branch);

@@ -3,8 +3,8 @@ package dev.hookline.model;
 import java.time.Instant;
 
 /**
- * The deciding report of a deployment to the API. Of several about one id, it is a void one, or
- * else the one that was first received last.
+ * A deployment that was reported to the API. If several reports have the same id, a void report
+ * wins, and otherwise the newest report. A retry keeps the time of its first receipt.
  *
  * @param id the sender's id, unique in the organisation
  * @param repository full name, such as acme/orders; empty if not reported
@@ -27,7 +27,6 @@ public record DeploymentReport(
     String deployedVersion,
     String url)
     implements ModelObject {
-
   public DeploymentReport {
     id = Limits.id(id);
     service = Limits.text(service);

@@ -4,8 +4,8 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The deciding report of an incident to the API. Of several about one id, it is a void one, or else
- * the one that was first received last.
+ * An incident that was reported to the API. If several reports have the same id, a void report
+ * wins, and otherwise the newest report. A retry keeps the time of its first receipt.
  *
  * @param id the sender's id, unique in the organisation
  * @param severity as reported; may be empty
@@ -26,7 +26,6 @@ public record IncidentReport(
     boolean isVoid,
     String url)
     implements ModelObject {
-
   public IncidentReport {
     id = Limits.id(id);
     service = Limits.text(service);

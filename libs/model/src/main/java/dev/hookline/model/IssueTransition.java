@@ -9,10 +9,10 @@ import java.time.Instant;
  * @param issueId issue
  * @param at when it changed
  * @param field status, resolution or {@link #INITIAL_STATUS}
- * @param fromId id of the value before
- * @param toId id of the value after
- * @param fromName name of the value before
- * @param toName name of the value after
+ * @param fromId id of the old value
+ * @param toId id of the new value
+ * @param fromName name of the old value
+ * @param toName name of the new value
  * @param toCategory category of the issue afterwards
  */
 public record IssueTransition(
@@ -27,8 +27,9 @@ public record IssueTransition(
     String toName,
     String toCategory)
     implements ModelObject {
-
-  /** The field of a row that is no change. It names the category of a new issue's status. */
+  /**
+   * Marks a row that holds the first status of a new issue, with its category, instead of a change.
+   */
   public static final String INITIAL_STATUS = "initial_status";
 
   public IssueTransition {

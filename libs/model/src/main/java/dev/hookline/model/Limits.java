@@ -6,11 +6,10 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * The size limits of objects. A value over its limit is cut, never rejected. Lengths are in UTF-16
- * chars. Applying a limit twice changes nothing.
+ * The size limits of objects. A value over its limit is truncated, never rejected. Lengths are in
+ * UTF-16 chars. Applying a limit twice changes nothing.
  */
 public final class Limits {
-
   /** The maximum length of an id, a commit hash or a ref. */
   public static final int MAX_ID_LENGTH = 255;
 
@@ -31,21 +30,24 @@ public final class Limits {
 
   private Limits() {}
 
-  /** Limits an id. A cut id ends with a hash of the whole, so that two ids stay different. */
+  /**
+   * Truncates an id. A truncated id ends with a hash of the original, so that two ids stay
+   * different.
+   */
   public static String id(String id) {
     if (id.length() <= MAX_ID_LENGTH) {
       return id;
     }
     String hash = "~" + UUID.nameUUIDFromBytes(id.getBytes(UTF_8));
-    return cut(id, MAX_ID_LENGTH - hash.length()) + hash;
+    return truncate(id, MAX_ID_LENGTH - hash.length()) + hash;
   }
 
   static String text(String text) {
-    return cut(text, MAX_TEXT_LENGTH);
+    return truncate(text, MAX_TEXT_LENGTH);
   }
 
   static String url(String url) {
-    return cut(url, MAX_URL_LENGTH);
+    return truncate(url, MAX_URL_LENGTH);
   }
 
   static List<String> list(List<String> list) {
@@ -55,11 +57,11 @@ public final class Limits {
   static List<String> list(List<String> list, int maxSize, int maxLength) {
     return list.isEmpty()
         ? List.of()
-        : list.stream().limit(maxSize).map(entry -> cut(entry, maxLength)).toList();
+        : list.stream().limit(maxSize).map(entry -> truncate(entry, maxLength)).toList();
   }
 
-  /** Never cuts within a surrogate pair. */
-  private static String cut(String text, int maxLength) {
+  /** Truncates a text, but never within a surrogate pair. */
+  private static String truncate(String text, int maxLength) {
     if (text.length() <= maxLength) {
       return text;
     }

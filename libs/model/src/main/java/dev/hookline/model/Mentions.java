@@ -33,7 +33,6 @@ public record Mentions(
     List<String> closedIssues,
     String assistant,
     List<String> hashes) {
-
   /** The maximum number of entries of each list. */
   public static final int MAX_ENTRIES = 16;
 
@@ -85,7 +84,7 @@ public record Mentions(
                 find(REVERTED_PULL_REQUEST, message).stream(),
                 find(REVERTED_NUMBER, message).stream().map(number -> "#" + number))
             .toList(),
-        first(REVERTED_TITLE, subject),
+        findFirst(REVERTED_TITLE, subject),
         find(NUMBER, subject),
         findIssueKeys(visible),
         ClosingKeywords.find(visible),
@@ -113,10 +112,10 @@ public record Mentions(
    * must contain a digit, so that "deployment: failed" names nothing.
    */
   public static String findDeployment(String text) {
-    return first(DEPLOYMENT, text);
+    return findFirst(DEPLOYMENT, text);
   }
 
-  /** The template of a pull request has its examples in HTML comments. */
+  /** Removes HTML comments, because a pull request's template has its examples in them. */
   private static String withoutComments(String text) {
     StringBuilder visible = new StringBuilder();
     int copied = 0;
@@ -131,18 +130,18 @@ public record Mentions(
     return copied == 0 ? text : visible.append(text, copied, text.length()).toString();
   }
 
-  private static String first(Pattern pattern, String text) {
+  private static String findFirst(Pattern pattern, String text) {
     Matcher matcher = pattern.matcher(text);
     return matcher.find() ? matcher.group(1) : "";
   }
 
   private static List<String> find(Pattern pattern, String text) {
-    Set<String> found = new LinkedHashSet<>();
+    Set<String> matches = new LinkedHashSet<>();
     Matcher matcher = pattern.matcher(text);
-    while (found.size() < MAX_ENTRIES && matcher.find()) {
-      found.add(matcher.group(1).strip());
+    while (matches.size() < MAX_ENTRIES && matcher.find()) {
+      matches.add(matcher.group(1).strip());
     }
-    return List.copyOf(found);
+    return List.copyOf(matches);
   }
 
   private static List<String> limit(List<String> entries) {

@@ -14,7 +14,6 @@ import org.jspecify.annotations.Nullable;
  * records are flattened without a prefix.
  */
 public record ObjectType(Class<? extends ModelObject> type, String table) {
-
   /**
    * A column of an object table.
    *
@@ -29,10 +28,11 @@ public record ObjectType(Class<? extends ModelObject> type, String table) {
         @Override
         protected List<Component> computeValue(Class<?> record) {
           List<Component> components = new ArrayList<>();
-          for (RecordComponent one : record.getRecordComponents()) {
-            String name = one.getName().replaceAll("[A-Z]", "_$0").toLowerCase(Locale.ROOT);
-            boolean nullable = one.getAnnotatedType().isAnnotationPresent(Nullable.class);
-            components.add(new Component(new Column(name, one.getType(), nullable), one));
+          for (RecordComponent component : record.getRecordComponents()) {
+            String name = component.getName().replaceAll("[A-Z]", "_$0").toLowerCase(Locale.ROOT);
+            boolean nullable = component.getAnnotatedType().isAnnotationPresent(Nullable.class);
+            components.add(
+                new Component(new Column(name, component.getType(), nullable), component));
           }
           return List.copyOf(components);
         }

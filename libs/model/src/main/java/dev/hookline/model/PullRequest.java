@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
  * @param mergedAt when it was merged
  * @param closedAt when it was merged or closed
  * @param mergeCommitSha commit that brought it into its base branch; empty unless merged
- * @param headRepoId repository of its branch; another one for a fork
+ * @param headRepoId repository of its branch; differs from repoId for a fork
  * @param headRef its branch
  * @param headSha last commit of its branch
- * @param baseRef branch that it goes into
+ * @param baseRef its target branch
  * @param baseSha commit of that branch; empty if unknown
  * @param additions lines added, if known
  * @param deletions lines deleted, if known
@@ -54,7 +54,6 @@ public record PullRequest(
     String url,
     Mentions mentions)
     implements ModelObject {
-
   public PullRequest {
     title = Limits.text(title);
     authorId = Limits.id(authorId);

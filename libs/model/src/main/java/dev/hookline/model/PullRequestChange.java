@@ -14,7 +14,7 @@ import java.util.Set;
  * @param state open, merged or closed
  * @param draft whether it is a draft
  * @param headSha last commit of its branch
- * @param baseRef branch that it goes into
+ * @param baseRef its target branch
  * @param baseSha commit of that branch; empty if unknown
  */
 public record PullRequestChange(
@@ -30,7 +30,6 @@ public record PullRequestChange(
     String baseRef,
     String baseSha)
     implements ModelObject {
-
   private static final Set<String> TRANSITIONS =
       Set.of("opened", "ready_for_review", "converted_to_draft", "closed", "reopened");
 
@@ -43,18 +42,18 @@ public record PullRequestChange(
   }
 
   /** Returns the change that led to this state of a pull request. */
-  public static PullRequestChange of(PullRequest request, Instant at, String action) {
+  public static PullRequestChange of(PullRequest pullRequest, Instant at, String action) {
     return new PullRequestChange(
-        request.origin(),
-        request.repoId(),
-        request.number(),
-        request.id(),
+        pullRequest.origin(),
+        pullRequest.repoId(),
+        pullRequest.number(),
+        pullRequest.id(),
         at,
         TRANSITIONS.contains(action) ? action : "updated",
-        request.state(),
-        request.draft(),
-        request.headSha(),
-        request.baseRef(),
-        request.baseSha());
+        pullRequest.state(),
+        pullRequest.draft(),
+        pullRequest.headSha(),
+        pullRequest.baseRef(),
+        pullRequest.baseSha());
   }
 }

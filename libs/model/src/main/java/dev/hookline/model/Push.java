@@ -16,7 +16,7 @@ import java.time.Instant;
  * @param forced whether the provider reports a force push
  * @param pusherId account that pushed
  * @param pusherIsBot whether the provider calls that account a bot
- * @param commitCount number of pushed commits; more than those stored if the list was cut
+ * @param commitCount number of pushed commits; exceeds the stored commits if the list was truncated
  */
 public record Push(
     Origin origin,
@@ -34,7 +34,6 @@ public record Push(
     boolean pusherIsBot,
     long commitCount)
     implements ModelObject {
-
   public Push {
     ref = Limits.id(ref);
     beforeSha = Limits.id(beforeSha);

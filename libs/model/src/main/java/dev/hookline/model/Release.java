@@ -8,7 +8,7 @@ import java.time.Instant;
  * @param id the provider's id
  * @param tag tag of the released commit
  * @param ref branch or commit that the tag was made from; may be empty
- * @param sha released commit; empty if only the tag tells it
+ * @param sha released commit; empty if the event names only the tag
  * @param isPrerelease whether it is a pre-release
  * @param createdAt when it was created
  * @param publishedAt when it was published
@@ -26,7 +26,6 @@ public record Release(
     Instant publishedAt,
     String url)
     implements ModelObject {
-
   public Release {
     tag = Limits.id(tag);
     ref = Limits.id(ref);

@@ -1,15 +1,15 @@
 package dev.hookline.model;
 
 /**
- * A repository, or a project of an issue tracker. Each name that it has had is an object.
+ * A repository, or a project of an issue tracker. A renamed repository has one object for each
+ * name.
  *
  * @param repoId the provider's id of the repository or project
- * @param name name; the current one has the highest version
+ * @param name a current or former name; the current name has the highest version
  * @param defaultBranch default branch; empty if the newest event does not name it
  */
 public record Repository(Origin origin, long repoId, String name, String defaultBranch)
     implements ModelObject {
-
   public Repository {
     name = Limits.text(name);
     defaultBranch = Limits.id(defaultBranch);

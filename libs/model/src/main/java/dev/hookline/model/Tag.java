@@ -3,15 +3,15 @@ package dev.hookline.model;
 import java.time.Instant;
 
 /**
- * A tag and a commit that it was pushed to. A tag that was moved has several; the newest applies.
+ * A tag and a commit that it was pushed to. A tag that was moved has one object for each commit,
+ * and the newest object applies.
  *
  * @param name name, without refs/tags/
  * @param sha commit that it points to, also for an annotated tag
- * @param pushedAt when it was pushed there first
+ * @param pushedAt when the tag was first pushed to this commit
  */
 public record Tag(Origin origin, long repoId, String name, String sha, Instant pushedAt)
     implements ModelObject {
-
   public Tag {
     name = Limits.id(name);
     sha = Limits.id(sha);

@@ -9,7 +9,6 @@ import java.time.Instant;
  * rank, and 18 of a hash that breaks ties.
  */
 public final class Versions {
-
   /** The highest rank. The lowest is 0. */
   public static final int MAX_RANK = 3;
 
@@ -21,7 +20,7 @@ public final class Versions {
   private Versions() {}
 
   /**
-   * Returns a version with which the latest state wins.
+   * Returns a version that makes the latest state win.
    *
    * @param rank decides between states with the same time, such as opened and closed
    * @param hash from {@link #hash}
@@ -35,14 +34,14 @@ public final class Versions {
   }
 
   /**
-   * Returns a version with which the earliest state wins. It is higher than every version from
+   * Returns a version that makes the earliest state win. It is higher than every version from
    * {@link #latest}, so it also suits a final state, such as merged.
    */
   public static long earliest(Instant time, long hash) {
     return Long.MAX_VALUE - latest(time, 0, hash);
   }
 
-  /** Returns a hash with which the higher sequence number, modulo 1,024, wins a tie. */
+  /** Prefixes a hash with a sequence number, modulo 1,024, so that the higher number wins a tie. */
   public static long withSequence(long sequence, long hash) {
     return (sequence << (Long.SIZE - SEQUENCE_BITS)) | (hash >>> SEQUENCE_BITS);
   }

@@ -1,15 +1,12 @@
 package dev.hookline.contract;
 
+import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
 /** Computes content hashes: SHA-256 (FIPS 180-4) as 64 lower-case hex digits. */
 public final class ContentHash {
-
-  /** The length of a hash, in characters. */
-  public static final int LENGTH = 64;
-
   private ContentHash() {}
 
   /** Hashes a body as it was received. */
@@ -23,7 +20,7 @@ public final class ContentHash {
    */
   public static String ofEvent(String eventType, byte[] body) {
     MessageDigest digest = sha256();
-    digest.update(eventType.getBytes(java.nio.charset.StandardCharsets.UTF_8));
+    digest.update(eventType.getBytes(StandardCharsets.UTF_8));
     digest.update((byte) 0);
     return HexFormat.of().formatHex(digest.digest(body));
   }

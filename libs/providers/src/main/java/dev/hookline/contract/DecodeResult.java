@@ -1,20 +1,14 @@
 package dev.hookline.contract;
 
-import java.util.Objects;
 import java.util.function.Function;
 
 /** The result of decoding a record. Invalid input is a result, not an exception. */
 public sealed interface DecodeResult {
-
   /** Calls the function for this case and returns its result. */
   <T> T match(Function<Decoded, T> decoded, Function<Rejected, T> rejected);
 
   /** A valid record. */
   record Decoded(WebhookRecord record) implements DecodeResult {
-    public Decoded {
-      Objects.requireNonNull(record, "record");
-    }
-
     @Override
     public <T> T match(Function<Decoded, T> decoded, Function<Rejected, T> rejected) {
       return decoded.apply(this);
@@ -28,14 +22,11 @@ public sealed interface DecodeResult {
    * @param raw the original record, so that nothing is lost
    */
   record Rejected(RejectReason reason, String detail, WireRecord raw) implements DecodeResult {
-
     /** The maximum length of the detail, in characters. */
     public static final int MAX_DETAIL_LENGTH = 1_000;
 
     /** Truncates the detail. */
     public Rejected {
-      Objects.requireNonNull(reason, "reason");
-      Objects.requireNonNull(raw, "raw");
       if (detail.length() > MAX_DETAIL_LENGTH) {
         detail = detail.substring(0, MAX_DETAIL_LENGTH - 1) + "…";
       }

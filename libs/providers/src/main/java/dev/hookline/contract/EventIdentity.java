@@ -13,7 +13,6 @@ import java.util.regex.Pattern;
  *     characters without spaces
  */
 public record EventIdentity(String org, String source, String eventId) {
-
   /** The maximum length of an organisation's name, in characters. */
   public static final int MAX_ORG_LENGTH = 64;
 
@@ -30,10 +29,9 @@ public record EventIdentity(String org, String source, String eventId) {
    * @throws IllegalArgumentException with the field, its limit and the given value
    */
   public EventIdentity {
-    if (org == null || !ORG.matcher(org).matches()) {
+    if (!isOrg(org)) {
       throw new IllegalArgumentException(
-          "org must be 1 to 64 characters of a-z, 0-9, _ and -, starting with a letter or digit;"
-              + " got "
+          "org must be 1 to 64 characters of a-z, 0-9, _ and -, starting with a letter or digit; got "
               + quote(org));
     }
     if (!isSource(source)) {
@@ -41,7 +39,7 @@ public record EventIdentity(String org, String source, String eventId) {
           "source must be 1 to 32 characters of a-z, 0-9 and -, starting with a letter or digit; got "
               + quote(source));
     }
-    if (eventId == null || !EVENT_ID.matcher(eventId).matches()) {
+    if (!isEventId(eventId)) {
       throw new IllegalArgumentException(
           "event id must be 1 to 255 printable ASCII characters without spaces; got "
               + quote(eventId));

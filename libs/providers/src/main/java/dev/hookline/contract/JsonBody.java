@@ -9,13 +9,13 @@ import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.util.Arrays;
 
 /**
  * Extracts and validates the JSON of a body. The gateway and the job use the same limits, so the
  * job can parse every body that the gateway accepts.
  */
 public final class JsonBody {
-
   /** The maximum nesting depth of objects and arrays. */
   public static final int MAX_DEPTH = 512;
 
@@ -76,14 +76,7 @@ public final class JsonBody {
       if (parser.nextToken() != JsonToken.START_OBJECT) {
         throw new MalformedBodyException("the JSON must be an object");
       }
-      int depth = 1;
-      while (depth > 0) {
-        JsonToken token = parser.nextToken();
-        if (token == null) {
-          throw new MalformedBodyException("unexpected end of the JSON object");
-        }
-        depth += token.isStructStart() ? 1 : token.isStructEnd() ? -1 : 0;
-      }
+      parser.skipChildren();
       if (parser.nextToken() != null) {
         throw new MalformedBodyException("unexpected content after the JSON object");
       }
@@ -138,15 +131,8 @@ public final class JsonBody {
   }
 
   private static boolean startsWith(byte[] bytes, byte[] prefix, int from) {
-    if (from + prefix.length > bytes.length) {
-      return false;
-    }
-    for (int i = 0; i < prefix.length; i++) {
-      if (bytes[from + i] != prefix[i]) {
-        return false;
-      }
-    }
-    return true;
+    int to = Math.min(bytes.length, from + prefix.length);
+    return Arrays.equals(bytes, from, to, prefix, 0, prefix.length);
   }
 
   private static String firstLine(String message) {

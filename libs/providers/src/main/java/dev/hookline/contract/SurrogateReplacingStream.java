@@ -5,12 +5,11 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import java.io.InputStream;
 
 /**
- * Reads JSON with the escape of U+FFFD in place of each escape of an unpaired surrogate. RFC 8259
- * (section 8.2) allows these, but the parser rejects them in field names. Offsets stay the same,
- * and the body is neither changed nor copied.
+ * Streams JSON, and replaces each escaped unpaired surrogate with an escaped U+FFFD. RFC 8259
+ * (section 8.2) allows unpaired surrogates, but the parser rejects them in field names. Offsets
+ * stay the same, and the body is neither changed nor copied.
  */
 final class SurrogateReplacingStream extends InputStream {
-
   private static final byte[] REPLACEMENT = "\\ufffd".getBytes(US_ASCII);
   private static final int ESCAPE_LENGTH = REPLACEMENT.length;
 
@@ -27,19 +26,19 @@ final class SurrogateReplacingStream extends InputStream {
 
   @Override
   public int read() {
-    byte[] one = new byte[1];
-    return read(one, 0, 1) < 0 ? -1 : one[0] & 0xFF;
+    byte[] single = new byte[1];
+    return read(single, 0, 1) < 0 ? -1 : single[0] & 0xFF;
   }
 
   @Override
-  public int read(byte[] into, int offset, int length) {
+  public int read(byte[] buffer, int offset, int length) {
     if (position == json.length && length > 0) {
       return -1;
     }
     int start = position;
     position += Math.min(length, json.length - start);
-    System.arraycopy(json, start, into, offset, position - start);
-    replace(into, offset, start);
+    System.arraycopy(json, start, buffer, offset, position - start);
+    replace(buffer, offset, start);
     for (int i = nextBackslash(scanned); i < position; i = nextBackslash(scanned)) {
       char escaped = escapedAt(i);
       if (Character.isSurrogatePair(escaped, escapedAt(i + ESCAPE_LENGTH))) {
@@ -48,7 +47,7 @@ final class SurrogateReplacingStream extends InputStream {
       }
       if (Character.isSurrogate(escaped)) {
         unpaired = i;
-        replace(into, offset, start);
+        replace(buffer, offset, start);
       }
       scanned = i + 2;
     }
@@ -64,9 +63,9 @@ final class SurrogateReplacingStream extends InputStream {
     return i;
   }
 
-  private void replace(byte[] into, int offset, int start) {
+  private void replace(byte[] buffer, int offset, int start) {
     for (int i = Math.max(start, unpaired); i < Math.min(position, unpaired + ESCAPE_LENGTH); i++) {
-      into[offset + i - start] = REPLACEMENT[i - unpaired];
+      buffer[offset + i - start] = REPLACEMENT[i - unpaired];
     }
   }
 

@@ -27,7 +27,6 @@ public record WebhookRecord(
     Instant receivedAt,
     String contentHash,
     byte[] body) {
-
   /** The maximum length of the event type, hook id and delivery id, in characters. */
   public static final int MAX_LABEL_LENGTH = 255;
 
@@ -58,13 +57,8 @@ public record WebhookRecord(
     Objects.requireNonNull(value, name);
     if (value.length() < minLength || value.length() > MAX_LABEL_LENGTH) {
       throw new IllegalArgumentException(
-          name
-              + " must have "
-              + minLength
-              + " to "
-              + MAX_LABEL_LENGTH
-              + " characters; got "
-              + value.length());
+          "%s must have %d to %d characters; got %d"
+              .formatted(name, minLength, MAX_LABEL_LENGTH, value.length()));
     }
   }
 
@@ -89,14 +83,7 @@ public record WebhookRecord(
   /** Omits the body, because payloads must not be logged. */
   @Override
   public String toString() {
-    return "WebhookRecord["
-        + identity
-        + ", "
-        + eventType
-        + ", received "
-        + receivedAt
-        + ", "
-        + body.length
-        + " bytes]";
+    return "WebhookRecord[%s, %s, received %s, %d bytes]"
+        .formatted(identity, eventType, receivedAt, body.length);
   }
 }

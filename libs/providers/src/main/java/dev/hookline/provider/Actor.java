@@ -1,7 +1,5 @@
 package dev.hookline.provider;
 
-import java.util.Objects;
-
 /**
  * The account that caused an event.
  *
@@ -10,22 +8,14 @@ import java.util.Objects;
  * @param login the display name, which can change; may be empty
  */
 public record Actor(String id, String login, ActorKind kind) {
-
   /** The event names no account. */
   public static final Actor NONE = new Actor("", "", ActorKind.NONE);
 
   /** A deleted user without id and name. */
   public static final Actor GHOST = new Actor("", "", ActorKind.GHOST);
 
-  public Actor {
-    Objects.requireNonNull(id, "id");
-    Objects.requireNonNull(login, "login");
-    Objects.requireNonNull(kind, "kind");
-  }
-
   /**
-   * Returns whether this is a human with an id. Only those get their own rows in the hourly
-   * metrics.
+   * Returns whether this is a human with an id. Only such an actor has rows in the hourly metrics.
    */
   public boolean isPerson() {
     return kind == ActorKind.HUMAN && !id.isEmpty();

@@ -1,7 +1,6 @@
 package dev.hookline.provider;
 
 import java.time.Instant;
-import java.util.Objects;
 
 /**
  * A webhook request that has been read but not yet verified.
@@ -19,16 +18,6 @@ public record Delivery(
     byte[] body,
     Instant receivedAt,
     String urlEventType) {
-
-  public Delivery {
-    Objects.requireNonNull(org, "org");
-    Objects.requireNonNull(source, "source");
-    Objects.requireNonNull(headers, "headers");
-    Objects.requireNonNull(body, "body");
-    Objects.requireNonNull(receivedAt, "receivedAt");
-    Objects.requireNonNull(urlEventType, "urlEventType");
-  }
-
   /** Creates a delivery whose URL names no event type. */
   public Delivery(
       String org, String source, RequestHeaders headers, byte[] body, Instant receivedAt) {

@@ -1,28 +1,19 @@
 package dev.hookline.provider;
 
 import dev.hookline.provider.json.Fields;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Finds the entity that an event concerns. docs/reference/event-fields.md lists the same rules. */
 public final class EntityTable {
-
   private final List<EntityRule> rules;
-  private final Map<String, EntityRule> byType = new LinkedHashMap<>();
+  private final Map<String, EntityRule> byType;
 
-  /**
-   * Creates a table.
-   *
-   * @throws IllegalArgumentException if two rules have the same event type
-   */
+  /** Creates a table. No two rules may have the same event type. */
   public EntityTable(List<EntityRule> rules) {
     this.rules = List.copyOf(rules);
-    for (EntityRule rule : rules) {
-      if (byType.put(rule.eventType(), rule) != null) {
-        throw new IllegalArgumentException("duplicate rule for " + rule.eventType());
-      }
-    }
+    this.byType = rules.stream().collect(Collectors.toMap(EntityRule::eventType, rule -> rule));
   }
 
   /** Returns the rules in their original order. */

@@ -11,7 +11,8 @@ import java.util.regex.Pattern;
  * different ids.
  *
  * @param name event type, action and object, such as {@code pull_request:closed:1234}. It becomes
- *     an event id, which nothing erases. So text that people choose must pass {@link #digest}
+ *     part of an event id, which an erasure cannot change. So hash any text that people choose with
+ *     {@link #digest}
  * @param second epoch second, for an action that can repeat on one object; otherwise 0
  */
 public record EventKey(String name, long second) {
@@ -25,7 +26,7 @@ public record EventKey(String name, long second) {
     return ContentHash.of(text.getBytes(UTF_8)).substring(0, 16);
   }
 
-  /** The id of the imported event. */
+  /** Returns the id of the imported event. */
   public String eventId() {
     return PREFIX
         + (VALID_IN_ID.matcher(name).matches() ? name : ContentHash.of(name.getBytes(UTF_8)))
@@ -33,8 +34,8 @@ public record EventKey(String name, long second) {
   }
 
   /**
-   * The value in the column {@code import_keys}: a hash of the name, plus the second. So the same
-   * action one second later has the next number.
+   * Returns the value in the column {@code import_keys}: a hash of the name, plus the second. So
+   * the same action one second later has the next number.
    */
   public long number() {
     return HexFormat.fromHexDigitsToLong(digest(name)) + second;

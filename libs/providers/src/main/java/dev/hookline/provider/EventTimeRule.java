@@ -10,13 +10,8 @@ import java.util.List;
  * @param paths the fields, in order of preference; empty if the payload has no time
  */
 public record EventTimeRule(String eventType, String when, List<String> paths) {
-
   /** Matches every type or action that has no rule of its own. */
   public static final String ANY = "any";
-
-  public EventTimeRule {
-    paths = List.copyOf(paths);
-  }
 
   /** Creates a rule. */
   public static EventTimeRule rule(String eventType, String when, String... paths) {

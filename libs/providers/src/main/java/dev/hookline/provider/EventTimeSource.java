@@ -1,5 +1,7 @@
 package dev.hookline.provider;
 
+import java.time.Duration;
+
 /** Where an event's time comes from. */
 public enum EventTimeSource {
   /** The time is from the payload. */
@@ -8,6 +10,9 @@ public enum EventTimeSource {
   RECEIVED("received"),
   /** The payload's time is more than a day after the receipt. The event counts for no metric. */
   FUTURE("future");
+
+  /** A payload time that is further than this after the receipt counts as {@link #FUTURE}. */
+  public static final Duration MAX_CLOCK_SKEW = Duration.ofDays(1);
 
   private final String wireName;
 

@@ -1,10 +1,12 @@
 package dev.hookline.provider;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toMap;
+
 import dev.hookline.provider.json.Fields;
 import dev.hookline.provider.json.Timestamps;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -13,30 +15,23 @@ import java.util.Set;
 
 /** Finds the event time in a payload. docs/reference/event-fields.md lists the same rules. */
 public final class EventTimeTable {
-
   private final List<EventTimeRule> rules;
-  private final Map<String, Map<String, List<String>>> byType = new HashMap<>();
+  private final Map<String, Map<String, List<String>>> byType;
   private final ChronoUnit epochUnit;
 
   /**
-   * Creates a table.
+   * Creates a table. No two rules may have the same event type and condition.
    *
    * @param epochUnit the unit of numeric timestamps
-   * @throws IllegalArgumentException if two rules have the same event type and condition
    */
   public EventTimeTable(ChronoUnit epochUnit, List<EventTimeRule> rules) {
     this.epochUnit = epochUnit;
     this.rules = List.copyOf(rules);
-    for (EventTimeRule rule : rules) {
-      List<String> previous =
-          byType
-              .computeIfAbsent(rule.eventType(), type -> new HashMap<>())
-              .put(rule.when(), rule.paths());
-      if (previous != null) {
-        throw new IllegalArgumentException(
-            "duplicate rule for " + rule.eventType() + ", " + rule.when());
-      }
-    }
+    this.byType =
+        rules.stream()
+            .collect(
+                groupingBy(
+                    EventTimeRule::eventType, toMap(EventTimeRule::when, EventTimeRule::paths)));
   }
 
   /** Returns the rules in their original order. */

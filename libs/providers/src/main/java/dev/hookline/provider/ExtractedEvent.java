@@ -3,7 +3,6 @@ package dev.hookline.provider;
 import dev.hookline.provider.NormalizedEvent.Credit;
 import dev.hookline.provider.NormalizedEvent.Subject;
 import java.time.Instant;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -12,10 +11,4 @@ import java.util.Optional;
  * @param time the event time; empty if the payload has none
  * @param credit the metric counts; they apply only if the time is valid
  */
-public record ExtractedEvent(Subject subject, Optional<Instant> time, Credit credit) {
-  public ExtractedEvent {
-    Objects.requireNonNull(subject, "subject");
-    Objects.requireNonNull(time, "time");
-    Objects.requireNonNull(credit, "credit");
-  }
-}
+public record ExtractedEvent(Subject subject, Optional<Instant> time, Credit credit) {}

@@ -3,7 +3,6 @@ package dev.hookline.provider;
 import java.io.Serializable;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Objects;
 
 /**
  * Decides whether an event is too late for its hourly window. An event is late if it was received
@@ -13,20 +12,11 @@ import java.util.Objects;
  * @param allowedLateness how long a window accepts events after its end; positive
  */
 public record Lateness(Duration allowedLateness) implements Serializable {
-
   private static final long HOUR_MILLIS = Duration.ofHours(1).toMillis();
-
-  public Lateness {
-    Objects.requireNonNull(allowedLateness, "allowedLateness");
-    if (allowedLateness.isNegative() || allowedLateness.isZero()) {
-      throw new IllegalArgumentException(
-          "the allowed lateness must be above zero; got " + allowedLateness);
-    }
-  }
 
   /** Returns whether the event's window had closed when the gateway received it. */
   public boolean isLate(Instant eventTime, Instant receivedAt) {
-    long end = hourOf(eventTime.toEpochMilli()) + HOUR_MILLIS;
+    long end = endOf(hourOf(eventTime.toEpochMilli()));
     return receivedAt.toEpochMilli() >= end + allowedLateness.toMillis();
   }
 

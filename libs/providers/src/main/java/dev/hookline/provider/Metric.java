@@ -1,8 +1,5 @@
 package dev.hookline.provider;
 
-import java.util.Arrays;
-import java.util.Optional;
-
 /**
  * What is counted per person and hour. The column names are those of {@code
  * employee_metrics_hourly}, and the keys of the column {@code contributions} of {@code
@@ -37,10 +34,5 @@ public enum Metric {
   /** Returns the column name. */
   public String column() {
     return column;
-  }
-
-  /** Finds a metric by its case-sensitive column name; empty if the name is unknown or null. */
-  public static Optional<Metric> ofColumn(String column) {
-    return Arrays.stream(values()).filter(metric -> metric.column.equals(column)).findFirst();
   }
 }

@@ -1,21 +1,15 @@
 package dev.hookline.provider;
 
 import dev.hookline.contract.RejectReason;
-import java.util.Objects;
 import java.util.function.Function;
 
 /** The result of normalizing a record. Invalid input is a result, not an exception. */
 public sealed interface NormalizeResult {
-
   /** Calls the function for this case and returns its result. */
   <T> T match(Function<Normalized, T> normalized, Function<Unreadable, T> unreadable);
 
   /** A normalized event. Its type may be unknown. */
   record Normalized(NormalizedEvent event) implements NormalizeResult {
-    public Normalized {
-      Objects.requireNonNull(event, "event");
-    }
-
     @Override
     public <T> T match(Function<Normalized, T> normalized, Function<Unreadable, T> unreadable) {
       return normalized.apply(this);
@@ -28,11 +22,6 @@ public sealed interface NormalizeResult {
    * @param detail a human-readable error
    */
   record Unreadable(RejectReason reason, String detail) implements NormalizeResult {
-    public Unreadable {
-      Objects.requireNonNull(reason, "reason");
-      Objects.requireNonNull(detail, "detail");
-    }
-
     @Override
     public <T> T match(Function<Normalized, T> normalized, Function<Unreadable, T> unreadable) {
       return unreadable.apply(this);

@@ -28,7 +28,6 @@ public record NormalizedEvent(
     Payload payload,
     List<Long> importKeys,
     List<ModelObject> objects) {
-
   /**
    * The delivery's metadata: columns event_type, delivery_id, hook_id, received_at, content_hash,
    * topic_id, kafka_partition and kafka_offset.
@@ -48,7 +47,6 @@ public record NormalizedEvent(
       String topicId,
       int kafkaPartition,
       long kafkaOffset) {
-
     /** Creates a receipt without the topic's id. */
     public Receipt(
         String eventType,
@@ -92,17 +90,21 @@ public record NormalizedEvent(
    * @param contributions the amount to add to each metric; ordered as {@link Metric}, unmodifiable
    */
   public record Credit(String personId, String personLogin, Map<Metric, Long> contributions) {
-
     /** A credit without any counts. */
     public static final Credit NOTHING = new Credit("", "", Map.of());
 
-    /** Copies the map into a fixed order, so that the row is the same bytes every time. */
+    /** Copies the map into a fixed order, so that the row always encodes to the same bytes. */
     public Credit {
-      Objects.requireNonNull(personId, "personId");
-      Objects.requireNonNull(personLogin, "personLogin");
       Map<Metric, Long> ordered = new EnumMap<>(Metric.class);
       ordered.putAll(contributions);
       contributions = Collections.unmodifiableMap(ordered);
+    }
+
+    /** Credits an account. The counts of a bot or a deleted user go only into the totals. */
+    public static Credit to(Actor actor, Map<Metric, Long> contributions) {
+      return actor.isPerson()
+          ? new Credit(actor.id(), actor.login(), contributions)
+          : new Credit("", "", contributions);
     }
   }
 
@@ -113,7 +115,6 @@ public record NormalizedEvent(
    * @param size the size of the received body, in bytes
    */
   public record Payload(byte[] body, ContentType contentType, long size) {
-
     /** The maximum size of a stored body: 1 MiB. */
     public static final int MAX_STORED_BYTES = 1024 * 1024;
 
@@ -143,19 +144,13 @@ public record NormalizedEvent(
   }
 
   public NormalizedEvent {
-    Objects.requireNonNull(identity, "identity");
-    Objects.requireNonNull(receipt, "receipt");
-    Objects.requireNonNull(subject, "subject");
-    Objects.requireNonNull(time, "time");
-    Objects.requireNonNull(credit, "credit");
-    Objects.requireNonNull(payload, "payload");
     importKeys = List.copyOf(importKeys);
     objects = List.copyOf(objects);
   }
 
   /** Returns a copy whose receipt has this id of Kafka's topic. */
   public NormalizedEvent inTopic(String topicId) {
-    Receipt placed =
+    Receipt receiptInTopic =
         new Receipt(
             receipt.eventType(),
             receipt.deliveryId(),
@@ -166,6 +161,6 @@ public record NormalizedEvent(
             receipt.kafkaPartition(),
             receipt.kafkaOffset());
     return new NormalizedEvent(
-        identity, placed, subject, time, credit, payload, importKeys, objects);
+        identity, receiptInTopic, subject, time, credit, payload, importKeys, objects);
   }
 }

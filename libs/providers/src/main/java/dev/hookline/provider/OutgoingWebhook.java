@@ -1,7 +1,6 @@
 package dev.hookline.provider;
 
 import java.time.Instant;
-import java.util.Objects;
 
 /**
  * A webhook to sign and send in a provider's format.
@@ -11,13 +10,4 @@ import java.util.Objects;
  * @param sentAt the time of this attempt
  */
 public record OutgoingWebhook(
-    String eventType, String deliveryId, String hookId, byte[] body, Instant sentAt) {
-
-  public OutgoingWebhook {
-    Objects.requireNonNull(eventType, "eventType");
-    Objects.requireNonNull(deliveryId, "deliveryId");
-    Objects.requireNonNull(hookId, "hookId");
-    Objects.requireNonNull(body, "body");
-    Objects.requireNonNull(sentAt, "sentAt");
-  }
-}
+    String eventType, String deliveryId, String hookId, byte[] body, Instant sentAt) {}

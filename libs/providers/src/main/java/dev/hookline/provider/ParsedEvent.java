@@ -18,7 +18,6 @@ import java.time.Instant;
  */
 public record ParsedEvent(
     EventIdentity identity, Receipt receipt, Subject subject, EventTime time, Fields fields) {
-
   /** Returns the event type. */
   public String type() {
     return receipt.eventType();
@@ -35,11 +34,11 @@ public record ParsedEvent(
   }
 
   /**
-   * Returns an origin with which the latest state of an object wins.
+   * Returns an origin whose version makes the latest state of an object win.
    *
-   * @param changedAt from the payload; the time of receipt only if nothing else orders the states,
-   *     because it differs between duplicates
-   * @param rank 0 to 3; decides between states with the same time
+   * @param changedAt a time from the payload. The time of receipt differs between duplicates, so
+   *     use it only if nothing else orders the states
+   * @param rank 0 to 3, such as a {@link StateRank}; decides between states with the same time
    */
   public Origin latest(Instant changedAt, int rank) {
     return origin(Versions.latest(changedAt, rank, hash()));
@@ -51,7 +50,7 @@ public record ParsedEvent(
   }
 
   /**
-   * Returns an origin with which the earliest state wins, also against every {@link #latest}.
+   * Returns an origin whose version makes the earliest state win, even over every {@link #latest}.
    *
    * @param at may be the time of receipt
    */

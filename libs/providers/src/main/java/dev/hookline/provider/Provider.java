@@ -19,7 +19,6 @@ import java.util.Optional;
  * the same identity and the same values.
  */
 public interface Provider {
-
   /**
    * Returns the name used in URLs, settings, identities and the column {@code source}. It must
    * satisfy {@link dev.hookline.contract.EventIdentity#isSource}.
@@ -37,7 +36,8 @@ public interface Provider {
   }
 
   /**
-   * Validates a configured secret, so that a gateway does not start with one that can never match.
+   * Validates a configured secret, so that a gateway does not start with a secret that can never
+   * match.
    *
    * @return an error that does not quote the secret; empty if the secret is valid
    */
@@ -62,8 +62,8 @@ public interface Provider {
   boolean verifySignature(Delivery delivery, List<Secret> secrets);
 
   /**
-   * Validates the fields of a verified body, which may be malformed JSON. Only for senders that can
-   * fix their request: a webhook is accepted as it is.
+   * Validates the fields of a verified body, which may be malformed JSON. Implement this only if
+   * the sender can fix its request. A webhook is accepted as it is.
    *
    * @return an error for the sender; empty if the body is valid
    */
@@ -77,7 +77,7 @@ public interface Provider {
    */
   Identification identify(Delivery delivery, ContentType contentType);
 
-  /** Returns, for a sender, the event id that {@link #identify} will give to its JSON webhook. */
+  /** Predicts the event id that {@link #identify} will give to an outgoing JSON webhook. */
   default String eventId(OutgoingWebhook webhook) {
     return webhook.deliveryId();
   }
@@ -86,7 +86,9 @@ public interface Provider {
    * Returns the dotted path of the field that holds the event type; empty if the body does not hold
    * it.
    */
-  Optional<String> eventTypeField();
+  default Optional<String> eventTypeField() {
+    return Optional.empty();
+  }
 
   /**
    * Returns the fields that {@link #extract} and {@link #objects} read. A payload need not contain
@@ -121,8 +123,8 @@ public interface Provider {
   }
 
   /**
-   * Returns the keys by which an import recognises an event: its own, then those of the other
-   * events that it covers.
+   * Returns the keys by which an import recognises an event. The event's own key comes first, then
+   * the keys of the other events that it covers.
    *
    * @return empty if the type is not imported, or the payload lacks a part of the key
    */

@@ -18,8 +18,7 @@ import java.util.stream.Stream;
 
 /** Reads a push, and its commits or its tag, in the format that git hosts have in common. */
 public final class Pushes {
-
-  /** The fields to read, beside the commits. */
+  /** The fields of a push, without those of its commits. */
   public static final List<String> PATHS =
       List.of("ref", "before", "after", "created", "deleted", "forced");
 
@@ -34,8 +33,9 @@ public final class Pushes {
    *
    * @param taggedCommit the commit of a pushed tag; empty if unknown. For an annotated tag, {@code
    *     after} is the tag object and not the commit.
-   * @param commitCount the number of pushed commits if the list may be cut; otherwise 0
-   * @param author reads the author of a listed commit; the login is empty if it names none
+   * @param commitCount the number of pushed commits if the list may be truncated; otherwise 0
+   * @param author reads the author of a listed commit; the login is empty if the commit has no
+   *     author
    */
   public record Details(
       Instant pushedAt,
@@ -62,8 +62,8 @@ public final class Pushes {
     if (event.repoId() == 0 || !(isTag || ref.startsWith(BRANCHES))) {
       return List.of();
     }
-    String before = fields.string("before");
-    String after = fields.string("after");
+    String beforeSha = fields.string("before");
+    String afterSha = fields.string("after");
     Actor pusher = event.subject().actor();
     Push push =
         new Push(
@@ -73,17 +73,17 @@ public final class Pushes {
             isTag,
             ref.equals(BRANCHES + details.defaultBranch()),
             details.pushedAt(),
-            isZero(before) ? "" : before,
-            isZero(after) ? "" : after,
-            fields.isTrue("created") || isZero(before),
-            fields.isTrue("deleted") || isZero(after),
+            isZero(beforeSha) ? "" : beforeSha,
+            isZero(afterSha) ? "" : afterSha,
+            fields.isTrue("created") || isZero(beforeSha),
+            fields.isTrue("deleted") || isZero(afterSha),
             fields.isTrue("forced"),
             pusher.id(),
             pusher.kind() == ActorKind.BOT,
             Math.max(details.commitCount(), fields.count(COMMITS)));
     List<ModelObject> objects = new ArrayList<>(List.of(push));
     if (!isTag) {
-      List<Fields> commits = oldestFirst(fields.elements(COMMITS), before, after);
+      List<Fields> commits = oldestFirst(fields.elements(COMMITS), beforeSha, afterSha);
       for (int i = 0; i < commits.size(); i++) {
         Fields commit = commits.get(i);
         objects.add(commit(push, commit, details.author().apply(commit), i + 1, commits.size()));
@@ -96,13 +96,16 @@ public final class Pushes {
     return objects;
   }
 
-  /** A test delivery may list the newest commit first, and end with one that was not pushed. */
-  private static List<Fields> oldestFirst(List<Fields> listed, String before, String after) {
+  /**
+   * Returns the pushed commits, oldest first. A test delivery may list them newest first, and
+   * include the commit before the push.
+   */
+  private static List<Fields> oldestFirst(List<Fields> listed, String beforeSha, String afterSha) {
     List<Fields> commits = new ArrayList<>(listed);
-    if (!before.equals(after)) {
-      commits.removeIf(commit -> commit.string("id").equals(before));
+    if (!beforeSha.equals(afterSha)) {
+      commits.removeIf(commit -> commit.string("id").equals(beforeSha));
     }
-    if (!commits.isEmpty() && commits.get(0).string("id").equals(after)) {
+    if (!commits.isEmpty() && commits.get(0).string("id").equals(afterSha)) {
       Collections.reverse(commits);
     }
     return commits;
@@ -132,7 +135,7 @@ public final class Pushes {
         Mentions.parse(message));
   }
 
-  /** Git's hash of zeros stands for a ref that does not exist. */
+  /** Returns whether a SHA is all zeros, which is how git names a ref that does not exist. */
   private static boolean isZero(String sha) {
     return !sha.isEmpty() && sha.chars().allMatch(digit -> digit == '0');
   }

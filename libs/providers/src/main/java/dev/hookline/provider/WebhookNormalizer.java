@@ -16,19 +16,19 @@ import dev.hookline.provider.json.FieldReader;
 import dev.hookline.provider.json.Fields;
 import dev.hookline.provider.json.PathTree;
 import dev.hookline.provider.json.Text;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Optional;
 
 /** Normalizes the records of every provider. Reads each body once. */
 public final class WebhookNormalizer implements Normalizer {
-
   private static final long serialVersionUID = 1L;
 
-  private final EventTimeAssigner timeAssigner;
+  private final Lateness lateness;
 
   /** Creates a normalizer that flags late events. */
   public WebhookNormalizer(Lateness lateness) {
-    this.timeAssigner = new EventTimeAssigner(lateness);
+    this.lateness = lateness;
   }
 
   @Override
@@ -44,7 +44,7 @@ public final class WebhookNormalizer implements Normalizer {
     String eventType = record.eventType();
     Fields fields;
     try {
-      fields = read(record, provider.requiredFields(eventType));
+      fields = readFields(record, provider.requiredFields(eventType));
     } catch (MalformedBodyException e) {
       return new Unreadable(RejectReason.MALFORMED_BODY, Text.clean(e.getMessage()));
     }
@@ -54,7 +54,7 @@ public final class WebhookNormalizer implements Normalizer {
       return error.get();
     }
     ExtractedEvent extracted = provider.extract(eventType, fields);
-    EventTime time = timeAssigner.assign(extracted.time(), record.receivedAt());
+    EventTime time = eventTime(extracted.time(), record.receivedAt());
     Receipt receipt = receipt(record, partition, offset);
     ParsedEvent parsed =
         new ParsedEvent(record.identity(), receipt, extracted.subject(), time, fields);
@@ -70,11 +70,24 @@ public final class WebhookNormalizer implements Normalizer {
             EventObjects.of(provider, parsed, extracted.credit())));
   }
 
+  /** Uses the payload's time, or the time of receipt if the payload has no time. */
+  private EventTime eventTime(Optional<Instant> payloadTime, Instant receivedAt) {
+    if (payloadTime.isEmpty()) {
+      return new EventTime(Instant.EPOCH, receivedAt, EventTimeSource.RECEIVED, /* late= */ false);
+    }
+    Instant time = payloadTime.get();
+    boolean inFuture = time.isAfter(receivedAt.plus(EventTimeSource.MAX_CLOCK_SKEW));
+    EventTimeSource source = inFuture ? EventTimeSource.FUTURE : EventTimeSource.PAYLOAD;
+    return new EventTime(time, time, source, lateness.isLate(time, receivedAt));
+  }
+
   /**
-   * Reads the values that the stored payload has, so that a rebuild makes the same objects. The
-   * parser accepts some invalid UTF-8, such as overlong forms, which is stored as U+FFFD.
+   * Reads the fields from the payload as it will be stored, so that a rebuild makes the same
+   * objects. The parser accepts some invalid UTF-8, such as overlong forms, which is stored as
+   * U+FFFD.
    */
-  private static Fields read(WebhookRecord record, PathTree paths) throws MalformedBodyException {
+  private static Fields readFields(WebhookRecord record, PathTree paths)
+      throws MalformedBodyException {
     byte[] json = JsonBody.json(record.contentType(), record.body());
     Fields fields = FieldReader.read(ContentType.JSON, json, paths);
     byte[] stored = record.body().length > Payload.MAX_STORED_BYTES ? json : Text.cleanUtf8(json);
@@ -82,8 +95,9 @@ public final class WebhookNormalizer implements Normalizer {
   }
 
   /**
-   * Accepts a missing or null object, which gives a row without counts. Any other value means that
-   * the body does not match its event type, and a row would hide that.
+   * Rejects an event whose main object has the wrong type. A missing or null object is valid, and
+   * gives a row without counts. A string, number or array means that the body does not match its
+   * event type, and a row would hide that.
    */
   private static Optional<Unreadable> validateMainObject(
       String eventType, String path, Fields fields) {

@@ -1,7 +1,6 @@
 package dev.hookline.provider;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -29,11 +28,5 @@ class LatenessTest {
     long hour = Lateness.hourOf(time);
     assertThat(time).isBetween(hour, Lateness.endOf(hour) - 1);
     assertThat(hour % 3_600_000).isZero();
-  }
-
-  @Test
-  void rejectsAnAllowedLatenessOfZero() {
-    assertThatThrownBy(() -> new Lateness(Duration.ZERO))
-        .hasMessageContaining("must be above zero");
   }
 }

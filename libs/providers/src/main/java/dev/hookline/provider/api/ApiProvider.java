@@ -32,7 +32,6 @@ import java.util.regex.Pattern;
  * type, and the event id is a hash of type and body.
  */
 public final class ApiProvider implements Provider {
-
   /** The provider's name. */
   public static final String NAME = "api";
 
@@ -97,11 +96,6 @@ public final class ApiProvider implements Provider {
   @Override
   public String eventId(OutgoingWebhook webhook) {
     return ContentHash.ofEvent(webhook.eventType(), webhook.body());
-  }
-
-  @Override
-  public Optional<String> eventTypeField() {
-    return Optional.empty();
   }
 
   @Override

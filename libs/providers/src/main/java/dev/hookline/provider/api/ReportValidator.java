@@ -9,7 +9,7 @@ import dev.hookline.contract.JsonBody;
 import dev.hookline.contract.MalformedBodyException;
 import dev.hookline.model.Limits;
 import dev.hookline.provider.Delivery;
-import dev.hookline.provider.EventTimeAssigner;
+import dev.hookline.provider.EventTimeSource;
 import dev.hookline.provider.json.Timestamps;
 import java.io.IOException;
 import java.time.Instant;
@@ -23,11 +23,11 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * Validates a report strictly: unlike a webhook's sender, its sender can fix it. A null counts as
- * absent. An empty string is an error, because it usually comes from an unset variable.
+ * Validates a report strictly, because its sender can fix the request. A webhook's sender cannot. A
+ * null counts as absent. An empty string is an error, because it usually comes from an unset
+ * variable.
  */
 final class ReportValidator {
-
   private static final int MAX_BODY_BYTES = 32 * 1024;
   private static final int MAX_QUOTED_LENGTH = 60;
 
@@ -152,7 +152,7 @@ final class ReportValidator {
       String absent = field.required() ? "" : ", or be left out";
       throw error(field.name(), "must be " + rule.description() + absent + "; got " + quote(value));
     } else if (rule.equals(TIME)
-        && time(value).isAfter(receivedAt.plus(EventTimeAssigner.MAX_CLOCK_SKEW))) {
+        && time(value).isAfter(receivedAt.plus(EventTimeSource.MAX_CLOCK_SKEW))) {
       throw error(field.name(), "is over a day after now, " + receivedAt + "; check your clock");
     }
   }

@@ -14,7 +14,6 @@ import java.util.Optional;
 
 /** Reads a report and applies its defaults. The gateway has validated it. */
 final class Reports {
-
   static final String DEPLOYMENT = "deployment";
   static final String INCIDENT = "incident";
   static final String VOID = "void";
@@ -23,7 +22,7 @@ final class Reports {
 
   private Reports() {}
 
-  /** Returns the time of the newest thing that a report tells. */
+  /** Returns the latest time in a report. */
   static Optional<Instant> time(String eventType, Fields fields) {
     return eventType.equals(INCIDENT)
         ? fields.time("resolved_at").or(() -> fields.time("opened_at"))
@@ -80,8 +79,9 @@ final class Reports {
   }
 
   /**
-   * A void report wins, or else the one received last. A body's times cannot order reports, because
-   * a correction may move them back. The job drops a retry, so that keeps its first receipt.
+   * Returns an origin that makes a void report win, and otherwise the report received last. The
+   * times in the body cannot order reports, because a correction may move them back. A retry does
+   * not win again, because the job drops it as a duplicate.
    *
    * @param winsTie whether it wins against another report of the same millisecond
    */

@@ -19,7 +19,6 @@ import java.util.regex.Pattern;
 
 /** Reads the commits, the tags and the tip of the default branch from an event. */
 final class GitObjects {
-
   static final String DEFAULT_BRANCH = "repository.default_branch";
 
   static final PathTree FIELDS =
@@ -42,7 +41,10 @@ final class GitObjects {
               List.of("name", "sha", "at"),
               tag -> !tag.string("sha").isEmpty() && tag.time("at").isPresent());
 
-  /** Git marks no bots. Matches a name, or an address up to its at sign. Abbot is a person. */
+  /**
+   * Matches a bot's name, or the local part of its email address, because git does not mark bots. A
+   * name such as Abbot does not match.
+   */
   private static final Pattern BOT =
       Pattern.compile("(?i)\\[bot]|[-_ ]bot$|^(bot|dependabot|renovate(bot)?|github[- ]actions?)$");
 
@@ -69,14 +71,14 @@ final class GitObjects {
               /* isTag= */ false,
               /* onDefaultBranch= */ true,
               at,
-              "",
+              /* beforeSha= */ "",
               tip,
               /* created= */ false,
               /* deleted= */ false,
               /* forced= */ false,
-              "",
+              /* pusherId= */ "",
               /* pusherIsBot= */ false,
-              0));
+              /* commitCount= */ 0));
     }
     Set<String> names = new HashSet<>();
     for (Fields tag : fields.elements("tags")) {

@@ -24,11 +24,10 @@ import java.util.Optional;
 
 /** The events of {@code hookline import git}. The event id is a hash of type and body. */
 public final class GitProvider implements Provider {
-
   /** The provider's name. */
   public static final String NAME = "git";
 
-  /** The event type for a batch of commits. Its time is that of the oldest. */
+  /** The event type for a batch of commits. Its time is that of the oldest commit. */
   public static final String COMMITS = "commits";
 
   /** The event type for tags and the tip of the default branch. Its time is that of the import. */

@@ -1,7 +1,6 @@
 package dev.hookline.provider.github;
 
 import dev.hookline.provider.Actor;
-import dev.hookline.provider.Credits;
 import dev.hookline.provider.Metric;
 import dev.hookline.provider.NormalizedEvent.Credit;
 import dev.hookline.provider.json.Fields;
@@ -17,7 +16,6 @@ import java.util.Optional;
 
 /** Computes the metric counts of GitHub events, as defined in docs/reference/hourly-metrics.md. */
 final class GitHubCredits {
-
   /** Valid only if the action is closed. The pull request in a review event lacks this field. */
   static final String MERGED = "pull_request.merged";
 
@@ -71,15 +69,15 @@ final class GitHubCredits {
     Actor reviewer = GitHubAccounts.read(fields, REVIEWER);
     Map<Metric, Long> counts = new EnumMap<>(Metric.class);
     counts.put(Metric.REVIEWS, 1L);
-    Optional<Long> latency =
-        reviewer.isPerson() && !reviewer.id().equals(author(fields).id())
-            ? latencyMs(fields)
-            : Optional.empty();
-    if (latency.isPresent()) {
-      counts.put(Metric.REVIEW_LATENCY_MS, latency.get());
-      counts.put(Metric.REVIEW_LATENCY_COUNT, 1L);
+    if (reviewer.isPerson() && !reviewer.id().equals(author(fields).id())) {
+      latencyMs(fields)
+          .ifPresent(
+              latency -> {
+                counts.put(Metric.REVIEW_LATENCY_MS, latency);
+                counts.put(Metric.REVIEW_LATENCY_COUNT, 1L);
+              });
     }
-    return Credits.to(reviewer, counts);
+    return Credit.to(reviewer, counts);
   }
 
   private static Optional<Long> latencyMs(Fields fields) {
@@ -97,6 +95,6 @@ final class GitHubCredits {
   }
 
   private static Credit countOne(Actor actor, Metric metric) {
-    return Credits.to(actor, Map.of(metric, 1L));
+    return Credit.to(actor, Map.of(metric, 1L));
   }
 }

@@ -12,7 +12,6 @@ import java.util.Optional;
 
 /** Reads the status of a deployment. */
 final class GitHubDeployments {
-
   static final List<String> PATHS =
       PathTree.paths(
           """
@@ -46,8 +45,7 @@ final class GitHubDeployments {
             at.get(),
             orElse(status.text("environment"), deployment.text("environment")),
             deployment.isTrue("production_environment"),
-            // GitHub sends false by default, so it does not mean that the environment is not
-            // production.
+            // GitHub sends false by default, so false does not rule out production.
             /* isMarkedNonProduction= */ false,
             deployment.string("sha"),
             deployment.text("ref"),

@@ -5,6 +5,7 @@ import dev.hookline.model.IssueTransition;
 import dev.hookline.model.Mentions;
 import dev.hookline.model.ModelObject;
 import dev.hookline.provider.ParsedEvent;
+import dev.hookline.provider.StateRank;
 import dev.hookline.provider.json.Fields;
 import dev.hookline.provider.json.PathTree;
 import java.time.Instant;
@@ -13,7 +14,6 @@ import java.util.Optional;
 
 /** Reads an issue, and the transition if it was closed or reopened. */
 final class GitHubIssues {
-
   static final List<String> PATHS =
       PathTree.paths(
           """
@@ -42,7 +42,7 @@ final class GitHubIssues {
     String action = event.action();
     boolean closed = fields.string("state").equals("closed");
     boolean deleted = action.equals("deleted") || action.equals("transferred");
-    int rank = deleted ? 3 : closed ? 2 : action.equals("opened") ? 0 : 1;
+    int rank = deleted ? StateRank.FINAL : StateRank.of(action.equals("opened"), closed);
     Issue issue =
         new Issue(
             event.latest(updatedAt.get(), rank),

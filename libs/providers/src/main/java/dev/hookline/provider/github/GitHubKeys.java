@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 
 /** The import keys of GitHub's events. They use numeric ids, because names and numbers change. */
 public final class GitHubKeys {
-
   /** By event type, the ids that identify its object. */
   private static final Map<String, List<String>> IDS =
       Map.ofEntries(
@@ -37,7 +36,7 @@ public final class GitHubKeys {
     return IDS.containsKey(eventType);
   }
 
-  /** Returns what {@link #read} needs, beside the fields of a push and a run's attempt. */
+  /** Returns the fields that {@link #read} needs, except those of a push and a run's attempt. */
   static List<String> paths(String eventType) {
     List<String> paths = new ArrayList<>(IDS.getOrDefault(eventType, List.of()));
     paths.addAll(
@@ -72,47 +71,54 @@ public final class GitHubKeys {
     }
     String name = eventType + ":" + action + ids;
     return switch (eventType) {
-      case "pull_request" -> change(name, action, fields, "pull_request");
-      case "issues" -> change(name, action, fields, "issue");
-      case "deployment_status" -> at(name + ":" + fields.string(STATE), fields, STATE_TIME);
+      case "pull_request" -> changeKey(name, action, fields, "pull_request");
+      case "issues" -> changeKey(name, action, fields, "issue");
+      case "deployment_status" ->
+          keyWithTime(name + ":" + fields.string(STATE), fields, STATE_TIME);
       case "workflow_run" ->
-          once(name + ":" + Math.max(1, fields.number(GitHubEntities.RUN_ATTEMPT).orElse(1)));
+          keyWithoutTime(
+              name + ":" + Math.max(1, fields.number(GitHubEntities.RUN_ATTEMPT).orElse(1)));
       // Any webhook about a member takes precedence over the list of members.
-      case "membership" -> once("membership:added" + ids);
-      default -> once(name);
+      case "membership" -> keyWithoutTime("membership:added" + ids);
+      default -> keyWithoutTime(name);
     };
   }
 
-  /** A push also covers the pushes that would end at one of its commits. */
-  private static List<EventKey> push(String start, Fields fields) {
+  /**
+   * Returns a key for each commit of a push, because an import may see a push that ends at any of
+   * them.
+   */
+  private static List<EventKey> push(String prefix, Fields fields) {
     String ref = fields.text("ref");
     String after = fields.string("after");
     if (ref.isEmpty() || after.isEmpty()) {
       return List.of();
     }
-    String branch = start + ":" + EventKey.digest(ref) + ":";
+    String branch = prefix + ":" + EventKey.digest(ref) + ":";
     return Stream.concat(
-            Stream.of(after), fields.elements("commits").stream().map(one -> one.string("id")))
+            Stream.of(after),
+            fields.elements("commits").stream().map(commit -> commit.string("id")))
         .distinct()
         .map(sha -> new EventKey(branch + sha, 0))
         .toList();
   }
 
-  private static List<EventKey> change(String name, String action, Fields fields, String object) {
+  private static List<EventKey> changeKey(
+      String name, String action, Fields fields, String object) {
     if (action.equals("opened")) {
-      return once(name);
+      return keyWithoutTime(name);
     }
-    return at(
+    return keyWithTime(
         action.endsWith("labeled") ? name + ":" + EventKey.digest(fields.text(LABEL)) : name,
         fields,
         object + (action.equals("closed") ? ".closed_at" : ".updated_at"));
   }
 
-  private static List<EventKey> at(String name, Fields fields, String path) {
+  private static List<EventKey> keyWithTime(String name, Fields fields, String path) {
     return fields.time(path).map(at -> new EventKey(name, at.getEpochSecond())).stream().toList();
   }
 
-  private static List<EventKey> once(String name) {
+  private static List<EventKey> keyWithoutTime(String name) {
     return List.of(new EventKey(name, 0));
   }
 }

@@ -1,19 +1,19 @@
 package dev.hookline.provider.github;
 
 import dev.hookline.provider.Actor;
+import dev.hookline.provider.EventTimeRule;
 import dev.hookline.provider.ExtractedEvent;
 import dev.hookline.provider.NormalizedEvent.Subject;
 import dev.hookline.provider.json.Fields;
 import dev.hookline.provider.json.PathTree;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Reads GitHub's payloads. For unknown event types it reads only the common fields. */
 final class GitHubPayloads {
-
   static final String DEFAULT_BRANCH = "repository.default_branch";
 
   private static final String ACTION = "action";
@@ -28,24 +28,24 @@ final class GitHubPayloads {
           "pull_request_review_comment", "comment",
           "issues", "issue");
 
-  private final PathTree unknown = treeOf("");
-  private final Map<String, PathTree> trees = new HashMap<>();
+  private static final PathTree COMMON_FIELDS = treeOf("");
+  private static final Map<String, PathTree> FIELDS_BY_TYPE =
+      GitHubEventTimes.TABLE.rules().stream()
+          .map(EventTimeRule::eventType)
+          .distinct()
+          .collect(Collectors.toMap(type -> type, GitHubPayloads::treeOf));
 
-  GitHubPayloads() {
-    GitHubEventTimes.TABLE
-        .rules()
-        .forEach(rule -> trees.computeIfAbsent(rule.eventType(), GitHubPayloads::treeOf));
+  private GitHubPayloads() {}
+
+  static PathTree requiredFields(String eventType) {
+    return FIELDS_BY_TYPE.getOrDefault(eventType, COMMON_FIELDS);
   }
 
-  PathTree requiredFields(String eventType) {
-    return trees.getOrDefault(eventType, unknown);
-  }
-
-  Optional<String> mainObject(String eventType) {
+  static Optional<String> mainObject(String eventType) {
     return Optional.ofNullable(MAIN_OBJECTS.get(eventType));
   }
 
-  ExtractedEvent extract(String eventType, Fields fields) {
+  static ExtractedEvent extract(String eventType, Fields fields) {
     String action = fields.string(ACTION);
     Actor sender = GitHubAccounts.read(fields, SENDER);
     return new ExtractedEvent(
@@ -55,11 +55,11 @@ final class GitHubPayloads {
             fields.string(REPOSITORY_NAME),
             sender,
             GitHubEntities.read(eventType, fields)),
-        GitHubEventTimes.TABLE.read(eventType, when(eventType, action, fields), fields),
+        GitHubEventTimes.TABLE.read(eventType, timeCondition(eventType, action, fields), fields),
         GitHubCredits.read(eventType, action, sender, fields));
   }
 
-  private static String when(String eventType, String action, Fields fields) {
+  private static String timeCondition(String eventType, String action, Fields fields) {
     boolean merged =
         eventType.equals("pull_request")
             && action.equals("closed")

@@ -27,7 +27,6 @@ import java.util.Optional;
  * share it.
  */
 public final class GitHubProvider implements Provider {
-
   /** The provider's name. */
   public static final String NAME = "github";
 
@@ -36,8 +35,6 @@ public final class GitHubProvider implements Provider {
   static final String HOOK_ID = "X-GitHub-Hook-ID";
 
   private static final HubSignature SIGNATURE = new HubSignature("X-Hub-Signature-256");
-
-  private final GitHubPayloads payloads = new GitHubPayloads();
 
   @Override
   public String name() {
@@ -72,23 +69,18 @@ public final class GitHubProvider implements Provider {
   }
 
   @Override
-  public Optional<String> eventTypeField() {
-    return Optional.empty();
-  }
-
-  @Override
   public PathTree requiredFields(String eventType) {
-    return payloads.requiredFields(eventType);
+    return GitHubPayloads.requiredFields(eventType);
   }
 
   @Override
   public Optional<String> mainObject(String eventType) {
-    return payloads.mainObject(eventType);
+    return GitHubPayloads.mainObject(eventType);
   }
 
   @Override
   public ExtractedEvent extract(String eventType, Fields fields) {
-    return payloads.extract(eventType, fields);
+    return GitHubPayloads.extract(eventType, fields);
   }
 
   @Override

@@ -8,6 +8,7 @@ import dev.hookline.provider.Actor;
 import dev.hookline.provider.ActorKind;
 import dev.hookline.provider.EventTimeSource;
 import dev.hookline.provider.ParsedEvent;
+import dev.hookline.provider.StateRank;
 import dev.hookline.provider.json.Fields;
 import dev.hookline.provider.json.PathTree;
 import java.time.Instant;
@@ -16,7 +17,6 @@ import java.util.Optional;
 
 /** Reads a pull request and the change that its event reports. */
 final class GitHubPullRequests {
-
   static final List<String> PATHS =
       PathTree.paths(
           """
@@ -38,9 +38,10 @@ final class GitHubPullRequests {
     }
     boolean merged = fields.isTrue("merged") || fields.time("merged_at").isPresent();
     boolean closed = fields.string("state").equals("closed");
-    int rank = merged ? 3 : closed ? 2 : event.action().equals("opened") ? 0 : 1;
+    int rank = merged ? StateRank.FINAL : StateRank.of(event.action().equals("opened"), closed);
+    String unmergedState = closed ? "closed" : "open";
     Actor author = GitHubAccounts.read(fields, "user");
-    PullRequest request =
+    PullRequest pullRequest =
         new PullRequest(
             event.latest(updatedAt.get(), rank),
             event.repoId(),
@@ -50,12 +51,12 @@ final class GitHubPullRequests {
             author.kind() == ActorKind.GHOST ? "" : author.id(),
             author.login(),
             author.kind() == ActorKind.BOT,
-            merged ? "merged" : closed ? "closed" : "open",
+            merged ? "merged" : unmergedState,
             fields.isTrue("draft"),
             createdAt.get(),
             merged ? fields.time("merged_at").orElse(null) : null,
             closed ? fields.time("closed_at").orElse(null) : null,
-            // An open pull request has one too: a commit that GitHub made to test the merge.
+            // In an open pull request, this field names GitHub's test merge.
             merged ? fields.string("merge_commit_sha") : "",
             fields.number("head.repo.id").orElse(0),
             fields.text("head.ref"),
@@ -69,8 +70,8 @@ final class GitHubPullRequests {
             Mentions.parse(fields.text("title") + "\n" + fields.text("body")));
     boolean hasTime = event.time().source() != EventTimeSource.RECEIVED;
     return List.of(
-        request,
+        pullRequest,
         PullRequestChange.of(
-            request, hasTime ? event.time().payloadTime() : updatedAt.get(), event.action()));
+            pullRequest, hasTime ? event.time().payloadTime() : updatedAt.get(), event.action()));
   }
 }

@@ -10,12 +10,12 @@ import dev.hookline.provider.json.PathTree;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reads a review of a pull request, a comment on its code, or a comment on the whole. */
+/** Reads a review of a pull request, a comment on its code, or a comment in its conversation. */
 final class GitHubReviews {
-
   static final List<String> PATHS =
       PathTree.paths(
           """
@@ -25,6 +25,14 @@ final class GitHubReviews {
     comment: id created_at updated_at author_association user user.id user.login user.type
     """);
 
+  private static final Map<String, String> KINDS =
+      Map.of(
+          "pull_request_review",
+          "review",
+          "pull_request_review_comment",
+          "review_comment",
+          "issue_comment",
+          "comment");
   private static final Set<String> OUTSIDERS =
       Set.of("NONE", "FIRST_TIMER", "FIRST_TIME_CONTRIBUTOR");
 
@@ -33,17 +41,17 @@ final class GitHubReviews {
   static List<ModelObject> read(ParsedEvent event) {
     boolean isReview = event.type().equals("pull_request_review");
     boolean isComment = event.type().equals("issue_comment");
-    Fields request = event.fields().at(isComment ? "issue" : "pull_request");
-    if (isComment && request.string("pull_request.url").isEmpty()) {
+    Fields pullRequest = event.fields().at(isComment ? "issue" : "pull_request");
+    if (isComment && pullRequest.string("pull_request.url").isEmpty()) {
       return List.of();
     }
     Fields fields = event.fields().at(isReview ? "review" : "comment");
-    long number = request.number("number").orElse(0);
+    long number = pullRequest.number("number").orElse(0);
     long id = fields.number("id").orElse(0);
     Optional<Instant> submittedAt = fields.time(isReview ? "submitted_at" : "created_at");
     // A review has no time of its last change.
     Optional<Instant> updatedAt =
-        (isReview ? request : fields).time("updated_at").or(() -> submittedAt);
+        (isReview ? pullRequest : fields).time("updated_at").or(() -> submittedAt);
     if (event.repoId() == 0 || number == 0 || id == 0 || submittedAt.isEmpty()) {
       return List.of();
     }
@@ -59,13 +67,13 @@ final class GitHubReviews {
             event.latest(updatedAt.orElseThrow(), rank),
             event.repoId(),
             number,
-            isReview ? "review" : isComment ? "comment" : "review_comment",
+            KINDS.get(event.type()),
             id,
             submittedAt.get(),
             /* precedesClose= */ false,
             reviewer.id(),
             reviewer.kind() == ActorKind.BOT,
-            reviewer.id().equals(request.id("user.id")),
+            reviewer.id().equals(pullRequest.id("user.id")),
             OUTSIDERS.contains(fields.string("author_association")),
             isReview ? fields.string("state").toLowerCase(Locale.ROOT) : "commented",
             event.action().equals("deleted")));

@@ -7,13 +7,12 @@ import dev.hookline.provider.json.Fields;
 import java.time.Instant;
 import java.util.List;
 
-/** Reads who joined or left a team. These events have no time, so the time of receipt counts. */
+/** Reads who joined or left a team. These events have no time, so the time of receipt is used. */
 final class GitHubTeams {
-
   static final List<String> PATHS =
       List.of("team.id", "team.slug", "member.id", "membership.user.id");
 
-  /** The importer's members have been in their teams since before any event. */
+  /** The prefix of an imported event's id. An imported member counts as a member since 1970. */
   private static final String IMPORTED = "import:";
 
   private GitHubTeams() {}

@@ -10,7 +10,6 @@ import java.util.Optional;
 
 /** Reads the status of a deployment. */
 final class GitLabDeployments {
-
   static final List<String> PATHS =
       List.of(
           "environment",
@@ -21,11 +20,12 @@ final class GitLabDeployments {
           "ref");
 
   /**
-   * A status has no id, so its position here is used. Those about approvals are left out: they come
-   * long before the deployment starts.
+   * GitLab's statuses. A status has no id, so its position in this list is used as its id. Statuses
+   * about approvals are left out, because they come long before the deployment starts.
    */
   private static final List<String> STATUSES = List.of("running", "canceled", "failed", "success");
 
+  /** The model's state for each entry of {@link #STATUSES}. */
   private static final List<String> STATES =
       List.of("in_progress", "cancelled", "failure", "success");
 

@@ -5,6 +5,7 @@ import dev.hookline.model.IssueTransition;
 import dev.hookline.model.Mentions;
 import dev.hookline.model.ModelObject;
 import dev.hookline.provider.ParsedEvent;
+import dev.hookline.provider.StateRank;
 import dev.hookline.provider.json.Fields;
 import dev.hookline.provider.json.PathTree;
 import java.time.Instant;
@@ -13,7 +14,6 @@ import java.util.Optional;
 
 /** Reads an issue, incident or task, and the transition if it was closed or reopened. */
 final class GitLabIssues {
-
   static final List<String> PATHS =
       PathTree.paths(
           """
@@ -43,7 +43,8 @@ final class GitLabIssues {
     boolean closed = fields.string("state").equals("closed");
     boolean moved = fields.number("moved_to_id").orElse(0) > 0;
     boolean duplicate = fields.number("duplicated_to_id").orElse(0) > 0;
-    int rank = moved ? 3 : closed ? 2 : event.action().equals("opened") ? 0 : 1;
+    int rank = moved ? StateRank.FINAL : StateRank.of(event.action().equals("opened"), closed);
+    String closeReason = duplicate ? "duplicate" : "completed";
     String type = fields.string("type");
     List<String> labels = labels(event.fields());
     Issue issue =
@@ -58,7 +59,7 @@ final class GitLabIssues {
             scoped(labels, "priority::").orElse(""),
             closed ? "closed" : "open",
             closed ? "done" : "new",
-            !closed ? "" : duplicate ? "duplicate" : "completed",
+            closed ? closeReason : "",
             labels,
             fields.strings("assignee_ids").stream().findFirst().orElse(""),
             fields.time("created_at").orElse(updatedAt),

@@ -13,11 +13,10 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Reads jobs, from the list of a pipeline or from an event of their own. A job that is allowed to
+ * Reads jobs, from the list of a pipeline or from an event about one job. A job that is allowed to
  * fail keeps its conclusion, although its pipeline succeeds.
  */
 final class GitLabJobs {
-
   private static final String JOBS = "builds";
   private static final String PREFIX = "build_";
   private static final List<String> FIELDS =
@@ -71,8 +70,14 @@ final class GitLabJobs {
     String conclusion = conclusion(status);
     boolean completed = !conclusion.isEmpty();
     boolean running = status.equals("running");
-    // A retry is a new job. Only a skipped one runs later under its id, after an earlier retry.
-    int rank = status.equals("skipped") ? 1 : running ? 2 : completed ? 3 : 0;
+    String unfinishedStatus = running ? "in_progress" : "queued";
+    // Skipped ranks below running: a skipped job runs after all if an earlier job is retried.
+    int rank =
+        switch (status) {
+          case "skipped" -> 1;
+          case "running" -> 2;
+          default -> completed ? 3 : 0;
+        };
     return new WorkflowJob(
         event.latest(Instant.EPOCH, rank),
         event.repoId(),
@@ -80,7 +85,7 @@ final class GitLabJobs {
         /* attempt= */ 1,
         fields.number(prefix + "id").orElse(0),
         fields.text(prefix + "name"),
-        completed ? "completed" : running ? "in_progress" : "queued",
+        completed ? "completed" : unfinishedStatus,
         conclusion,
         fields.time(prefix + "created_at").orElse(defaultCreatedAt),
         fields.time(prefix + "started_at").orElse(null),

@@ -7,6 +7,7 @@ import dev.hookline.model.PullRequestChange;
 import dev.hookline.provider.Actor;
 import dev.hookline.provider.ActorKind;
 import dev.hookline.provider.ParsedEvent;
+import dev.hookline.provider.StateRank;
 import dev.hookline.provider.json.Fields;
 import dev.hookline.provider.json.PathTree;
 import java.time.Instant;
@@ -16,7 +17,6 @@ import java.util.Optional;
 
 /** Reads a merge request, the change that its event reports, and an approval. */
 final class GitLabMergeRequests {
-
   static final List<String> PATHS =
       PathTree.paths(
           """
@@ -34,20 +34,21 @@ final class GitLabMergeRequests {
     if (fields.number("id").orElse(0) == 0 || updatedAt.isEmpty()) {
       return objects;
     }
-    PullRequest request = request(event, fields, updatedAt.get());
+    PullRequest pullRequest = pullRequest(event, fields, updatedAt.get());
     // There is no closed_at, so a later edit would move the time of closing.
-    if (!request.state().equals("closed") || event.action().equals("closed")) {
-      objects.add(request);
+    if (!pullRequest.state().equals("closed") || event.action().equals("closed")) {
+      objects.add(pullRequest);
     }
-    objects.add(PullRequestChange.of(request, updatedAt.get(), event.action()));
+    objects.add(PullRequestChange.of(pullRequest, updatedAt.get(), event.action()));
     return objects;
   }
 
-  private static PullRequest request(ParsedEvent event, Fields fields, Instant updatedAt) {
+  private static PullRequest pullRequest(ParsedEvent event, Fields fields, Instant updatedAt) {
     boolean merged = fields.string("state").equals("merged");
     boolean closed = fields.string("state").equals("closed");
     Instant mergedAt = merged ? fields.time("merged_at").orElse(updatedAt) : null;
-    int rank = closed ? 2 : event.action().equals("opened") ? 0 : 1;
+    int rank = StateRank.of(event.action().equals("opened"), closed);
+    String unmergedState = closed ? "closed" : "open";
     // The payload has only the author's id, unless the author caused the event.
     Actor actor = event.subject().actor();
     Actor author = actor.id().equals(fields.id("author_id")) ? actor : Actor.NONE;
@@ -61,7 +62,7 @@ final class GitLabMergeRequests {
         fields.id("author_id"),
         author.login(),
         author.kind() == ActorKind.BOT,
-        merged ? "merged" : closed ? "closed" : "open",
+        merged ? "merged" : unmergedState,
         fields.isTrue("draft") || fields.isTrue("work_in_progress"),
         fields.time("created_at").orElse(updatedAt),
         mergedAt,

@@ -12,7 +12,6 @@ import java.util.regex.Pattern;
 
 /** Reads GitLab's payloads. Maps entities and actions to GitHub's names, which the views use. */
 final class GitLabPayloads {
-
   private static final String ID = "object_attributes.id";
   private static final String ACTION = "object_attributes.action";
   private static final String STATUS = "object_attributes.status";
@@ -54,7 +53,10 @@ final class GitLabPayloads {
           "created_at",
           "released_at");
 
-  /** Payloads do not mark bots. These are access tokens, service accounts and GitLab's own. */
+  /**
+   * Matches the usernames of access tokens, service accounts and GitLab's own bots. Payloads do not
+   * mark bots.
+   */
   private static final Pattern BOT =
       Pattern.compile(
           "(gitlab_security_policy_)?(project|group)_?\\d+_bot.*|service_account_.*|.*\\[bot]"

@@ -15,11 +15,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Reads a pipeline and its jobs. A retried pipeline keeps its id and has no number of the attempt,
- * so its last result counts.
+ * Reads a pipeline and its jobs. A retried pipeline keeps its id and has no attempt number, so its
+ * last result counts.
  */
 final class GitLabPipelines {
-
   static final List<String> PATHS =
       PathTree.paths(
           """
@@ -40,9 +39,9 @@ final class GitLabPipelines {
       return List.of();
     }
     List<WorkflowJob> jobs = GitLabJobs.ofPipeline(event, id, createdAt.get());
-    // A pipeline that rests at a manual job never finishes, but nothing runs any more.
-    boolean rests = event.action().equals("manual");
-    String conclusion = rests ? "action_required" : GitLabJobs.conclusion(event.action());
+    // A pipeline that waits for a manual job never finishes, so it counts as completed.
+    boolean awaitsManualJob = event.action().equals("manual");
+    String conclusion = awaitsManualJob ? "action_required" : GitLabJobs.conclusion(event.action());
     boolean completed = !conclusion.isEmpty();
     Instant changedAt =
         Stream.concat(finishedAt.stream(), jobs.stream().flatMap(GitLabPipelines::times))

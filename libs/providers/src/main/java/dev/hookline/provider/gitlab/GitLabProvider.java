@@ -26,10 +26,10 @@ import java.util.Optional;
  * GitLab, as documented in "Webhooks" and "Webhook events". With a signing token it uses Standard
  * Webhooks signatures. Older versions have only the secret token, which they send in plain text.
  *
- * <p>GitLab draws a delivery id for each webhook, so the event id is a hash of type and body.
+ * <p>GitLab generates a different delivery id for each webhook, so the event id is a hash of type
+ * and body.
  */
 public final class GitLabProvider implements Provider {
-
   /** The provider's name. */
   public static final String NAME = "gitlab";
 
@@ -38,7 +38,7 @@ public final class GitLabProvider implements Provider {
   private static final String WEBHOOK_ID = "webhook-id";
   private static final String TYPE_FIELD = "object_kind";
 
-  private final Provider standard = new StandardWebhooksProvider();
+  private final Provider standardWebhooks = new StandardWebhooksProvider();
 
   @Override
   public String name() {
@@ -48,7 +48,7 @@ public final class GitLabProvider implements Provider {
   @Override
   public Optional<String> validateSecret(Secret secret) {
     return secret.reveal().startsWith("whsec_")
-        ? standard.validateSecret(secret)
+        ? standardWebhooks.validateSecret(secret)
         : Optional.empty();
   }
 
@@ -56,7 +56,7 @@ public final class GitLabProvider implements Provider {
   public Optional<String> validateSignatureHeaders(RequestHeaders headers, Instant receivedAt) {
     return headers.first(TOKEN).isPresent()
         ? Optional.empty()
-        : standard
+        : standardWebhooks
             .validateSignatureHeaders(headers, receivedAt)
             .map(error -> "header " + TOKEN + " is missing, and " + error);
   }
@@ -64,14 +64,17 @@ public final class GitLabProvider implements Provider {
   @Override
   public boolean verifySignature(Delivery delivery, List<Secret> secrets) {
     Optional<byte[]> token = delivery.headers().first(TOKEN).map(text -> text.getBytes(UTF_8));
-    boolean hasToken = false;
+    boolean tokenMatches = false;
     for (Secret secret : secrets) {
-      hasToken |= token.isPresent() && MessageDigest.isEqual(token.get(), secret.bytes());
+      tokenMatches |= token.isPresent() && MessageDigest.isEqual(token.get(), secret.bytes());
     }
     // Any token passes validateSignatureHeaders, so the signature's timestamp may be unchecked.
-    return hasToken
-        || (standard.validateSignatureHeaders(delivery.headers(), delivery.receivedAt()).isEmpty()
-            && standard.verifySignature(delivery, secrets.stream().filter(this::canSign).toList()));
+    return tokenMatches
+        || (standardWebhooks
+                .validateSignatureHeaders(delivery.headers(), delivery.receivedAt())
+                .isEmpty()
+            && standardWebhooks.verifySignature(
+                delivery, secrets.stream().filter(this::canSign).toList()));
   }
 
   @Override
@@ -117,11 +120,11 @@ public final class GitLabProvider implements Provider {
   @Override
   public Map<String, String> sign(OutgoingWebhook webhook, Secret secret) {
     return canSign(secret)
-        ? standard.sign(webhook, secret)
+        ? standardWebhooks.sign(webhook, secret)
         : Map.of(IDEMPOTENCY_KEY, webhook.deliveryId(), TOKEN, secret.reveal());
   }
 
   private boolean canSign(Secret secret) {
-    return standard.validateSecret(secret).isEmpty();
+    return standardWebhooks.validateSecret(secret).isEmpty();
   }
 }

@@ -10,9 +10,8 @@ import dev.hookline.provider.json.PathTree;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Reads a push, and its commits or its tag. A push has no time, so the time of receipt counts. */
+/** Reads a push, and its commits or its tag. A push has no time, so the time of receipt is used. */
 final class GitLabPushes {
-
   static final List<String> PATHS =
       Stream.concat(Pushes.PATHS.stream(), Stream.of("checkout_sha", "total_commits_count"))
           .toList();
@@ -35,7 +34,9 @@ final class GitLabPushes {
             GitLabPushes::author));
   }
 
-  /** A commit names no account. The address of a bot starts with its username. */
+  /**
+   * Reads a commit's author, who has no account id. A bot's email address starts with its username.
+   */
   private static Actor author(Fields commit) {
     String name = commit.string("author.name");
     String mailbox = commit.string("author.email").split("@", 2)[0];

@@ -8,9 +8,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads a release. Deleting one does not undo its publication. */
+/** Reads a release. A delete event is ignored, because it does not undo the publication. */
 final class GitLabReleases {
-
   static final List<String> PATHS = List.of("id", "tag", "commit.id", "url");
 
   private GitLabReleases() {}

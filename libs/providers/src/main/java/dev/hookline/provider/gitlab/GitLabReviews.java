@@ -15,7 +15,6 @@ import java.util.Set;
 
 /** Reads the notes on a merge request, and each account's first approval. */
 final class GitLabReviews {
-
   static final List<String> NOTE_PATHS =
       PathTree.paths(
           """
@@ -44,20 +43,20 @@ final class GitLabReviews {
     }
     // An approval has no id.
     long id = Versions.hash(event.subject().entityId(), event.subject().actor().id()) >>> 1;
-    Fields request = event.fields().at("object_attributes");
-    return review(event, request, id, event.time().eventTime(), /* isApproval= */ true);
+    Fields mergeRequest = event.fields().at("object_attributes");
+    return review(event, mergeRequest, id, event.time().eventTime(), /* isApproval= */ true);
   }
 
   private static List<ModelObject> review(
-      ParsedEvent event, Fields request, long id, Instant at, boolean isApproval) {
-    long number = request.number("iid").orElse(0);
+      ParsedEvent event, Fields mergeRequest, long id, Instant at, boolean isApproval) {
+    long number = mergeRequest.number("iid").orElse(0);
     if (number == 0) {
       return List.of();
     }
     Actor reviewer = event.subject().actor();
     // Before GitLab 18.10 an approval has no time, and may arrive after the merge that it caused.
     boolean hasTime = event.time().source() != EventTimeSource.RECEIVED;
-    boolean isOpen = !List.of("merged", "closed").contains(request.string("state"));
+    boolean isOpen = !List.of("merged", "closed").contains(mergeRequest.string("state"));
     return List.of(
         new Review(
             event.earliest(at),
@@ -69,7 +68,7 @@ final class GitLabReviews {
             /* precedesClose= */ isApproval && !hasTime && isOpen,
             reviewer.id(),
             reviewer.kind() == ActorKind.BOT,
-            reviewer.id().equals(request.id("author_id")),
+            reviewer.id().equals(mergeRequest.id("author_id")),
             /* isByOutsider= */ false,
             isApproval ? "approved" : "commented",
             /* deleted= */ false));

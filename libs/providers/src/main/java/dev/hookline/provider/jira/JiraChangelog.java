@@ -9,7 +9,6 @@ import java.util.Map;
 
 /** Reads the items of a changelog that change the status or the resolution. */
 final class JiraChangelog {
-
   private static final String ITEMS = "changelog.items";
   private static final String STATUS = "status";
   private static final String RESOLUTION = "resolution";
@@ -40,7 +39,10 @@ final class JiraChangelog {
                     && item.value("to").isPresent());
   }
 
-  /** Old Server payloads have no fieldId, and a custom field can have any name, such as Status. */
+  /**
+   * Returns the id of the changed field; empty for a custom field without an id. Old Server
+   * payloads have no fieldId, and a custom field can have any name, such as Status.
+   */
   private static String field(Fields item) {
     if (!item.id("fieldId").isEmpty()) {
       return item.id("fieldId");

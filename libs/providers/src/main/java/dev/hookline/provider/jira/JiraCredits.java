@@ -1,7 +1,6 @@
 package dev.hookline.provider.jira;
 
 import dev.hookline.provider.Actor;
-import dev.hookline.provider.Credits;
 import dev.hookline.provider.Metric;
 import dev.hookline.provider.NormalizedEvent.Credit;
 import dev.hookline.provider.json.Fields;
@@ -14,7 +13,6 @@ import java.util.Map;
  * comment_created} and {@code jira:issue_updated}).
  */
 final class JiraCredits {
-
   static final String CREATOR = "issue.fields.creator";
 
   private JiraCredits() {}
@@ -28,11 +26,11 @@ final class JiraCredits {
   static Credit read(String eventType, Actor user, Fields fields) {
     if (eventType.equals("jira:issue_created")) {
       Actor creator = JiraAccounts.first(fields, List.of(CREATOR));
-      boolean named = !creator.equals(Actor.NONE) && !creator.equals(Actor.GHOST);
-      return Credits.to(named ? creator : user, Map.of(Metric.ISSUES_CREATED, 1L));
+      boolean hasCreator = !creator.equals(Actor.NONE) && !creator.equals(Actor.GHOST);
+      return Credit.to(hasCreator ? creator : user, Map.of(Metric.ISSUES_CREATED, 1L));
     }
     return isResolved(eventType, fields)
-        ? Credits.to(user, Map.of(Metric.ISSUES_RESOLVED, 1L))
+        ? Credit.to(user, Map.of(Metric.ISSUES_RESOLVED, 1L))
         : Credit.NOTHING;
   }
 }

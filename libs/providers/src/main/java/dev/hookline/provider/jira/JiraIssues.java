@@ -6,6 +6,7 @@ import dev.hookline.model.Mentions;
 import dev.hookline.model.ModelObject;
 import dev.hookline.model.Origin;
 import dev.hookline.provider.ParsedEvent;
+import dev.hookline.provider.StateRank;
 import dev.hookline.provider.json.Fields;
 import dev.hookline.provider.json.PathTree;
 import dev.hookline.provider.json.Timestamps;
@@ -18,7 +19,6 @@ import java.util.Optional;
 
 /** Reads an issue and its transitions. */
 final class JiraIssues {
-
   static final List<String> PATHS =
       PathTree.paths(
           """
@@ -52,10 +52,8 @@ final class JiraIssues {
     }
     String category = fields.string("status.statusCategory.key");
     boolean deleted = event.type().equals("jira:issue_deleted");
-    int rank =
-        deleted
-            ? 3
-            : category.equals("done") ? 2 : event.type().equals("jira:issue_created") ? 0 : 1;
+    boolean created = event.type().equals(JiraKeys.CREATED);
+    int rank = deleted ? StateRank.FINAL : StateRank.of(created, category.equals("done"));
     // Of two changes at the same time, the later one has the higher id.
     Origin origin =
         event.latest(updatedAt.get(), rank, event.fields().number("changelog.id").orElse(0));
@@ -101,9 +99,9 @@ final class JiraIssues {
               id,
               at,
               IssueTransition.INITIAL_STATUS,
-              "",
+              /* fromId= */ "",
               status.id("id"),
-              "",
+              /* fromName= */ "",
               status.string("name"),
               category));
     }
@@ -134,7 +132,7 @@ final class JiraIssues {
     };
   }
 
-  /** The body has only the URL of the REST API. Without that, the result is empty. */
+  /** Derives the issue's page from its URL in the REST API; empty if the body has no such URL. */
   private static String url(Fields issue) {
     String self = issue.string("self");
     int api = self.lastIndexOf("/rest/");

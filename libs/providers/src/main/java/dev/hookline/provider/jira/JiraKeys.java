@@ -7,7 +7,6 @@ import java.util.Map;
 
 /** The import keys of Jira's events: the id of the issue, the changelog's entry or the comment. */
 public final class JiraKeys {
-
   /** The event type of a new issue. */
   public static final String CREATED = "jira:issue_created";
 
@@ -39,7 +38,7 @@ public final class JiraKeys {
     return id == 0 ? List.of() : List.of(new EventKey(eventType + "::" + id, 0));
   }
 
-  /** An update without a changelog only reports the issue's state at a time. */
+  /** Returns the key of an update without a changelog, from the issue's id and update time. */
   private static List<EventKey> state(Fields fields) {
     long issue = fields.number(ISSUE).orElse(0);
     return fields

@@ -1,20 +1,20 @@
 package dev.hookline.provider.jira;
 
 import dev.hookline.provider.Actor;
+import dev.hookline.provider.EntityRule;
 import dev.hookline.provider.ExtractedEvent;
 import dev.hookline.provider.NormalizedEvent.Subject;
 import dev.hookline.provider.json.Fields;
 import dev.hookline.provider.json.PathTree;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
 
 /** Reads Jira's payloads. For unknown event types it reads only the common fields. */
 final class JiraPayloads {
-
   /** Missing in old Server payloads. */
   private static final String ACTION = "issue_event_type_name";
 
@@ -26,24 +26,23 @@ final class JiraPayloads {
   private static final Map<String, String> MAIN_OBJECTS =
       Map.of("jira:issue_created", "issue", "jira:issue_updated", "issue");
 
-  private final PathTree unknown = treeOf("");
-  private final Map<String, PathTree> trees = new HashMap<>();
+  private static final PathTree COMMON_FIELDS = treeOf("");
+  private static final Map<String, PathTree> FIELDS_BY_TYPE =
+      JiraEntities.TABLE.rules().stream()
+          .map(EntityRule::eventType)
+          .collect(Collectors.toMap(type -> type, JiraPayloads::treeOf));
 
-  JiraPayloads() {
-    JiraEntities.TABLE
-        .rules()
-        .forEach(rule -> trees.put(rule.eventType(), treeOf(rule.eventType())));
+  private JiraPayloads() {}
+
+  static PathTree requiredFields(String eventType) {
+    return FIELDS_BY_TYPE.getOrDefault(eventType, COMMON_FIELDS);
   }
 
-  PathTree requiredFields(String eventType) {
-    return trees.getOrDefault(eventType, unknown);
-  }
-
-  Optional<String> mainObject(String eventType) {
+  static Optional<String> mainObject(String eventType) {
     return Optional.ofNullable(MAIN_OBJECTS.get(eventType));
   }
 
-  ExtractedEvent extract(String eventType, Fields fields) {
+  static ExtractedEvent extract(String eventType, Fields fields) {
     Actor user = JiraAccounts.first(fields, actorPaths(eventType));
     return new ExtractedEvent(
         new Subject(
@@ -52,11 +51,11 @@ final class JiraPayloads {
             projectKey(fields),
             user,
             JiraEntities.read(eventType, fields)),
-        JiraEventTimes.TABLE.read(eventType, when(eventType, fields), fields),
+        JiraEventTimes.TABLE.read(eventType, timeCondition(eventType, fields), fields),
         JiraCredits.read(eventType, user, fields));
   }
 
-  private static String when(String eventType, Fields fields) {
+  private static String timeCondition(String eventType, Fields fields) {
     return JiraCredits.isResolved(eventType, fields) ? JiraEventTimes.RESOLVED : "";
   }
 

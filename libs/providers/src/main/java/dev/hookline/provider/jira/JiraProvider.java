@@ -29,20 +29,19 @@ import java.util.Optional;
  * the event id is a hash of type and body.
  */
 public final class JiraProvider implements Provider {
-
   /** The provider's name. */
   public static final String NAME = "jira";
 
   static final String IDENTIFIER = "X-Atlassian-Webhook-Identifier";
   static final String EVENT_FIELD = "webhookEvent";
 
-  /** The event type of a webhook that a workflow's post function sends. Its body names none. */
+  /**
+   * The event type of a webhook that a workflow's post function sends. Its body has no event type.
+   */
   static final String POST_FUNCTION = "post_function";
 
   private static final PathTree TRANSITION = PathTree.of(List.of("transition"));
   private static final HubSignature SIGNATURE = new HubSignature("X-Hub-Signature");
-
-  private final JiraPayloads payloads = new JiraPayloads();
 
   @Override
   public String name() {
@@ -90,17 +89,17 @@ public final class JiraProvider implements Provider {
 
   @Override
   public PathTree requiredFields(String eventType) {
-    return payloads.requiredFields(eventType);
+    return JiraPayloads.requiredFields(eventType);
   }
 
   @Override
   public Optional<String> mainObject(String eventType) {
-    return payloads.mainObject(eventType);
+    return JiraPayloads.mainObject(eventType);
   }
 
   @Override
   public ExtractedEvent extract(String eventType, Fields fields) {
-    return payloads.extract(eventType, fields);
+    return JiraPayloads.extract(eventType, fields);
   }
 
   @Override

@@ -15,7 +15,6 @@ import java.util.Optional;
  * allocation, so memory use does not grow with the body.
  */
 public final class FieldReader {
-
   /** The maximum size of a string that is read, in raw bytes including escapes. */
   public static final int MAX_VALUE_BYTES = 4096;
 
@@ -81,38 +80,40 @@ public final class FieldReader {
     }
   }
 
-  /** The recursion depth is bounded by the selected paths, not by the body. */
-  private void readObject(PathTree.Node node, Fields into) throws IOException {
+  /**
+   * Reads an object's selected fields. The selected paths, not the body, bound the recursion depth.
+   */
+  private void readObject(PathTree.Node node, Fields fields) throws IOException {
     while (next() == JsonToken.FIELD_NAME) {
       PathTree.Node child = node.child(parser.currentName());
       JsonToken token = next();
       if (child == null) {
         parser.skipChildren();
       } else {
-        value(token, child, into);
+        readValue(token, child, fields);
       }
     }
   }
 
-  private void value(JsonToken token, PathTree.Node node, Fields into) throws IOException {
+  private void readValue(JsonToken token, PathTree.Node node, Fields fields) throws IOException {
     if (node.isSelected()) {
       JsonValue value = valueOf(token);
       int start =
           token.isStructStart() || value.kind() == JsonValue.Kind.OVERLONG
               ? (int) parser.currentTokenLocation().getByteOffset()
               : -1;
-      into.put(node.path(), value, start < 0 ? null : new RawJson(json, start));
+      fields.put(node.path(), value, start < 0 ? null : new RawJson(json, start));
     }
     if (token == JsonToken.START_OBJECT && node.hasChildren()) {
-      readObject(node, into);
+      readObject(node, fields);
     } else if (token == JsonToken.START_ARRAY && node.elements() != null) {
-      readArray(node, into);
+      readArray(node, fields);
     } else {
       parser.skipChildren();
     }
   }
 
-  private void readArray(PathTree.Node node, Fields into) throws IOException {
+  private void readArray(PathTree.Node node, Fields fields) throws IOException {
     for (JsonToken token = next(); token != JsonToken.END_ARRAY; token = next()) {
       if (token != JsonToken.START_OBJECT) {
         parser.skipChildren();
@@ -121,7 +122,7 @@ public final class FieldReader {
       Fields element = new Fields();
       readObject(node.elements().root(), element);
       if (node.accepts(element)) {
-        into.addElement(node.path(), element);
+        fields.addElement(node.path(), element);
       }
     }
   }
@@ -157,8 +158,8 @@ public final class FieldReader {
   }
 
   /**
-   * Searches the raw bytes for the closing quote, because the parser would allocate the whole
-   * string to report its length.
+   * Returns whether the current string exceeds the limit. Searches the raw bytes for the closing
+   * quote, because the parser would allocate the whole string to report its length.
    */
   private boolean isOverlong() {
     long opening = parser.currentTokenLocation().getByteOffset();

@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  * throws.
  */
 public final class Fields {
-
   /** The maximum number of elements kept per array. */
   static final int MAX_ELEMENTS = Limits.MAX_COMMITS;
 
@@ -32,7 +31,7 @@ public final class Fields {
   private static final Pattern SECONDS = Pattern.compile("([0-9]{1,8})(\\.[0-9]+)?");
 
   private final Map<String, JsonValue> values;
-  private final Map<String, RawJson> large;
+  private final Map<String, RawJson> rawValues;
   private final Map<String, Elements> arrays;
   private final String prefix;
 
@@ -47,18 +46,18 @@ public final class Fields {
 
   private Fields(
       Map<String, JsonValue> values,
-      Map<String, RawJson> large,
+      Map<String, RawJson> rawValues,
       Map<String, Elements> arrays,
       String prefix) {
     this.values = values;
-    this.large = large;
+    this.rawValues = rawValues;
     this.arrays = arrays;
     this.prefix = prefix;
   }
 
   /** Returns a view whose paths are relative to an object. */
   public Fields at(String object) {
-    return new Fields(values, large, arrays, prefix + object + ".");
+    return new Fields(values, rawValues, arrays, prefix + object + ".");
   }
 
   private String absolute(String path) {
@@ -68,9 +67,9 @@ public final class Fields {
   void put(String path, JsonValue value, @Nullable RawJson raw) {
     values.put(path, value);
     if (raw == null) {
-      large.remove(path);
+      rawValues.remove(path);
     } else {
-      large.put(path, raw);
+      rawValues.put(path, raw);
     }
   }
 
@@ -116,13 +115,13 @@ public final class Fields {
 
   /** Like {@link #text}, but returns the JSON of an object or array. */
   public String textOrJson(String path) {
-    RawJson raw = large.get(absolute(path));
+    RawJson raw = rawValues.get(absolute(path));
     return raw == null ? string(path) : raw.text(MAX_TEXT_BYTES);
   }
 
-  /** Passes on every string and number of an array, which may have any length. */
+  /** Visits every string and number of an array, which may have any length. */
   public void forEachString(String array, Consumer<String> action) {
-    RawJson raw = large.get(absolute(array));
+    RawJson raw = rawValues.get(absolute(array));
     if (raw != null && kind(array) == JsonValue.Kind.ARRAY) {
       raw.forEachString(FieldReader.MAX_VALUE_BYTES, action);
     }

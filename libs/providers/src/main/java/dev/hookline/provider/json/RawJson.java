@@ -12,7 +12,6 @@ import java.util.function.Consumer;
  * @param start the offset of the opening quote, bracket or brace
  */
 record RawJson(byte[] json, int start) {
-
   /** Decodes the start of the string, or returns the start of the JSON of a container. */
   String text(int maxBytes) {
     if (json[start] == '"') {
@@ -22,7 +21,7 @@ record RawJson(byte[] json, int start) {
     return Text.clean(new String(json, start, length, UTF_8));
   }
 
-  /** Passes on the array's strings and non-negative integers, each cut to {@code maxBytes}. */
+  /** Visits the array's strings and non-negative integers, each truncated to {@code maxBytes}. */
   void forEachString(int maxBytes, Consumer<String> action) {
     int i = start + 1;
     while (json[i] != ']') {
@@ -61,19 +60,21 @@ record RawJson(byte[] json, int start) {
 
   private String decode(int quote, int maxBytes) {
     StringBuilder text = new StringBuilder();
-    int plain = quote + 1;
-    int i = plain;
+    int unescapedStart = quote + 1;
+    int i = unescapedStart;
     // Does not stop within a UTF-8 sequence.
     while (json[i] != '"' && (i - quote <= maxBytes || (json[i] & 0xC0) == 0x80)) {
       if (json[i] == '\\') {
-        text.append(new String(json, plain, i - plain, UTF_8)).append(unescape(i + 1));
+        text.append(new String(json, unescapedStart, i - unescapedStart, UTF_8))
+            .append(unescape(i + 1));
         i += json[i + 1] == 'u' ? 6 : 2;
-        plain = i;
+        unescapedStart = i;
       } else {
         i++;
       }
     }
-    return Text.clean(text.append(new String(json, plain, i - plain, UTF_8)).toString());
+    return Text.clean(
+        text.append(new String(json, unescapedStart, i - unescapedStart, UTF_8)).toString());
   }
 
   private char unescape(int at) {

@@ -12,7 +12,6 @@ import java.nio.ByteOrder;
  * 23.8).
  */
 public final class Text {
-
   private static final char REPLACEMENT = '\uFFFD';
   private static final VarHandle EIGHT_BYTES =
       MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
@@ -72,17 +71,19 @@ public final class Text {
     if (lead < 0x80) {
       return lead == 0 ? 0 : 1;
     }
-    int size = lead < 0xC2 ? 0 : lead < 0xE0 ? 2 : lead < 0xF0 ? 3 : lead < 0xF5 ? 4 : 0;
-    if (size == 0 || i + size > utf8.length) {
+    // The number of leading one bits of the first byte is the size of the sequence.
+    int size = Integer.numberOfLeadingZeros(~lead << 24);
+    if (lead < 0xC2 || lead > 0xF4 || i + size > utf8.length) {
       return 0;
     }
     int second = utf8[i + 1] & 0xFF;
-    int min = lead == 0xE0 ? 0xA0 : lead == 0xF0 ? 0x90 : 0x80;
-    int max = lead == 0xED ? 0x9F : lead == 0xF4 ? 0x8F : 0xBF;
-    if (second < min || second > max) {
+    boolean overlong = (lead == 0xE0 && second < 0xA0) || (lead == 0xF0 && second < 0x90);
+    boolean surrogate = lead == 0xED && second > 0x9F;
+    boolean beyondUnicode = lead == 0xF4 && second > 0x8F;
+    if (overlong || surrogate || beyondUnicode) {
       return 0;
     }
-    for (int k = i + 2; k < i + size; k++) {
+    for (int k = i + 1; k < i + size; k++) {
       if ((utf8[k] & 0xC0) != 0x80) {
         return 0;
       }

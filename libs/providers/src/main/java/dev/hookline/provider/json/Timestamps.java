@@ -7,6 +7,7 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.time.format.ResolverStyle;
 import java.time.temporal.ChronoUnit;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
@@ -17,7 +18,6 @@ import java.util.regex.Pattern;
  * -08:00} or {@code -0800}. A time without an offset is ambiguous and is ignored.
  */
 public final class Timestamps {
-
   /** The start of the valid range, inclusive: 1970-01-01T00:00:00Z. */
   public static final Instant EARLIEST = Instant.EPOCH;
 
@@ -28,7 +28,7 @@ public final class Timestamps {
       new DateTimeFormatterBuilder()
           .append(DateTimeFormatter.ISO_LOCAL_DATE_TIME)
           .appendPattern("[XXX][XX][X]")
-          .toFormatter(java.util.Locale.ROOT)
+          .toFormatter(Locale.ROOT)
           // Otherwise February 30 is read as February 28.
           .withResolverStyle(ResolverStyle.STRICT);
 
@@ -78,7 +78,7 @@ public final class Timestamps {
 
   private static Optional<Instant> ofText(String text) {
     if (text.isEmpty()) {
-      return Optional.empty();
+      return Optional.empty(); // avoids the cost of an exception for an absent field
     }
     try {
       return Optional.of(FORMAT.parse(text, OffsetDateTime::from).toInstant());

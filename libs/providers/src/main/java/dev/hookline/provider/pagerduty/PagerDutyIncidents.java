@@ -4,6 +4,7 @@ import dev.hookline.model.Incident;
 import dev.hookline.model.ModelObject;
 import dev.hookline.provider.EventTimeSource;
 import dev.hookline.provider.ParsedEvent;
+import dev.hookline.provider.StateRank;
 import dev.hookline.provider.json.Fields;
 import dev.hookline.provider.json.PathTree;
 import java.time.Instant;
@@ -11,7 +12,6 @@ import java.util.List;
 
 /** Reads an incident. */
 final class PagerDutyIncidents {
-
   static final List<String> PATHS =
       PathTree.paths(
           """
@@ -23,7 +23,7 @@ final class PagerDutyIncidents {
 
   static List<ModelObject> read(ParsedEvent event) {
     Fields fields = event.fields().at("event.data");
-    // Events about notes, responders and services carry those, and not the incident.
+    // In events about notes, responders and services, the data is not an incident.
     boolean isIncident =
         fields.string("type").equals("incident") || fields.number("number").isPresent();
     boolean resolved = event.type().equals("incident.resolved");
@@ -37,7 +37,7 @@ final class PagerDutyIncidents {
     Instant at = event.time().payloadTime();
     return List.of(
         new Incident(
-            event.latest(at, resolved ? 2 : event.type().equals("incident.triggered") ? 0 : 1),
+            event.latest(at, StateRank.of(event.type().equals("incident.triggered"), resolved)),
             fields.id("id"),
             fields.number("number").orElse(0),
             fields.text("service.summary"),

@@ -33,7 +33,6 @@ import java.util.stream.Stream;
 
 /** PagerDuty's webhooks v3, from its developer documentation. */
 public final class PagerDutyProvider implements Provider {
-
   /** The provider's name. */
   public static final String NAME = "pagerduty";
 
@@ -109,7 +108,10 @@ public final class PagerDutyProvider implements Provider {
     }
   }
 
-  /** All subscriptions share the body's id. Without a valid one, hashes type and body. */
+  /**
+   * Returns the body's id, which all subscriptions share; if it is invalid, a hash of type and
+   * body.
+   */
   private static String eventId(Fields fields, String type, byte[] body) {
     String id = fields.string(EVENT_ID);
     return Labels.isLabel(id) ? id : ContentHash.ofEvent(type, body);

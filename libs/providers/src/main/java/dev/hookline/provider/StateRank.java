@@ -1,0 +1,24 @@
+package dev.hookline.provider;
+
+/**
+ * Ranks the states of an issue, pull request or incident. Of two states with the same time, the
+ * higher rank wins. Stored versions contain these numbers, so they must not change.
+ */
+public final class StateRank {
+  private static final int CREATED = 0;
+  private static final int UPDATED = 1;
+  private static final int CLOSED = 2;
+
+  /** The rank of a state that no other can follow, such as merged or deleted. */
+  public static final int FINAL = 3;
+
+  private StateRank() {}
+
+  /** Returns the rank of a state that is not final. */
+  public static int of(boolean justCreated, boolean closed) {
+    if (closed) {
+      return CLOSED;
+    }
+    return justCreated ? CREATED : UPDATED;
+  }
+}
