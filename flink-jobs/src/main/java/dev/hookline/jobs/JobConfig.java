@@ -15,7 +15,6 @@ import java.util.Set;
 
 /** The job's settings, described in docs/reference/configuration.md. */
 public record JobConfig(Kafka kafka, ClickHouse clickhouse, Dedup dedup, Windows windows) {
-
   /** An hourly window must close at least this long before the dedup horizon ends. */
   private static final Duration LATENESS_MARGIN = Duration.ofHours(1);
 
@@ -29,10 +28,9 @@ public record JobConfig(Kafka kafka, ClickHouse clickhouse, Dedup dedup, Windows
     if (windows.lateness().compareTo(maxLateness) > 0) {
       throw new SettingException(
           "windows.lateness",
-          "must be at most dedup.horizon - 1h = "
-              + Durations.format(maxLateness)
-              + ", otherwise an undetected duplicate could change an open hour; got "
-              + Durations.format(windows.lateness()));
+          ("must be at most dedup.horizon - 1h = %s, otherwise an undetected duplicate could"
+                  + " change an open hour; got %s")
+              .formatted(Durations.format(maxLateness), Durations.format(windows.lateness())));
     }
   }
 
@@ -64,7 +62,7 @@ public record JobConfig(Kafka kafka, ClickHouse clickhouse, Dedup dedup, Windows
     return DedupHorizon.of(dedup.horizon(), kafka.maxRecordAge());
   }
 
-  /** Returns whether events count for a person's hour. */
+  /** Returns whether the job records hourly activity per person. */
   public boolean hasHourlyActivity() {
     return windows.hourlyActivity() == HourlyActivity.ON;
   }
@@ -89,7 +87,6 @@ public record JobConfig(Kafka kafka, ClickHouse clickhouse, Dedup dedup, Windows
       @Setting(value = "7d", min = "1min") Duration retention,
       @Setting(value = "1d", min = "1min") Duration segment,
       KafkaAccess clientProperties) {
-
     /** Returns how long a record can stay in the topic: retention plus one segment. */
     public Duration maxRecordAge() {
       return retention.plus(segment);
@@ -117,7 +114,6 @@ public record JobConfig(Kafka kafka, ClickHouse clickhouse, Dedup dedup, Windows
       @Setting(value = "75s", min = "1s") Duration retryBudget,
       @Setting(value = "16MiB", min = "8MiB") Size maxUncommitted,
       Optional<String> rejectedBlocksDirectory) {
-
     /** The timeout of one insert attempt. */
     public static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(20);
 
@@ -145,16 +141,19 @@ public record JobConfig(Kafka kafka, ClickHouse clickhouse, Dedup dedup, Windows
    *
    * @param lateness how long after its end an hourly window accepts events, measured by {@code
    *     received_at}
-   * @param fireInterval how often changed hourly windows are written; the audit waits for the
-   *     maximum
-   * @param hourlyActivity whether events count for a person's hour
+   * @param fireInterval how often changed hourly windows are written; the audit assumes the maximum
+   *     of 5 s
+   * @param hourlyActivity whether the job records hourly activity per person
    */
   public record Windows(
       @Setting(value = "4d", min = "1min") Duration lateness,
       @Setting(value = "5s", min = "100ms", max = "5s") Duration fireInterval,
       @Setting("on") HourlyActivity hourlyActivity) {}
 
-  /** Whether the job records hourly activity per person. Its state fits both values. */
+  /**
+   * Whether the job records hourly activity per person. A checkpoint can be restored with either
+   * value.
+   */
   public enum HourlyActivity {
     ON,
     OFF

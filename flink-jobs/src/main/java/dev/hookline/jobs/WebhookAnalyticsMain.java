@@ -18,7 +18,6 @@ import org.slf4j.LoggerFactory;
  * configured on the cluster.
  */
 public final class WebhookAnalyticsMain {
-
   /** The job's name in Flink. */
   public static final String JOB_NAME = "hookline";
 
@@ -58,8 +57,7 @@ public final class WebhookAnalyticsMain {
     settings.setString("state.backend.rocksdb.use-bloom-filter", "true");
     // An unpartitioned filter of a large file is evicted from the cache and reread for each event.
     settings.setString("state.backend.rocksdb.memory.partitioned-index-filters", "true");
-    // Each checkpoint adds a file, and every fourth file compacts the base level, so keep it
-    // small.
+    // Every fourth checkpoint compacts the base level, so that level must stay small.
     settings.setString("state.backend.rocksdb.compaction.level.max-size-level-base", "32mb");
     return settings;
   }

@@ -39,14 +39,19 @@ public record WebhookSinks(
     Sink<PersonHour> hours,
     Sink<Reject> rejects,
     Sink<Reject> deadLetters) {
-
-  /** Blocks may arrive in any order, because an event's version depends only on its record. */
+  /**
+   * Concurrent inserts of events per subtask. Blocks may arrive in any order, because an event's
+   * version depends only on its record.
+   */
   private static final int PARALLEL_INSERTS = 2;
 
-  /** Objects wait for the checkpoint, like their events. An earlier flush only adds inserts. */
+  /** Long enough that only checkpoints flush objects. An earlier flush would only add inserts. */
   private static final Duration OBJECT_FLUSH_INTERVAL = Duration.ofMinutes(1);
 
-  /** Large, so that a checkpoint makes few parts for ClickHouse to merge. */
+  /**
+   * The block size for events. It is large, so that a checkpoint makes few parts for ClickHouse to
+   * merge.
+   */
   private static final int MAX_EVENT_BLOCK_BYTES = 64_000_000;
 
   /**
@@ -58,7 +63,7 @@ public record WebhookSinks(
   public static WebhookSinks of(JobConfig config) {
     JobConfig.ClickHouse server = config.clickhouse();
     return new WebhookSinks(
-        WebhookSinks.<NormalizedEvent>table(
+        WebhookSinks.<NormalizedEvent>sinkBuilder(
                 server,
                 EventRows.TABLE,
                 EventRows.SCHEMA,
@@ -69,24 +74,26 @@ public record WebhookSinks(
             .parallelInserts(PARALLEL_INSERTS)
             .maxUncommittedBytes(server.maxUncommitted().bytes())
             .build(),
-        objects(server),
-        WebhookSinks.<PersonHour>table(server, HourRows.TABLE, HourRows.SCHEMA, HourRows::write)
+        objectSink(server),
+        WebhookSinks.<PersonHour>sinkBuilder(
+                server, HourRows.TABLE, HourRows.SCHEMA, HourRows::write)
             .partitionedBy(HourRows.PARTITION_BY, HourRows::partition)
             .build(),
-        WebhookSinks.<Reject>table(server, RejectRows.TABLE, RejectRows.SCHEMA, RejectRows::write)
+        WebhookSinks.<Reject>sinkBuilder(
+                server, RejectRows.TABLE, RejectRows.SCHEMA, RejectRows::write)
             .unpartitioned()
             .maxBlockBytes(RejectRows.MAX_BLOCK_BYTES)
             .build(),
         DeadLetters.sink(config.kafka()));
   }
 
-  private static ObjectSink objects(JobConfig.ClickHouse server) {
+  private static ObjectSink objectSink(JobConfig.ClickHouse server) {
     Map<String, Sink<ModelObject>> tables = new HashMap<>();
     for (ObjectType type : ObjectTypes.all()) {
       RecordMapping<ModelObject> mapping = ObjectRows.mapping(type);
       tables.put(
           type.table(),
-          table(server, type.table(), mapping.schema(), mapping.rowMapper())
+          sinkBuilder(server, type.table(), mapping.schema(), mapping.rowMapper())
               .unpartitioned()
               .maxBlockBytes(ObjectRows.MAX_BLOCK_BYTES)
               .flushInterval(OBJECT_FLUSH_INTERVAL)
@@ -96,7 +103,7 @@ public record WebhookSinks(
   }
 
   /** Returns a builder with the shared settings and at-least-once delivery. */
-  private static <T> ClickHouseSinkBuilder<T> table(
+  private static <T> ClickHouseSinkBuilder<T> sinkBuilder(
       JobConfig.ClickHouse server, String table, TableSchema schema, RowMapper<T> mapper) {
     ClickHouseSinkBuilder<T> builder = ClickHouseSink.builder();
     server.rejectedBlocksDirectory().ifPresent(builder::rejectedBlocksDirectory);

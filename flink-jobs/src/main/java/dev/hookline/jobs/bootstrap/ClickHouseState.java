@@ -11,11 +11,9 @@ import dev.hookline.jobs.metrics.HourTotals;
 import dev.hookline.jobs.metrics.PersonHour;
 import dev.hookline.provider.Metric;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import org.apache.flink.util.function.BiConsumerWithException;
 import org.apache.flink.util.function.ThrowingConsumer;
 
@@ -25,53 +23,49 @@ public final class ClickHouseState implements StoredState {
 
   private static final Duration QUERY_TIMEOUT = Duration.ofMinutes(30);
 
-  private static final String IDENTITIES =
+  private static final String FIRST_DELIVERIES =
       """
       SELECT concat(org, ':', source, ':', event_id) AS identity,
           toUnixTimestamp64Milli(received_at) AS received_ms,
           reinterpretAsInt64(reverse(unhex(substring(content_hash, 1, 16)))) AS hash_prefix, hook_id
       FROM normalized_events FINAL
-      WHERE received_at >= now64(3) - INTERVAL %d SECOND""";
+      WHERE received_at >= now64(3) - toIntervalSecond({ttl_seconds:UInt64})""";
 
   private static final String HOURS =
       """
       SELECT org, source, person_id, intDiv(toUnixTimestamp64Milli(event_time), 3600000) * 3600000 AS hour_ms,
-          toInt64(count()) AS events, %s
+          toInt64(count()) AS events, sumMap(contributions) AS sums
       FROM normalized_events FINAL
       WHERE late = 0 AND person_id <> '' AND length(contributions) > 0
-          AND hour_ms >= toUnixTimestamp64Milli(now64(3)) - %d
+          AND hour_ms >= toUnixTimestamp64Milli(now64(3)) - {max_age_ms:Int64}
       GROUP BY org, source, person_id, hour_ms""";
 
   private final String url;
   private final String user;
   private final String password;
   private final String database;
-  private final String identities;
-  private final String hours;
+  private final Duration stateTtl;
+  private final Duration lateness;
 
-  /** Creates a reader, without a request. */
+  /** Creates a reader. It connects to ClickHouse only when the state is read. */
   public ClickHouseState(JobConfig config) {
     JobConfig.ClickHouse server = config.clickhouse();
     this.url = server.url().toString();
     this.user = server.user();
     this.password = server.password().map(Secret::reveal).orElse("");
     this.database = server.database();
-    Duration stateTtl = config.dedupHorizon().stateTtl();
-    this.identities = IDENTITIES.formatted(stateTtl.toSeconds());
-    String sums =
-        Arrays.stream(Metric.values())
-            .map(metric -> "sum(contributions['%1$s']) AS %1$s".formatted(metric.column()))
-            .collect(Collectors.joining(", "));
-    this.hours = HOURS.formatted(sums, stateTtl.plus(config.windows().lateness()).toMillis());
+    this.stateTtl = config.dedupHorizon().stateTtl();
+    this.lateness = config.windows().lateness();
   }
 
   @Override
-  public void identities(BiConsumerWithException<String, FirstDelivery, Exception> each)
+  public void forEachFirstDelivery(BiConsumerWithException<String, FirstDelivery, Exception> action)
       throws Exception {
-    read(
-        identities,
+    query(
+        FIRST_DELIVERIES,
+        Map.of("ttl_seconds", stateTtl.toSeconds()),
         row ->
-            each.accept(
+            action.accept(
                 row.getString("identity"),
                 new FirstDelivery(
                     row.getLong("received_ms"),
@@ -80,14 +74,19 @@ public final class ClickHouseState implements StoredState {
   }
 
   @Override
-  public void hours(ThrowingConsumer<PersonHour, Exception> each) throws Exception {
-    read(hours, row -> each.accept(hour(row)));
+  public void forEachHour(ThrowingConsumer<PersonHour, Exception> action) throws Exception {
+    query(
+        HOURS,
+        Map.of("max_age_ms", stateTtl.plus(lateness).toMillis()),
+        row -> action.accept(toPersonHour(row)));
   }
 
-  private static PersonHour hour(GenericRecord row) {
+  private static PersonHour toPersonHour(GenericRecord row) {
+    Map<?, ?> sumsByColumn = (Map<?, ?>) row.getObject("sums");
     Map<Metric, Long> sums = new EnumMap<>(Metric.class);
     for (Metric metric : Metric.values()) {
-      sums.put(metric, row.getLong(metric.column()));
+      Number sum = (Number) sumsByColumn.get(metric.column());
+      sums.put(metric, sum == null ? 0 : sum.longValue());
     }
     return new PersonHour(
         row.getString("org"),
@@ -98,7 +97,9 @@ public final class ClickHouseState implements StoredState {
   }
 
   @SuppressWarnings("try") // Records.close() is declared to throw Exception
-  private void read(String sql, ThrowingConsumer<GenericRecord, Exception> each) throws Exception {
+  private void query(
+      String sql, Map<String, Object> parameters, ThrowingConsumer<GenericRecord, Exception> action)
+      throws Exception {
     // With wait_end_of_query a failure has an error status, instead of a truncated result.
     QuerySettings settings = new QuerySettings().serverSetting("wait_end_of_query", "1");
     try (Client client =
@@ -111,9 +112,11 @@ public final class ClickHouseState implements StoredState {
                 .setSocketTimeout(QUERY_TIMEOUT.toMillis())
                 .build();
         Records rows =
-            client.queryRecords(sql, settings).get(QUERY_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+            client
+                .queryRecords(sql, parameters, settings)
+                .get(QUERY_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
       for (GenericRecord row : rows) {
-        each.accept(row);
+        action.accept(row);
       }
     }
   }

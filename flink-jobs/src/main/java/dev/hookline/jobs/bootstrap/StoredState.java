@@ -7,26 +7,28 @@ import org.apache.flink.util.function.BiConsumerWithException;
 import org.apache.flink.util.function.ThrowingConsumer;
 
 /**
- * The state that the job would have after writing the stored events. With it, a job without a
- * checkpoint drops their duplicates and continues their hours, even if Kafka no longer has them.
+ * The job's state, derived from the events that are already stored. A job that starts without a
+ * checkpoint loads it. The job then drops duplicates of stored events and continues their hourly
+ * totals, even if Kafka has deleted these events.
  */
 public interface StoredState extends Serializable {
-
-  /** For a job that writes to no ClickHouse. */
+  /** No state, for a job that does not write to ClickHouse. */
   StoredState EMPTY =
       new StoredState() {
         private static final long serialVersionUID = 1L;
 
         @Override
-        public void identities(BiConsumerWithException<String, FirstDelivery, Exception> each) {}
+        public void forEachFirstDelivery(
+            BiConsumerWithException<String, FirstDelivery, Exception> action) {}
 
         @Override
-        public void hours(ThrowingConsumer<PersonHour, Exception> each) {}
+        public void forEachHour(ThrowingConsumer<PersonHour, Exception> action) {}
       };
 
-  /** Passes the identity of each stored event that may still get a duplicate. */
-  void identities(BiConsumerWithException<String, FirstDelivery, Exception> each) throws Exception;
+  /** Visits the identity and first delivery of each stored event that may still get a duplicate. */
+  void forEachFirstDelivery(BiConsumerWithException<String, FirstDelivery, Exception> action)
+      throws Exception;
 
-  /** Passes the totals of each hour that may still get an event. */
-  void hours(ThrowingConsumer<PersonHour, Exception> each) throws Exception;
+  /** Visits the totals of each hour that may still get an event. */
+  void forEachHour(ThrowingConsumer<PersonHour, Exception> action) throws Exception;
 }

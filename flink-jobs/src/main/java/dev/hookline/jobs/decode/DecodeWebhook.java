@@ -1,6 +1,5 @@
 package dev.hookline.jobs.decode;
 
-import dev.hookline.contract.DecodeResult;
 import dev.hookline.contract.Headers;
 import dev.hookline.contract.RecordCodec;
 import dev.hookline.contract.RejectReason;
@@ -23,8 +22,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Decodes and normalizes records, and checks that their rows fit the tables. An invalid record goes
- * to the side output unchanged, and never fails the job. It leaves no trace in the deduplication,
- * so it can be replayed.
+ * to the side output unchanged, and never fails the job. Such a record never reaches the
+ * deduplication state, so it can be replayed later.
  */
 public final class DecodeWebhook extends ProcessFunction<KafkaRecord, NormalizedEvent> {
   private static final long serialVersionUID = 1L;
@@ -64,20 +63,19 @@ public final class DecodeWebhook extends ProcessFunction<KafkaRecord, Normalized
   @Override
   public void processElement(
       KafkaRecord kafkaRecord, Context context, Collector<NormalizedEvent> out) {
-    RecordCodec.decode(kafkaRecord.wire())
-        .match(decoded -> normalize(decoded.record(), kafkaRecord), DecodeWebhook::unreadable)
-        .match(
-            normalized -> {
-              decodedTotal.inc();
-              out.collect(normalized.event().inTopic(kafkaRecord.topicId()));
-              return null;
-            },
-            unreadable -> {
-              rejectedTotal.inc();
-              context.output(
-                  rejects, Reject.ofRecord(kafkaRecord, unreadable.reason(), unreadable.detail()));
-              return null;
-            });
+    NormalizeResult result =
+        RecordCodec.decode(kafkaRecord.wire())
+            .match(
+                decoded -> normalize(decoded.record(), kafkaRecord),
+                rejected -> new Unreadable(rejected.reason(), rejected.detail()));
+    if (result instanceof Unreadable unreadable) {
+      rejectedTotal.inc();
+      context.output(
+          rejects, Reject.ofRecord(kafkaRecord, unreadable.reason(), unreadable.detail()));
+      return;
+    }
+    decodedTotal.inc();
+    out.collect(((NormalizeResult.Normalized) result).event().inTopic(kafkaRecord.topicId()));
   }
 
   private NormalizeResult normalize(WebhookRecord record, KafkaRecord kafkaRecord) {
@@ -107,9 +105,5 @@ public final class DecodeWebhook extends ProcessFunction<KafkaRecord, Normalized
         .validate(normalized.event())
         .<NormalizeResult>map(problem -> new Unreadable(RejectReason.COLUMN_LIMIT, problem))
         .orElse(normalized);
-  }
-
-  private static NormalizeResult unreadable(DecodeResult.Rejected rejected) {
-    return new Unreadable(rejected.reason(), rejected.detail());
   }
 }

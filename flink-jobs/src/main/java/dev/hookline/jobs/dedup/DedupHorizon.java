@@ -2,7 +2,6 @@ package dev.hookline.jobs.dedup;
 
 import java.io.Serializable;
 import java.time.Duration;
-import java.util.Objects;
 
 /**
  * How long duplicates are detected, and the state TTL that this requires.
@@ -16,16 +15,6 @@ import java.util.Objects;
  * @param stateTtl how long the state is kept after it was written, in processing time
  */
 public record DedupHorizon(Duration horizon, Duration stateTtl) implements Serializable {
-
-  /** Validates that the horizon is positive. */
-  public DedupHorizon {
-    Objects.requireNonNull(horizon, "horizon");
-    Objects.requireNonNull(stateTtl, "stateTtl");
-    if (horizon.isNegative() || horizon.isZero()) {
-      throw new IllegalArgumentException("the horizon must be positive; got " + horizon);
-    }
-  }
-
   /**
    * Returns a horizon with the minimum sufficient state TTL.
    *

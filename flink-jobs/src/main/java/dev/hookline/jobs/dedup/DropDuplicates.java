@@ -25,14 +25,14 @@ import org.apache.flink.util.OutputTag;
  * the same key, so they are in one partition and have the same order in every replay.
  *
  * <p>A duplicate received within the horizon always finds the state ({@link DedupHorizon}). A later
- * one is also dropped while the state exists. If the state has expired, the duplicate becomes a
- * second row with the same key and a lower version. Query results do not change: FINAL keeps the
+ * duplicate is also dropped while the state exists. If the state has expired, the duplicate becomes
+ * a second row with the same key and a lower version. Query results do not change: FINAL keeps the
  * first row. No window changes either, because a window closes before the horizon ends, so the
  * duplicate is late.
  *
  * <p>A different body with the same identity from the same hook is a conflict. The first delivery
- * counts, and the other one is rejected. From another hook it is a duplicate, because a form hook
- * and a JSON hook send different bytes for one event.
+ * counts, and the later delivery is rejected. A different body from another hook is only a
+ * duplicate, because a form hook and a JSON hook send different bytes for one event.
  *
  * <p>The state TTL starts when the state is written. Duplicates do not extend it, so a sender that
  * repeats an event forever cannot keep its state alive. Expired state is never returned.
@@ -55,7 +55,7 @@ public final class DropDuplicates
 
   private final DedupHorizon horizon;
   private final OutputTag<Reject> rejects;
-  private transient ValueState<FirstDelivery> first;
+  private transient ValueState<FirstDelivery> firstDeliveries;
   private transient Counter droppedTotal;
   private transient Counter conflictTotal;
 
@@ -80,7 +80,7 @@ public final class DropDuplicates
             .setStateVisibility(StateVisibility.NeverReturnExpired)
             .cleanupInRocksdbCompactFilter(CLEANUP_QUERY_TIME_AFTER_ENTRIES)
             .build());
-    first = getRuntimeContext().getState(descriptor);
+    firstDeliveries = getRuntimeContext().getState(descriptor);
     droppedTotal = getRuntimeContext().getMetricGroup().counter(DROPPED_COUNTER);
     conflictTotal = getRuntimeContext().getMetricGroup().counter(CONFLICT_COUNTER);
   }
@@ -88,10 +88,10 @@ public final class DropDuplicates
   @Override
   public void bootstrap(StoredState stored, Predicate<String> selectKey, TimerService timers)
       throws Exception {
-    stored.identities(
+    stored.forEachFirstDelivery(
         (identity, delivery) -> {
           if (selectKey.test(identity)) {
-            first.update(delivery);
+            firstDeliveries.update(delivery);
           }
         });
   }
@@ -100,31 +100,32 @@ public final class DropDuplicates
   public void processElement(NormalizedEvent event, Context context, Collector<NormalizedEvent> out)
       throws Exception {
     NormalizedEvent.Receipt receipt = event.receipt();
-    FirstDelivery seen = first.value();
-    if (seen == null) {
-      first.update(
+    FirstDelivery firstDelivery = firstDeliveries.value();
+    if (firstDelivery == null) {
+      firstDeliveries.update(
           new FirstDelivery(
               receipt.receivedAt().toEpochMilli(), hashPrefix(receipt), receipt.hookId()));
       out.collect(event);
-    } else if (isConflict(seen, receipt)) {
+    } else if (isConflict(firstDelivery, receipt)) {
       conflictTotal.inc();
       context.output(
           rejects,
           Reject.ofConflict(
               event,
-              "an earlier delivery of this hook, received at "
-                  + Instant.ofEpochMilli(seen.receivedAt())
-                  + ", has the same identity and the content hash "
-                  + HexFormat.of().toHexDigits(seen.hashPrefix())
-                  + "…; this one has the content hash "
-                  + receipt.contentHash()));
+              ("an earlier delivery of this hook, received at %s, has the same identity and the"
+                      + " content hash %016x…; this one has the content hash %s")
+                  .formatted(
+                      Instant.ofEpochMilli(firstDelivery.receivedAt()),
+                      firstDelivery.hashPrefix(),
+                      receipt.contentHash())));
     } else {
       droppedTotal.inc();
     }
   }
 
-  private static boolean isConflict(FirstDelivery seen, NormalizedEvent.Receipt receipt) {
-    return seen.hookId().equals(receipt.hookId()) && seen.hashPrefix() != hashPrefix(receipt);
+  private static boolean isConflict(FirstDelivery firstDelivery, NormalizedEvent.Receipt receipt) {
+    return firstDelivery.hookId().equals(receipt.hookId())
+        && firstDelivery.hashPrefix() != hashPrefix(receipt);
   }
 
   private static long hashPrefix(NormalizedEvent.Receipt receipt) {

@@ -52,7 +52,7 @@ public final class HourlyMetrics
   private final OutputTag<Reject> rejects;
 
   private transient MapState<Long, HourTotals> hours;
-  private transient MapState<Long, Boolean> changed;
+  private transient MapState<Long, Boolean> changedHours;
   private transient ValueState<Long> removedThrough;
   private transient Counter expiredTotal;
 
@@ -81,7 +81,7 @@ public final class HourlyMetrics
             .getMapState(
                 new MapStateDescriptor<>(
                     "hours", Types.LONG, TypeInformation.of(HourTotals.class)));
-    changed =
+    changedHours =
         getRuntimeContext()
             .getMapState(new MapStateDescriptor<>("changed-hours", Types.LONG, Types.BOOLEAN));
     removedThrough =
@@ -89,12 +89,15 @@ public final class HourlyMetrics
     expiredTotal = getRuntimeContext().getMetricGroup().counter(EXPIRED_COUNTER);
   }
 
-  /** Each hour is emitted again, because the last job may have ended before its last change. */
+  /**
+   * Loads the stored totals. Each hour is emitted again, because the previous job may have ended
+   * before it wrote the hour's last change.
+   */
   @Override
   public void bootstrap(
       StoredState stored, Predicate<Tuple3<String, String, String>> selectKey, TimerService timers)
       throws Exception {
-    stored.hours(
+    stored.forEachHour(
         row -> {
           if (selectKey.test(Tuple3.of(row.org(), row.source(), row.personId()))) {
             timers.registerEventTimeTimer(Lateness.endOf(row.hour()) + retentionMillis);
@@ -107,10 +110,10 @@ public final class HourlyMetrics
   public void processElement(Contribution contribution, Context context, Collector<PersonHour> out)
       throws Exception {
     long hour = contribution.hour();
-    Long removed = removedThrough.value();
-    if (removed != null && hour <= removed) {
+    Long lastRemovedHour = removedThrough.value();
+    if (lastRemovedHour != null && hour <= lastRemovedHour) {
       expiredTotal.inc();
-      context.output(rejects, expired(contribution));
+      context.output(rejects, rejectAsExpired(contribution));
       return;
     }
     HourTotals totals = hours.get(hour);
@@ -123,8 +126,8 @@ public final class HourlyMetrics
 
   private void update(long hour, HourTotals totals, TimerService timers) throws Exception {
     hours.put(hour, totals);
-    if (!changed.contains(hour)) {
-      changed.put(hour, true);
+    if (!changedHours.contains(hour)) {
+      changedHours.put(hour, true);
       long now = timers.currentProcessingTime();
       timers.registerProcessingTimeTimer((now / fireIntervalMillis + 1) * fireIntervalMillis);
     }
@@ -135,11 +138,11 @@ public final class HourlyMetrics
       throws Exception {
     if (context.timeDomain() == TimeDomain.PROCESSING_TIME) {
       List<Long> toEmit = new ArrayList<>();
-      changed.keys().forEach(toEmit::add);
+      changedHours.keys().forEach(toEmit::add);
       for (Long hour : toEmit) {
         emit(hour, context, out);
       }
-      changed.clear();
+      changedHours.clear();
     } else {
       removeHour(Lateness.hourOf(time - retentionMillis - 1), context, out);
     }
@@ -147,13 +150,13 @@ public final class HourlyMetrics
 
   private void removeHour(long hour, OnTimerContext context, Collector<PersonHour> out)
       throws Exception {
-    if (changed.contains(hour)) {
+    if (changedHours.contains(hour)) {
       emit(hour, context, out);
-      changed.remove(hour);
+      changedHours.remove(hour);
     }
     hours.remove(hour);
-    Long removed = removedThrough.value();
-    removedThrough.update(removed == null ? hour : Math.max(removed, hour));
+    Long lastRemovedHour = removedThrough.value();
+    removedThrough.update(lastRemovedHour == null ? hour : Math.max(lastRemovedHour, hour));
   }
 
   private void emit(long hour, OnTimerContext context, Collector<PersonHour> out) throws Exception {
@@ -161,15 +164,13 @@ public final class HourlyMetrics
     out.collect(new PersonHour(key.f0, key.f1, key.f2, hour, hours.get(hour)));
   }
 
-  private static Reject expired(Contribution contribution) {
+  private static Reject rejectAsExpired(Contribution contribution) {
     Contribution.Origin origin = contribution.origin();
     return new Reject(
         RejectReason.WINDOW_EXPIRED,
-        "the state of hour "
-            + Instant.ofEpochMilli(contribution.hour())
-            + " of person "
-            + contribution.personId()
-            + " was removed before this event was read, although the event was not late",
+        ("the state of hour %s of person %s was removed before this event was read, although the"
+                + " event was not late")
+            .formatted(Instant.ofEpochMilli(contribution.hour()), contribution.personId()),
         Topics.WEBHOOK_EVENTS,
         origin.topicId(),
         origin.partition(),
@@ -179,11 +180,11 @@ public final class HourlyMetrics
             contribution.source(),
             origin.eventType(),
             origin.eventId(),
-            "",
-            "",
+            /* deliveryId= */ "",
+            /* hookId= */ "",
             Instant.ofEpochMilli(origin.receivedAt()),
-            ""),
-        null,
-        0);
+            /* contentHash= */ ""),
+        /* wire= */ null,
+        /* size= */ 0);
   }
 }

@@ -14,7 +14,8 @@ import org.apache.flink.core.memory.DataOutputView;
 
 /**
  * Writes the position of an object's type in {@link ObjectTypes#all()}, then the object with
- * Flink's serializer for its record. Positions may change with a release, so it is not for state.
+ * Flink's serializer for its record. Positions may change with a release, so this serializer must
+ * not be used for state.
  */
 final class ObjectSerializer extends TypeSerializer<ModelObject> {
   private static final long serialVersionUID = 1L;
@@ -23,10 +24,10 @@ final class ObjectSerializer extends TypeSerializer<ModelObject> {
       ObjectTypes.all().stream().<Class<?>>map(ObjectType::type).toList();
 
   @SuppressWarnings("serial") // The list is one of the JDK's, which are serializable.
-  private final List<TypeSerializer<ModelObject>> records;
+  private final List<TypeSerializer<ModelObject>> serializers;
 
-  private ObjectSerializer(List<TypeSerializer<ModelObject>> records) {
-    this.records = records;
+  private ObjectSerializer(List<TypeSerializer<ModelObject>> serializers) {
+    this.serializers = serializers;
   }
 
   @SuppressWarnings("unchecked") // Each serializer gets only objects of its own class.
@@ -41,12 +42,12 @@ final class ObjectSerializer extends TypeSerializer<ModelObject> {
   public void serialize(ModelObject object, DataOutputView target) throws IOException {
     int position = TYPES.indexOf(object.getClass());
     target.writeShort(position);
-    records.get(position).serialize(object, target);
+    serializers.get(position).serialize(object, target);
   }
 
   @Override
   public ModelObject deserialize(DataInputView source) throws IOException {
-    return records.get(source.readShort()).deserialize(source);
+    return serializers.get(source.readShort()).deserialize(source);
   }
 
   @Override
@@ -76,7 +77,7 @@ final class ObjectSerializer extends TypeSerializer<ModelObject> {
 
   @Override
   public TypeSerializer<ModelObject> duplicate() {
-    return new ObjectSerializer(records.stream().map(TypeSerializer::duplicate).toList());
+    return new ObjectSerializer(serializers.stream().map(TypeSerializer::duplicate).toList());
   }
 
   @Override
@@ -96,11 +97,11 @@ final class ObjectSerializer extends TypeSerializer<ModelObject> {
 
   @Override
   public boolean equals(Object other) {
-    return other instanceof ObjectSerializer that && records.equals(that.records);
+    return other instanceof ObjectSerializer that && serializers.equals(that.serializers);
   }
 
   @Override
   public int hashCode() {
-    return records.hashCode();
+    return serializers.hashCode();
   }
 }

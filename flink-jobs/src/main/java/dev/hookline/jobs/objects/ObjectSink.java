@@ -30,7 +30,6 @@ import org.apache.flink.util.concurrent.ExecutorThreadFactory;
  * @param tables a sink without state or committer for each object table, by the table's name
  */
 public record ObjectSink(Map<String, Sink<ModelObject>> tables) implements Sink<NormalizedEvent> {
-
   private static final int MAX_PARALLEL_FLUSHES = 4;
 
   @Override
@@ -41,16 +40,16 @@ public record ObjectSink(Map<String, Sink<ModelObject>> tables) implements Sink<
   @SuppressWarnings("try") // SinkWriter.close() throws Exception
   private static final class Writer implements SinkWriter<NormalizedEvent> {
     private final Map<String, Sink<ModelObject>> tables;
-    private final WriterInitContext init;
+    private final WriterInitContext initContext;
     private final Map<String, SinkWriter<ModelObject>> writers = new HashMap<>();
     private final Set<SinkWriter<ModelObject>> unflushed = new LinkedHashSet<>();
-    private final ExecutorService flushes =
+    private final ExecutorService flushThreads =
         Executors.newFixedThreadPool(
             MAX_PARALLEL_FLUSHES, new ExecutorThreadFactory("objects-flush"));
 
-    Writer(Map<String, Sink<ModelObject>> tables, WriterInitContext init) {
+    Writer(Map<String, Sink<ModelObject>> tables, WriterInitContext initContext) {
       this.tables = tables;
-      this.init = init;
+      this.initContext = initContext;
     }
 
     @Override
@@ -60,7 +59,7 @@ public record ObjectSink(Map<String, Sink<ModelObject>> tables) implements Sink<
         String table = ObjectTypes.of(object).table();
         SinkWriter<ModelObject> writer = writers.get(table);
         if (writer == null) {
-          writer = tables.get(table).createWriter(new TableContext(init, table));
+          writer = tables.get(table).createWriter(new TableContext(initContext, table));
           writers.put(table, writer);
         }
         writer.write(object, context);
@@ -68,13 +67,16 @@ public record ObjectSink(Map<String, Sink<ModelObject>> tables) implements Sink<
       }
     }
 
-    /** The task's thread waits here, so no writer is used by two threads at once. */
+    /**
+     * Flushes the writers in parallel. The task's thread waits for them, so no writer is used by
+     * two threads at once.
+     */
     @Override
     public void flush(boolean endOfInput) throws IOException, InterruptedException {
       List<Future<?>> running = new ArrayList<>();
       for (SinkWriter<ModelObject> writer : unflushed) {
         running.add(
-            flushes.submit(
+            flushThreads.submit(
                 () -> {
                   writer.flush(endOfInput);
                   return null;
@@ -85,14 +87,16 @@ public record ObjectSink(Map<String, Sink<ModelObject>> tables) implements Sink<
           flush.get();
         }
       } catch (ExecutionException e) {
-        throw e.getCause() instanceof IOException known ? known : new IOException(e.getCause());
+        throw e.getCause() instanceof IOException ioFailure
+            ? ioFailure
+            : new IOException(e.getCause());
       }
       unflushed.clear();
     }
 
     @Override
     public void close() throws Exception {
-      flushes.shutdownNow();
+      flushThreads.shutdownNow();
       IOUtils.closeAll(writers.values());
     }
   }

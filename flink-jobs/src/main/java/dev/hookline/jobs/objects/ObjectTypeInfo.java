@@ -17,7 +17,7 @@ public final class ObjectTypeInfo extends TypeInformation<ModelObject> {
 
   private ObjectTypeInfo() {}
 
-  /** Returns the type of an event: what Flink derives, but with this type for its objects. */
+  /** Returns the POJO type of an event, with this type for the elements of its {@code objects}. */
   public static TypeInformation<NormalizedEvent> event() {
     var derived = (PojoTypeInfo<NormalizedEvent>) TypeInformation.of(NormalizedEvent.class);
     List<PojoField> fields = new ArrayList<>();

@@ -24,8 +24,9 @@ final class TableContext implements WriterInitContext {
 
   TableContext(WriterInitContext operator, String table) {
     this.operator = operator;
-    SinkWriterMetricGroup all = operator.metricGroup();
-    this.metrics = new Metrics(all.addGroup("table", table), all.getIOMetricGroup());
+    SinkWriterMetricGroup operatorMetrics = operator.metricGroup();
+    this.metrics =
+        new Metrics(operatorMetrics.addGroup("table", table), operatorMetrics.getIOMetricGroup());
   }
 
   @Override

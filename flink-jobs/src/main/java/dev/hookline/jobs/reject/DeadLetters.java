@@ -20,7 +20,6 @@ import org.apache.kafka.common.header.internals.RecordHeaders;
 
 /** Writes rejected records to the dead-letter topic, with the reason in headers. */
 public final class DeadLetters {
-
   private static final int DELIVERY_TIMEOUT_MS = 60_000;
   private static final int REQUEST_TIMEOUT_MS = 20_000;
 
@@ -28,19 +27,19 @@ public final class DeadLetters {
 
   /**
    * Returns the topic's sink. A checkpoint completes only after the brokers have acknowledged every
-   * reject. If one times out, the job fails and reads the record again.
+   * reject. If a write times out, the job fails and reads the record again.
    */
   public static Sink<Reject> sink(JobConfig.Kafka kafka) {
     return new WriterOnly(
         KafkaSink.<Reject>builder()
             .setBootstrapServers(kafka.bootstrapServers())
-            .setKafkaProducerConfig(producer(kafka.clientProperties()))
+            .setKafkaProducerConfig(producerProperties(kafka.clientProperties()))
             .setRecordSerializer(new Serializer())
             .setDeliveryGuarantee(DeliveryGuarantee.AT_LEAST_ONCE)
             .build());
   }
 
-  static Properties producer(KafkaAccess access) {
+  static Properties producerProperties(KafkaAccess access) {
     Properties producer = new Properties();
     producer.putAll(access.properties());
     producer.put(ProducerConfig.ACKS_CONFIG, "all");
@@ -57,15 +56,7 @@ public final class DeadLetters {
    * The connector's sink without its committer. In this mode the committer has nothing to commit,
    * but logs a warning about its metrics at every checkpoint.
    */
-  private static final class WriterOnly implements Sink<Reject> {
-    private static final long serialVersionUID = 1L;
-
-    private final KafkaSink<Reject> kafka;
-
-    WriterOnly(KafkaSink<Reject> kafka) {
-      this.kafka = kafka;
-    }
-
+  private record WriterOnly(KafkaSink<Reject> kafka) implements Sink<Reject> {
     @Override
     public SinkWriter<Reject> createWriter(WriterInitContext context) throws IOException {
       return kafka.createWriter(context);

@@ -14,7 +14,6 @@ import dev.hookline.jobs.source.KafkaRecord;
 import dev.hookline.provider.NormalizedEvent;
 import java.time.Instant;
 import java.util.Map;
-import java.util.Objects;
 
 /**
  * A record or event that the job rejects and does not count. It must not be modified, because
@@ -27,8 +26,8 @@ import java.util.Objects;
  * @param partition the partition of the original record
  * @param offset the offset of the original record
  * @param metadata the header values that could be read
- * @param wire the original record; its value is empty if the body was no longer available; null if
- *     the event has a row and needs no dead letter
+ * @param wire the original record, with an empty value if the body was no longer available. It is
+ *     null if the event is stored and needs no dead letter
  * @param size the size of the body as received, in bytes
  */
 public record Reject(
@@ -41,18 +40,13 @@ public record Reject(
     Metadata metadata,
     WireRecord wire,
     long size) {
-
   private static final byte[] NO_BODY = {};
 
   /** Kafka writes two lengths of up to 5 bytes for each header. */
   private static final int HEADER_OVERHEAD_BYTES = 10;
 
-  /** Checks the required fields and truncates the detail. */
+  /** Truncates the detail. */
   public Reject {
-    Objects.requireNonNull(reason, "reason");
-    Objects.requireNonNull(detail, "detail");
-    Objects.requireNonNull(topic, "topic");
-    Objects.requireNonNull(metadata, "metadata");
     if (detail.length() > DecodeResult.Rejected.MAX_DETAIL_LENGTH) {
       detail = detail.substring(0, DecodeResult.Rejected.MAX_DETAIL_LENGTH - 1) + "…";
     }

@@ -15,7 +15,6 @@ import java.util.Map;
 
 /** Rows of {@code normalized_events}. */
 public final class EventRows {
-
   /** The table's name. */
   public static final String TABLE = "normalized_events";
 
@@ -63,12 +62,15 @@ public final class EventRows {
     write(event, payload(event), /* hourlyOff= */ false, row);
   }
 
-  /** Like {@link #write}, for an event that counts for nobody's hourly activity. */
+  /** Like {@link #write}, but without the person, because hourly activity is switched off. */
   public static void writeWithoutPerson(NormalizedEvent event, RowWriter row) {
     write(event, payload(event), /* hourlyOff= */ true, row);
   }
 
-  /** Writes the row with NULL as its payload. Any payload fits, and cleaning it takes time. */
+  /**
+   * Writes the row with NULL as its payload, for validation. Every payload fits its column, and
+   * sanitizing a payload is slow.
+   */
   static void writeWithoutPayload(NormalizedEvent event, RowWriter row) {
     write(event, null, /* hourlyOff= */ false, row);
   }

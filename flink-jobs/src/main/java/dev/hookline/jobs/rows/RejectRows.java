@@ -10,11 +10,12 @@ import dev.hookline.sink.clickhouse.TableSchema;
 
 /** Rows of {@code rejected_events}, keyed by the record's position in the topic and the reason. */
 public final class RejectRows {
-
   /** The table's name. */
   public static final String TABLE = "rejected_events";
 
-  /** Holds the largest row: a body whose every byte is replaced by U+FFFD, and cut headers. */
+  /**
+   * The block size. It fits the largest row, in which U+FFFD has replaced every byte of the body.
+   */
   public static final int MAX_BLOCK_BYTES = 4 * NormalizedEvent.Payload.MAX_STORED_BYTES;
 
   /** The table's columns. */

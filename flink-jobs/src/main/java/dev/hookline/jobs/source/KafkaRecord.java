@@ -1,7 +1,6 @@
 package dev.hookline.jobs.source;
 
 import dev.hookline.contract.WireRecord;
-import java.util.Objects;
 
 /**
  * A Kafka record and its position in the topic. It must not be modified, because object reuse is
@@ -13,13 +12,6 @@ import java.util.Objects;
  */
 public record KafkaRecord(
     String topic, String topicId, int partition, long offset, long timestamp, WireRecord wire) {
-
-  /** Checks that topic and record are not null. */
-  public KafkaRecord {
-    Objects.requireNonNull(topic, "topic");
-    Objects.requireNonNull(wire, "wire");
-  }
-
   /** Creates a record as the consumer returns it, without the topic's id. */
   public KafkaRecord(String topic, int partition, long offset, long timestamp, WireRecord wire) {
     this(topic, "", partition, offset, timestamp, wire);

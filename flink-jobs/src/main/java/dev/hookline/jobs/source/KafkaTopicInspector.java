@@ -24,7 +24,6 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /** Reads the topic's metadata with Kafka's admin client. */
 final class KafkaTopicInspector implements TopicInspector {
-
   private static final int REQUEST_TIMEOUT_MS = 5_000;
   private static final int API_TIMEOUT_MS = 10_000;
 
@@ -82,16 +81,16 @@ final class KafkaTopicInspector implements TopicInspector {
 
   private Map<Integer, OffsetRange> offsetRanges(TopicDescription description, Deadline deadline)
       throws ExecutionException, TimeoutException, InterruptedException {
-    Map<TopicPartition, OffsetSpec> first = new HashMap<>();
-    Map<TopicPartition, OffsetSpec> last = new HashMap<>();
+    Map<TopicPartition, OffsetSpec> earliest = new HashMap<>();
+    Map<TopicPartition, OffsetSpec> latest = new HashMap<>();
     for (TopicPartitionInfo partition : description.partitions()) {
       TopicPartition key = new TopicPartition(topic, partition.partition());
-      first.put(key, OffsetSpec.earliest());
-      last.put(key, OffsetSpec.latest());
+      earliest.put(key, OffsetSpec.earliest());
+      latest.put(key, OffsetSpec.latest());
     }
     Map<TopicPartition, ListOffsetsResultInfo> beginnings =
-        deadline.get(admin.listOffsets(first).all());
-    Map<TopicPartition, ListOffsetsResultInfo> ends = deadline.get(admin.listOffsets(last).all());
+        deadline.get(admin.listOffsets(earliest).all());
+    Map<TopicPartition, ListOffsetsResultInfo> ends = deadline.get(admin.listOffsets(latest).all());
     Map<Integer, OffsetRange> offsetRanges = new HashMap<>();
     beginnings.forEach(
         (key, beginning) ->

@@ -12,10 +12,9 @@ import org.apache.flink.api.common.eventtime.WatermarkStrategy;
 
 /**
  * Generates watermarks from {@code received_at}, per partition. They only decide when state is
- * removed. No count depends on them.
+ * removed. No count depends on a watermark.
  */
 public final class ReceivedAtWatermarks {
-
   /** How far {@code received_at} may be out of order within a partition. */
   public static final Duration OUT_OF_ORDERNESS = Duration.ofMinutes(1);
 

@@ -20,7 +20,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.WakeupException;
 
 /**
- * Fetches the next records only after the previous ones are processed.
+ * Fetches the next records only after the previous fetch is processed.
  *
  * <p>The connector would hold four fetches: one in processing, two in its queue and one that waits
  * for the queue. With maximum-size records and two tasks per TaskManager, these fill most of a
@@ -29,7 +29,6 @@ import org.apache.kafka.common.errors.WakeupException;
  */
 @SuppressWarnings("try") // the connector's close() throws Exception
 final class SingleFetchSplitReader extends KafkaPartitionSplitReader {
-
   /** How long a fetch waits for the permit. Then it returns no records and is called again. */
   private static final long PERMIT_TIMEOUT_MILLIS = 100;
 
@@ -58,8 +57,9 @@ final class SingleFetchSplitReader extends KafkaPartitionSplitReader {
   }
 
   /**
-   * Flink wakes the fetcher before a commit. If no poll was running, the consumer keeps the wakeup
-   * and may throw it here, which would restart the job. Throwing clears it.
+   * Commits offsets, and retries once after a {@link WakeupException}. Flink wakes the fetcher
+   * before a commit. If no poll was running, the consumer throws the pending wakeup here, which
+   * would restart the job.
    */
   @Override
   public void notifyCheckpointComplete(

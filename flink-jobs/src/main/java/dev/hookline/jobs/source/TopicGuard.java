@@ -1,6 +1,10 @@
 package dev.hookline.jobs.source;
 
 import dev.hookline.config.Durations;
+import dev.hookline.jobs.source.TopicInspector.OffsetRange;
+import dev.hookline.jobs.source.TopicInspector.Present;
+import dev.hookline.jobs.source.TopicInspector.TopicState;
+import dev.hookline.jobs.source.TopicInspector.Unknown;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,7 +55,7 @@ public final class TopicGuard extends AbstractStreamOperator<KafkaRecord>
   /** Timeout of the broker request during a checkpoint. */
   static final Duration CHECKPOINT_TIMEOUT = Duration.ofSeconds(2);
 
-  private static final Logger LOGGER = LoggerFactory.getLogger(TopicGuard.class);
+  private static final Logger LOG = LoggerFactory.getLogger(TopicGuard.class);
 
   private static final ListStateDescriptor<String> TOPIC_ID =
       new ListStateDescriptor<>("topic-id", Types.STRING);
@@ -99,23 +103,18 @@ public final class TopicGuard extends AbstractStreamOperator<KafkaRecord>
   public void open() throws Exception {
     super.open();
     inspector = factory.open();
-    TopicInspector.Present live =
-        inspector
-            .describe(STARTUP_TIMEOUT)
-            .match(
-                present -> present,
-                absent -> {
-                  throw new TopicValidationException(
-                      "topic " + topic + " does not exist; create it with 'hookline migrate'");
-                },
-                unknown -> {
-                  throw new TopicValidationException(
-                      "cannot describe topic " + topic + ": " + unknown.cause());
-                });
+    TopicState state = inspector.describe(STARTUP_TIMEOUT);
+    if (state instanceof Unknown unknown) {
+      throw new TopicValidationException("cannot describe topic " + topic + ": " + unknown.cause());
+    }
+    if (!(state instanceof Present live)) {
+      throw new TopicValidationException(
+          "topic " + topic + " does not exist; create it with 'hookline migrate'");
+    }
     checkRetention(live.maxRecordAge());
     if (topicId == null) {
       topicId = live.id();
-      LOGGER.info("reading topic {} with id {} from its beginning", topic, topicId);
+      LOG.info("reading topic {} with id {} from its beginning", topic, topicId);
     }
     checkId(live.id());
     nextOffsets.forEach((partition, next) -> checkOffset(partition, next, live));
@@ -134,22 +133,15 @@ public final class TopicGuard extends AbstractStreamOperator<KafkaRecord>
   @Override
   public void snapshotState(StateSnapshotContext context) throws Exception {
     super.snapshotState(context);
-    inspector
-        .describeId(CHECKPOINT_TIMEOUT)
-        .match(
-            present -> {
-              checkId(present.id());
-              return null;
-            },
-            absent -> {
-              throw new TopicValidationException(
-                  "topic " + topic + " was deleted while the job was running");
-            },
-            unknown -> {
-              LOGGER.warn(
-                  "topic {} was not checked in this checkpoint: {}", topic, unknown.cause());
-              return null;
-            });
+    TopicState state = inspector.describeId(CHECKPOINT_TIMEOUT);
+    if (state instanceof Present live) {
+      checkId(live.id());
+    } else if (state instanceof Unknown unknown) {
+      LOG.warn("topic {} was not checked in this checkpoint: {}", topic, unknown.cause());
+    } else {
+      throw new TopicValidationException(
+          "topic " + topic + " was deleted while the job was running");
+    }
     topicIdState.update(List.of(topicId));
     List<Tuple2<Integer, Long>> entries = new ArrayList<>();
     nextOffsets.forEach((partition, next) -> entries.add(Tuple2.of(partition, next)));
@@ -164,69 +156,48 @@ public final class TopicGuard extends AbstractStreamOperator<KafkaRecord>
     super.close();
   }
 
-  private void checkId(String live) {
-    if (!live.equals(topicId)) {
+  private void checkId(String liveId) {
+    if (!liveId.equals(topicId)) {
       throw new TopicValidationException(
-          "topic "
-              + topic
-              + " was recreated: the job's state belongs to id "
-              + topicId
-              + ", the broker has id "
-              + live
-              + ". The job has stopped reading. Run 'hookline recover' to read the new topic");
+          ("topic %s was recreated: the job's state belongs to id %s, the broker has id %s. The"
+                  + " job has stopped reading. Run 'hookline recover' to read the new topic")
+              .formatted(topic, topicId, liveId));
     }
   }
 
-  private void checkOffset(int partition, long next, TopicInspector.Present live) {
-    TopicInspector.OffsetRange range = live.partitions().get(partition);
+  private void checkOffset(int partition, long next, Present live) {
+    OffsetRange range = live.partitions().get(partition);
     String topicPartition = topic + "/" + partition;
     if (range == null) {
       throw new TopicValidationException(
-          "partition "
-              + topicPartition
-              + " no longer exists; its next offset was "
-              + next
-              + ". The job has stopped reading");
+          "partition %s no longer exists; its next offset was %d. The job has stopped reading"
+              .formatted(topicPartition, next));
     }
     if (next < range.beginning()) {
       throw new TopicValidationException(
-          "the next offset of "
-              + topicPartition
-              + " is "
-              + next
-              + ", but the log begins at "
-              + range.beginning()
-              + ": "
-              + (range.beginning() - next)
-              + " records were deleted unread. The job has stopped reading. Run 'hookline"
-              + " recover' to read the remaining records");
+          ("the next offset of %s is %d, but the log begins at %d: %d records were deleted"
+                  + " unread. The job has stopped reading. Run 'hookline recover' to read the"
+                  + " remaining records")
+              .formatted(topicPartition, next, range.beginning(), range.beginning() - next));
     }
     if (next > range.end()) {
       throw new TopicValidationException(
-          "the next offset of "
-              + topicPartition
-              + " is "
-              + next
-              + ", but the log ends at "
-              + range.end()
-              + ": records that the job has read were lost. The job has stopped reading. Delete the"
-              + " topic, because its offsets would be used twice, and run 'hookline recover'");
+          ("the next offset of %s is %d, but the log ends at %d: records that the job has read"
+                  + " were lost. The job has stopped reading. Delete the topic, because its"
+                  + " offsets would be used twice, and run 'hookline recover'")
+              .formatted(topicPartition, next, range.end()));
     }
   }
 
   private void checkRetention(Duration actual) {
     if (actual.compareTo(maxRecordAge) > 0) {
+      String kept =
+          actual.equals(Present.FOREVER) ? "forever" : "for up to " + Durations.format(actual);
       throw new TopicValidationException(
-          "topic "
-              + topic
-              + " keeps records "
-              + (actual.equals(TopicInspector.Present.FOREVER)
-                  ? "forever"
-                  : "for up to " + Durations.format(actual))
-              + " (retention.ms + segment.ms), but kafka.retention + kafka.segment allow "
-              + Durations.format(maxRecordAge)
-              + ". A duplicate could be read after the state of its identity was removed. Lower"
-              + " the topic's settings or raise the job's");
+          ("topic %s keeps records %s (retention.ms + segment.ms), but kafka.retention +"
+                  + " kafka.segment allow %s. A duplicate could be read after the state of its"
+                  + " identity was removed. Lower the topic's settings or raise the job's")
+              .formatted(topic, kept, Durations.format(maxRecordAge)));
     }
   }
 }

@@ -3,12 +3,9 @@ package dev.hookline.jobs.source;
 import java.io.Serializable;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Objects;
-import java.util.function.Function;
 
 /** Reads a topic's metadata from the broker. */
 public interface TopicInspector extends AutoCloseable {
-
   /**
    * Reads the topic's id, offsets and retention. Returns {@link Unknown} on a timeout or an error.
    */
@@ -22,21 +19,12 @@ public interface TopicInspector extends AutoCloseable {
 
   /** Creates an inspector on a TaskManager. Flink serializes the factory. */
   interface Factory extends Serializable {
-
     /** Opens an inspector, which the caller closes. */
     TopicInspector open();
   }
 
   /** The result of describing a topic. */
-  sealed interface TopicState {
-
-    /**
-     * Calls the function for this case. If a case is added, callers do not compile until they
-     * handle it.
-     */
-    <T> T match(
-        Function<Present, T> present, Function<Absent, T> absent, Function<Unknown, T> unknown);
-  }
+  sealed interface TopicState {}
 
   /**
    * The topic exists.
@@ -48,40 +36,15 @@ public interface TopicInspector extends AutoCloseable {
    */
   record Present(String id, Map<Integer, OffsetRange> partitions, Duration maxRecordAge)
       implements TopicState {
-
     /** Records are never deleted by age. */
     public static final Duration FOREVER = Duration.ofSeconds(Long.MAX_VALUE);
-
-    /** Copies the map. */
-    public Present {
-      Objects.requireNonNull(id, "id");
-      partitions = Map.copyOf(partitions);
-    }
-
-    @Override
-    public <T> T match(
-        Function<Present, T> present, Function<Absent, T> absent, Function<Unknown, T> unknown) {
-      return present.apply(this);
-    }
   }
 
   /** The broker has no such topic. */
-  record Absent() implements TopicState {
-    @Override
-    public <T> T match(
-        Function<Present, T> present, Function<Absent, T> absent, Function<Unknown, T> unknown) {
-      return absent.apply(this);
-    }
-  }
+  record Absent() implements TopicState {}
 
   /** The request failed or timed out. */
-  record Unknown(String cause) implements TopicState {
-    @Override
-    public <T> T match(
-        Function<Present, T> present, Function<Absent, T> absent, Function<Unknown, T> unknown) {
-      return unknown.apply(this);
-    }
-  }
+  record Unknown(String cause) implements TopicState {}
 
   /**
    * The offsets of a partition that can be read.

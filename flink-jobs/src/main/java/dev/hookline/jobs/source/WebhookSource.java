@@ -92,9 +92,9 @@ public final class WebhookSource
     // The connector's builder sets these for its own readers.
     set(consumer, ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
     set(consumer, ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "none");
-    String bytes = ByteArrayDeserializer.class.getName();
-    set(consumer, ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG, bytes);
-    set(consumer, ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG, bytes);
+    String bytesDeserializer = ByteArrayDeserializer.class.getName();
+    set(consumer, ConsumerConfig.KEY_DESERIALIZER_CLASS_CONFIG, bytesDeserializer);
+    set(consumer, ConsumerConfig.VALUE_DESERIALIZER_CLASS_CONFIG, bytesDeserializer);
     return new WebhookSource(kafka, consumer);
   }
 
@@ -118,7 +118,10 @@ public final class WebhookSource
         queue,
         new KafkaSourceFetcherManager(
             queue, () -> new SingleFetchSplitReader(consumer, context, metrics), finished -> {}) {
-          /** Without the wake-up a commit waits for the running poll: 10 s on an idle topic. */
+          /**
+           * Commits and wakes the fetcher. Otherwise the commit would wait for the running poll,
+           * which takes 10 s on an idle topic.
+           */
           @Override
           public void commitOffsets(
               Map<TopicPartition, OffsetAndMetadata> offsets, OffsetCommitCallback callback) {

@@ -10,13 +10,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class DeadLettersAccessTest {
-
   @TempDir private Path directory;
 
   @Test
   void theProducerUsesTheClientPropertiesAndKeepsAcksAll() throws Exception {
     Path file = Files.writeString(directory.resolve("c.properties"), "security.protocol=SSL");
-    Properties producer = DeadLetters.producer(KafkaAccess.read("", file.toString()));
+    Properties producer = DeadLetters.producerProperties(KafkaAccess.read("", file.toString()));
     assertThat(producer).containsEntry("security.protocol", "SSL").containsEntry("acks", "all");
   }
 }

@@ -8,7 +8,6 @@ import java.util.concurrent.atomic.AtomicReference;
  * A fake whose topic state a test sets. The state is static, because Flink serializes the factory.
  */
 final class FakeTopicInspector implements TopicInspector {
-
   private static final AtomicReference<TopicState> STATE = new AtomicReference<>();
 
   static Factory returning(TopicState topicState) {
@@ -27,9 +26,8 @@ final class FakeTopicInspector implements TopicInspector {
 
   @Override
   public TopicState describeId(Duration timeout) {
-    return STATE
-        .get()
-        .match(present -> new Present(present.id(), Map.of(), null), a -> a, unknown -> unknown);
+    TopicState state = STATE.get();
+    return state instanceof Present present ? new Present(present.id(), Map.of(), null) : state;
   }
 
   @Override
