@@ -14,9 +14,9 @@ public final class CacheDirectory {
     Map<String, String> environment = System.getenv();
     // Java takes user.home from /etc/passwd, where a service's user often has no home.
     Path home = Path.of(environment.getOrDefault("HOME", System.getProperty("user.home")));
-    String chosen = environment.getOrDefault(VARIABLE, "");
-    return chosen.isBlank()
+    String configured = environment.getOrDefault(VARIABLE, "");
+    return configured.isBlank()
         ? home.resolve(".cache").resolve("hookline").toAbsolutePath()
-        : Path.of(chosen).toAbsolutePath();
+        : Path.of(configured).toAbsolutePath();
   }
 }

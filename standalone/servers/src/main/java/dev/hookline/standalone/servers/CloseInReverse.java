@@ -10,18 +10,18 @@ public final class CloseInReverse {
   private CloseInReverse() {}
 
   /**
-   * Closes all, even if one fails.
+   * Closes all resources, even if one of them fails.
    *
    * @param opened in the order of opening
    * @throws StandaloneException the first failure; the others are suppressed in it
    */
   public static void all(Collection<? extends AutoCloseable> opened) {
-    List<AutoCloseable> last = new ArrayList<>(opened);
-    Collections.reverse(last);
+    List<AutoCloseable> reversed = new ArrayList<>(opened);
+    Collections.reverse(reversed);
     StandaloneException failure = null;
-    for (AutoCloseable one : last) {
+    for (AutoCloseable resource : reversed) {
       try {
-        one.close();
+        resource.close();
       } catch (Exception e) {
         if (e instanceof InterruptedException) {
           Thread.currentThread().interrupt();
@@ -38,7 +38,9 @@ public final class CloseInReverse {
     }
   }
 
-  /** Closes all after a failure; further failures are suppressed in it. */
+  /**
+   * Closes all resources after a failure, and adds any exception to {@code cause} as suppressed.
+   */
   public static void after(Throwable cause, Collection<? extends AutoCloseable> opened) {
     try {
       all(opened);

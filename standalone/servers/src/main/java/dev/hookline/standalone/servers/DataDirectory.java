@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  * @param root absolute; created with the first file
  */
 public record DataDirectory(Path root) {
-  private static final Object PORTS_FILE = new Object();
+  private static final Object PORTS_FILE_LOCK = new Object();
   private static final int STICKY_BIT = 1 << 9;
 
   /**
@@ -33,8 +33,8 @@ public record DataDirectory(Path root) {
   /**
    * Creates the directory, and closes it to other users of the machine.
    *
-   * @throws StandaloneException if it is a shared directory such as {@code /tmp}, or not ours, or
-   *     if the servers cannot use its path
+   * @throws StandaloneException if it is a shared directory such as {@code /tmp}, if another user
+   *     owns it, or if the servers cannot use its path
    */
   public void makePrivate() {
     Matcher unusable = UNUSABLE.matcher(root.toString());
@@ -95,20 +95,20 @@ public record DataDirectory(Path root) {
       LoopbackPort.requireFree(requested, key, setting);
       return requested;
     }
-    synchronized (PORTS_FILE) {
+    synchronized (PORTS_FILE_LOCK) {
       try {
         Properties ports = readPorts();
-        int remembered = Integer.parseInt(ports.getProperty(key, "0"));
-        if (remembered != 0 && LoopbackPort.reclaim(remembered)) {
-          return remembered;
+        int storedPort = Integer.parseInt(ports.getProperty(key, "0"));
+        if (storedPort != 0 && LoopbackPort.reclaim(storedPort)) {
+          return storedPort;
         }
-        int chosen = LoopbackPort.free();
-        ports.setProperty(key, Integer.toString(chosen));
+        int freePort = LoopbackPort.free();
+        ports.setProperty(key, Integer.toString(freePort));
         Files.createDirectories(root);
         try (Writer out = Files.newBufferedWriter(portsFile())) {
           ports.store(out, "Ports chosen at the first start in this directory");
         }
-        return chosen;
+        return freePort;
       } catch (IOException e) {
         throw new UncheckedIOException("cannot read or write the ports in " + root, e);
       }
@@ -116,12 +116,12 @@ public record DataDirectory(Path root) {
   }
 
   /**
-   * Checks that {@link #choosePort} will not replace a stored port, for one that others depend on.
+   * Checks that a stored port is free, so that {@link #choosePort} will not replace it.
    *
-   * @throws StandaloneException if it is in use
+   * @throws StandaloneException if the port is in use
    */
   public void requireStoredPortFree(String key, String setting) {
-    synchronized (PORTS_FILE) {
+    synchronized (PORTS_FILE_LOCK) {
       try {
         String stored = readPorts().getProperty(key);
         if (stored != null) {

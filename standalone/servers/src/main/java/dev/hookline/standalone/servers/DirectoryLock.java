@@ -2,7 +2,6 @@ package dev.hookline.standalone.servers;
 
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,10 +42,9 @@ public final class DirectoryLock implements AutoCloseable {
 
   private static boolean tryLock(FileChannel channel) throws IOException {
     try {
-      FileLock lock = channel.tryLock();
-      return lock != null;
+      return channel.tryLock() != null;
     } catch (OverlappingFileLockException e) {
-      return false; // a stack of this process has it
+      return false; // a stack of this process holds the lock
     }
   }
 

@@ -7,8 +7,7 @@ import java.nio.file.Path;
  * not react in time. Any thread may call them, one at a time.
  */
 public interface ManagedService extends Server, AutoCloseable {
-
-  /** The process id; after the end of the process the last one. */
+  /** Returns the process id, even after the process has ended. */
   long pid();
 
   /** Whether the process exists; it may be paused. */

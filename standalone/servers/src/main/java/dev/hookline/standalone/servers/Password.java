@@ -19,9 +19,9 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * The passwords of a stack: those of ClickHouse's five users, Redis and PostgreSQL. Each is in a
- * file such as {@code passwords/analyst}, which only its owner reads. The servers take them from
- * there at every start.
+ * The passwords of ClickHouse's five users, Redis and PostgreSQL. Each password is in a file such
+ * as {@code passwords/analyst}, which only its owner can read. The servers read these files at
+ * every start.
  */
 public enum Password {
   MIGRATION,
@@ -45,9 +45,9 @@ public enum Password {
     stack.makePrivate();
     for (Password password : values()) {
       try {
-        String given = password.given(environment);
-        if (!given.isEmpty()) {
-          password.store(stack, given);
+        String configured = password.fromEnvironment(environment);
+        if (!configured.isEmpty()) {
+          password.store(stack, configured);
         } else if (!Files.exists(password.file(stack)) || password.read(stack).isEmpty()) {
           byte[] random = new byte[RANDOM_BYTES];
           RANDOM.nextBytes(random);
@@ -59,7 +59,10 @@ public enum Password {
     }
   }
 
-  /** Returns the variables that lead a process to the stack's files, whatever it inherits. */
+  /**
+   * Returns environment variables that point to the password files, and override inherited
+   * passwords.
+   */
   public static Map<String, String> variables(DataDirectory stack) {
     Map<String, String> variables = new HashMap<>();
     for (Password password : values()) {
@@ -79,7 +82,7 @@ public enum Password {
     }
   }
 
-  /** Reads it from a stack that was {@linkplain #prepareAll prepared}. */
+  /** Reads the password from a stack that was {@linkplain #prepareAll prepared}. */
   public String read(DataDirectory stack) {
     try {
       return Files.readString(file(stack)).strip();
@@ -101,28 +104,30 @@ public enum Password {
     return stack.data("passwords").resolve(label());
   }
 
-  private String given(Map<String, String> environment) throws IOException {
+  private String fromEnvironment(Map<String, String> environment) throws IOException {
     String value = environment.getOrDefault(variable(), "");
     String file = environment.getOrDefault(variable() + "_FILE", "").strip();
-    String given = file.isEmpty() ? value : Files.readString(Path.of(file)).strip();
-    if (!value.isEmpty() && !value.equals(given)) {
+    String configured = file.isEmpty() ? value : Files.readString(Path.of(file)).strip();
+    if (!value.isEmpty() && !value.equals(configured)) {
       throw new StandaloneException(
           "%1$s and %1$s_FILE have different values: unset one of them".formatted(variable()));
     }
-    if (!given.equals(given.strip()) || given.chars().anyMatch(Character::isISOControl)) {
+    if (!configured.equals(configured.strip())
+        || configured.chars().anyMatch(Character::isISOControl)) {
       throw new StandaloneException(
           variable() + " has a control character, or a space at its start or end: remove it");
     }
-    return given;
+    return configured;
   }
 
-  /** The file gets its name last, so a start that is killed leaves no partial password. */
+  /** Writes the file atomically, so that a killed start leaves no partial password. */
   private void store(DataDirectory stack, String value) throws IOException {
-    Path next = Files.createDirectories(stack.data("passwords")).resolve(label() + ".next");
-    Files.deleteIfExists(next);
+    Path temporary = Files.createDirectories(stack.data("passwords")).resolve(label() + ".next");
+    Files.deleteIfExists(temporary);
     Files.createFile(
-        next, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-    Files.writeString(next, value, WRITE, SYNC);
-    Files.move(next, file(stack), StandardCopyOption.ATOMIC_MOVE);
+        temporary,
+        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+    Files.writeString(temporary, value, WRITE, SYNC);
+    Files.move(temporary, file(stack), StandardCopyOption.ATOMIC_MOVE);
   }
 }

@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class PortClaims {
   private final Path file;
-  private final Set<Integer> own = new HashSet<>();
-  private @Nullable FileChannel open;
-  private boolean unlockable;
+  private final Set<Integer> claimedPorts = new HashSet<>();
+  private @Nullable FileChannel channel;
+  private boolean lockingFailed;
 
   /**
    * @param file created if missing; stays empty
@@ -36,36 +36,36 @@ final class PortClaims {
    * Reserves a port until this JVM ends. If the file cannot be locked, two JVMs may get the same
    * port, and the second server reports that it is in use.
    *
-   * @return false if it was reserved before, also by this JVM
+   * @return false if it was reserved before, even by this JVM
    */
   synchronized boolean claim(int port) {
-    if (own.contains(port)) {
+    if (claimedPorts.contains(port)) {
       return false;
     }
-    boolean claimed = unlockable || lock(port);
+    boolean claimed = lockingFailed || lock(port);
     if (claimed) {
-      own.add(port);
+      claimedPorts.add(port);
     }
     return claimed;
   }
 
   /** Reserves a port, or returns true if this JVM already has it. */
   synchronized boolean hold(int port) {
-    return own.contains(port) || claim(port);
+    return claimedPorts.contains(port) || claim(port);
   }
 
   private boolean lock(int port) {
     try {
-      if (open == null) {
+      if (channel == null) {
         Files.createDirectories(file.getParent());
         // Never closed: closing a channel of the file releases all locks of this JVM.
-        open = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
       }
-      return open.tryLock(port, 1, false) != null;
+      return channel.tryLock(port, 1, false) != null;
     } catch (OverlappingFileLockException e) {
       return false; // another object of this JVM has it
     } catch (IOException e) {
-      unlockable = true;
+      lockingFailed = true;
       System.err.println("Other JVMs may choose the same ports: " + e);
       return true;
     }

@@ -1,6 +1,6 @@
 package dev.hookline.standalone.servers;
 
-/** A component did not start, stop or response. The message names the component and its log. */
+/** A component did not start, stop or respond. The message names the component and its log. */
 public class StandaloneException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 

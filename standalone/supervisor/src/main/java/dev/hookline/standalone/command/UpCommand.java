@@ -35,7 +35,6 @@ import picocli.CommandLine.Option;
     },
     mixinStandardHelpOptions = true)
 public final class UpCommand implements Callable<Integer> {
-
   private CliContext context;
 
   @Option(
@@ -99,11 +98,11 @@ public final class UpCommand implements Callable<Integer> {
   }
 
   private Path defaultConfig() {
-    Path own = context.conf("gateway.yaml");
-    return Files.exists(own) ? own : context.conf("demo.yaml");
+    Path gatewayYaml = context.conf("gateway.yaml");
+    return Files.exists(gatewayYaml) ? gatewayYaml : context.conf("demo.yaml");
   }
 
-  /** ClickHouse goes on responding after its files were deleted. */
+  /** Fails if ClickHouse's files were deleted. The server itself would keep responding. */
   private void requireData(StackState running) {
     Path database = EmbeddedClickHouse.databaseFile(new DataDirectory(context.home()));
     if (running.phase() == Phase.READY && running.has("clickhouse") && !Files.exists(database)) {
@@ -114,7 +113,7 @@ public final class UpCommand implements Callable<Integer> {
   }
 
   private void requireSameConfig(StackState running) {
-    if (!StackSettings.optionalComponents(context).isEmpty()
+    if (StackSettings.requestsOutbox(context)
         && running.phase() == Phase.READY
         && !running.has("postgres")) {
       throw HooklineException.error("a stack is up without the outbox: run 'hookline down' first");

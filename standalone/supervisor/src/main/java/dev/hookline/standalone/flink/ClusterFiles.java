@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The directory that the processes of a cluster share, laid out as Flink's own distribution: {@code
- * conf}, {@code plugins}, {@code usrlib} with the job's jar; and {@code state}.
+ * The directory that the processes of a cluster share. It has the layout of Flink's distribution,
+ * with the job's jar in {@code usrlib} and the checkpoints in {@code state}.
  */
 final class ClusterFiles {
   private static final String START = "start-jobmanager";
@@ -40,8 +40,8 @@ final class ClusterFiles {
   }
 
   /**
-   * Lays the directory out. The job's jar is copied: a process that is started again alone runs the
-   * code that the others run, even if the jar was built again meanwhile.
+   * Writes the directory. The job's jar is copied, so that a restarted process runs the same code
+   * as the others, even if the jar has been rebuilt.
    *
    * @param config the values of config.yaml
    */
@@ -49,8 +49,8 @@ final class ClusterFiles {
     Template.write("flink/config.yaml", config, home.resolve("conf/config.yaml"));
     Template.write("flink/" + START, Map.of(), home.resolve("conf").resolve(START));
     try {
-      Files.createDirectories(
-          home.resolve("plugins")); // Flink warns at every start if it is missing
+      // Flink warns at every start if this directory is missing.
+      Files.createDirectories(home.resolve("plugins"));
       FileTree.delete(home.resolve("usrlib"));
       Files.createDirectories(home.resolve("usrlib"));
       for (Path jar : job.jars()) {
@@ -64,8 +64,8 @@ final class ClusterFiles {
   /**
    * Starts the JobManager with the newest state of its job.
    *
-   * @param memory the sizes of its memory
-   * @param settings Flink's, as {@code -D} arguments
+   * @param memory the JVM's memory options
+   * @param settings Flink settings, as {@code -D} arguments
    */
   ChildProcess startJobManager(String process, List<String> memory, List<String> settings) {
     JavaServer server = server(process);
@@ -93,7 +93,10 @@ final class ClusterFiles {
             environment());
   }
 
-  /** Flink names the job's jar relative to the working directory: all are equally deep. */
+  /**
+   * Describes a process. All working directories have the same depth, because Flink refers to the
+   * job's jar by a relative path.
+   */
   private JavaServer server(String process) {
     return new JavaServer(process, lib, directory, home.resolve("processes").resolve(process));
   }
@@ -109,8 +112,8 @@ final class ClusterFiles {
     Map<String, String> variables = new HashMap<>(job.environment());
     variables.put("PATH", Jvm.JAVA.getParent() + File.pathSeparator + System.getenv("PATH"));
     variables.put("FLINK_CONF_DIR", home.resolve("conf").toString());
-    variables.put(
-        "FLINK_LIB_DIR", home.resolve("lib").toString()); // not there: for usrlib beside it
+    // This directory does not exist. Flink looks for usrlib in its parent.
+    variables.put("FLINK_LIB_DIR", home.resolve("lib").toString());
     variables.put("FLINK_PLUGINS_DIR", home.resolve("plugins").toString());
     return variables;
   }

@@ -13,7 +13,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.stream.IntStream;
 
 /**
@@ -68,14 +67,14 @@ public final class FlinkCluster extends ProcessGroup {
   }
 
   /**
-   * One TaskManager by itself.
+   * Returns one TaskManager.
    *
    * @param resourceId as the REST interface names it: {@code tm-1}, {@code tm-2} and so on
    * @throws IllegalArgumentException if there is none of that name
    */
   public ManagedService taskManager(String resourceId) {
     return taskManagers.stream()
-        .filter(one -> one.name().equals("flink-" + resourceId))
+        .filter(taskManager -> taskManager.name().equals("flink-" + resourceId))
         .findFirst()
         .orElseThrow(() -> new IllegalArgumentException("no TaskManager " + resourceId));
   }
@@ -122,9 +121,9 @@ public final class FlinkCluster extends ProcessGroup {
 
   @Override
   protected List<ProcessService> members() {
-    List<ProcessService> all = new ArrayList<>(List.of(jobManager));
-    all.addAll(taskManagers);
-    return all;
+    List<ProcessService> members = new ArrayList<>(List.of(jobManager));
+    members.addAll(taskManagers);
+    return members;
   }
 
   public static final class Builder {
@@ -139,16 +138,16 @@ public final class FlinkCluster extends ProcessGroup {
     private String portSetting = "the REST port";
 
     private Duration heartbeatTimeout = Duration.ofSeconds(5);
-    private int taskManagers = 2; // the job can do without one
+    private int taskManagers = 2; // the second is a standby
 
     private Builder(Path lib, DataDirectory directory, FlinkJob job) {
-      this.lib = Objects.requireNonNull(lib, "lib");
-      this.directory = Objects.requireNonNull(directory, "directory");
-      this.job = Objects.requireNonNull(job, "job");
+      this.lib = lib;
+      this.directory = directory;
+      this.job = job;
     }
 
     /**
-     * The REST port; 0, as without this call, means any free one, the same at every start.
+     * Sets the REST port. The default 0 chooses a free port, which stays the same at every start.
      *
      * @param setting the name of the setting that chose it, for the error when it is in use
      */

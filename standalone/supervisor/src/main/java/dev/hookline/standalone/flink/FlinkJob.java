@@ -13,7 +13,7 @@ import java.util.jar.Manifest;
 /**
  * The one job that a cluster runs (application mode: its main method runs in the JobManager).
  *
- * @param jars with the job and what it needs beyond Flink's own jars
+ * @param jars the job's jar, and its dependencies that Flink does not provide
  * @param main the class that defines the job
  * @param args the arguments of main
  * @param environment variables of the JobManager and the TaskManagers
@@ -25,7 +25,6 @@ public record FlinkJob(
     List<String> args,
     Map<String, String> environment,
     int parallelism) {
-
   public FlinkJob {
     if (parallelism < 1) {
       throw new IllegalArgumentException("parallelism: at least 1, not " + parallelism);
@@ -36,7 +35,7 @@ public record FlinkJob(
   }
 
   /**
-   * The job of a jar; parallelism 2, no arguments.
+   * Returns the job in a jar, with parallelism 2 and no arguments.
    *
    * @param jar whose manifest names a Main-Class
    * @throws StandaloneException if there is no such jar, or it names no main class

@@ -19,12 +19,12 @@ final class TaskManager extends ProcessService {
   private final FlinkClient rest;
   private final String url;
   private final BooleanSupplier jobManagerAlive;
-  private volatile @Nullable Integer formerDataPort;
+  private volatile @Nullable Integer previousDataPort;
 
   /**
    * @param id the resource id
    * @param heapMib the JVM's heap: the task heap and the 64 MiB of Flink's own
-   * @param jobManagerAlive without one, nobody can confirm the registration
+   * @param jobManagerAlive a start waits for the registration only while the JobManager is alive
    */
   TaskManager(
       ClusterFiles files,
@@ -44,7 +44,7 @@ final class TaskManager extends ProcessService {
 
   @Override
   protected ChildProcess launch() {
-    formerDataPort = dataPort();
+    previousDataPort = dataPort();
     Path temp = files.freshTemp(name());
     return files.startTaskManager(
         name(),
@@ -73,7 +73,7 @@ final class TaskManager extends ProcessService {
         () -> {
           Integer dataPort = dataPort();
           return !jobManagerAlive.getAsBoolean()
-              || (dataPort != null && !dataPort.equals(formerDataPort));
+              || (dataPort != null && !dataPort.equals(previousDataPort));
         },
         START_TIMEOUT);
   }

@@ -7,6 +7,7 @@ import dev.hookline.cli.Terminal;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.standalone.servers.DirectoryLock;
 import dev.hookline.standalone.servers.StandaloneException;
+import dev.hookline.standalone.servers.process.Jvm;
 import dev.hookline.standalone.supervisor.StackState.Phase;
 import java.io.File;
 import java.io.IOException;
@@ -19,8 +20,9 @@ import java.util.concurrent.locks.LockSupport;
 
 /** Starts a supervisor that outlives the command, and waits for one that is starting. */
 public final class DetachedSupervisor {
-
-  /** The first start fetches the ClickHouse engine. */
+  /**
+   * The timeout of a start. It is long, because the first start downloads the ClickHouse engine.
+   */
   private static final Duration TIMEOUT = Duration.ofMinutes(30);
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
@@ -29,8 +31,8 @@ public final class DetachedSupervisor {
   private DetachedSupervisor() {}
 
   /**
-   * Runs {@code up} in a session of its own, out of reach of Ctrl-C and of the terminal's end, and
-   * waits until the stack is up.
+   * Runs {@code up} in a new session and waits until the stack is up. Ctrl-C and closing the
+   * terminal do not affect that session.
    *
    * @param gatewayConfig the gateway's configuration file
    * @return the state of the stack, ready
@@ -43,7 +45,7 @@ public final class DetachedSupervisor {
     List<String> command =
         List.of(
             "setsid",
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            Jvm.JAVA.toString(),
             "-Xmx256m",
             "-XX:TieredStopAtLevel=1",
             "-XX:+UseSerialGC",
@@ -55,7 +57,7 @@ public final class DetachedSupervisor {
             "up",
             "--config",
             settings.gatewayConfig().toString());
-    try (DirectoryLock oneAtATime = lockLog(home)) {
+    try (DirectoryLock startLock = lockLog(home)) {
       ProcessBuilder builder =
           new ProcessBuilder(command)
               .redirectInput(new File("/dev/null"))
@@ -69,7 +71,10 @@ public final class DetachedSupervisor {
     }
   }
 
-  /** Two supervisors would overwrite each other's log, and with it the reason of a failure. */
+  /**
+   * Takes the lock for starting. Two supervisors would overwrite each other's log, which has the
+   * cause of a failure.
+   */
   private static DirectoryLock lockLog(Home home) throws IOException {
     Files.createDirectories(home.logs());
     try {
@@ -96,31 +101,34 @@ public final class DetachedSupervisor {
     long deadline = System.nanoTime() + TIMEOUT.toNanos();
     try (Progress progress = terminal.progress("up")) {
       while (System.nanoTime() - deadline < 0 && !Thread.currentThread().isInterrupted()) {
-        boolean alive = supervisor.isAlive(); // before the state, which is written before the end
+        // Check the process first: a supervisor writes its last state before it exits.
+        boolean alive = supervisor.isAlive();
         Optional<StackState> state =
-            home.state().filter(now -> now.supervisor().pid() == supervisor.pid());
+            home.state().filter(current -> current.supervisor().pid() == supervisor.pid());
         if (!alive) {
           throw HooklineException.error(
               state
-                  .map(
-                      now ->
-                          now.phase() == Phase.FAILED
-                              ? now.message()
-                              : "the supervisor was stopped or killed before the stack was up: start it again")
-                  .orElseGet(() -> lastLine(home.supervisorLog())));
+                  .map(DetachedSupervisor::exitReason)
+                  .orElseGet(() -> errorInLog(home.supervisorLog())));
         }
         if (state.isPresent() && state.get().phase() == Phase.READY) {
           return state.get();
         }
-        state.ifPresent(now -> progress.setStep(now.message()));
+        state.ifPresent(current -> progress.setStep(current.message()));
         LockSupport.parkNanos(POLL_INTERVAL.toNanos());
       }
     }
     throw HooklineException.error("the stack is not up yet: see " + home.supervisorLog());
   }
 
-  /** The supervisor's own error is the last line that it prints. */
-  private static String lastLine(Path log) {
+  private static String exitReason(StackState lastState) {
+    return lastState.phase() == Phase.FAILED
+        ? lastState.message()
+        : "the supervisor was stopped or killed before the stack was up: start it again";
+  }
+
+  /** Returns the supervisor's error, which is the last line of its log. */
+  private static String errorInLog(Path log) {
     try {
       String last = Files.readString(log).strip();
       last = last.substring(last.lastIndexOf('\n') + 1);

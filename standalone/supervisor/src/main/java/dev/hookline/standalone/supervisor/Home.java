@@ -18,16 +18,15 @@ import java.util.Optional;
  * @param directory absolute
  */
 public record Home(Path directory) {
-
   private static final ObjectMapper JSON =
       new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);
 
-  /** What the components print; may not exist yet. */
+  /** Returns the directory of the components' logs, which may not exist yet. */
   public Path logs() {
     return directory.resolve("logs");
   }
 
-  /** What a detached supervisor prints; may not exist yet. */
+  /** Returns the log of a detached supervisor, which may not exist yet. */
   public Path supervisorLog() {
     return logs().resolve("supervisor.log");
   }
@@ -62,12 +61,15 @@ public record Home(Path directory) {
 
   /** Writes the state atomically, so that a reader never sees half of it. */
   void write(StackState state) {
-    Path next = directory.resolve("state.json.next");
+    Path temporary = directory.resolve("state.json.next");
     try {
       Files.createDirectories(directory);
-      Files.write(next, JSON.writeValueAsBytes(state));
+      Files.write(temporary, JSON.writeValueAsBytes(state));
       Files.move(
-          next, stateFile(), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+          temporary,
+          stateFile(),
+          StandardCopyOption.ATOMIC_MOVE,
+          StandardCopyOption.REPLACE_EXISTING);
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write " + stateFile(), e);
     }

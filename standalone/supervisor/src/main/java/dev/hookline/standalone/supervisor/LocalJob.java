@@ -17,11 +17,12 @@ import java.util.List;
  * job-stopped} exists in the home, the supervisor keeps Flink's processes stopped.
  */
 public record LocalJob(Home home) implements JobControl {
-
   /** The state of a process that the supervisor keeps stopped. */
   static final String STOPPED = "stopped";
 
-  /** The supervisor first finishes a restart that is in progress. */
+  /**
+   * The timeout of a stop. It is long, because the supervisor first finishes a restart in progress.
+   */
   private static final Duration STOP_TIMEOUT = Duration.ofMinutes(5);
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
@@ -43,7 +44,7 @@ public record LocalJob(Home home) implements JobControl {
 
   @Override
   public void startWithoutState() {
-    // A rename is atomic. Half of the checkpoints would keep the JobManager from starting.
+    // Rename first, which is atomic: the JobManager would not start with half-deleted checkpoints.
     Path discarded = checkpoints().resolveSibling("discarded");
     try {
       FileTree.delete(discarded);
@@ -63,7 +64,7 @@ public record LocalJob(Home home) implements JobControl {
   }
 
   /** Whether the supervisor must keep the process of this name stopped. */
-  boolean holds(String process) {
+  boolean mustStayStopped(String process) {
     return isFlink(process) && Files.exists(marker());
   }
 
@@ -79,7 +80,8 @@ public record LocalJob(Home home) implements JobControl {
   private boolean hasStopped() {
     List<LocalProcess> processes = home.state().map(StackState::processes).orElse(List.of());
     return !processes.isEmpty()
-        && processes.stream().allMatch(one -> !isFlink(one.name()) || one.state().equals(STOPPED));
+        && processes.stream()
+            .allMatch(process -> !isFlink(process.name()) || process.state().equals(STOPPED));
   }
 
   private static boolean isFlink(String process) {

@@ -29,7 +29,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Everything that {@code hookline up} starts. {@link #start} lists the components in order. */
 final class LocalStack implements AutoCloseable {
-
   static final String JOB_MANAGER = "flink-jobmanager";
 
   private final CliContext context;
@@ -52,7 +51,7 @@ final class LocalStack implements AutoCloseable {
    * until {@link #close}.
    */
   void start(Installation installation) {
-    startServers(KAFKA, REDIS, CLICKHOUSE); // and PostgreSQL with --with outbox
+    startServers();
     migrate(installation);
     startFlinkWithJob();
     startProgram(GATEWAY, settings.gatewayConfig(), settings.gateway(), settings.admin());
@@ -60,12 +59,12 @@ final class LocalStack implements AutoCloseable {
     startProgram(WORKER, settings.workerConfig(), settings.worker(), settings.worker());
   }
 
-  private void startServers(ServerType... required) {
-    List<ServerType> types = new ArrayList<>(List.of(required));
-    if (settings.whyNoRedis().isPresent()) {
+  private void startServers() {
+    List<ServerType> types = new ArrayList<>(List.of(KAFKA, REDIS, CLICKHOUSE));
+    if (settings.redisUnavailableReason().isPresent()) {
       types.remove(REDIS);
     }
-    if (settings.has(StackSettings.OUTBOX)) {
+    if (settings.hasOutbox()) {
       types.add(ServerType.POSTGRES);
     }
     ServerGroup.Builder builder =
@@ -78,7 +77,8 @@ final class LocalStack implements AutoCloseable {
 
   private void migrate(Installation installation) {
     progress.accept("Migrating ...");
-    createdDatabase = Migrations.apply(installation).stream().anyMatch(l -> l.contains("V001_"));
+    createdDatabase =
+        Migrations.apply(installation).stream().anyMatch(line -> line.contains("V001_"));
   }
 
   /** Whether {@link #start} found ClickHouse without Hookline's tables. */
@@ -138,7 +138,7 @@ final class LocalStack implements AutoCloseable {
       Optional.ofNullable(programs.get(CONSOLE)).ifPresent(ServerProcess::kill); // it has no state
       stopProgram(GATEWAY);
       stopProgram(WORKER);
-      // ClickHouse would wait 5 s for them, and then stop by force.
+      // ClickHouse would wait 5 s for idle connections, and then stop by force.
       Http.closeIdleConnections();
     }
   }

@@ -7,9 +7,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The log files of a stack, also after it was stopped. */
+/** The log files of a stack, which stay after it has stopped. */
 public final class LogFiles {
-
   private static final String SUFFIX = ".log";
 
   private LogFiles() {}

@@ -14,7 +14,6 @@ import java.util.Optional;
  * @param startTicks clock ticks from the machine's start to the process's
  */
 public record ProcessRef(long pid, long startTicks) {
-
   private static final int STATE_FIELD = 0;
   private static final int START_FIELD = 19;
 
@@ -22,7 +21,7 @@ public record ProcessRef(long pid, long startTicks) {
   public static Optional<ProcessRef> of(long pid) {
     try {
       String stat = Files.readString(Path.of("/proc", Long.toString(pid), "stat"));
-      // the second field is the program's name in brackets, which may hold blanks
+      // The second field is the program's name in parentheses, which may contain spaces.
       String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
       return fields[STATE_FIELD].equals("Z")
           ? Optional.empty()
@@ -37,7 +36,7 @@ public record ProcessRef(long pid, long startTicks) {
         .orElseThrow(() -> new IllegalStateException("/proc cannot be read"));
   }
 
-  /** Whether this process runs; false also when its id belongs to another one by now. */
+  /** Whether this process runs; false if another process now has its id. */
   @JsonIgnore
   public boolean isAlive() {
     return of(pid).filter(this::equals).isPresent();

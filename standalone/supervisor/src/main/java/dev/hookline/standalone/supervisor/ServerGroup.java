@@ -20,13 +20,11 @@ import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
@@ -42,7 +40,7 @@ public final class ServerGroup implements AutoCloseable {
   private final Builder options;
   private final DirectoryLock lock;
   private final Map<ServerType, ManagedService> running = new EnumMap<>(ServerType.class);
-  private final AtomicBoolean flinkStarted = new AtomicBoolean();
+
   private boolean closed;
 
   private ServerGroup(Builder options, DirectoryLock lock) {
@@ -89,40 +87,31 @@ public final class ServerGroup implements AutoCloseable {
     return get(ServerType.FLINK, FlinkCluster.class);
   }
 
-  /** What runs, in the order of {@link ServerType}. */
+  /** Returns the running components, in the order of {@link ServerType}. */
   public synchronized List<ManagedService> services() {
     return List.copyOf(running.values());
   }
 
   /**
-   * Starts the Flink cluster with its job.
+   * Starts the Flink cluster with its job. Call it once.
    *
    * @throws StandaloneException if it does not come up; the other components continue
-   * @throws IllegalStateException if it was started before
    */
   public FlinkCluster startFlink(FlinkJob job) {
-    if (!flinkStarted.compareAndSet(false, true)) {
-      throw new IllegalStateException("Flink was started before in this stack");
-    }
     options.progress.accept("Starting flink ...");
-    FlinkCluster.Builder builder =
+    // Not synchronized: the start takes seconds, and close() must not wait for it.
+    FlinkCluster flink =
         FlinkCluster.builder(options.lib("flink"), options.directory, job)
-            .restPort(options.port(ServerType.FLINK), ServerType.FLINK.portSetting());
-    FlinkCluster flink;
-    try {
-      flink = builder.start(); // takes seconds: close() must not wait for it
-    } catch (RuntimeException e) {
-      flinkStarted.set(false);
-      throw e;
-    }
-    if (!keep(flink)) {
+            .restPort(options.port(ServerType.FLINK), ServerType.FLINK.portSetting())
+            .start();
+    if (!registerUnlessClosed(flink)) {
       flink.close();
       throw new StandaloneException("flink: the stack was closed while it started");
     }
     return flink;
   }
 
-  private synchronized boolean keep(FlinkCluster flink) {
+  private synchronized boolean registerUnlessClosed(FlinkCluster flink) {
     if (!closed) {
       running.put(ServerType.FLINK, flink);
     }
@@ -204,15 +193,15 @@ public final class ServerGroup implements AutoCloseable {
     };
   }
 
-  /** Needs no timeout, because each start has one. */
+  /** Waits for a component's start, which has its own timeout, and records the result. */
   private synchronized void collect(
       ServerType type, Future<ManagedService> service, List<RuntimeException> failures) {
     try {
       running.put(type, service.get());
     } catch (ExecutionException e) {
       failures.add(
-          e.getCause() instanceof RuntimeException known
-              ? known
+          e.getCause() instanceof RuntimeException runtime
+              ? runtime
               : new StandaloneException("cannot start " + type.label(), e.getCause()));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -232,17 +221,13 @@ public final class ServerGroup implements AutoCloseable {
 
     private Builder(Path data, Path dist) {
       this.directory = new DataDirectory(data);
-      this.dist = Objects.requireNonNull(dist, "dist").toAbsolutePath();
+      this.dist = dist.toAbsolutePath();
       this.backups = directory.backups().toString();
     }
 
-    /** The components to start, Flink excepted. */
+    /** Sets the components to start. Flink starts later, with {@link #startFlink}. */
     public Builder servers(Collection<ServerType> chosen) {
-      EnumSet<ServerType> copy = EnumSet.copyOf(chosen);
-      if (copy.contains(ServerType.FLINK)) {
-        throw new IllegalArgumentException("servers: Flink is started with its job, by startFlink");
-      }
-      this.servers = copy;
+      this.servers = EnumSet.copyOf(chosen);
       return this;
     }
 
@@ -258,15 +243,13 @@ public final class ServerGroup implements AutoCloseable {
       return this;
     }
 
-    /** May change what the broker is started with beyond its port, such as a second listener. */
+    /** Customizes the Kafka broker, for example with a second listener. */
     public Builder broker(UnaryOperator<KafkaBroker.Builder> options) {
       this.broker = options;
       return this;
     }
 
-    /**
-     * Gets a line when a component starts or stops, and before what takes long; stderr by default.
-     */
+    /** Sets the listener for starts, stops and downloads. By default they are printed to stderr. */
     public Builder progress(Consumer<String> listener) {
       this.progress = listener;
       return this;

@@ -13,7 +13,6 @@ import java.util.Map;
 
 /** Runs one of Hookline's servers as a process, with the same main class as its container. */
 public final class ServerProcess extends ProcessService {
-
   private static final Duration START_TIMEOUT = Duration.ofSeconds(90);
 
   /** The servers, each with its main class, its heap size, and the path that reports its start. */
@@ -78,11 +77,11 @@ public final class ServerProcess extends ProcessService {
 
   @Override
   protected ChildProcess launch() {
-    String chosen =
+    String configuredHeap =
         program == Program.WORKER
             ? launch.environment().getOrDefault("HOOKLINE_WORKER_HEAP", "")
             : "";
-    String heap = chosen.isBlank() ? program.heap : chosen.strip();
+    String heap = configuredHeap.isBlank() ? program.heap : configuredHeap.strip();
     List<String> command =
         Jvm.command(heap, launch.lib(), program.mainClass, "--config", launch.config().toString());
     return ChildProcess.builder(name(), command)

@@ -26,9 +26,8 @@ import java.util.stream.Stream;
 
 /** The files, ports and environment variables of a local stack. */
 public final class StackSettings {
-
   /**
-   * What listens on a port. Each can be fixed by a variable such as {@code HOOKLINE_KAFKA_PORT}.
+   * The names of the ports. Each port can be set by a variable such as {@code HOOKLINE_KAFKA_PORT}.
    */
   public static final List<String> PORTS =
       List.of(
@@ -48,7 +47,6 @@ public final class StackSettings {
   /** PostgreSQL, for the outbox and the alerts. */
   public static final String OUTBOX = "outbox";
 
-  private static final List<String> OPTIONAL_COMPONENTS = List.of(OUTBOX);
   private static final String BACKUP_TO = "HOOKLINE_BACKUP_TO";
   private static final int MAX_PORT = 65_535;
 
@@ -58,7 +56,7 @@ public final class StackSettings {
   private String gateway;
   private String admin;
   private String console;
-  private Optional<String> whyNoRedis = Optional.empty();
+  private Optional<String> redisUnavailableReason = Optional.empty();
 
   private StackSettings(CliContext context, Path gatewayConfig) {
     this.context = context;
@@ -97,26 +95,27 @@ public final class StackSettings {
   }
 
   /**
-   * The optional components that are asked for.
+   * Returns whether {@link #WITH} asks for the outbox, which is the only optional component.
    *
-   * @throws HooklineException if one is unknown
+   * @throws HooklineException if it names another component
    */
-  public static List<String> optionalComponents(CliContext context) {
+  public static boolean requestsOutbox(CliContext context) {
     List<String> components =
         Stream.of(context.environment().getOrDefault(WITH, "").split(","))
             .filter(component -> !component.isEmpty())
             .toList();
-    if (!OPTIONAL_COMPONENTS.containsAll(components)) {
-      throw HooklineException.error(
-          "--with takes " + String.join(" and ", OPTIONAL_COMPONENTS) + "; got " + components);
+    if (!components.stream().allMatch(OUTBOX::equals)) {
+      throw HooklineException.error("--with takes " + OUTBOX + "; got " + components);
     }
-    return components;
+    return !components.isEmpty();
   }
 
-  /** An outbox that exists is always started: it may hold accepted events. */
-  boolean has(String component) {
-    return optionalComponents(context).contains(component)
-        || (component.equals(OUTBOX) && Files.exists(context.home().resolve("postgres/data")));
+  /**
+   * Returns whether to start the outbox. An existing outbox always starts, because it may hold
+   * accepted events.
+   */
+  boolean hasOutbox() {
+    return requestsOutbox(context) || Files.exists(context.home().resolve("postgres/data"));
   }
 
   Path workerConfig() {
@@ -129,12 +128,14 @@ public final class StackSettings {
 
   /** The folder or S3 URL for backups. */
   String backups() {
-    String chosen = context.environment().getOrDefault(BACKUP_TO, "").strip();
-    return chosen.isEmpty() ? new DataDirectory(context.home()).backups().toString() : chosen;
+    String configured = context.environment().getOrDefault(BACKUP_TO, "").strip();
+    return configured.isEmpty()
+        ? new DataDirectory(context.home()).backups().toString()
+        : configured;
   }
 
   private String outbox() {
-    return has(OUTBOX) ? PostgresServer.url(port("postgres")) : "";
+    return hasOutbox() ? PostgresServer.url(port("postgres")) : "";
   }
 
   /**
@@ -148,14 +149,14 @@ public final class StackSettings {
     DataDirectory directory = new DataDirectory(context.home());
     Password.prepareAll(directory, context.environment());
     if (context.environment().getOrDefault(portVariable("gateway"), "").isBlank()) {
-      // A proxy or a tunnel forwards to it, so deliveries would fail on another one.
+      // A proxy or a tunnel forwards to the gateway's port, so that port must not change.
       directory.requireStoredPortFree("gateway", portVariable("gateway"));
     }
     for (String component : PORTS) {
       String variable = portVariable(component);
       ports.put(component, directory.choosePort(component, fixedPort(variable), variable));
     }
-    whyNoRedis = RedisServer.whyUnavailable(progress);
+    redisUnavailableReason = RedisServer.unavailableReason(progress);
     Map<String, String> environment = new HashMap<>(context.environment());
     environment.putAll(environment());
     try {
@@ -176,8 +177,8 @@ public final class StackSettings {
   }
 
   /** Why the stack runs without Redis; empty if it has one. */
-  Optional<String> whyNoRedis() {
-    return whyNoRedis;
+  Optional<String> redisUnavailableReason() {
+    return redisUnavailableReason;
   }
 
   /** The variable that fixes a port. */
@@ -197,7 +198,7 @@ public final class StackSettings {
     return Integer.parseInt(value);
   }
 
-  /** A server that listens on all addresses is reached at the loopback address. */
+  /** Returns a server's URL. Uses the loopback address if the server listens on all addresses. */
   private static String url(InetSocketAddress address) {
     String host = address.getHostString();
     return "http://%s:%d"
@@ -262,31 +263,19 @@ public final class StackSettings {
 
   /** The variables that conf/demo.yaml and conf/job.yaml refer to. */
   Map<String, String> environment() {
-    Map<String, String> variables = new HashMap<>(addresses());
-    variables.putAll(Password.variables(new DataDirectory(context.home())));
+    Path home = context.home();
+    Map<String, String> variables = new HashMap<>(Password.variables(new DataDirectory(home)));
+    variables.put(portVariable("gateway"), Integer.toString(port("gateway")));
+    variables.put(portVariable("admin"), Integer.toString(port("admin")));
+    variables.put("HOOKLINE_KAFKA", address("kafka"));
+    variables.put("HOOKLINE_OUTBOX", outbox());
+    variables.put("HOOKLINE_DURABILITY", hasOutbox() ? "kafka-or-outbox" : "kafka");
+    variables.put(
+        "HOOKLINE_REDIS", redisUnavailableReason.isPresent() ? "" : "redis://" + address("redis"));
+    variables.put("HOOKLINE_CLICKHOUSE", "http://" + address("clickhouse"));
+    variables.put(ConnectionStore.VARIABLE, ConnectionStore.in(home).directory().toString());
+    variables.put("HOOKLINE_REJECTED_BLOCKS_DIR", home.resolve("rejected-blocks").toString());
     return variables;
-  }
-
-  private Map<String, String> addresses() {
-    return Map.of(
-        portVariable("gateway"),
-        Integer.toString(port("gateway")),
-        portVariable("admin"),
-        Integer.toString(port("admin")),
-        "HOOKLINE_KAFKA",
-        address("kafka"),
-        "HOOKLINE_OUTBOX",
-        outbox(),
-        "HOOKLINE_DURABILITY",
-        has(OUTBOX) ? "kafka-or-outbox" : "kafka",
-        "HOOKLINE_REDIS",
-        whyNoRedis.isPresent() ? "" : "redis://" + address("redis"),
-        "HOOKLINE_CLICKHOUSE",
-        "http://" + address("clickhouse"),
-        ConnectionStore.VARIABLE,
-        ConnectionStore.in(context.home()).directory().toString(),
-        "HOOKLINE_REJECTED_BLOCKS_DIR",
-        context.home().resolve("rejected-blocks").toString());
   }
 
   /** The file by which the commands find this stack. */

@@ -23,7 +23,6 @@ public record StackState(
     String dist,
     String gatewayConfig,
     List<LocalProcess> processes) {
-
   public enum Phase {
     STARTING,
     READY,
@@ -47,7 +46,7 @@ public record StackState(
 
   /** Whether the stack has a process of this name, such as {@code redis}. */
   public boolean has(String process) {
-    return processes.stream().anyMatch(one -> one.name().equals(process));
+    return processes.stream().anyMatch(candidate -> candidate.name().equals(process));
   }
 
   StackState with(Phase newPhase, String newMessage) {

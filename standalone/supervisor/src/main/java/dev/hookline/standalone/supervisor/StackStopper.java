@@ -13,7 +13,6 @@ import java.util.function.Consumer;
 
 /** Stops a stack from outside, by ending its supervisor. */
 public final class StackStopper {
-
   private static final Duration TERM_TIMEOUT = Duration.ofMinutes(3);
   private static final Duration KILL_TIMEOUT = Duration.ofSeconds(20);
 
@@ -22,7 +21,7 @@ public final class StackStopper {
   /**
    * Stops the stack of a home; does nothing when none is up.
    *
-   * @param step gets what is being done
+   * @param step receives a description of each step
    * @return the names of the processes that ran
    * @throws HooklineException when the supervisor cannot be ended
    */
@@ -34,12 +33,12 @@ public final class StackStopper {
     }
     step.accept("waiting for the supervisor (pid " + supervisor.get().pid() + ")");
     supervisor.get().destroy();
-    if (!ended(supervisor.get(), TERM_TIMEOUT)) {
+    if (!awaitExit(supervisor.get(), TERM_TIMEOUT)) {
       step.accept(
           "killing the supervisor, which has not ended in " + TERM_TIMEOUT.toSeconds() + " s");
       // the kernel kills its processes with it
       supervisor.get().destroyForcibly();
-      if (!ended(supervisor.get(), KILL_TIMEOUT)) {
+      if (!awaitExit(supervisor.get(), KILL_TIMEOUT)) {
         throw HooklineException.error("process " + supervisor.get().pid() + " cannot be killed");
       }
     }
@@ -48,7 +47,7 @@ public final class StackStopper {
     return stopped;
   }
 
-  private static boolean ended(ProcessHandle process, Duration timeout) {
+  private static boolean awaitExit(ProcessHandle process, Duration timeout) {
     try {
       process.onExit().get(timeout.toMillis(), TimeUnit.MILLISECONDS);
       return true;

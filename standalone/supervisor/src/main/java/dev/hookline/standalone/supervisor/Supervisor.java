@@ -37,7 +37,6 @@ import org.slf4j.LoggerFactory;
  * kernel kills them.
  */
 public final class Supervisor implements AutoCloseable {
-
   private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
 
   private static final Duration JOB_TIMEOUT = Duration.ofMinutes(5);
@@ -77,8 +76,8 @@ public final class Supervisor implements AutoCloseable {
   }
 
   /**
-   * Starts a stack, migrates it, and waits until every component responds and the job runs. It is
-   * stopped by {@link #close}, and when this process is asked to end.
+   * Starts a stack, migrates it, and waits until every component responds and the job runs. The
+   * stack stops on {@link #close}, or when this process gets SIGTERM or SIGINT.
    *
    * @param gatewayConfig the gateway's configuration file
    * @param terminal gets the steps of the start and of the stop
@@ -105,7 +104,7 @@ public final class Supervisor implements AutoCloseable {
     try {
       settings.prepare(step);
       settings
-          .whyNoRedis()
+          .redisUnavailableReason()
           .ifPresent(reason -> terminal.log("running without Redis; counts stay exact. " + reason));
       Files.writeString(home.installationFile(), settings.installationFile());
       supervisor = new Supervisor(context, settings, lock, step);
@@ -162,10 +161,10 @@ public final class Supervisor implements AutoCloseable {
       if (closing.get()) {
         throw HooklineException.error("stopped while starting");
       }
-      watchdog = new Watchdog(stack.processes(), localJob::holds, this::processesChanged);
+      watchdog = new Watchdog(stack.processes(), localJob::mustStayStopped, this::processesChanged);
     }
     processesChanged();
-    jobFailure = FlinkResult.await(JOB_TIMEOUT, this::pollJob).value().orElseGet(this::whyNoJob);
+    jobFailure = FlinkResult.await(JOB_TIMEOUT, this::pollJob).value().orElseGet(this::jobProblem);
     boolean databaseLost = hadState && stack.createdDatabase();
     String advice = advice(databaseLost, interrupted);
     // The recovery for a lost database also restarts a failing job.
@@ -173,12 +172,15 @@ public final class Supervisor implements AutoCloseable {
         databaseLost
             ? advice
             : jobFailure.map(text -> "the job does not run: " + text).orElse(advice);
-    update(now -> now.with(Phase.READY, message));
+    update(current -> current.with(Phase.READY, message));
   }
 
-  /** Has a value once the job runs, or fails in a way that no restart ends. */
+  /**
+   * Polls the job. The result is empty until the job runs, or has a failure that no restart can
+   * fix.
+   */
   private FlinkResult<Optional<String>> pollJob() {
-    Optional<String> reason = whyNoJob();
+    Optional<String> reason = jobProblem();
     if (reason.isEmpty() || reason.get().contains("'hookline recover'")) {
       return FlinkResult.of(reason);
     }
@@ -186,7 +188,7 @@ public final class Supervisor implements AutoCloseable {
     return FlinkResult.none(reason.get());
   }
 
-  private Optional<String> whyNoJob() {
+  private Optional<String> jobProblem() {
     FlinkResult<FlinkClient.Job> job = flinkRest.runningJob();
     return job.value().isPresent() ? Optional.empty() : Optional.of(job.reason());
   }
@@ -204,7 +206,7 @@ public final class Supervisor implements AutoCloseable {
     return installation;
   }
 
-  /** A client of Flink's REST API, the same each time. */
+  /** Returns the client of Flink's REST API. */
   public FlinkClient flinkRest() {
     return flinkRest;
   }
@@ -219,7 +221,7 @@ public final class Supervisor implements AutoCloseable {
     return stack.clickHouse();
   }
 
-  /** The stack's processes in the order of their start; Flink's one by one. */
+  /** Returns the stack's processes in start order, with each of Flink's processes separately. */
   public List<ManagedService> processes() {
     return stack.processes();
   }
@@ -253,13 +255,15 @@ public final class Supervisor implements AutoCloseable {
       return;
     }
     try {
-      update(now -> now.with(Phase.STOPPING, message));
-      Watchdog current;
+      update(current -> current.with(Phase.STOPPING, message));
+      Watchdog started;
       synchronized (this) {
-        current = watchdog;
+        started = watchdog;
       }
-      if (current != null) {
-        current.close(); // not under the lock: it waits for restarts, which report themselves
+      if (started != null) {
+        // Not under the lock: close() waits for restarts, which need the lock to report their
+        // state.
+        started.close();
       }
       stack.close();
     } catch (RuntimeException e) {
@@ -268,14 +272,16 @@ public final class Supervisor implements AutoCloseable {
       }
       cause.addSuppressed(e);
     } finally {
-      update(now -> now.with(end, message).with(List.of()));
+      update(current -> current.with(end, message).with(List.of()));
       close(lock);
       closed.countDown();
       removeExitHook();
     }
   }
 
-  /** The exit hook and a caller may stop at once: the second one waits for the first. */
+  /**
+   * Waits for another thread's stop, because the exit hook and a caller may stop at the same time.
+   */
   private void awaitOtherStop() {
     try {
       if (!closed.await(STOP_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
@@ -298,13 +304,13 @@ public final class Supervisor implements AutoCloseable {
 
   private void step(String what) {
     step.accept(what);
-    update(now -> now.with(closing.get() ? Phase.STOPPING : Phase.STARTING, what));
+    update(current -> current.with(closing.get() ? Phase.STOPPING : Phase.STARTING, what));
   }
 
   private synchronized void processesChanged() {
     update(
-        now ->
-            now.with(
+        current ->
+            current.with(
                 stack.processes().stream()
                     .map(
                         service ->

@@ -18,7 +18,6 @@ import org.slf4j.LoggerFactory;
  * process: a start waits until the process responds, which may need another process that died too.
  */
 final class Watchdog implements AutoCloseable {
-
   private static final Logger LOG = LoggerFactory.getLogger(Watchdog.class);
   private static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
   private static final Duration INITIAL_BACKOFF = Duration.ofSeconds(1);
@@ -28,20 +27,20 @@ final class Watchdog implements AutoCloseable {
 
   private final Set<String> restarting = ConcurrentHashMap.newKeySet();
   private final Set<String> stopped = ConcurrentHashMap.newKeySet();
-  private final Predicate<String> held;
-  private final Runnable changed;
+  private final Predicate<String> mustStayStopped;
+  private final Runnable onChange;
   private final ScheduledExecutorService threads;
   private volatile boolean stopping;
 
   /**
    * Starts to watch.
    *
-   * @param held whether the process of a name must be killed, and stay stopped for now
-   * @param changed called when a process dies, is stopped, or is up again
+   * @param mustStayStopped whether the process with a given name must be killed and not restarted
+   * @param onChange called when a process dies, is stopped, or is up again
    */
-  Watchdog(List<ManagedService> services, Predicate<String> held, Runnable changed) {
-    this.held = held;
-    this.changed = changed;
+  Watchdog(List<ManagedService> services, Predicate<String> mustStayStopped, Runnable onChange) {
+    this.mustStayStopped = mustStayStopped;
+    this.onChange = onChange;
     this.threads =
         Executors.newScheduledThreadPool(
             services.size(),
@@ -63,7 +62,7 @@ final class Watchdog implements AutoCloseable {
     return restarting.contains(name);
   }
 
-  /** True while a held process does not run. */
+  /** Returns whether a process is being kept stopped. */
   boolean isStopped(String name) {
     return stopped.contains(name);
   }
@@ -97,10 +96,12 @@ final class Watchdog implements AutoCloseable {
       this.service = service;
     }
 
-    /** Never throws: an exception would end the periodic check. */
+    /**
+     * Restarts the process if it is dead. Never throws, because that would end the periodic check.
+     */
     void check() {
-      if (!stopping && held.test(service.name())) {
-        hold();
+      if (!stopping && mustStayStopped.test(service.name())) {
+        keepStopped();
         return;
       }
       if (stopping || service.isAlive()) {
@@ -108,10 +109,10 @@ final class Watchdog implements AutoCloseable {
       }
       if (stopped.remove(service.name())) {
         restarting.add(service.name());
-        changed.run();
+        onChange.run();
       } else if (restarting.add(service.name())) {
         LOG.warn("{} died; restarting it", service.name());
-        changed.run();
+        onChange.run();
       }
       if (!backoff.isZero() && System.nanoTime() - notBeforeNanos < 0) {
         return;
@@ -121,7 +122,7 @@ final class Watchdog implements AutoCloseable {
         backoff = Duration.ZERO;
         restarting.remove(service.name());
         LOG.warn("{} is up again (pid {})", service.name(), service.pid());
-        changed.run();
+        onChange.run();
       } catch (RuntimeException e) {
         backoff = backoff.isZero() ? INITIAL_BACKOFF : capped(backoff.multipliedBy(2));
         notBeforeNanos = System.nanoTime() + backoff.toNanos();
@@ -135,14 +136,14 @@ final class Watchdog implements AutoCloseable {
       }
     }
 
-    private void hold() {
+    private void keepStopped() {
       try {
         if (service.isAlive()) {
           service.kill();
         }
         if (stopped.add(service.name())) {
           LOG.warn("{} is stopped for 'hookline recover'", service.name());
-          changed.run();
+          onChange.run();
         }
       } catch (RuntimeException e) {
         LOG.warn("{} did not stop: {}", service.name(), e.getMessage());

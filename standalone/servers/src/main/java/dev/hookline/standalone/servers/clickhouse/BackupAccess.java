@@ -12,7 +12,6 @@ import java.util.OptionalInt;
  * @param location an absolute folder, or an http(s) URL
  */
 record BackupAccess(String location) {
-
   /** For name resolution and TLS. */
   private static final List<String> NETWORK_PATHS =
       List.of(
@@ -40,10 +39,10 @@ record BackupAccess(String location) {
   }
 
   /**
-   * Narrows the writer's grant to what listing the backups needs. Unlike a server, the library does
-   * not confine {@code file()} to one folder.
+   * Restricts the writer's grant to the privilege that lists backups. Unlike a server, the library
+   * does not confine {@code file()} to one folder.
    */
-  String narrow(String users) {
+  String restrictGrants(String users) {
     return users.replace(
         "GRANT FILE, S3 ON *.*", folder().isPresent() ? "GRANT READ ON FILE" : "GRANT READ ON S3");
   }

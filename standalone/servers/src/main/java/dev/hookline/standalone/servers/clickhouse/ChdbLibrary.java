@@ -20,11 +20,14 @@ public final class ChdbLibrary {
    */
   public static Path fetch() {
     requirePlatform(System.getProperty("os.name"), System.getProperty("os.arch"));
-    return requireWhole(NpmPackage.CHDB_LINUX_X64.fetch().resolve("libchdb.so"));
+    return requireComplete(NpmPackage.CHDB_LINUX_X64.fetch().resolve("libchdb.so"));
   }
 
-  /** A cache may have been copied only in part. Loading half a library crashes the JVM. */
-  static Path requireWhole(Path library) {
+  /**
+   * Checks the library's size. A copied cache may be incomplete, and a truncated library crashes
+   * the JVM.
+   */
+  static Path requireComplete(Path library) {
     if (library.toFile().length() != BYTES) {
       throw new StandaloneException(
           "the ClickHouse engine is incomplete: remove %s, and start again to download it"

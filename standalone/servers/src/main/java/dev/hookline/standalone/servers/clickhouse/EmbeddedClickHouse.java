@@ -25,8 +25,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Runs ClickHouse's engine in a child process, on this JVM's class path. It has the users of the
- * users' migration, a user for the migrations, and no database: the migrations create it.
+ * Runs ClickHouse's engine in a child process, on this JVM's class path. It starts with Hookline's
+ * users and without a database. The migrations create the database.
  */
 public final class EmbeddedClickHouse extends ProcessService implements ClickHouseServer {
   /** The user of the worker and of the commands that write. */
@@ -215,7 +215,7 @@ public final class EmbeddedClickHouse extends ProcessService implements ClickHou
     try {
       Files.createDirectories(conf);
       Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx------"));
-      Files.writeString(conf.resolve("users.xml"), UsersXml.convert(backups.narrow(users)));
+      Files.writeString(conf.resolve("users.xml"), UsersXml.convert(backups.restrictGrants(users)));
     } catch (IOException e) {
       throw new UncheckedIOException("cannot write ClickHouse's configuration to " + conf, e);
     }

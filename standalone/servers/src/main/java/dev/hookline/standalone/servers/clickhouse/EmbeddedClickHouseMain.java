@@ -95,7 +95,10 @@ public final class EmbeddedClickHouseMain {
     return Landlock.restrict(writable, readable, backups.port());
   }
 
-  /** BACKUP TO S3 needs a thread pool that only the library's other entry point creates. */
+  /**
+   * Creates the thread pool that BACKUP TO S3 needs. Only the library's {@code chdb_connect}
+   * creates it.
+   */
   private static void createBackupThreadPool(NativeLibrary chdb, Path scratch) {
     String[] arguments = {"clickhouse", "--path=" + scratch};
     Pointer connection =
@@ -103,7 +106,7 @@ public final class EmbeddedClickHouseMain {
     chdb.getFunction("chdb_close_conn").invokeVoid(new Object[] {connection});
   }
 
-  /** A user-defined function that is loaded from disk hides the built-in one of the same name. */
+  /** Disables the unsafe functions, by user-defined functions that hide the built-in ones. */
   private static void disableFunctions(Path data) throws IOException {
     Path directory = Files.createDirectories(data.resolve("user_defined"));
     for (String name : DISABLED_FUNCTIONS) {

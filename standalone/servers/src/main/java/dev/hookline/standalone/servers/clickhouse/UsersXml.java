@@ -32,8 +32,8 @@ final class UsersXml {
   private UsersXml() {}
 
   /**
-   * Returns the statements for all users, with their placeholders filled. The user who migrates
-   * comes first: on a server, its administrator creates that one.
+   * Returns the statements for all users, with their placeholders filled. This includes the
+   * migration user, whom an administrator creates on a real server.
    */
   static String statements(String database, Function<Password, String> passwords) {
     String sql =

@@ -44,8 +44,8 @@ public record DebianPackage(String name, String remedy) {
     if (Files.isDirectory(root)) {
       return root;
     }
-    String aptGet = tool("apt-get", onPath);
-    String dpkg = tool("dpkg", onPath);
+    String aptGet = requireTool("apt-get", onPath);
+    String dpkg = requireTool("dpkg", onPath);
     return CachedDirectory.get(
         root,
         progress,
@@ -77,7 +77,7 @@ public record DebianPackage(String name, String remedy) {
     }
   }
 
-  private String tool(String tool, Function<String, Optional<Path>> onPath) {
+  private String requireTool(String tool, Function<String, Optional<Path>> onPath) {
     return onPath
         .apply(tool)
         .map(Path::toString)

@@ -12,8 +12,7 @@ import java.util.stream.Collectors;
  * @param controllerPorts the ports of all controllers by node id; empty for a single broker
  */
 record BrokerIdentity(String brokerName, int node, Map<Integer, Integer> controllerPorts) {
-
-  static BrokerIdentity alone() {
+  static BrokerIdentity singleBroker() {
     return new BrokerIdentity("kafka", 1, Map.of());
   }
 
@@ -28,7 +27,7 @@ record BrokerIdentity(String brokerName, int node, Map<Integer, Integer> control
         "voters",
         new TreeMap<>(controllers)
             .entrySet().stream()
-                .map(one -> one.getKey() + "@127.0.0.1:" + one.getValue())
+                .map(controller -> controller.getKey() + "@127.0.0.1:" + controller.getValue())
                 .collect(Collectors.joining(",")),
         "replicas",
         members,

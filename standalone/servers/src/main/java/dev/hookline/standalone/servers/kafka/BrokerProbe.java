@@ -1,12 +1,13 @@
 package dev.hookline.standalone.servers.kafka;
 
-import java.io.ByteArrayOutputStream;
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.ByteBuffer;
 
 /**
  * Checks whether a broker is unfenced, with one Metadata request (api key 3, version 0). A fenced
@@ -16,7 +17,7 @@ import java.net.Socket;
  * @see <a href="https://kafka.apache.org/protocol">the protocol</a>
  */
 final class BrokerProbe {
-  private static final int METADATA = 3;
+  private static final short METADATA = 3;
   private static final int CONNECT_TIMEOUT_MILLIS = 500;
   private static final int READ_TIMEOUT_MILLIS = 2_000;
   private static final int MAX_RESPONSE_BYTES = 1 << 20;
@@ -30,7 +31,7 @@ final class BrokerProbe {
       socket.connect(
           new InetSocketAddress(InetAddress.getLoopbackAddress(), port), CONNECT_TIMEOUT_MILLIS);
       socket.getOutputStream().write(request());
-      socket.getOutputStream().flush();
+
       DataInputStream in = new DataInputStream(socket.getInputStream());
       int size = in.readInt();
       if (size < 8 || size > MAX_RESPONSE_BYTES) {
@@ -43,21 +44,19 @@ final class BrokerProbe {
     }
   }
 
-  private static byte[] request() throws IOException {
-    ByteArrayOutputStream body = new ByteArrayOutputStream();
-    try (DataOutputStream out = new DataOutputStream(body)) {
-      out.writeShort(METADATA);
-      out.writeShort(0); // version
-      out.writeInt(1); // correlation id
-      out.writeShort(-1); // no client id
-      out.writeInt(1); // one topic, which does not exist: a list of all would be long
-      out.writeUTF("__probe");
-    }
-    ByteArrayOutputStream framed = new ByteArrayOutputStream();
-    try (DataOutputStream out = new DataOutputStream(framed)) {
-      out.writeInt(body.size());
-      body.writeTo(out);
-    }
-    return framed.toByteArray();
+  /** Asks for one topic that does not exist, because the list of all topics would be long. */
+  private static byte[] request() {
+    byte[] topic = "__probe".getBytes(US_ASCII);
+    ByteBuffer request = ByteBuffer.allocate(20 + topic.length);
+    return request
+        .putInt(request.capacity() - Integer.BYTES) // size
+        .putShort(METADATA)
+        .putShort((short) 0) // version
+        .putInt(1) // correlation id
+        .putShort((short) -1) // no client id
+        .putInt(1) // number of topics
+        .putShort((short) topic.length)
+        .put(topic)
+        .array();
   }
 }

@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.UUID;
 
 /**
@@ -41,8 +40,8 @@ public final class KafkaBroker extends ProcessService {
     this.heapMib = options.heapMib;
     this.port = directory.choosePort(name(), options.port, options.portSetting);
     // Brokers with the same directory are one cluster. An id has 22 characters of Base64.
-    UUID ofDirectory = UUID.nameUUIDFromBytes(directory.root().toString().getBytes(UTF_8));
-    this.clusterId = ofDirectory.toString().replace("-", "").substring(0, 22);
+    UUID directoryHash = UUID.nameUUIDFromBytes(directory.root().toString().getBytes(UTF_8));
+    this.clusterId = directoryHash.toString().replace("-", "").substring(0, 22);
     this.logDirs = directory.data(name()).resolve("data");
     Map<Integer, Integer> controllers =
         identity.controllerPorts().isEmpty()
@@ -140,11 +139,11 @@ public final class KafkaBroker extends ProcessService {
     private int proxiedPort;
     private String advertisedHost = "127.0.0.1";
     private int advertisedPort;
-    private BrokerIdentity identity = BrokerIdentity.alone();
+    private BrokerIdentity identity = BrokerIdentity.singleBroker();
 
     private Builder(Path lib, DataDirectory directory) {
-      this.lib = Objects.requireNonNull(lib, "lib");
-      this.directory = Objects.requireNonNull(directory, "directory");
+      this.lib = lib;
+      this.directory = directory;
     }
 
     /**
@@ -191,10 +190,10 @@ public final class KafkaBroker extends ProcessService {
       return new KafkaBroker(this);
     }
 
-    private String listeners(int own, String secondHost, int second) {
+    private String listeners(int clientPort, String proxyHost, int proxyPort) {
       return "PLAINTEXT://127.0.0.1:"
-          + own
-          + (proxiedPort == 0 ? "" : ",PROXIED://" + secondHost + ":" + second);
+          + clientPort
+          + (proxiedPort == 0 ? "" : ",PROXIED://" + proxyHost + ":" + proxyPort);
     }
 
     /**

@@ -30,9 +30,6 @@ public final class KafkaCluster extends ProcessGroup {
    * @throws StandaloneException if a broker does not become ready
    */
   public static KafkaCluster start(Path lib, DataDirectory directory, int size, int heapMib) {
-    if (size < 1 || size % 2 == 0) {
-      throw new IllegalArgumentException("size: an odd number of brokers, not " + size);
-    }
     TreeMap<Integer, Integer> controllers = new TreeMap<>();
     for (int node = 1; node <= size; node++) {
       controllers.put(node, directory.choosePort("kafka-controller-" + node, 0, ""));

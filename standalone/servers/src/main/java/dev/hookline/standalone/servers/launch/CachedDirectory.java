@@ -7,7 +7,6 @@ import dev.hookline.standalone.servers.process.BoundedWait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,18 +67,17 @@ public final class CachedDirectory {
 
   private static boolean tryLock(FileChannel channel) {
     try {
-      FileLock lock = channel.tryLock();
-      return lock != null;
+      return channel.tryLock() != null;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
   private static void create(Path directory, Download download) throws IOException {
-    // Left by downloads that were killed. This one has the lock, so no other runs.
-    try (DirectoryStream<Path> left =
+    // Deletes what killed downloads left behind. The caller holds the lock, so no download runs.
+    try (DirectoryStream<Path> leftovers =
         Files.newDirectoryStream(directory.getParent(), ".download-*")) {
-      for (Path unfinished : left) {
+      for (Path unfinished : leftovers) {
         FileTree.delete(unfinished);
       }
     }

@@ -23,7 +23,6 @@ import java.util.stream.Stream;
  * which takes some seconds. If that fails, or the archive does not fit, processes start without it.
  */
 final class ClassArchive {
-
   /** After this time the first processes have loaded most of their classes. */
   private static final Duration RECORDING = Duration.ofSeconds(20);
 
@@ -59,7 +58,7 @@ final class ClassArchive {
     return Files.exists(archive) ? List.of("-XX:SharedArchiveFile=" + archive) : List.of();
   }
 
-  /** An archive fits only the JVM and the files that it was made from. */
+  /** Names an archive after the JVM and the jars, because it is valid only for these. */
   private static String name(Path lib) throws IOException {
     StringBuilder inputs = new StringBuilder(Runtime.version().toString());
     for (Path jar : files(lib, ".jar")) {
@@ -97,9 +96,9 @@ final class ClassArchive {
     return file.toFile().createNewFile();
   }
 
-  private static List<Path> files(Path directory, String ending) throws IOException {
-    try (Stream<Path> all = Files.list(directory)) {
-      return all.filter(file -> file.toString().endsWith(ending)).sorted().toList();
+  private static List<Path> files(Path directory, String suffix) throws IOException {
+    try (Stream<Path> entries = Files.list(directory)) {
+      return entries.filter(file -> file.toString().endsWith(suffix)).sorted().toList();
     }
   }
 }

@@ -15,7 +15,6 @@ import java.util.Map;
  * @param text what it printed
  */
 public record CommandOutput(int exitCode, String text) {
-
   /**
    * Runs a command.
    *
@@ -46,7 +45,7 @@ public record CommandOutput(int exitCode, String text) {
     }
   }
 
-  /** The last line, for an error. */
+  /** Returns the last line, for an error message. */
   public String lastLine() {
     return text.isEmpty() ? "no output" : text.substring(text.lastIndexOf('\n') + 1);
   }

@@ -35,10 +35,10 @@ public final class Template {
   }
 
   /**
-   * Fills every place of a resource.
+   * Fills every placeholder of a resource.
    *
-   * @param values by place; each place needs one
-   * @throws IllegalArgumentException if a place has no value
+   * @param values by the placeholder's name
+   * @throws IllegalArgumentException if a placeholder has no value
    */
   public static String render(String resource, Map<String, ?> values) {
     Matcher placeholder = PLACEHOLDER.matcher(read(resource));

@@ -29,7 +29,6 @@ import java.util.stream.Stream;
  * @param path the only file or directory to unpack; empty for all
  */
 public record NpmPackage(String name, String version, String integrity, String path) {
-
   /** The ClickHouse engine as a library for Linux on x64: 178 MB packed, 566 MB unpacked. */
   public static final NpmPackage CHDB_LINUX_X64 =
       new NpmPackage(
@@ -80,7 +79,7 @@ public record NpmPackage(String name, String version, String integrity, String p
             cache, Executables.require("npm", "install Node.js; npm downloads " + name), progress);
   }
 
-  /** The same with the given npm client. */
+  /** Like {@link #fetch(Path, Consumer)}, with the given npm client. */
   Path fetch(Path cache, Path npm, Consumer<String> progress) {
     Path directory = directory(cache);
     return CachedDirectory.get(
@@ -99,7 +98,7 @@ public record NpmPackage(String name, String version, String integrity, String p
         });
   }
 
-  /** Tries twice, because a registry may fail for a moment. */
+  /** Downloads the tarball. Retries once, because a registry may fail briefly. */
   private Path pack(Path npm, Path work, Consumer<String> progress) throws IOException {
     // npm's own cache would keep a second copy, and needs a home that the user may write to.
     String cache = "--cache=" + work.resolve("npm-cache");
@@ -111,11 +110,11 @@ public record NpmPackage(String name, String version, String integrity, String p
       progress.accept("npm could not download " + id() + "; trying again ...");
       try {
         run(work, DOWNLOAD_TIMEOUT, pack);
-      } catch (StandaloneException again) {
+      } catch (StandaloneException secondFailure) {
         throw new StandaloneException(
             "cannot download %s: check the network and npm's settings, or copy the cache of another machine. %s"
-                .formatted(id(), again.getMessage()),
-            again);
+                .formatted(id(), secondFailure.getMessage()),
+            secondFailure);
       }
     }
     try (Stream<Path> files = Files.list(work)) {
@@ -154,7 +153,10 @@ public record NpmPackage(String name, String version, String integrity, String p
     return name + "@" + version;
   }
 
-  /** The name contains a part of the checksum, so another package never uses the same directory. */
+  /**
+   * Returns the package's directory. Its name contains a part of the checksum, so no other content
+   * can use it.
+   */
   private Path directory(Path cache) {
     String plainName = name.replace("@", "").replace('/', '-');
     String shortChecksum = HexFormat.of().formatHex(checksum(integrity), 0, 6);

@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * The programs of PostgreSQL: those that Debian has installed, or else its downloaded package.
+ * The programs of PostgreSQL: from the installed Debian package, or else from a downloaded one.
  *
  * @param root {@code /}, or the directory of the unpacked package
  * @param bin the directory of the programs
@@ -31,17 +31,17 @@ record PostgresProgram(Path root, Path bin) {
   private static final int CAP_DAC_READ_SEARCH = 1 << 2;
 
   static PostgresProgram find(Path cache, Consumer<String> progress) throws IOException {
-    Optional<PostgresProgram> installed = under(SYSTEM);
+    Optional<PostgresProgram> installed = findUnder(SYSTEM);
     return installed.isPresent()
         ? installed.get()
-        : under(PACKAGE.unpacked(cache, progress))
+        : findUnder(PACKAGE.unpacked(cache, progress))
             .orElseThrow(
                 () ->
                     new MissingPrerequisiteException(
                         "the download has no PostgreSQL server: " + PACKAGE.remedy()));
   }
 
-  private static Optional<PostgresProgram> under(Path root) throws IOException {
+  private static Optional<PostgresProgram> findUnder(Path root) throws IOException {
     Path versions = root.resolve("usr/lib/postgresql");
     if (!Files.isDirectory(versions)) {
       return Optional.empty();
@@ -59,16 +59,15 @@ record PostgresProgram(Path root, Path bin) {
     return new UnixSystem().getUid() == 0;
   }
 
-  /** Gives a file or directory to the user who runs the programs. */
-  static void own(Path path) throws IOException {
+  /** Makes the user who runs PostgreSQL the owner of a file or directory. */
+  static void chown(Path path) throws IOException {
     if (isRoot()) {
       Files.setAttribute(path, "unix:uid", USER);
     }
   }
 
   /**
-   * What comes before a program on the command line, so that it runs as that user and finds its
-   * libraries.
+   * Returns a command prefix that runs a program as an unprivileged user, and with its libraries.
    */
   List<String> launcher(Path data) throws IOException {
     List<String> command = new ArrayList<>();

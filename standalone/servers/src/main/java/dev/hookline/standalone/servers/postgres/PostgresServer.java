@@ -27,7 +27,10 @@ import java.util.stream.Stream;
 public final class PostgresServer extends ProcessService {
   private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
 
-  /** The directory gets its name last, so a start that was killed leaves no half database. */
+  /**
+   * Creates the database. The directory is renamed last, so a killed start leaves no partial
+   * database.
+   */
   private static final String CREATE =
       """
       rm -rf new && "$0/initdb" -D new -U postgres -A reject -E UTF8 --locale=C --no-sync &&
@@ -36,7 +39,7 @@ public final class PostgresServer extends ProcessService {
       mv new data
       """;
 
-  /** The password is read from a file, because other users can see a command line. */
+  /** Sets the password. It is read from a file, because other users can see a command line. */
   private static final String SET_PASSWORD =
       """
       "$0/postgres" --single -D data -c exit_on_error=on -c password_encryption=scram-sha-256 \\
@@ -84,13 +87,8 @@ public final class PostgresServer extends ProcessService {
   private void createDatabase() throws IOException {
     Path home = Files.createDirectories(directory.data(name()));
     if (!Files.exists(home.resolve("data"))) {
-      PostgresProgram.own(home);
-      CommandOutput output =
-          CommandOutput.of(home, START_TIMEOUT, command("sh", "-c", CREATE, bin.toString()));
-      if (output.exitCode() != 0) {
-        throw new StandaloneException(
-            "cannot create the database in " + home + ": " + output.text());
-      }
+      PostgresProgram.chown(home);
+      runScript("create the database", CREATE, "");
     }
   }
 
@@ -100,16 +98,23 @@ public final class PostgresServer extends ProcessService {
     Path sql = home.resolve("password.sql");
     Files.writeString(sql, "ALTER ROLE hookline PASSWORD '" + password.replace("'", "''") + "'\n");
     try {
-      PostgresProgram.own(sql);
-      String method = password.isEmpty() ? "trust" : "scram-sha-256";
-      CommandOutput output =
-          CommandOutput.of(
-              home, START_TIMEOUT, command("sh", "-c", SET_PASSWORD, bin.toString(), method));
-      if (output.exitCode() != 0) {
-        throw new StandaloneException("cannot set the password in " + home + ": " + output.text());
-      }
+      PostgresProgram.chown(sql);
+      runScript("set the password", SET_PASSWORD, password.isEmpty() ? "trust" : "scram-sha-256");
     } finally {
       Files.delete(sql);
+    }
+  }
+
+  /**
+   * Runs a shell script in the server's directory. Its argument 0 is the directory of the programs.
+   */
+  private void runScript(String purpose, String script, String argument) {
+    Path home = directory.data(name());
+    CommandOutput output =
+        CommandOutput.of(
+            home, START_TIMEOUT, command("sh", "-c", script, bin.toString(), argument));
+    if (output.exitCode() != 0) {
+      throw new StandaloneException("cannot " + purpose + " in " + home + ": " + output.text());
     }
   }
 
@@ -176,7 +181,7 @@ public final class PostgresServer extends ProcessService {
         .start();
   }
 
-  /** Every process of a server has the name of its cluster in its title. */
+  /** Looks for the cluster's name in a process's title, where each process of the server has it. */
   private static boolean belongsTo(ProcessHandle process, String cluster) {
     try {
       return Files.readString(
@@ -193,7 +198,7 @@ public final class PostgresServer extends ProcessService {
         "'ready' in postmaster.pid",
         () -> {
           try {
-            String status = Files.readString(directory.data(name()).resolve("data/postmaster.pid"));
+            String status = Files.readString(data().resolve("postmaster.pid"));
             return status.startsWith(started.pid() + "\n") && status.strip().endsWith("ready");
           } catch (IOException e) {
             return false;

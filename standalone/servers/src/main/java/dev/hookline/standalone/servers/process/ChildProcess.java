@@ -55,7 +55,7 @@ public final class ChildProcess implements AutoCloseable {
     return new Builder(name, command);
   }
 
-  /** The process id, also after the end of the process. */
+  /** Returns the process id, even after the process has ended. */
   public long pid() {
     return process.pid();
   }
@@ -145,7 +145,7 @@ public final class ChildProcess implements AutoCloseable {
     close(TERM_TIMEOUT);
   }
 
-  /** The same with another timeout for the end after SIGTERM. */
+  /** Like {@link #close()}, with another timeout after SIGTERM. */
   public void close(Duration termTimeout) {
     signal(Signal.TERM);
     signal(Signal.CONT);
@@ -155,18 +155,18 @@ public final class ChildProcess implements AutoCloseable {
     deletePidFile();
   }
 
-  private StandaloneException failed(String how) {
+  private StandaloneException failed(String problem) {
     return new StandaloneException(
         String.format(
             "%s (pid %d) %s%nlog: %s%n%s",
             options.name,
             pid(),
-            how,
+            problem,
             options.ownLog == null ? options.log : options.ownLog,
             logTail()));
   }
 
-  /** Keeps the file if a newer process has written it. */
+  /** Deletes the pid file, unless a newer process has overwritten it. */
   private void deletePidFile() {
     Path file = options.pidFile;
     try {
@@ -180,7 +180,7 @@ public final class ChildProcess implements AutoCloseable {
     }
   }
 
-  /** The JVM can only send TERM and KILL. */
+  /** Sends a signal through the shell, because the JVM can only send TERM and KILL. */
   private void shellKill(Signal signal) {
     ProcessBuilder kill =
         new ProcessBuilder("/bin/sh", "-c", "kill -" + signal + " " + pid())
@@ -254,18 +254,15 @@ public final class ChildProcess implements AutoCloseable {
      *     missing
      */
     public ChildProcess start() {
-      if (log == null) {
-        throw new IllegalStateException(name + ": log(file) is required");
-      }
-      List<String> bound = new ArrayList<>();
-      bound.add(Executables.require("setsid", "install util-linux").toString());
-      bound.add(Executables.require("setpriv", "install util-linux").toString());
-      bound.addAll(List.of("--pdeathsig", "KILL", "--"));
-      bound.addAll(command);
+      List<String> commandLine = new ArrayList<>();
+      commandLine.add(Executables.require("setsid", "install util-linux").toString());
+      commandLine.add(Executables.require("setpriv", "install util-linux").toString());
+      commandLine.addAll(List.of("--pdeathsig", "KILL", "--"));
+      commandLine.addAll(command);
       try {
         Files.createDirectories(log.toAbsolutePath().getParent());
         ProcessBuilder builder =
-            new ProcessBuilder(bound)
+            new ProcessBuilder(commandLine)
                 .redirectErrorStream(true)
                 .redirectInput(new File("/dev/null"))
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()));

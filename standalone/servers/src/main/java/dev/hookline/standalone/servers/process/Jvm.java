@@ -10,8 +10,8 @@ public final class Jvm {
   public static final Path JAVA = Path.of(System.getProperty("java.home"), "bin", "java");
 
   /**
-   * Without the optimizing compiler a start takes half the CPU time, and a heavy load more.
-   * Verifying the build's own jars would add a sixth.
+   * Options for a quick start. Without the optimizing compiler a start takes half the CPU time, but
+   * a heavy load takes more. Bytecode verification would add a sixth to the start.
    */
   private static final String QUICK_START =
       "-XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote";
@@ -19,14 +19,14 @@ public final class Jvm {
   private Jvm() {}
 
   /**
-   * The options of every process. HOOKLINE_JVM_OPTIONS replaces those for a quick start; the
-   * launcher sets it for {@code up}.
+   * The options of every process. HOOKLINE_JVM_OPTIONS replaces the quick-start options. The
+   * launcher sets that variable for {@code up}.
    */
   public static List<String> options() {
     List<String> options =
         new ArrayList<>(List.of("-XX:+UseSerialGC", "-XX:+ExitOnOutOfMemoryError"));
-    String chosen = System.getenv().getOrDefault("HOOKLINE_JVM_OPTIONS", "").strip();
-    options.addAll(List.of((chosen.isEmpty() ? QUICK_START : chosen).split("\\s+")));
+    String configured = System.getenv().getOrDefault("HOOKLINE_JVM_OPTIONS", "").strip();
+    options.addAll(List.of((configured.isEmpty() ? QUICK_START : configured).split("\\s+")));
     return options;
   }
 

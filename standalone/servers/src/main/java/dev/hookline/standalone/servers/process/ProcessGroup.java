@@ -11,14 +11,16 @@ import java.util.List;
  * #pid()} and {@link #log()} are those of the first one. Its factory method calls {@link #begin()}.
  */
 public abstract class ProcessGroup implements ManagedService {
-
   /** The processes, in the order of their start. */
   protected abstract List<? extends ProcessService> members();
 
   /** Writes the files that the processes need; called before each start. */
   protected abstract void prepare();
 
-  /** Starts all processes before it waits for one: a single one does not become ready. */
+  /**
+   * Starts all processes and then waits for them, because no process becomes ready without the
+   * others.
+   */
   protected final void begin() {
     prepare();
     List<ManagedService> launched = new ArrayList<>();

@@ -1,13 +1,18 @@
 package dev.hookline.standalone.servers.redis;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import dev.hookline.standalone.servers.CacheDirectory;
 import dev.hookline.standalone.servers.DataDirectory;
 import dev.hookline.standalone.servers.Password;
 import dev.hookline.standalone.servers.StandaloneException;
-import dev.hookline.standalone.servers.launch.LineProbe;
 import dev.hookline.standalone.servers.launch.Template;
 import dev.hookline.standalone.servers.process.ChildProcess;
 import dev.hookline.standalone.servers.process.ProcessService;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -21,6 +26,7 @@ import java.util.function.Consumer;
  */
 public final class RedisServer extends ProcessService {
   private static final Duration START_TIMEOUT = Duration.ofMinutes(3);
+  private static final int PING_TIMEOUT_MILLIS = 1_000;
 
   private final DataDirectory directory;
   private final RedisProgram program;
@@ -42,8 +48,8 @@ public final class RedisServer extends ProcessService {
             directory.data(name()).resolve("redis.conf"));
   }
 
-  /** Finds or downloads the program, and returns why there is none; empty if there is one. */
-  public static Optional<String> whyUnavailable(Consumer<String> progress) {
+  /** Finds or downloads redis-server, and returns the error if that fails. */
+  public static Optional<String> unavailableReason(Consumer<String> progress) {
     try {
       RedisProgram.find(CacheDirectory.path(), progress);
       return Optional.empty();
@@ -107,9 +113,20 @@ public final class RedisServer extends ProcessService {
 
   @Override
   protected void awaitReady(ChildProcess started) {
-    started.awaitReady(
-        "response to PING on port " + port,
-        () -> LineProbe.respondsWith(port, "PING\r\n", hasPassword ? "-NOAUTH" : "+PONG"),
-        START_TIMEOUT);
+    started.awaitReady("response to PING on port " + port, this::ping, START_TIMEOUT);
+  }
+
+  private boolean ping() {
+    String expected = hasPassword ? "-NOAUTH" : "+PONG";
+    try (Socket socket = new Socket()) {
+      socket.setSoTimeout(PING_TIMEOUT_MILLIS);
+      socket.connect(
+          new InetSocketAddress(InetAddress.getLoopbackAddress(), port), PING_TIMEOUT_MILLIS);
+      socket.getOutputStream().write("PING\r\n".getBytes(US_ASCII));
+      return new String(socket.getInputStream().readNBytes(expected.length()), US_ASCII)
+          .equals(expected);
+    } catch (IOException e) {
+      return false;
+    }
   }
 }

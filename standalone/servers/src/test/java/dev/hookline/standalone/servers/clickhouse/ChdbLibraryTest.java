@@ -12,7 +12,7 @@ class ChdbLibraryTest {
   @Test
   void rejectsAnIncompleteCopy(@TempDir Path cache) throws IOException {
     Path library = Files.writeString(cache.resolve("libchdb.so"), "half");
-    assertThatThrownBy(() -> ChdbLibrary.requireWhole(library))
+    assertThatThrownBy(() -> ChdbLibrary.requireComplete(library))
         .hasMessageContaining("remove " + cache);
   }
 }
