@@ -1,9 +1,9 @@
 package dev.hookline.provider;
 
 /**
- * What is counted per person and hour. The column names are those of {@code
- * employee_metrics_hourly}, and the keys of the column {@code contributions} of {@code
- * normalized_events}; docs/reference/hourly-metrics.md defines each.
+ * A value that is counted per person and hour. Each metric is a column of {@code
+ * employee_metrics_hourly}, and a key of {@code normalized_events.contributions}.
+ * docs/reference/hourly-metrics.md defines them.
  */
 public enum Metric {
   /** Pull requests opened, credited to the author at {@code created_at}. */

@@ -11,7 +11,7 @@ import java.time.Instant;
 
 /**
  * The input of {@link Provider#objects}. Versions use only values that {@code normalized_events}
- * stores, so a rebuild computes the same ones. Objects must not depend on {@code time.late()},
+ * stores, so a rebuild computes the same versions. Objects must not depend on {@code time.late()},
  * which depends on a setting of the job.
  *
  * @param fields the values of the {@link Provider#requiredFields}

@@ -11,8 +11,7 @@ import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Gives a test class the real engine with a new database, a proxy in front of it, and a new table
- * for each test:
+ * Gives a test class the real engine, a proxy in front of it, and a new database for each test:
  *
  * <pre>{@code
  * @RegisterExtension static final ServerAndProxy SERVER = new ServerAndProxy();
@@ -38,6 +37,8 @@ final class ServerAndProxy implements BeforeAllCallback, AfterEachCallback, Afte
   @Override
   public void afterEach(ExtensionContext context) {
     proxy.pass();
+    server.close();
+    server = new TestServer(engine());
   }
 
   @Override

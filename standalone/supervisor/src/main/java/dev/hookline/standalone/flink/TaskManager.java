@@ -59,7 +59,8 @@ final class TaskManager extends ProcessService {
             "-Dtaskmanager.resource-id=" + id,
             "-Dio.tmp.dirs=" + temp,
             "-Dblob.storage.directory=" + temp,
-            // Not -Dlog.file: RocksDB would keep a log beside it for every attempt of every task.
+            // Not -Dlog.file: RocksDB would keep a log in its directory for every attempt of every
+            // task.
             "-Dtaskmanager.log.path=" + log()));
   }
 

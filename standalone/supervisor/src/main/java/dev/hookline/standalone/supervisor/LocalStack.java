@@ -47,8 +47,8 @@ final class LocalStack implements AutoCloseable {
   }
 
   /**
-   * Starts each component and waits until it is ready. If one fails, those before it keep running
-   * until {@link #close}.
+   * Starts each component and waits until it is ready. If a component fails, the earlier components
+   * keep running until {@link #close}.
    */
   void start(Installation installation) {
     startServers();

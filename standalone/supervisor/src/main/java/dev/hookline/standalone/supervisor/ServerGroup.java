@@ -258,7 +258,8 @@ public final class ServerGroup implements AutoCloseable {
     /**
      * Starts the components and waits until all of them work.
      *
-     * @throws StandaloneException if one does not; those that were started are stopped again
+     * @throws StandaloneException if a component does not start; the started components are then
+     *     stopped
      */
     public ServerGroup start() {
       ServerGroup group = new ServerGroup(this, DirectoryLock.take(directory.root()));

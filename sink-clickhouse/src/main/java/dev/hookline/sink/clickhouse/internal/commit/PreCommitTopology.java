@@ -13,8 +13,8 @@ import org.apache.flink.streaming.runtime.streamrecord.StreamRecord;
  * either encode rows or send blocks.
  *
  * <p>The blocks of a checkpoint reach the committer before the checkpoint's barrier. The committer
- * accepts them after it has sent those of the previous checkpoint, so it sends one checkpoint at a
- * time.
+ * accepts them after it has sent the blocks of the previous checkpoint, so it sends one checkpoint
+ * at a time.
  */
 public final class PreCommitTopology {
   private PreCommitTopology() {}

@@ -8,7 +8,7 @@ import java.util.List;
 
 /**
  * A service of several processes that need each other. Its methods apply to all of them; {@link
- * #pid()} and {@link #log()} are those of the first one. Its factory method calls {@link #begin()}.
+ * #pid()} and {@link #log()} refer to the first process. Its factory method calls {@link #begin()}.
  */
 public abstract class ProcessGroup implements ManagedService {
   /** The processes, in the order of their start. */
