@@ -26,6 +26,7 @@
     <module>dev/simulator/organisation</module>
     <module>libs/providers</module>
     <module>libs/outbox</module>
+    <module>libs/server</module>
     <module>libs/clients</module>
     <module>clickhouse-schema</module>
     <module>sink-clickhouse</module>
@@ -92,6 +93,8 @@
     <slf4j.version>2.0.18</slf4j.version>
     <uuid.generator.version>5.1.0</uuid.generator.version>
     <caffeine.version>3.2.3</caffeine.version>
+    <!-- circuit breakers and retries, instead of our own; it has no dependencies -->
+    <failsafe.version>3.3.2</failsafe.version>
     <echarts.version>6.1.0</echarts.version>
     <echarts.sha256>681aff88cc1038c3fa941a3a53d1b177a52250b05335efc607d6105ae13be481</echarts.sha256>
     <lz4.version>1.11.2</lz4.version>
@@ -132,6 +135,7 @@
       <dependency><groupId>dev.hookline</groupId><artifactId>importer</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>reports</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>alerts</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.hookline</groupId><artifactId>server</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>worker</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>console</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.hookline</groupId><artifactId>cli</artifactId><version>${project.version}</version></dependency>
@@ -174,6 +178,7 @@
       <dependency><groupId>net.java.dev.jna</groupId><artifactId>jna</artifactId><version>${jna.version}</version></dependency>
       <dependency><groupId>com.fasterxml.uuid</groupId><artifactId>java-uuid-generator</artifactId><version>${uuid.generator.version}</version></dependency>
       <dependency><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><version>${caffeine.version}</version></dependency>
+      <dependency><groupId>dev.failsafe</groupId><artifactId>failsafe</artifactId><version>${failsafe.version}</version></dependency>
       <dependency><groupId>at.yawk.lz4</groupId><artifactId>lz4-java</artifactId><version>${lz4.version}</version></dependency>
 
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version></dependency>

@@ -19,7 +19,9 @@
     <dependency><groupId>dev.hookline</groupId><artifactId>providers</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>config</artifactId></dependency>
     <dependency><groupId>dev.hookline</groupId><artifactId>outbox</artifactId></dependency>
+    <dependency><groupId>dev.hookline</groupId><artifactId>server</artifactId></dependency>
     <dependency><groupId>io.javalin</groupId><artifactId>javalin</artifactId></dependency>
+    <dependency><groupId>dev.failsafe</groupId><artifactId>failsafe</artifactId></dependency>
     <dependency><groupId>redis.clients</groupId><artifactId>jedis</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
     <dependency><groupId>io.micrometer</groupId><artifactId>micrometer-registry-prometheus</artifactId></dependency>

@@ -10,8 +10,8 @@ import dev.hookline.reports.panel.PanelHeader;
 import dev.hookline.reports.panel.ParameterException;
 import dev.hookline.reports.panel.PeopleVisibility;
 import dev.hookline.reports.setup.ConfiguredSources;
+import dev.hookline.server.HttpServers;
 import io.javalin.Javalin;
-import io.javalin.compression.CompressionStrategy;
 import io.javalin.config.JavalinConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HttpResponseException;
@@ -22,7 +22,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiFunction;
 import org.eclipse.jetty.server.NetworkConnectionLimit;
-import org.eclipse.jetty.util.thread.QueuedThreadPool;
 
 /** Serves the files of the web page and the API that it reads. All routes are GET. */
 public final class ConsoleServer implements AutoCloseable {
@@ -53,16 +52,10 @@ public final class ConsoleServer implements AutoCloseable {
     suggestions = new SuggestionsApi(config.clickhouse().analyst());
 
     server =
-        Javalin.create(
+        HttpServers.create(
+            config.listen(),
+            THREADS,
             javalin -> {
-              javalin.startup.showJavalinBanner = false;
-              javalin.startup.showOldJavalinVersionWarning = false;
-              javalin.http.prefer405over404 = true;
-              // on loopback it only costs time; elsewhere the proxy compresses
-              javalin.http.compressionStrategy = CompressionStrategy.NONE;
-              javalin.jetty.host = config.listen().getHostString();
-              javalin.jetty.port = config.listen().getPort();
-              javalin.jetty.threadPool = new QueuedThreadPool(THREADS, 2);
               javalin.jetty.modifyServer(
                   jetty -> jetty.addBean(new NetworkConnectionLimit(MAX_CONNECTIONS, jetty)));
               javalin.staticFiles.add("/web", Location.CLASSPATH);
@@ -178,7 +171,7 @@ public final class ConsoleServer implements AutoCloseable {
    * @return the port
    */
   public int start() {
-    return server.start().port();
+    return HttpServers.start(server, "listen");
   }
 
   @Override

@@ -1,6 +1,6 @@
 package dev.hookline.gateway;
 
-import dev.hookline.gateway.http.AdminServer;
+import dev.hookline.config.HostCheck;
 import dev.hookline.gateway.http.GatewayMetrics;
 import dev.hookline.gateway.http.GatewayServer;
 import dev.hookline.gateway.idempotency.ClaimTtls;
@@ -15,12 +15,16 @@ import dev.hookline.gateway.publish.OutboxPublisher;
 import dev.hookline.gateway.publish.PublishTimeouts;
 import dev.hookline.gateway.publish.TopicMonitor;
 import dev.hookline.secrets.PublicSecrets;
+import dev.hookline.server.HttpServers;
+import dev.hookline.server.StartException;
+import io.javalin.Javalin;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.apache.kafka.common.KafkaException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,7 +56,7 @@ public final class Gateway implements AutoCloseable {
    *
    * @throws StartException if a port cannot be bound or Kafka's client rejects its settings
    */
-  public static Gateway start(GatewayConfig config, Clock clock) throws StartException {
+  public static Gateway start(GatewayConfig config, Clock clock) {
     return start(() -> config, clock);
   }
 
@@ -63,21 +67,22 @@ public final class Gateway implements AutoCloseable {
    *     thrown
    * @throws StartException if a port cannot be bound or Kafka's client rejects its settings
    */
-  public static Gateway start(Supplier<GatewayConfig> loader, Clock clock) throws StartException {
+  public static Gateway start(Supplier<GatewayConfig> loader, Clock clock) {
     Gateway gateway = new Gateway(loader.get());
     try {
       gateway.assemble(loader, clock);
       return gateway;
-    } catch (StartException | RuntimeException e) {
+    } catch (RuntimeException e) {
       gateway.close();
       throw e;
     }
   }
 
-  private void assemble(Supplier<GatewayConfig> loader, Clock clock) throws StartException {
+  private void assemble(Supplier<GatewayConfig> loader, Clock clock) {
     warnOfPublicSecrets(config);
     GatewayMetrics metrics = new GatewayMetrics();
-    TopicMonitor topic = register("kafka.bootstrapServers", () -> new TopicMonitor(config.kafka()));
+    TopicMonitor topic = monitorTopic();
+    components.push(topic);
     KafkaEventPublisher kafka =
         new KafkaEventPublisher(
             config.kafka(), PublishTimeouts.within(config.limits().requestTimeout()));
@@ -90,7 +95,7 @@ public final class Gateway implements AutoCloseable {
             ? kafka
             : new OutboxFallbackPublisher(kafka, () -> topic.error().isPresent(), outbox);
     components.push(() -> publisher.close(FLUSH_TIMEOUT));
-    IdempotencyStore store = store(clock);
+    IdempotencyStore store = openClaimStore(clock);
     components.push(store);
     config.redis().ifPresent(redis -> metrics.registerRedis());
     server =
@@ -98,18 +103,17 @@ public final class Gateway implements AutoCloseable {
     SettingsReloader settings =
         new SettingsReloader(config, loader, server.organisations(), clock, metrics);
     components.push(settings);
-    AdminServer admin =
-        new AdminServer(config, () -> readinessError(topic), settings::describe, metrics);
-    components.push(admin);
+    Javalin admin = adminServer(config, () -> readinessError(topic), settings, metrics);
+    components.push(admin::stop);
     components.push(server);
     settings.start();
-    adminPort = StartException.bind("admin", config.admin(), admin::start);
+    adminPort = HttpServers.start(admin, "admin");
     topic.awaitFirstCheck(WARM_UP_TIMEOUT);
     if (topic.error().isEmpty()) {
       // If this fails, the first deliveries wait for the metadata.
       kafka.warmUp(WARM_UP_TIMEOUT);
     }
-    port = StartException.bind("listen", config.listen(), server::start);
+    port = server.start();
     LOG.info(
         "accepting webhooks at http://{}:{}/webhooks/{source}/{organisation}, health and metrics at"
             + " http://{}:{}",
@@ -117,6 +121,20 @@ public final class Gateway implements AutoCloseable {
         port,
         config.admin().getHostString(),
         adminPort);
+  }
+
+  /** Creates the server for the probes, the metrics and {@code hookline status}. */
+  static Javalin adminServer(
+      GatewayConfig config,
+      Supplier<Optional<String>> readinessError,
+      SettingsReloader settings,
+      GatewayMetrics metrics) {
+    return HttpServers.createAdmin(
+        config.admin(),
+        new HostCheck(config.allowedHosts()),
+        readinessError,
+        metrics::scrape,
+        javalin -> javalin.routes.get("/settings", request -> request.json(settings.describe())));
   }
 
   static void warnOfPublicSecrets(GatewayConfig config) {
@@ -127,18 +145,15 @@ public final class Gateway implements AutoCloseable {
     }
   }
 
-  private <T extends AutoCloseable> T register(String setting, Supplier<T> factory)
-      throws StartException {
+  private TopicMonitor monitorTopic() {
     try {
-      T component = factory.get();
-      components.push(component);
-      return component;
-    } catch (org.apache.kafka.common.KafkaException e) {
-      throw StartException.of(setting, e);
+      return new TopicMonitor(config.kafka());
+    } catch (KafkaException e) {
+      throw new StartException("kafka.bootstrapServers: Kafka's client rejects its settings", e);
     }
   }
 
-  private IdempotencyStore store(Clock clock) {
+  private IdempotencyStore openClaimStore(Clock clock) {
     if (config.redis().isEmpty()) {
       LOG.warn(
           "the configuration has no redis.url: claims are kept in memory, so only one gateway"

@@ -1,8 +1,8 @@
 package dev.hookline.gateway;
 
 import dev.hookline.config.ConnectionStore;
-import dev.hookline.config.SettingException;
 import dev.hookline.config.Settings;
+import dev.hookline.server.ServerMain;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
@@ -11,9 +11,7 @@ import java.util.Map;
 /** Starts a gateway from the command line: {@code GatewayMain [--config FILE]}. */
 public final class GatewayMain {
 
-  private static final Path DEFAULT_CONFIG = Path.of("conf", "demo.yaml");
-  private static final int EXIT_START_FAILED = 1;
-  private static final int EXIT_INVALID_CONFIG = 2;
+  private static final List<String> DEFAULT_ARGUMENTS = List.of("--config", "conf/demo.yaml");
 
   private GatewayMain() {}
 
@@ -23,34 +21,17 @@ public final class GatewayMain {
    * @param args {@code --config FILE}, or nothing for {@code conf/demo.yaml}
    */
   public static void main(String[] args) {
-    try {
-      Path file = file(List.of(args));
-      Gateway gateway = Gateway.start(() -> load(file, System.getenv()), Clock.systemUTC());
-      Runtime.getRuntime().addShutdownHook(new Thread(gateway::close, "drain"));
-    } catch (SettingException e) {
-      exit(e, EXIT_INVALID_CONFIG);
-    } catch (StartException e) {
-      exit(e, EXIT_START_FAILED);
-    }
+    ServerMain.run(
+        "gateway", args.length == 0 ? DEFAULT_ARGUMENTS : List.of(args), GatewayMain::start);
+  }
+
+  private static void start(Path file) {
+    Gateway gateway = Gateway.start(() -> load(file, System.getenv()), Clock.systemUTC());
+    Runtime.getRuntime().addShutdownHook(new Thread(gateway::close, "drain"));
   }
 
   static GatewayConfig load(Path file, Map<String, String> environment) {
     GatewayConfig config = Settings.load(file, GatewayConfig.class, environment);
     return ConnectionStore.of(environment).map(config::withConnections).orElse(config);
-  }
-
-  private static Path file(List<String> args) {
-    if (args.isEmpty()) {
-      return DEFAULT_CONFIG;
-    }
-    if (args.size() == 2 && args.get(0).equals("--config")) {
-      return Path.of(args.get(1));
-    }
-    throw new SettingException("command line", "must be --config FILE, or nothing");
-  }
-
-  private static void exit(Exception e, int code) {
-    System.err.println("hookline gateway: " + e.getMessage());
-    System.exit(code);
   }
 }

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.config.SettingException;
 import dev.hookline.gateway.http.GatewayMetrics;
-import dev.hookline.gateway.http.Organisations;
+import dev.hookline.gateway.http.OrganisationRegistry;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -37,7 +37,7 @@ final class SettingsReloader implements AutoCloseable {
       Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "settings"));
   private final GatewayConfig initialConfig;
   private final Supplier<GatewayConfig> loader;
-  private final Organisations organisations;
+  private final OrganisationRegistry organisations;
   private final Clock clock;
   private final Instant startedAt;
   private LoadResult previous;
@@ -47,7 +47,7 @@ final class SettingsReloader implements AutoCloseable {
   SettingsReloader(
       GatewayConfig initialConfig,
       Supplier<GatewayConfig> loader,
-      Organisations organisations,
+      OrganisationRegistry organisations,
       Clock clock,
       GatewayMetrics metrics) {
     this.initialConfig = initialConfig;
@@ -67,7 +67,10 @@ final class SettingsReloader implements AutoCloseable {
     var unused = timer.scheduleWithFixedDelay(this::check, 1, 1, TimeUnit.SECONDS);
   }
 
-  /** A change must be seen twice in a row, because a half-written file can be valid. */
+  /**
+   * Loads the settings, and applies a change once two consecutive loads agree. A half-written file
+   * can be valid.
+   */
   void check() {
     LoadResult loaded = load();
     if (loaded.equals(previous) && !loaded.equals(handled)) {
@@ -85,7 +88,10 @@ final class SettingsReloader implements AutoCloseable {
     } catch (RuntimeException e) {
       // An exception would end the schedule. Its message may quote a secret.
       return new LoadResult(
-          null, "loading failed with " + e.getClass().getName() + "; undo the change");
+          null,
+          "loading the gateway's settings file failed with "
+              + e.getClass().getName()
+              + "; undo the last edit");
     }
   }
 
@@ -108,23 +114,15 @@ final class SettingsReloader implements AutoCloseable {
   }
 
   private static Map<String, Object> nonReloadableSections(GatewayConfig config) {
-    return Map.of(
-        "listen",
-        config.listen(),
-        "admin",
-        config.admin(),
-        "allowedHosts",
-        config.allowedHosts(),
-        "kafka",
-        config.kafka(),
-        "durability",
-        config.durability(),
-        "outbox",
-        config.outbox(),
-        "redis",
-        config.redis(),
-        "limits",
-        config.limits());
+    return Map.ofEntries(
+        Map.entry("listen", config.listen()),
+        Map.entry("admin", config.admin()),
+        Map.entry("allowedHosts", config.allowedHosts()),
+        Map.entry("kafka", config.kafka()),
+        Map.entry("durability", config.durability()),
+        Map.entry("outbox", config.outbox()),
+        Map.entry("redis", config.redis()),
+        Map.entry("limits", config.limits()));
   }
 
   private Instant now() {

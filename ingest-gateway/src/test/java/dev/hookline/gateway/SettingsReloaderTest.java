@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.config.Secret;
 import dev.hookline.config.Settings;
-import dev.hookline.gateway.http.AdminServer;
 import dev.hookline.gateway.http.GatewayMetrics;
 import dev.hookline.gateway.http.GatewayServer;
 import dev.hookline.gateway.idempotency.ClaimTtls;
@@ -14,7 +13,9 @@ import dev.hookline.gateway.publish.KafkaEventPublisher;
 import dev.hookline.gateway.publish.PublishTimeouts;
 import dev.hookline.gateway.testing.Admin;
 import dev.hookline.gateway.testing.ProviderClient;
+import dev.hookline.server.HttpServers;
 import dev.hookline.testsupport.junit.RawHttp;
+import io.javalin.Javalin;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +44,7 @@ class SettingsReloaderTest {
   @TempDir private Path directory;
   private KafkaEventPublisher publisher;
   private GatewayServer server;
-  private AdminServer adminServer;
+  private Javalin adminServer;
   private SettingsReloader reloader;
   private ProviderClient sender;
   private Admin admin;
@@ -61,16 +62,16 @@ class SettingsReloaderTest {
         new KafkaEventPublisher(config.kafka(), PublishTimeouts.within(Duration.ofMinutes(1)));
     server = new GatewayServer(config, claims, publisher, CLOCK, metrics);
     reloader = new SettingsReloader(config, load, server.organisations(), CLOCK, metrics);
-    adminServer = new AdminServer(config, Optional::empty, reloader::describe, metrics);
+    adminServer = Gateway.adminServer(config, Optional::empty, reloader, metrics);
     sender = new ProviderClient(server.start());
-    adminPort = adminServer.start();
+    adminPort = HttpServers.start(adminServer, "admin");
     admin = new Admin(adminPort);
   }
 
   @AfterEach
   void stop() {
     reloader.close();
-    adminServer.close();
+    adminServer.stop();
     server.close();
     publisher.close(Duration.ZERO);
   }

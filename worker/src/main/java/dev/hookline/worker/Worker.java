@@ -2,7 +2,6 @@ package dev.hookline.worker;
 
 import dev.hookline.clients.HooklineException;
 import dev.hookline.config.ConnectionStore;
-import dev.hookline.config.HostCheck;
 import dev.hookline.factstore.FactStore;
 import dev.hookline.importer.api.ApiConfig;
 import dev.hookline.maintenance.erasure.Erasures;
@@ -10,10 +9,12 @@ import dev.hookline.outbox.DestinationQueue;
 import dev.hookline.outbox.Outbox;
 import dev.hookline.outbox.OutboxAdmin;
 import dev.hookline.outbox.OutboxDatabase;
+import dev.hookline.server.HttpServers;
 import dev.hookline.worker.rule.RuleRunner;
 import dev.hookline.worker.send.HttpDestination;
 import dev.hookline.worker.send.KafkaDestination;
 import dev.hookline.worker.send.MessageSender;
+import io.javalin.Javalin;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
@@ -54,7 +55,7 @@ public final class Worker implements AutoCloseable {
   private final List<TaskStatus> off = new CopyOnWriteArrayList<>();
   private final Optional<OutboxDatabase> database;
   private final Optional<ConnectionTasks> connections;
-  private final WorkerServer server;
+  private final Javalin server;
 
   /** Starts every configured task, also while the servers that it needs are down. */
   public Worker(WorkerConfig config, ApiConfig apis) {
@@ -69,15 +70,9 @@ public final class Worker implements AutoCloseable {
         config
             .connections()
             .map(path -> new ConnectionTasks(config, new ConnectionStore(Path.of(path)), database));
-    // First, so that no task is running if the port is taken.
-    server =
-        new WorkerServer(
-            config.listen(),
-            new HostCheck(config.allowedHosts()),
-            this::tasks,
-            facts,
-            report,
-            backup);
+    // The server starts first, so that no task is running if the port is taken.
+    server = new WorkerRoutes(this::tasks, facts, report, backup).createServer(config);
+    HttpServers.start(server, "listen");
     if (facts.isPresent()) {
       start("facts", () -> facts.get()::update, FACTS_INTERVAL);
       start("large-facts", () -> facts.get()::updateLarge, FACTS_INTERVAL);
@@ -177,7 +172,7 @@ public final class Worker implements AutoCloseable {
   public void close() {
     runners.forEach(TaskRunner::stop);
     runners.forEach(TaskRunner::close);
-    server.close();
+    server.stop();
     database.ifPresent(OutboxDatabase::close);
   }
 }

@@ -35,6 +35,10 @@ final class BodyReader implements ReadListener {
   private static final long MAX_DISCARDED_BYTES = 32L * 1024 * 1024;
   private static final Duration DISCARD_TIMEOUT = Duration.ofSeconds(2);
 
+  /** One buffer per thread, for bytes that have no reserved memory yet or are discarded. */
+  private static final ThreadLocal<byte[]> SCRATCH =
+      ThreadLocal.withInitial(() -> new byte[INITIAL_BUFFER_BYTES]);
+
   private final CompletableFuture<BodyReadResult> result = new CompletableFuture<>();
   private final ServletInputStream in;
 
@@ -108,7 +112,10 @@ final class BodyReader implements ReadListener {
         if (done || !in.isReady()) {
           return;
         }
-        int count = in.read(readBuffer(), readOffset(), readLength());
+        int count =
+            size < buffer.length
+                ? in.read(buffer, size, buffer.length - size)
+                : in.read(SCRATCH.get());
         finished = count < 0 ? finish() : onBytesRead(count);
       }
     }
@@ -140,25 +147,9 @@ final class BodyReader implements ReadListener {
     complete(finished);
   }
 
-  private byte[] scratch() {
-    return Scratch.BUFFER.get();
-  }
-
-  private byte[] readBuffer() {
-    return rejection != null || size == buffer.length ? scratch() : buffer;
-  }
-
-  private int readOffset() {
-    return rejection != null || size == buffer.length ? 0 : size;
-  }
-
-  private int readLength() {
-    return rejection != null || size == buffer.length ? scratch().length : buffer.length - size;
-  }
-
   /**
-   * Records that {@code count} bytes were read into {@link #readBuffer()}. Returns the result if
-   * reading has ended, otherwise null.
+   * Records that {@code count} bytes were read into the buffer, or into {@link #SCRATCH} if the
+   * buffer is full. Returns the result if reading has ended, otherwise null.
    */
   private BodyReadResult onBytesRead(int count) {
     if (rejection != null) {
@@ -174,7 +165,7 @@ final class BodyReader implements ReadListener {
     } else if (!growTo(size + count)) {
       reject(WebhookResponse.busy());
     } else {
-      System.arraycopy(scratch(), 0, buffer, size, count);
+      System.arraycopy(SCRATCH.get(), 0, buffer, size, count);
       size += count;
     }
     return null;
@@ -194,9 +185,9 @@ final class BodyReader implements ReadListener {
     if (!permit.reserve(capacity)) {
       return false;
     }
-    int before = buffer.length;
+    int previousCapacity = buffer.length;
     buffer = Arrays.copyOf(buffer, capacity);
-    permit.release(before);
+    permit.release(previousCapacity);
     return true;
   }
 
@@ -291,11 +282,5 @@ final class BodyReader implements ReadListener {
     return WebhookResponse.problem(
         Problem.SLOW_BODY,
         "the body was not received within " + timeout.toMillis() + " ms; send again");
-  }
-
-  /** One buffer per thread, for bytes that may be discarded. */
-  private static final class Scratch {
-    static final ThreadLocal<byte[]> BUFFER =
-        ThreadLocal.withInitial(() -> new byte[INITIAL_BUFFER_BYTES]);
   }
 }

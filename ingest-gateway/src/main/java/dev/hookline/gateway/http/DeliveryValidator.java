@@ -21,9 +21,9 @@ final class DeliveryValidator {
   /** While a form is decoded, it needs this many times its size in additional memory. */
   private static final long FORM_DECODING_FACTOR = 2;
 
-  private final Organisations organisations;
+  private final OrganisationRegistry organisations;
 
-  DeliveryValidator(Organisations organisations) {
+  DeliveryValidator(OrganisationRegistry organisations) {
     this.organisations = organisations;
   }
 
@@ -36,25 +36,22 @@ final class DeliveryValidator {
       String source, String org, RequestHeaders headers, Instant receivedAt) {
     Optional<Provider> provider = Providers.find(source);
     if (source.equals(ApiProvider.NAME) && !organisations.accepts(org, source)) {
-      return Optional.of(
-          WebhookResponse.problem(
-              Problem.NOT_FOUND,
-              "the organisation has no token; check the URL, run 'hookline connect api',"
-                  + " or add one to its secrets.api"));
+      return reject(
+          Problem.NOT_FOUND,
+          "the organisation has no token; check the URL, run 'hookline connect api',"
+              + " or add one to its secrets.api");
     }
     if (provider.isEmpty()) {
-      return Optional.of(
-          WebhookResponse.problem(
-              Problem.NOT_FOUND,
-              "unknown source; send to /webhooks/{source}/{organisation}, where source is one of "
-                  + Providers.names()));
+      return reject(
+          Problem.NOT_FOUND,
+          "unknown source; send to /webhooks/{source}/{organisation}, where source is one of "
+              + Providers.names());
     }
     if (!organisations.accepts(org, source)) {
-      return Optional.of(
-          WebhookResponse.problem(
-              Problem.NOT_FOUND,
-              "the organisation has no secret for this source; check the URL, or add one with"
-                  + " 'hookline connect' or in the gateway's file"));
+      return reject(
+          Problem.NOT_FOUND,
+          "the organisation has no secret for this source; check the URL, or add one with"
+              + " 'hookline connect' or in the gateway's file");
     }
     return provider
         .get()
@@ -72,11 +69,9 @@ final class DeliveryValidator {
     if (!organisations.verify(provider(delivery), delivery)) {
       String mismatch =
           provider(delivery).usesBearerToken()
-              ? "the token is no current secret"
+              ? "the token does not match any current secret"
               : "the signature does not match this body and any current secret";
-      return Optional.of(
-          WebhookResponse.problem(
-              Problem.INVALID_SIGNATURE, mismatch + " of '" + delivery.org() + "'"));
+      return reject(Problem.INVALID_SIGNATURE, mismatch + " of '" + delivery.org() + "'");
     }
     return organisations
         .takeToken(delivery.org())
@@ -90,20 +85,17 @@ final class DeliveryValidator {
   Optional<WebhookResponse> validateMediaType(Delivery delivery) {
     String encoding = delivery.headers().first("Content-Encoding").orElse("identity").strip();
     if (!encoding.toLowerCase(Locale.ROOT).equals("identity")) {
-      return Optional.of(
-          WebhookResponse.problem(
-              Problem.UNSUPPORTED_MEDIA_TYPE,
-              "header Content-Encoding is not supported; send the body without an encoding"));
+      return reject(
+          Problem.UNSUPPORTED_MEDIA_TYPE,
+          "header Content-Encoding is not supported; send the body without an encoding");
     }
-    return contentType(delivery).isPresent()
-        ? Optional.empty()
-        : Optional.of(
-            WebhookResponse.problem(
-                Problem.UNSUPPORTED_MEDIA_TYPE,
-                "header Content-Type must be "
-                    + ContentType.JSON.wireName()
-                    + " or "
-                    + ContentType.FORM.wireName()));
+    if (contentType(delivery).isEmpty()) {
+      return reject(
+          Problem.UNSUPPORTED_MEDIA_TYPE,
+          "header Content-Type must be %s or %s"
+              .formatted(ContentType.JSON.wireName(), ContentType.FORM.wireName()));
+    }
+    return Optional.empty();
   }
 
   /** Applies the provider's own rules for a body. */
@@ -127,8 +119,12 @@ final class DeliveryValidator {
       JsonBody.validate(contentType(delivery).orElseThrow(), delivery.body());
       return Optional.empty();
     } catch (MalformedBodyException e) {
-      return Optional.of(WebhookResponse.problem(Problem.MALFORMED_BODY, e.getMessage()));
+      return reject(Problem.MALFORMED_BODY, e.getMessage());
     }
+  }
+
+  private static Optional<WebhookResponse> reject(Problem problem, String detail) {
+    return Optional.of(WebhookResponse.problem(problem, detail));
   }
 
   Optional<ContentType> contentType(Delivery delivery) {

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /**
  * The gateway's metrics. Their names start with {@code hookline_gateway_}, except those of the JVM.
@@ -48,71 +49,67 @@ public final class GatewayMetrics {
 
   /** Adds the gauge of Redis. A gateway that keeps its claims in memory has none. */
   public void registerRedis() {
-    Gauge.builder(PREFIX + "last.claim.succeeded", () -> lastClaimSucceeded)
-        .description("1 if Redis responded to the last claim, else 0")
-        .register(registry);
+    gauge(
+        "last.claim.succeeded",
+        "1 if Redis responded to the last claim, else 0",
+        () -> lastClaimSucceeded);
   }
 
   void registerInFlight(InFlightRequests requests) {
-    Gauge.builder(PREFIX + "in.flight.bytes", requests, InFlightRequests::usedBytes)
-        .description("memory reserved for request bodies")
-        .register(registry);
-    Gauge.builder(PREFIX + "in.flight.limit.bytes", requests, InFlightRequests::maxBytes)
-        .description("limit of the memory for request bodies")
-        .register(registry);
-    Gauge.builder(PREFIX + "in.flight.requests", requests, InFlightRequests::count)
-        .description("requests being handled")
-        .register(registry);
+    gauge("in.flight.bytes", "memory reserved for request bodies", requests::usedBytes);
+    gauge("in.flight.limit.bytes", "limit of the memory for request bodies", requests::maxBytes);
+    gauge("in.flight.requests", "requests being handled", requests::count);
   }
 
   /** Replaces the gauges of the secrets. */
-  void registerSecrets(List<Organisations.SecretUsage> secrets) {
+  void registerSecrets(List<OrganisationRegistry.SecretUsage> secrets) {
     List<MultiGauge.Row<?>> rows = new ArrayList<>();
-    for (Organisations.SecretUsage use : secrets) {
-      Tags tags = Tags.of("org", use.org(), "source", use.source(), "secret", use.label());
-      rows.add(MultiGauge.Row.of(tags, use.lastMatch(), millis -> millis.get() / 1e3));
+    for (OrganisationRegistry.SecretUsage usage : secrets) {
+      Tags tags = Tags.of("org", usage.org(), "source", usage.source(), "secret", usage.label());
+      rows.add(MultiGauge.Row.of(tags, usage.lastMatch(), millis -> millis.get() / 1e3));
     }
     secretMatches.register(rows, true);
   }
 
   /** Registers a gauge for each store, because readiness shows only that one of them works. */
   public void registerStores(BooleanSupplier outbox, BooleanSupplier kafka) {
-    Map.of("outbox", outbox, "kafka", kafka)
-        .forEach(
-            (store, reachable) ->
-                Gauge.builder(PREFIX + "reachable", () -> reachable.getAsBoolean() ? 1 : 0)
-                    .description("1 if the store was reachable at the last check")
-                    .tag("store", store)
-                    .register(registry));
+    String description = "1 if the store was reachable at the last check";
+    gauge("reachable", description, oneIf(outbox), "store", "outbox");
+    gauge("reachable", description, oneIf(kafka), "store", "kafka");
   }
 
   /** Reports the state of the settings file. */
   public void registerSettings(BooleanSupplier rejected, BooleanSupplier needsRestart) {
-    Gauge.builder(PREFIX + "settings.rejected", () -> rejected.getAsBoolean() ? 1 : 0)
-        .description("1 while the settings file is invalid and older settings are in force")
-        .register(registry);
-    Gauge.builder(PREFIX + "settings.restart.needed", () -> needsRestart.getAsBoolean() ? 1 : 0)
-        .description("1 while the settings file has changes that need a restart")
-        .register(registry);
+    gauge(
+        "settings.rejected",
+        "1 while the settings file is invalid and older settings are in force",
+        oneIf(rejected));
+    gauge(
+        "settings.restart.needed",
+        "1 while the settings file has changes that need a restart",
+        oneIf(needsRestart));
+  }
+
+  private void gauge(String name, String description, Supplier<Number> value, String... tags) {
+    Gauge.builder(PREFIX + name, value).description(description).tags(tags).register(registry);
+  }
+
+  private static Supplier<Number> oneIf(BooleanSupplier condition) {
+    return () -> condition.getAsBoolean() ? 1 : 0;
   }
 
   void recordResponse(String source, WebhookResponse response, Duration latency) {
-    Tags tags =
-        Tags.of(
-            "source",
-            source,
-            "status",
-            Integer.toString(response.status()),
-            "outcome",
-            response.label());
+
     Timer.builder(PREFIX + "responses")
         .description("responses to deliveries, with their latency")
-        .tags(tags)
+        .tag("source", source)
+        .tag("status", Integer.toString(response.status()))
+        .tag("outcome", response.label())
         .register(registry)
         .record(latency);
   }
 
-  /** Records the time of receipt of a stored delivery. The newest one counts. */
+  /** Records the time of receipt of a stored delivery. The gauge keeps the latest time. */
   void recordStored(String org, String source, Instant at) {
     lastAccepted
         .computeIfAbsent(
@@ -150,7 +147,7 @@ public final class GatewayMetrics {
   }
 
   /** Returns all metrics in Prometheus's text format. */
-  String scrape() {
+  public String scrape() {
     return registry.scrape();
   }
 }

@@ -6,6 +6,8 @@ import dev.hookline.gateway.publish.EventPublisher;
 import dev.hookline.provider.Provider;
 import dev.hookline.provider.Providers;
 import dev.hookline.provider.api.ApiProvider;
+import dev.hookline.server.HttpServers;
+import dev.hookline.server.StartException;
 import io.javalin.Javalin;
 import io.javalin.config.JavalinConfig;
 import io.javalin.http.Context;
@@ -19,7 +21,6 @@ import java.util.concurrent.TimeUnit;
 import org.eclipse.jetty.io.EndPoint;
 import org.eclipse.jetty.server.Connector;
 import org.eclipse.jetty.server.ServerConnector;
-import org.eclipse.jetty.util.thread.QueuedThreadPool;
 
 /** The HTTP server for webhooks. */
 public final class GatewayServer implements AutoCloseable {
@@ -37,7 +38,7 @@ public final class GatewayServer implements AutoCloseable {
   private final ScheduledThreadPoolExecutor timer =
       new ScheduledThreadPoolExecutor(1, task -> daemon(task, "body-timer"));
   private final ThreadPoolExecutor writers;
-  private final Organisations organisations;
+  private final OrganisationRegistry organisations;
   private final Javalin server;
 
   /** Creates a server that does not listen yet. The caller closes the publisher. */
@@ -62,7 +63,7 @@ public final class GatewayServer implements AutoCloseable {
             task -> daemon(task, "response-writer"),
             new ThreadPoolExecutor.CallerRunsPolicy());
     metrics.registerInFlight(requests);
-    organisations = new Organisations(config.organisations(), metrics);
+    organisations = new OrganisationRegistry(config.organisations(), metrics);
     DeliveryValidator validator = new DeliveryValidator(organisations);
     WebhookEndpoint endpoint =
         new WebhookEndpoint(
@@ -73,7 +74,9 @@ public final class GatewayServer implements AutoCloseable {
             clock,
             timer,
             metrics);
-    server = Javalin.create(javalin -> configure(javalin, config, endpoint, metrics));
+    server =
+        HttpServers.create(
+            config.listen(), THREADS, javalin -> configure(javalin, config, endpoint, metrics));
   }
 
   private static void configure(
@@ -83,7 +86,7 @@ public final class GatewayServer implements AutoCloseable {
       GatewayMetrics metrics) {
     InetSocketAddress listen = config.listen();
     int maxConnections = config.limits().maxInFlightRequests() + SPARE_CONNECTIONS;
-    Servers.configure(javalin, listen, new QueuedThreadPool(THREADS, 4));
+
     javalin.jetty.addConnector(
         (jetty, http) -> {
           ServerConnector connector =
@@ -125,11 +128,10 @@ public final class GatewayServer implements AutoCloseable {
    * Starts to listen.
    *
    * @return the port
-   * @throws io.javalin.util.JavalinException if the port cannot be bound
+   * @throws StartException if the port cannot be bound
    */
   public int start() {
-    server.start();
-    return server.port();
+    return HttpServers.start(server, "listen");
   }
 
   /**
@@ -150,7 +152,7 @@ public final class GatewayServer implements AutoCloseable {
   }
 
   /** Returns the organisations whose webhooks are accepted. */
-  public Organisations organisations() {
+  public OrganisationRegistry organisations() {
     return organisations;
   }
 

@@ -11,8 +11,9 @@ import java.util.Set;
  * Limits the number of in-flight requests and the memory for their bodies. Thread-safe.
  *
  * <p>A signature can be verified only after the whole body has arrived, so anyone can hold an
- * unfinished body. At a limit, a request therefore evicts older unfinished ones, the oldest first.
- * A complete body is never evicted. Large bodies leave an eighth of the memory to ordinary ones.
+ * unfinished body. At a limit, a request therefore evicts older unfinished requests, the oldest
+ * first. A complete body is never evicted. Large bodies leave an eighth of the memory to ordinary
+ * bodies.
  */
 final class InFlightRequests {
 
@@ -87,8 +88,8 @@ final class InFlightRequests {
   }
 
   /**
-   * One request and its memory. The two end separately, because Kafka's producer can hold a body
-   * after the response. Ending either twice has no effect.
+   * One request and its memory. The memory is released separately, because Kafka's producer can
+   * hold a body after the response. {@link #exit} and {@link #releaseAll} are idempotent.
    */
   final class Permit {
     private volatile Runnable onEviction = () -> {};
@@ -98,7 +99,7 @@ final class InFlightRequests {
 
     /**
      * Sets the action that drops the body after an eviction. It runs in the thread of a newer
-     * request, never of an older one, so it may take a lock of its own request.
+     * request, never of an older request, so it may take a lock of its own request.
      */
     void onEviction(Runnable action) {
       onEviction = action;

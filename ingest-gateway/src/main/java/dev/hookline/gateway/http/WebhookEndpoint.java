@@ -69,7 +69,9 @@ final class WebhookEndpoint {
                 .thenAccept(response -> write(context, source, response, receivedAt, deadline)));
   }
 
-  /** A request that its headers disqualify takes no permit, so it evicts no other. */
+  /**
+   * Reads and handles a request. With invalid headers it takes no permit, and so evicts nothing.
+   */
   private CompletableFuture<WebhookResponse> process(
       Context context, String source, String urlEventType, Deadline deadline, Instant receivedAt) {
     String org = context.pathParam("org");
@@ -93,15 +95,15 @@ final class WebhookEndpoint {
       Duration timeout = deadline.remaining().minus(RESERVED_FOR_PUBLISHING);
       return BodyReader.read(context.req(), permit, maxBodyBytes, timer, timeout)
           .thenCompose(
-              read ->
-                  read.match(
-                      complete ->
-                          dispatch(
-                              new Delivery(
-                                  org, source, headers, complete.bytes(), receivedAt, urlEventType),
-                              deadline,
-                              permit),
-                      rejected -> CompletableFuture.completedFuture(rejected.response())));
+              body -> {
+                if (body instanceof BodyReadResult.Rejected rejected) {
+                  return CompletableFuture.completedFuture(rejected.response());
+                }
+                byte[] bytes = ((BodyReadResult.Complete) body).bytes();
+                Delivery delivery =
+                    new Delivery(org, source, headers, bytes, receivedAt, urlEventType);
+                return dispatch(delivery, deadline, permit);
+              });
     } catch (IOException e) {
       return CompletableFuture.failedFuture(e);
     }
@@ -136,8 +138,7 @@ final class WebhookEndpoint {
     if (context.header("Expect") != null || context.req().getContentLengthLong() == 0) {
       return CompletableFuture.completedFuture(response);
     }
-    return BodyReader.discard(context.req(), timer, response)
-        .thenApply(read -> read.match(complete -> response, BodyReadResult.Rejected::response));
+    return BodyReader.discard(context.req(), timer, response).thenApply(discarded -> response);
   }
 
   private void write(

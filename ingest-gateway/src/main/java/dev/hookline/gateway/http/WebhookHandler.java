@@ -4,6 +4,7 @@ import dev.hookline.contract.ContentHash;
 import dev.hookline.contract.ContentType;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.contract.WebhookRecord;
+import dev.hookline.gateway.idempotency.ClaimOutcome;
 import dev.hookline.gateway.idempotency.Claims;
 import dev.hookline.gateway.idempotency.Claims.Claim;
 import dev.hookline.gateway.publish.EventPublisher;
@@ -18,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Handles one delivery: verify → identify → claim → publish → complete → respond. From the claim
- * on, each step runs in the thread that finished the one before, so none may block.
+ * on, each step runs in the thread that finished the previous step, so no step may block.
  */
 final class WebhookHandler {
 
@@ -64,8 +65,9 @@ final class WebhookHandler {
         .identify(delivery, contentType)
         .match(
             identified -> claim(record(delivery, contentType, identified), deadline),
-            other ->
-                PendingResponse.of(WebhookResponse.problem(Problem.UNIDENTIFIED, other.detail())));
+            unidentified ->
+                PendingResponse.of(
+                    WebhookResponse.problem(Problem.UNIDENTIFIED, unidentified.detail())));
   }
 
   private PendingResponse claim(WebhookRecord record, Deadline deadline) {
@@ -84,17 +86,13 @@ final class WebhookHandler {
   private PendingResponse publishUnlessDuplicate(
       WebhookRecord record, Claim claim, Deadline deadline) {
     metrics.recordClaim(claim.outcome());
-    return claim
-        .outcome()
-        .match(
-            acquired -> publish(record, claim, deadline),
-            // The other attempt may still fail. If both succeed, the job drops the duplicate.
-            inFlight -> publish(record, claim, deadline),
-            published ->
-                published.contentHash().equals(record.contentHash())
-                    ? PendingResponse.of(WebhookResponse.duplicate(record.identity()))
-                    : publish(record, claim, deadline),
-            unavailable -> publish(record, claim, deadline));
+    // An attempt in flight may still fail. If both attempts succeed, the job drops the duplicate.
+    boolean isDuplicate =
+        claim.outcome() instanceof ClaimOutcome.AlreadyPublished published
+            && published.contentHash().equals(record.contentHash());
+    return isDuplicate
+        ? PendingResponse.of(WebhookResponse.duplicate(record.identity()))
+        : publish(record, claim, deadline);
   }
 
   private PendingResponse publish(WebhookRecord record, Claim claim, Deadline deadline) {
@@ -106,10 +104,10 @@ final class WebhookHandler {
             .copy()
             .completeOnTimeout(TIMED_OUT, deadline.remaining().toNanos(), TimeUnit.NANOSECONDS)
             .thenCompose(outcome -> respond(identity, contentHash, claim, outcome));
-    CompletableFuture<Void> end =
+    CompletableFuture<Void> bodyReleased =
         published.thenAcceptBoth(
             response, (outcome, sent) -> confirmLate(contentHash, claim, outcome, sent));
-    return new PendingResponse(response, end);
+    return new PendingResponse(response, bodyReleased);
   }
 
   private CompletableFuture<WebhookResponse> respond(
@@ -119,7 +117,9 @@ final class WebhookHandler {
       return claim.complete(contentHash).thenApply(done -> WebhookResponse.accepted(identity));
     }
     String state = outcome instanceof PublishOutcome.Failed ? "not stored" : "not confirmed";
-    return notConfirmed(identity, claim, state, outcome.reason());
+    LOG.warn("{} is {}: {}; responded 503", identity, state, outcome.reason());
+    String detail = "the event is " + state + " by Kafka; send it again";
+    return claim.release().thenApply(released -> WebhookResponse.notConfirmed(identity, detail));
   }
 
   /** Completes the claim if Kafka confirmed after the deadline. The sender received 503 then. */
@@ -128,18 +128,6 @@ final class WebhookHandler {
     if (outcome.isStored() && sent.status() != WebhookResponse.ACCEPTED) {
       var unused = claim.complete(contentHash);
     }
-  }
-
-  private static CompletableFuture<WebhookResponse> notConfirmed(
-      EventIdentity identity, Claim claim, String state, String reason) {
-
-    LOG.warn("{} is {}: {}; responded 503", identity, state, reason);
-    return claim
-        .release()
-        .thenApply(
-            released ->
-                WebhookResponse.notConfirmed(
-                    identity, "the event is " + state + " by Kafka; send it again"));
   }
 
   private static WebhookRecord record(

@@ -1,11 +1,11 @@
 package dev.hookline.gateway.http;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.contract.EventIdentity;
 import java.time.Duration;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -21,14 +21,13 @@ record WebhookResponse(
     int status,
     String label,
     String contentType,
-    Map<String, Object> fields,
+    ObjectNode fields,
     Optional<Duration> retryAfter,
     boolean keepAlive) {
 
   /** The status of {@link #accepted}. */
   static final int ACCEPTED = 202;
 
-  private static final ObjectMapper JSON = new ObjectMapper();
   private static final Duration DEFAULT_RETRY_AFTER = Duration.ofSeconds(5);
 
   /** The event has just been stored. */
@@ -75,15 +74,14 @@ record WebhookResponse(
   }
 
   private static WebhookResponse success(int status, String outcome, EventIdentity identity) {
-    Map<String, Object> fields = new LinkedHashMap<>();
-    fields.put("outcome", outcome);
-    fields.put("identity", identity.toString());
+    ObjectNode fields = JsonNodeFactory.instance.objectNode();
+    fields.put("outcome", outcome).put("identity", identity.toString());
     return new WebhookResponse(status, outcome, "application/json", fields, Optional.empty(), true);
   }
 
   private static WebhookResponse problem(
       Problem problem, String detail, Optional<Duration> retryAfter) {
-    Map<String, Object> fields = new LinkedHashMap<>();
+    ObjectNode fields = JsonNodeFactory.instance.objectNode();
     fields.put("type", problem.type());
     fields.put("title", problem.title());
     fields.put("status", problem.status());
@@ -98,10 +96,6 @@ record WebhookResponse(
   }
 
   byte[] json() {
-    try {
-      return JSON.writeValueAsBytes(fields);
-    } catch (JsonProcessingException e) {
-      throw new IllegalStateException("the response cannot be written as JSON", e);
-    }
+    return fields.toString().getBytes(UTF_8);
   }
 }

@@ -1,20 +1,14 @@
 package dev.hookline.gateway.idempotency;
 
 import dev.hookline.contract.EventIdentity;
-import java.util.Objects;
 
 /**
- * The key of a claim. It contains Kafka's topic id, because a recreated topic has none of the old
- * records.
+ * The key of a claim. It contains Kafka's topic id, because a recreated topic does not have the
+ * events that were claimed before.
  */
 public record ClaimKey(String topicId, EventIdentity identity) {
 
-  public ClaimKey {
-    Objects.requireNonNull(topicId, "topicId");
-    Objects.requireNonNull(identity, "identity");
-  }
-
-  /** The key as stored. */
+  /** Returns the key in Redis. */
   @Override
   public String toString() {
     return "hookline:claim:" + topicId + ":" + identity;

@@ -1,21 +1,10 @@
 package dev.hookline.gateway.idempotency;
 
-import java.util.function.Function;
 
 /** The outcome of a claim. */
 public sealed interface ClaimOutcome {
-
-  /** Calls the function for this outcome and returns its result. */
-  <T> T match(
-      Function<Acquired, T> acquired,
-      Function<InFlight, T> inFlight,
-      Function<AlreadyPublished, T> published,
-      Function<Unavailable, T> unavailable);
-
   /** Returns the metric label. */
-  default String label() {
-    return match(a -> "acquired", i -> "in_flight", p -> "already_published", u -> "unavailable");
-  }
+  String label();
 
   /**
    * The claim was free. The caller owns it until it is completed, released or expired.
@@ -24,24 +13,16 @@ public sealed interface ClaimOutcome {
    */
   record Acquired(String owner) implements ClaimOutcome {
     @Override
-    public <T> T match(
-        Function<Acquired, T> acquired,
-        Function<InFlight, T> inFlight,
-        Function<AlreadyPublished, T> published,
-        Function<Unavailable, T> unavailable) {
-      return acquired.apply(this);
+    public String label() {
+      return "acquired";
     }
   }
 
-  /** Another attempt owns the claim and has not finished. It may still fail. */
+  /** Another attempt owns the claim and has not finished. That attempt may still fail. */
   record InFlight() implements ClaimOutcome {
     @Override
-    public <T> T match(
-        Function<Acquired, T> acquired,
-        Function<InFlight, T> inFlight,
-        Function<AlreadyPublished, T> published,
-        Function<Unavailable, T> unavailable) {
-      return inFlight.apply(this);
+    public String label() {
+      return "in_flight";
     }
   }
 
@@ -52,28 +33,16 @@ public sealed interface ClaimOutcome {
    */
   record AlreadyPublished(String contentHash) implements ClaimOutcome {
     @Override
-    public <T> T match(
-        Function<Acquired, T> acquired,
-        Function<InFlight, T> inFlight,
-        Function<AlreadyPublished, T> published,
-        Function<Unavailable, T> unavailable) {
-      return published.apply(this);
+    public String label() {
+      return "already_published";
     }
   }
 
-  /**
-   * The state of the claim is unknown, for example because the store timed out.
-   *
-   * @param reason the cause, which is logged
-   */
-  record Unavailable(String reason) implements ClaimOutcome {
+  /** The state of the claim is unknown, for example because the store timed out. */
+  record Unavailable() implements ClaimOutcome {
     @Override
-    public <T> T match(
-        Function<Acquired, T> acquired,
-        Function<InFlight, T> inFlight,
-        Function<AlreadyPublished, T> published,
-        Function<Unavailable, T> unavailable) {
-      return unavailable.apply(this);
+    public String label() {
+      return "unavailable";
     }
   }
 }

@@ -13,10 +13,4 @@ public record ClaimTtls(Duration pending, Duration done) {
 
   /** 30 s, and 7 days as in the job's default horizon. */
   public static final ClaimTtls DEFAULT = new ClaimTtls(Duration.ofSeconds(30), Duration.ofDays(7));
-
-  public ClaimTtls {
-    if (pending.isNegative() || pending.isZero() || done.isNegative() || done.isZero()) {
-      throw new IllegalArgumentException("TTLs must be positive");
-    }
-  }
 }

@@ -28,10 +28,7 @@ public final class Claims {
   public CompletableFuture<Claim> claim(EventIdentity identity) {
     Optional<ClaimKey> key = topicId.get().map(id -> new ClaimKey(id, identity));
     return key.map(store::claim)
-        .orElseGet(
-            () ->
-                CompletableFuture.completedFuture(
-                    new ClaimOutcome.Unavailable("the topic's id is unknown")))
+        .orElseGet(() -> CompletableFuture.completedFuture(new ClaimOutcome.Unavailable()))
         .thenApply(outcome -> new Claim(key, outcome));
   }
 

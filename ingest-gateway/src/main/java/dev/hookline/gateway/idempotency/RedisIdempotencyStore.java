@@ -2,6 +2,7 @@ package dev.hookline.gateway.idempotency;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.failsafe.CircuitBreaker;
 import dev.hookline.gateway.GatewayConfig;
 import java.io.IOException;
 import java.io.InputStream;
@@ -46,8 +47,13 @@ public final class RedisIdempotencyStore implements IdempotencyStore {
   private final Duration commandTimeout;
   private final ClaimTtls ttls;
 
-  private final CircuitBreaker breaker =
-      new CircuitBreaker(FAILURE_THRESHOLD, OPEN_DURATION, System::nanoTime);
+  private final CircuitBreaker<Object> breaker =
+      CircuitBreaker.builder()
+          .withFailureThreshold(FAILURE_THRESHOLD)
+          .withDelay(OPEN_DURATION)
+          .withSuccessThreshold(1)
+          .onClose(event -> LOG.info("Redis is available again"))
+          .build();
 
   /** Creates a store, which connects when it is first used. */
   public RedisIdempotencyStore(GatewayConfig.Redis redis, ClaimTtls ttls) {
@@ -93,7 +99,7 @@ public final class RedisIdempotencyStore implements IdempotencyStore {
         eval(CLAIM, key, owner),
         commandTimeout,
         state -> outcome(key, owner, state),
-        new ClaimOutcome.Unavailable("Redis is unavailable"));
+        new ClaimOutcome.Unavailable());
   }
 
   @Override
@@ -132,7 +138,7 @@ public final class RedisIdempotencyStore implements IdempotencyStore {
       return new ClaimOutcome.InFlight();
     }
     LOG.warn("{} has a value that is not a claim; the delivery is accepted", key);
-    return new ClaimOutcome.Unavailable("the stored value is not a claim");
+    return new ClaimOutcome.Unavailable();
   }
 
   private RedisBatcher.RedisCommand eval(String script, ClaimKey key, String owner) {
@@ -145,7 +151,7 @@ public final class RedisIdempotencyStore implements IdempotencyStore {
       Duration timeout,
       Function<Object, T> parseReply,
       T unavailable) {
-    if (!breaker.tryAcquire()) {
+    if (!breaker.tryAcquirePermit()) {
       return CompletableFuture.completedFuture(unavailable);
     }
     return batcher
@@ -159,15 +165,15 @@ public final class RedisIdempotencyStore implements IdempotencyStore {
                         : error.toString());
                 return unavailable;
               }
-              if (breaker.recordSuccess()) {
-                LOG.info("Redis is available again");
-              }
+              breaker.recordSuccess();
               return parseReply.apply(reply);
             });
   }
 
   private void recordFailure(String reason) {
-    if (breaker.recordFailure()) {
+    boolean wasClosed = breaker.isClosed();
+    breaker.recordFailure();
+    if (wasClosed && !breaker.isClosed()) {
       LOG.warn(
           "Redis is unavailable ({}); deliveries are accepted without claims, and the job drops"
               + " duplicates",
@@ -179,9 +185,7 @@ public final class RedisIdempotencyStore implements IdempotencyStore {
 
   private static String script(String name) {
     try (InputStream in = RedisIdempotencyStore.class.getResourceAsStream(name)) {
-      if (in == null) {
-        throw new IllegalStateException("the resource " + name + " is missing from the jar");
-      }
+
       return new String(in.readAllBytes(), UTF_8);
     } catch (IOException e) {
       throw new UncheckedIOException(e);

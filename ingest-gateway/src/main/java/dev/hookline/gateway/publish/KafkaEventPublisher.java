@@ -69,13 +69,13 @@ public final class KafkaEventPublisher implements EventPublisher {
    * @return whether Kafka returned the metadata
    */
   public boolean warmUp(Duration timeout) {
-    long end = System.nanoTime() + timeout.toNanos();
+    long deadlineNanos = System.nanoTime() + timeout.toNanos();
     while (true) {
       try {
         producer.partitionsFor(Topics.WEBHOOK_EVENTS);
         return true;
       } catch (KafkaException e) {
-        if (System.nanoTime() - end >= 0) {
+        if (System.nanoTime() - deadlineNanos >= 0) {
           LOG.warn(
               "Kafka returned no metadata for topic {}: {}", Topics.WEBHOOK_EVENTS, e.toString());
           return false;
@@ -107,9 +107,9 @@ public final class KafkaEventPublisher implements EventPublisher {
   @Override
   public CompletableFuture<PublishOutcome> publish(WebhookRecord record, Duration timeout) {
     CompletableFuture<PublishOutcome> outcome = new CompletableFuture<>();
-    long end = System.nanoTime() + timeout.toNanos();
+    long deadlineNanos = System.nanoTime() + timeout.toNanos();
     try {
-      senders.execute(() -> send(record, end, outcome));
+      senders.execute(() -> send(record, deadlineNanos, outcome));
     } catch (RejectedExecutionException e) {
       outcome.complete(
           new PublishOutcome.Failed("the send queue is full (" + QUEUE_CAPACITY + " records)"));
@@ -123,8 +123,8 @@ public final class KafkaEventPublisher implements EventPublisher {
    * proves that no broker has written the record.
    */
   private void send(
-      WebhookRecord record, long endNanos, CompletableFuture<PublishOutcome> outcome) {
-    if (System.nanoTime() - endNanos >= 0) {
+      WebhookRecord record, long deadlineNanos, CompletableFuture<PublishOutcome> outcome) {
+    if (System.nanoTime() - deadlineNanos >= 0) {
       outcome.complete(new PublishOutcome.Failed("timed out before the record was sent"));
       return;
     }
@@ -171,13 +171,13 @@ public final class KafkaEventPublisher implements EventPublisher {
 
   @Override
   public void close(Duration timeout) {
-    long end = System.nanoTime() + timeout.toNanos();
+    long deadlineNanos = System.nanoTime() + timeout.toNanos();
     senders.shutdown();
     try {
       senders.awaitTermination(timeout.toNanos(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    producer.close(Duration.ofNanos(Math.max(0, end - System.nanoTime())));
+    producer.close(Duration.ofNanos(Math.max(0, deadlineNanos - System.nanoTime())));
   }
 }

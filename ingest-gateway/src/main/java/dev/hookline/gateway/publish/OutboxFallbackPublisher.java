@@ -24,8 +24,8 @@ public record OutboxFallbackPublisher(
       return kafka.publish(record, timeout);
     }
     Duration fallbackDelay = timeout.dividedBy(4);
-    // A record that is still queued after this delay is dropped. One that the producer has accepted
-    // may still be acknowledged.
+    // A record that is still queued after this delay is dropped. A record that the producer has
+    // accepted may still be acknowledged.
     CompletableFuture<PublishOutcome> first =
         kafkaFirst ? kafka.publish(record, fallbackDelay) : outbox.publish(record, timeout);
     EventPublisher second = kafkaFirst ? outbox : kafka;
@@ -41,12 +41,17 @@ public record OutboxFallbackPublisher(
 
   /** Returns the first success. If there is none, an unknown outcome wins over a failure. */
   private static CompletableFuture<PublishOutcome> firstStored(
-      CompletableFuture<PublishOutcome> one, CompletableFuture<PublishOutcome> other) {
-    CompletableFuture<PublishOutcome> both =
-        one.thenCombine(
-            other, (a, b) -> b.isStored() || a instanceof PublishOutcome.Failed ? b : a);
-    return one.applyToEither(other, first -> first)
-        .thenCompose(first -> first.isStored() ? CompletableFuture.completedFuture(first) : both);
+      CompletableFuture<PublishOutcome> primary, CompletableFuture<PublishOutcome> fallback) {
+    CompletableFuture<PublishOutcome> best =
+        primary.thenCombine(fallback, OutboxFallbackPublisher::better);
+    return primary
+        .applyToEither(fallback, earliest -> earliest)
+        .thenCompose(
+            earliest -> earliest.isStored() ? CompletableFuture.completedFuture(earliest) : best);
+  }
+
+  private static PublishOutcome better(PublishOutcome primary, PublishOutcome fallback) {
+    return fallback.isStored() || primary instanceof PublishOutcome.Failed ? fallback : primary;
   }
 
   @Override

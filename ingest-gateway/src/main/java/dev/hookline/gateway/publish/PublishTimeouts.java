@@ -17,19 +17,6 @@ public record PublishTimeouts(
   private static final Duration MAX_BLOCK = Duration.ofSeconds(1);
   private static final Duration LINGER = Duration.ofMillis(5);
 
-  /** Checks that one attempt fits into the delivery; the producer requires it. */
-  public PublishTimeouts {
-    if (request.plus(linger).compareTo(delivery) >= 0) {
-      throw new IllegalArgumentException(
-          "request.timeout.ms + linger.ms must be below delivery.timeout.ms; got "
-              + request
-              + " + "
-              + linger
-              + " and "
-              + delivery);
-    }
-  }
-
   /**
    * Derives the timeouts. The producer reports its outcome at least 1 s before the request times
    * out.

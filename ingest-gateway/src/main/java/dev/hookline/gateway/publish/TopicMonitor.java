@@ -82,10 +82,10 @@ public final class TopicMonitor implements AutoCloseable {
    * @return empty if it is unknown or was not confirmed recently
    */
   public Optional<String> topicId() {
-    CheckResult now = lastCheck;
-    return now.id().isEmpty() || System.nanoTime() - now.atNanos() > TOPIC_ID_TTL.toNanos()
+    CheckResult check = lastCheck;
+    return check.id().isEmpty() || System.nanoTime() - check.atNanos() > TOPIC_ID_TTL.toNanos()
         ? Optional.empty()
-        : Optional.of(now.id());
+        : Optional.of(check.id());
   }
 
   /** Returns why Kafka is unavailable; empty if the last check reached the topic. */
@@ -94,7 +94,7 @@ public final class TopicMonitor implements AutoCloseable {
   }
 
   private void check() {
-    CheckResult before = lastCheck;
+    CheckResult previous = lastCheck;
     try {
       String id =
           admin
@@ -106,19 +106,19 @@ public final class TopicMonitor implements AutoCloseable {
               .get(Topics.WEBHOOK_EVENTS)
               .topicId()
               .toString();
-      if (!before.id().isEmpty() && !before.id().equals(id)) {
+      if (!previous.id().isEmpty() && !previous.id().equals(id)) {
         LOG.warn("topic {} was recreated; its earlier claims are ignored", Topics.WEBHOOK_EVENTS);
       }
       lastCheck = new CheckResult(id, System.nanoTime(), Optional.empty());
     } catch (ExecutionException e) {
       boolean missing = e.getCause() instanceof UnknownTopicOrPartitionException;
-      lastCheck = missing ? topicMissing() : before.withError(unreachable(e.getCause()));
+      lastCheck = missing ? topicMissing() : previous.withError(unreachable(e.getCause()));
     } catch (TimeoutException | RuntimeException e) {
-      lastCheck = before.withError(unreachable(e));
+      lastCheck = previous.withError(unreachable(e));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    if (!lastCheck.error().equals(before.error())) {
+    if (!lastCheck.error().equals(previous.error())) {
       LOG.info("Kafka: {}", lastCheck.error().orElse("the topic is reachable"));
     }
     firstCheck.countDown();

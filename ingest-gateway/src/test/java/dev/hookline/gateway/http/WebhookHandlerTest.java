@@ -52,7 +52,8 @@ class WebhookHandlerTest {
   private WebhookHandler handler(Optional<String> topicId) {
     return new WebhookHandler(
         new DeliveryValidator(
-            new Organisations(Configs.inMemory("unused:1").organisations(), new GatewayMetrics())),
+            new OrganisationRegistry(
+                Configs.inMemory("unused:1").organisations(), new GatewayMetrics())),
         new Claims(store, () -> topicId),
         publisher,
         Runnable::run,
@@ -125,7 +126,7 @@ class WebhookHandlerTest {
       WebhookResponse response = response(pending);
       assertThat(response.status()).isEqualTo(503);
       assertThat(response.retryAfter()).isPresent();
-      assertThat(response.fields()).containsEntry("identity", IDENTITY.toString());
+      assertThat(response.fields().path("identity").asText()).isEqualTo(IDENTITY.toString());
     }
     assertThat(store.claim(KEY).join()).isInstanceOf(ClaimOutcome.Acquired.class);
   }

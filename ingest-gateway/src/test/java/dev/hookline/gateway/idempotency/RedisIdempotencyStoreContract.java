@@ -106,7 +106,7 @@ abstract class RedisIdempotencyStoreContract extends IdempotencyStoreContract {
         assertThat(claims.get(i).join())
             .isEqualTo(
                 i == 300
-                    ? new Unavailable("Redis is unavailable")
+                    ? new Unavailable()
                     : new ClaimOutcome.AlreadyPublished(hashOf(keys.get(i))));
       }
     }

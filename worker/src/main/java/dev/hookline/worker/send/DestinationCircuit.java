@@ -1,52 +1,47 @@
 package dev.hookline.worker.send;
 
+import dev.failsafe.CircuitBreaker;
 import java.time.Duration;
-import java.util.function.LongSupplier;
 
 /**
- * A circuit breaker. It stops the requests to a destination after 7 failures among the last 10, and
- * during a Retry-After. Not thread-safe.
+ * Limits the requests to a failing destination. The circuit opens after 7 failures among the last
+ * 10 attempts. A Retry-After header pauses all requests. Not thread-safe.
  */
 final class DestinationCircuit {
-  private static final int WINDOW = 10;
   private static final int FAILURE_THRESHOLD = 7;
+  private static final int WINDOW = 10;
 
-  private final Duration probeInterval;
-  private final LongSupplier nanos;
+  private final CircuitBreaker<Object> breaker;
+  private long pausedUntilNanos = System.nanoTime();
 
-  /** One bit for each of the last attempts. */
-  private int failures;
-
-  private long nextProbe;
-  private long pausedUntil;
-
-  DestinationCircuit(Duration probeInterval, LongSupplier nanos) {
-    this.probeInterval = probeInterval;
-    this.nanos = nanos;
-    pausedUntil = nanos.getAsLong();
+  DestinationCircuit(Duration probeInterval) {
+    breaker =
+        CircuitBreaker.builder()
+            .withFailureThreshold(FAILURE_THRESHOLD, WINDOW)
+            .withDelay(probeInterval)
+            .withSuccessThreshold(1)
+            .build();
   }
 
-  /** How many messages may be in flight now: all, one probe, or none. */
+  /** Returns how many messages may be in flight now: the capacity, one probe, or none. */
   int permits(int capacity) {
-    long now = nanos.getAsLong();
-    if (now - pausedUntil < 0) {
+    if (System.nanoTime() - pausedUntilNanos < 0 || !breaker.getRemainingDelay().isZero()) {
       return 0;
     }
-    return !isOpen() ? capacity : now - nextProbe < 0 ? 0 : 1;
+    if (breaker.isClosed()) {
+      return capacity;
+    }
+    breaker.halfOpen();
+    return 1;
   }
 
   void record(SendOutcome outcome) {
-    long now = nanos.getAsLong();
-    // Rejected messages must not block the others.
-    boolean works =
-        outcome.result() == SendOutcome.Result.CONFIRMED
-            || outcome.result() == SendOutcome.Result.REJECTED;
-    failures = works && isOpen() ? 0 : ((failures << 1) | (works ? 0 : 1)) % (1 << WINDOW);
-    nextProbe = now + probeInterval.toNanos();
-    pausedUntil = now + Math.max(pausedUntil - now, outcome.retryAfter().toNanos());
-  }
-
-  private boolean isOpen() {
-    return Integer.bitCount(failures) >= FAILURE_THRESHOLD;
+    switch (outcome.result()) {
+      // A rejected message must not block other messages.
+      case CONFIRMED, REJECTED -> breaker.recordSuccess();
+      default -> breaker.recordFailure();
+    }
+    long now = System.nanoTime();
+    pausedUntilNanos = now + Math.max(pausedUntilNanos - now, outcome.retryAfter().toNanos());
   }
 }

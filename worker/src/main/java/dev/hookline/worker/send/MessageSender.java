@@ -63,7 +63,7 @@ public final class MessageSender implements Task {
     this.destination = destination;
     this.listener = listener;
     schedule = RetrySchedule.of(queue.destination(), config);
-    circuit = new DestinationCircuit(schedule.probeInterval(), System::nanoTime);
+    circuit = new DestinationCircuit(schedule.probeInterval());
   }
 
   /** Returns how long {@link #close} may wait for the requests in flight. */

@@ -2,6 +2,7 @@ package dev.hookline.worker.send;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.hookline.alerts.DestinationConfig;
 import dev.hookline.config.Settings;
@@ -13,11 +14,8 @@ import dev.hookline.worker.send.SendOutcome.Result;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
-import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -26,9 +24,7 @@ class RetryScheduleTest {
   private static final SendOutcome FAILED = Result.FAILED.because("");
 
   private final RetrySchedule schedule = RetrySchedule.of("team", DEFAULTS);
-  private final AtomicLong now = new AtomicLong();
-  private final DestinationCircuit circuit =
-      new DestinationCircuit(schedule.probeInterval(), () -> TimeUnit.SECONDS.toNanos(now.get()));
+  private final DestinationCircuit circuit = new DestinationCircuit(Duration.ofHours(1));
 
   static LeasedMessage message(int attempts) {
     return new LeasedMessage(
@@ -73,33 +69,44 @@ class RetryScheduleTest {
     assertThat(schedule.after(message(0), busy).delay()).hasSeconds(90);
     circuit.record(busy);
     circuit.record(Result.CONFIRMED.because(""));
-    assertThat(List.of(permitsAt(89), permitsAt(90))).containsExactly(0, 8);
+    assertThat(circuit.permits(8)).isZero();
+
+    DestinationCircuit brieflyPaused = new DestinationCircuit(Duration.ofHours(1));
+    brieflyPaused.record(new SendOutcome(Result.FAILED, "", Duration.ofMillis(20)));
+    awaitPermits(brieflyPaused, 8);
   }
 
   @Test
-  void theCircuitOpensAtSevenOfTenAndProbesOnceAMinute() {
+  void theCircuitOpensAtSevenFailuresOfTen() {
     "xx..xx..xxxx"
         .chars()
         .forEach(sign -> circuit.record(sign == 'x' ? FAILED : Result.CONFIRMED.because("")));
-    assertThat(permitsAt(0)).isEqualTo(8);
+    assertThat(circuit.permits(8)).isEqualTo(8);
     circuit.record(FAILED);
-    assertThat(List.of(permitsAt(59), permitsAt(60))).containsExactly(0, 1);
-    circuit.record(FAILED);
-    assertThat(List.of(permitsAt(119), permitsAt(120))).containsExactly(0, 1);
-    circuit.record(Result.CONFIRMED.because(""));
-    assertThat(permitsAt(120)).isEqualTo(8);
+    assertThat(circuit.permits(8)).isZero();
+  }
+
+  @Test
+  void anOpenCircuitAllowsOneProbeAfterItsIntervalAndClosesIfThatSucceeds() {
+    assertThat(schedule.probeInterval()).hasMinutes(1);
+    DestinationCircuit probing = new DestinationCircuit(Duration.ofMillis(20));
+    Collections.nCopies(7, FAILED).forEach(probing::record);
+    awaitPermits(probing, 1);
+    probing.record(FAILED);
+    awaitPermits(probing, 1);
+    probing.record(Result.CONFIRMED.because(""));
+    assertThat(probing.permits(8)).isEqualTo(8);
   }
 
   @Test
   void rejectedMessagesAreRetriedAndLeaveTheCircuitClosed() {
     SendOutcome rejected = Result.REJECTED.because("");
     Collections.nCopies(10, rejected).forEach(circuit::record);
-    assertThat(permitsAt(0)).isEqualTo(8);
+    assertThat(circuit.permits(8)).isEqualTo(8);
     assertThat(schedule.after(message(0), rejected).state()).isEqualTo(MessageState.PENDING);
   }
 
-  private int permitsAt(long second) {
-    now.set(second);
-    return circuit.permits(8);
+  private static void awaitPermits(DestinationCircuit circuit, int expected) {
+    await().atMost(Duration.ofMinutes(1)).until(() -> circuit.permits(8) == expected);
   }
 }

@@ -22,7 +22,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * The configured organisations: their secrets, when each secret last matched, and their rate
  * limits. Thread-safe, and replaceable while requests run.
  */
-public final class Organisations {
+public final class OrganisationRegistry {
 
   /**
    * A configured secret and its use.
@@ -44,12 +44,12 @@ public final class Organisations {
   private final GatewayMetrics metrics;
   private volatile Map<String, Entry> entries = Map.of();
 
-  Organisations(Map<String, OrganisationConfig> organisations, GatewayMetrics metrics) {
+  OrganisationRegistry(Map<String, OrganisationConfig> organisations, GatewayMetrics metrics) {
     this.metrics = metrics;
     replace(organisations);
   }
 
-  /** Replaces all at once. Unchanged secrets and rate limits keep their state. */
+  /** Replaces all organisations at once. Unchanged secrets and rate limits keep their state. */
   public synchronized void replace(Map<String, OrganisationConfig> organisations) {
     Map<String, Entry> next = new TreeMap<>();
     organisations.forEach((org, settings) -> next.put(org, entry(org, settings)));
@@ -59,26 +59,26 @@ public final class Organisations {
 
   private Entry entry(String org, OrganisationConfig settings) {
     Map<String, List<SecretUsage>> secrets = new TreeMap<>();
-    settings.secrets().forEach((source, list) -> secrets.put(source, uses(org, source, list)));
-    Entry old = entries.get(org);
+    settings.secrets().forEach((source, list) -> secrets.put(source, usages(org, source, list)));
+    Entry previous = entries.get(org);
     return new Entry(
         settings,
         secrets,
-        old != null && old.settings().rateLimit().equals(settings.rateLimit())
-            ? old.bucket()
+        previous != null && previous.settings().rateLimit().equals(settings.rateLimit())
+            ? previous.bucket()
             : settings.rateLimit().map(limit -> new TokenBucket(limit, System::nanoTime)));
   }
 
-  private List<SecretUsage> uses(String org, String source, List<WebhookSecret> secrets) {
+  private List<SecretUsage> usages(String org, String source, List<WebhookSecret> secrets) {
     Map<Secret, AtomicLong> matches = new HashMap<>();
-    secrets(org, source).forEach(use -> matches.put(use.secret().value(), use.lastMatch()));
-    List<SecretUsage> uses = new ArrayList<>();
+    secrets(org, source).forEach(usage -> matches.put(usage.secret().value(), usage.lastMatch()));
+    List<SecretUsage> usages = new ArrayList<>();
     for (WebhookSecret secret : secrets) {
-      String label = secret.name().orElse("#" + (uses.size() + 1));
+      String label = secret.name().orElse("#" + (usages.size() + 1));
       AtomicLong lastMatch = matches.computeIfAbsent(secret.value(), value -> new AtomicLong());
-      uses.add(new SecretUsage(org, source, label, secret, lastMatch));
+      usages.add(new SecretUsage(org, source, label, secret, lastMatch));
     }
-    return uses;
+    return usages;
   }
 
   private List<SecretUsage> secrets(String org, String source) {
@@ -107,10 +107,10 @@ public final class Organisations {
   /** Checks the signature with every valid secret, and records each match: a sender may use two. */
   boolean verify(Provider provider, Delivery delivery) {
     boolean signed = false;
-    for (SecretUsage use : secrets(delivery.org(), delivery.source())) {
-      if (use.secret().isValidAt(delivery.receivedAt())
-          && provider.verifySignature(delivery, List.of(use.secret().value()))) {
-        use.lastMatch().accumulateAndGet(delivery.receivedAt().toEpochMilli(), Math::max);
+    for (SecretUsage usage : secrets(delivery.org(), delivery.source())) {
+      if (usage.secret().isValidAt(delivery.receivedAt())
+          && provider.verifySignature(delivery, List.of(usage.secret().value()))) {
+        usage.lastMatch().accumulateAndGet(delivery.receivedAt().toEpochMilli(), Math::max);
         signed = true;
       }
     }
@@ -124,17 +124,18 @@ public final class Organisations {
 
   /** Describes each secret, without its value. */
   public ArrayNode describeSecrets(Instant now) {
-    ArrayNode list = JsonNodeFactory.instance.arrayNode();
-    for (SecretUsage use : allSecrets()) {
-      long last = use.lastMatch().get();
-      list.addObject()
-          .put("org", use.org())
-          .put("source", use.source())
-          .put("name", use.label())
-          .put("until", use.secret().until().map(Instant::toString).orElse(null))
-          .put("expired", !use.secret().isValidAt(now))
-          .put("last_match", last == 0 ? null : Instant.ofEpochMilli(last).toString());
+    ArrayNode descriptions = JsonNodeFactory.instance.arrayNode();
+    for (SecretUsage usage : allSecrets()) {
+      long lastMatch = usage.lastMatch().get();
+      descriptions
+          .addObject()
+          .put("org", usage.org())
+          .put("source", usage.source())
+          .put("name", usage.label())
+          .put("until", usage.secret().until().map(Instant::toString).orElse(null))
+          .put("expired", !usage.secret().isValidAt(now))
+          .put("last_match", lastMatch == 0 ? null : Instant.ofEpochMilli(lastMatch).toString());
     }
-    return list;
+    return descriptions;
   }
 }

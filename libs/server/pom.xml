@@ -1,0 +1,18 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>dev.hookline</groupId>
+    <artifactId>hookline</artifactId>
+    <version>${revision}</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>server</artifactId>
+  <description>The HTTP server and the main method of gateway, worker and console.</description>
+
+  <dependencies>
+    <dependency><groupId>dev.hookline</groupId><artifactId>config</artifactId></dependency>
+    <dependency><groupId>io.javalin</groupId><artifactId>javalin</artifactId></dependency>
+  </dependencies>
+</project>

@@ -1,0 +1,105 @@
+package dev.hookline.server;
+
+import dev.hookline.config.HostCheck;
+import io.javalin.Javalin;
+import io.javalin.compression.CompressionStrategy;
+import io.javalin.config.JavalinConfig;
+import io.javalin.http.Context;
+import io.javalin.http.ForbiddenResponse;
+import io.javalin.util.JavalinException;
+import java.net.InetSocketAddress;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.eclipse.jetty.util.thread.QueuedThreadPool;
+
+/** Creates and starts the HTTP servers of all processes. */
+public final class HttpServers {
+  private static final int MIN_THREADS = 4;
+  private static final int ADMIN_THREADS = 8;
+
+  private HttpServers() {}
+
+  /**
+   * Creates a server that does not listen yet.
+   *
+   * @param setup adds the routes
+   */
+  public static Javalin create(
+      InetSocketAddress listen, int maxThreads, Consumer<JavalinConfig> setup) {
+    return Javalin.create(
+        javalin -> {
+          javalin.startup.showJavalinBanner = false;
+          javalin.startup.showOldJavalinVersionWarning = false;
+          javalin.startup.startupWatcherEnabled = false;
+          javalin.http.prefer405over404 = true;
+          // On loopback, compression only costs time. Elsewhere the proxy compresses.
+          javalin.http.compressionStrategy = CompressionStrategy.NONE;
+          javalin.jetty.host = listen.getHostString();
+          javalin.jetty.port = listen.getPort();
+          javalin.jetty.threadPool = new QueuedThreadPool(maxThreads, MIN_THREADS);
+          javalin.jetty.modifyHttpConfiguration(http -> http.setSendServerVersion(false));
+          setup.accept(javalin);
+        });
+  }
+
+  /**
+   * Creates a server with {@code /livez}, {@code /readyz} and {@code /metrics}. It has no
+   * authentication, so it rejects requests from the web pages of other sites.
+   *
+   * @param readinessError why the process is not ready; empty if it is ready
+   * @param metrics in Prometheus's text format
+   */
+  public static Javalin createAdmin(
+      InetSocketAddress listen,
+      HostCheck hosts,
+      Supplier<Optional<String>> readinessError,
+      Supplier<String> metrics,
+      Consumer<JavalinConfig> setup) {
+    return create(
+        listen,
+        ADMIN_THREADS,
+        javalin -> {
+          javalin.routes.before(request -> checkHost(request, hosts));
+          javalin.routes.get("/livez", request -> request.result("ok\n"));
+          javalin.routes.get(
+              "/readyz",
+              request -> {
+                Optional<String> error = readinessError.get();
+                request.status(error.isEmpty() ? 200 : 503).result(error.orElse("ok") + "\n");
+              });
+          javalin.routes.get(
+              "/metrics",
+              request ->
+                  request
+                      .contentType("text/plain; version=0.0.4; charset=utf-8")
+                      .result(metrics.get()));
+          setup.accept(javalin);
+        });
+  }
+
+  private static void checkHost(Context request, HostCheck hosts) {
+    Optional<String> error = hosts.error(request::header);
+    if (error.isPresent()) {
+      throw new ForbiddenResponse(error.get());
+    }
+  }
+
+  /**
+   * Starts to listen, and returns the port.
+   *
+   * @param setting the name of the setting that holds the address
+   * @throws StartException if the port cannot be bound
+   */
+  public static int start(Javalin server, String setting) {
+    try {
+      return server.start().port();
+    } catch (JavalinException e) {
+      var jetty = server.unsafe.jetty;
+      throw new StartException(
+          "%s: cannot listen on %s:%s; free the port or choose another address"
+              .formatted(setting, jetty.host, jetty.port),
+          e);
+    }
+  }
+}

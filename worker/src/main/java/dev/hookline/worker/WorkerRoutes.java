@@ -1,0 +1,68 @@
+package dev.hookline.worker;
+
+import dev.hookline.config.HostCheck;
+import dev.hookline.factstore.FactStore;
+import dev.hookline.outbox.OutboxException;
+import dev.hookline.server.HttpServers;
+import io.javalin.Javalin;
+import io.javalin.config.JavalinConfig;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** The routes of the worker: its health, tasks, metrics and alerts. */
+record WorkerRoutes(
+    Supplier<List<TaskStatus>> tasks,
+    Optional<FactStore> facts,
+    Optional<OutboxReport> outbox,
+    Optional<BackupTask> backup) {
+  private static final Map<String, Object> ALERTS_ARE_OFF =
+      Map.of(
+          "problem",
+          "Alerts are off. Start the stack with “hookline up --with outbox”, or set the worker's outbox.url.");
+
+  /** Creates a server that does not listen yet. */
+  Javalin createServer(WorkerConfig config) {
+    return HttpServers.createAdmin(
+        config.listen(),
+        new HostCheck(config.allowedHosts()),
+        this::readinessError,
+        this::metrics,
+        this::addRoutes);
+  }
+
+  private void addRoutes(JavalinConfig javalin) {
+    javalin.routes.get("/tasks", request -> request.json(tasks.get()));
+    javalin.routes.get(
+        "/alerts",
+        request -> request.json(outbox.map(OutboxReport::alerts).orElse(ALERTS_ARE_OFF)));
+    javalin.routes.exception(
+        OutboxException.class,
+        (e, request) ->
+            request.status(503).result("The worker cannot read the outbox. " + e.getMessage()));
+  }
+
+  private Optional<String> readinessError() {
+    List<String> failures =
+        tasks.get().stream()
+            .filter(task -> task.state().equals(TaskStatus.FAILING))
+            .map(task -> "task " + task.text())
+            .toList();
+    return failures.isEmpty() ? Optional.empty() : Optional.of(String.join("\n", failures));
+  }
+
+  private String metrics() {
+    StringBuilder metrics = new StringBuilder();
+    for (TaskStatus task : tasks.get()) {
+      metrics.append(
+          "hookline_worker_task{task=\"%s\",state=\"%s\"} 1\n"
+              .formatted(task.name(), task.state()));
+    }
+    facts.ifPresent(
+        store -> metrics.append("hookline_worker_failed_scopes " + store.failedScopes() + "\n"));
+    backup.map(BackupTask::metrics).ifPresent(metrics::append);
+    outbox.map(OutboxReport::scrape).ifPresent(metrics::append);
+    return metrics.toString();
+  }
+}
