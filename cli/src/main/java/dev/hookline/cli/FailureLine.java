@@ -14,7 +14,7 @@ public final class FailureLine {
   private static final int MAX_LENGTH = 600;
 
   /** Marks the job's startup error. Flink logs its shutdown after it. */
-  private static final String REASON = "cannot start: ";
+  private static final String STARTUP_ERROR = "cannot start: ";
 
   private FailureLine() {}
 
@@ -27,22 +27,25 @@ public final class FailureLine {
     }
     List<String> lines = message.strip().lines().map(String::strip).toList();
     Optional<String> log = lines.stream().filter(line -> line.startsWith(LOG)).findFirst();
-    String first = lines.get(0);
+    String headline = lines.get(0);
     if (log.isEmpty()) {
       return truncate(String.join(" ", lines));
     }
-    String last = first;
-    boolean reason = false;
+    String cause = headline;
+    boolean hasStartupError = false;
     for (String line : lines.subList(lines.indexOf(log.get()) + 1, lines.size())) {
-      int at = line.indexOf(REASON);
+      int at = line.indexOf(STARTUP_ERROR);
       if (at >= 0) {
-        reason = true;
-        last = line.substring(at);
-      } else if (!reason && isMessageLine(line)) {
-        last = line;
+        hasStartupError = true;
+        cause = line.substring(at);
+      } else if (!hasStartupError && isMessageLine(line)) {
+        cause = line;
       }
     }
-    return truncate(last.equals(first) ? first : first + ": " + last) + " (" + log.get() + ")";
+    return truncate(cause.equals(headline) ? headline : headline + ": " + cause)
+        + " ("
+        + log.get()
+        + ")";
   }
 
   private static boolean isMessageLine(String line) {

@@ -97,12 +97,8 @@ public final class HooklineMain {
     line.setParameterExceptionHandler(
         (failure, given) -> {
           context.terminal(false).log(FailureLine.of(failure));
-          context
-              .err()
-              .println(
-                  "Try '"
-                      + failure.getCommandLine().getCommandSpec().qualifiedName()
-                      + " --help'.");
+          String command = failure.getCommandLine().getCommandSpec().qualifiedName();
+          context.err().println("Try '" + command + " --help'.");
           return ExitCode.ERROR;
         });
     line.setExecutionExceptionHandler((failure, command, parsed) -> report(context, failure));

@@ -20,7 +20,7 @@ public record LocalInstallation(Path file, String phase, List<LocalProcess> proc
    */
   public record LocalProcess(String name, String state, long pid) {}
 
-  /** Finds the one that is up in the context's home directory. */
+  /** Finds the installation that is up in the context's home directory. */
   public static Optional<LocalInstallation> find(CliContext context) {
     return CliPlugin.all().stream()
         .flatMap(plugin -> plugin.localInstallation(context).stream())

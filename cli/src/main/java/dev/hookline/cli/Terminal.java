@@ -32,6 +32,11 @@ public final class Terminal {
     (json ? err : out).println(ControlCharacters.escape(line));
   }
 
+  /** Like {@link #print}, for stored text that must stay on one line. */
+  public void printLine(String text) {
+    print(ControlCharacters.toOneLine(text));
+  }
+
   /** Prints a progress message or a warning to stderr. */
   public void log(String line) {
     err.println("hookline: " + ControlCharacters.escape(line));

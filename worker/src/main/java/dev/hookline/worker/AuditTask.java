@@ -14,11 +14,11 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Runs the {@link ContinuousAudit}. An outage of Kafka, the job or ClickHouse does not fail the
- * task, because the status reports that already. It becomes a warning if it lasts.
+ * task, because the status reports that already. After 5 minutes the outage becomes a warning.
  */
-final class AuditTask implements Task {
+final class AuditTask implements PeriodicTask {
 
-  /** Between two looks for missing rows. */
+  /** The interval between two checks for missing rows. */
   static final Duration POLL_INTERVAL = Duration.ofSeconds(10);
 
   private static final Logger LOG = LoggerFactory.getLogger(AuditTask.class);
@@ -52,10 +52,7 @@ final class AuditTask implements Task {
 
   private ContinuousAudit open() {
     Connections connections =
-        new Connections(
-            config.kafka(),
-            new FlinkClient(config.flink()),
-            config.clickhouse().writer().orElseThrow());
+        new Connections(config.kafka(), new FlinkClient(config.flink()), config.requireWriter());
     return new ContinuousAudit(connections, facts, config.audit().interval());
   }
 

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  * Does what {@code hookline backup} does, whenever the newest backup is older than the interval. It
  * keeps no schedule of its own, so a restart or a second worker neither skips nor repeats a backup.
  */
-final class BackupTask implements Task {
+final class BackupTask implements PeriodicTask {
 
   private static final Logger LOG = LoggerFactory.getLogger(BackupTask.class);
   private static final Duration MAX_POLL_INTERVAL = Duration.ofMinutes(5);
@@ -35,9 +35,7 @@ final class BackupTask implements Task {
         .interval()
         .map(
             interval ->
-                new BackupTask(
-                    new Backups(config.clickhouse().writer().orElseThrow(), config.backup()),
-                    interval));
+                new BackupTask(new Backups(config.requireWriter(), config.backup()), interval));
   }
 
   Duration pollInterval() {

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * Runs the tasks of each connected GitHub: its import, and reconcile if it has a webhook. They
  * start, restart and stop as the connection's file appears, changes and disappears.
  */
-final class ConnectionTasks implements Task {
+final class ConnectionTasks implements PeriodicTask {
 
   static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
@@ -94,12 +94,8 @@ final class ConnectionTasks implements Task {
     return new Running(writtenAt, runners);
   }
 
-  private Task importTask(ConnectionStore.Key key, ConnectionStore.Webhook webhook) {
-    ClickHouseClient writer =
-        config
-            .clickhouse()
-            .writer()
-            .orElseThrow(() -> HooklineException.error("clickhouse.writerPassword is not set"));
+  private PeriodicTask importTask(ConnectionStore.Key key, ConnectionStore.Webhook webhook) {
+    ClickHouseClient writer = config.requireWriter();
     GatewaySender gateway =
         new GatewaySender(
             new WebhookClient(config.imports().gateway()),

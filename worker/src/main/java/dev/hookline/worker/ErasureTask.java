@@ -4,7 +4,7 @@ import dev.hookline.maintenance.erasure.Erasures;
 import java.time.Duration;
 
 /** Repeats all erasures on new rows, because the job does not apply erasures. */
-record ErasureTask(Erasures erasures) implements Task {
+record ErasureTask(Erasures erasures) implements PeriodicTask {
 
   /**
    * A shorter interval would be costly, because a changed object makes the fact store compare all

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * Imports a connected GitHub: everything at first, then what has changed. An import is due after
  * the interval, and a full one after each {@code hookline connect github}.
  */
-final class ImportTask implements Task {
+final class ImportTask implements PeriodicTask {
 
   static final Duration POLL_INTERVAL = Duration.ofMinutes(1);
 
@@ -66,17 +66,17 @@ final class ImportTask implements Task {
 
   @Override
   public void runOnce() throws InterruptedException {
-    boolean webhooks = store.webhook(key).orElseThrow().url().isPresent();
-    Optional<ImportCheckpoint> last = ImportCheckpoint.read(store, key);
+    boolean hasWebhook = store.webhook(key).orElseThrow().url().isPresent();
+    Optional<ImportCheckpoint> checkpoint = ImportCheckpoint.read(store, key);
     Instant start = clock.instant();
-    if (last.isPresent() && !isDue(last.get(), webhooks, start)) {
+    if (checkpoint.isPresent() && !isDue(checkpoint.get(), hasWebhook, start)) {
       return;
     }
-    ImportPlan plan = plan(webhooks);
+    ImportPlan plan = plan(hasWebhook);
     job.await();
     Importer.Result result;
     try {
-      if (last.isPresent() && wasConnectedAfter(last.get())) {
+      if (checkpoint.isPresent() && wasConnectedAfter(checkpoint.get())) {
         importer.forgetLastImport(); // The new access may show objects that were skipped.
       }
       result = importer.run(plan);
@@ -94,20 +94,20 @@ final class ImportTask implements Task {
         .write(store, key);
   }
 
-  private boolean isDue(ImportCheckpoint last, boolean webhooks, Instant now) {
-    Duration pause = webhooks ? INTERVAL_WITH_WEBHOOKS : interval;
-    return wasConnectedAfter(last) || !now.isBefore(last.startedAt().plus(pause));
+  private boolean isDue(ImportCheckpoint checkpoint, boolean hasWebhook, Instant now) {
+    Duration pause = hasWebhook ? INTERVAL_WITH_WEBHOOKS : interval;
+    return wasConnectedAfter(checkpoint) || !now.isBefore(checkpoint.startedAt().plus(pause));
   }
 
-  private boolean wasConnectedAfter(ImportCheckpoint last) {
-    return store.writtenAt(key).isAfter(last.startedAt());
+  private boolean wasConnectedAfter(ImportCheckpoint checkpoint) {
+    return store.writtenAt(key).isAfter(checkpoint.startedAt());
   }
 
-  private ImportPlan plan(boolean webhooks) {
+  private ImportPlan plan(boolean hasWebhook) {
     ApiConfig.GitHub github = store.read(key, "api", ApiConfig.GitHub.class).orElseThrow();
     GitHubApi api = new GitHubApi(github, key.org(), Sleeper.SYSTEM, LOG::info);
     ImportPlan plan = GitHubImport.plan(api, List.of(), Instant.EPOCH);
-    return webhooks
+    return hasWebhook
         ? plan
         : new ImportPlan(
             plan.keys(), plan.now(), WINDOW_WITHOUT_WEBHOOKS, plan.steps(), plan.ping());

@@ -54,11 +54,11 @@ final class OutboxReport {
     }
   }
 
-  /** Includes empty backlogs, and those of destinations that are no longer configured. */
+  /** Includes empty backlogs, and the backlogs of destinations that are no longer configured. */
   private List<Backlog> backlogs() {
-    Map<String, Backlog> all = new TreeMap<>();
-    destinations.forEach(name -> all.put(name, new Backlog(name, 0, 0, 0, false)));
-    outbox.backlogs().forEach(backlog -> all.put(backlog.destination(), backlog));
-    return List.copyOf(all.values());
+    Map<String, Backlog> byDestination = new TreeMap<>();
+    destinations.forEach(name -> byDestination.put(name, new Backlog(name, 0, 0, 0, false)));
+    outbox.backlogs().forEach(backlog -> byDestination.put(backlog.destination(), backlog));
+    return List.copyOf(byDestination.values());
   }
 }

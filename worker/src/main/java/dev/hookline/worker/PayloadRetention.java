@@ -2,18 +2,21 @@ package dev.hookline.worker;
 
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Deletes the payloads that were received before the retention. The same mutation sets {@code
  * payload_expired}, by which the audit tells such a row from a damaged one. A column TTL could not
  * set that mark, and would need a migration for each change of the setting.
  */
-final class PayloadRetention implements Task {
+final class PayloadRetention implements PeriodicTask {
 
   /** Short, because a restore or a replay writes old payloads again. */
   static final Duration INTERVAL = Duration.ofMinutes(10);
@@ -21,6 +24,21 @@ final class PayloadRetention implements Task {
   /** A damaged record has no time of receipt. The id of its block tells when it was stored. */
   private static final String REJECT_TIME =
       "if(toUnixTimestamp64Milli(received_at) = 0, UUIDv7ToDateTime(ingest_block, 'UTC'), received_at)";
+
+  private static final String FIND_EXPIRED =
+      """
+      SELECT 1 FROM {table:Identifier}
+      WHERE payload_expired = 0 AND %s < {cutoff:DateTime64(3, 'UTC')} LIMIT 1""";
+  private static final String DELETE_EXPIRED =
+      """
+      ALTER TABLE {table:Identifier} UPDATE payload = NULL, payload_expired = 1
+      WHERE payload_expired = 0 AND %s < {cutoff:DateTime64(3, 'UTC')}""";
+  private static final String UNFINISHED_DELETIONS =
+      """
+      SELECT latest_fail_reason FROM system.mutations
+      WHERE database = currentDatabase() AND table = {table:String} AND NOT is_done
+          AND position(command, 'payload_expired = 1') > 0
+      ORDER BY latest_fail_reason DESC""";
 
   private final ClickHouseClient writer;
   private final Duration retention;
@@ -36,22 +54,16 @@ final class PayloadRetention implements Task {
   @Override
   public void runOnce() {
     // Whole days, because a mutation rewrites all payloads of each part that it changes.
-    long cutoff = clock.instant().minus(retention).truncatedTo(ChronoUnit.DAYS).getEpochSecond();
+    Instant cutoff = clock.instant().minus(retention).truncatedTo(ChronoUnit.DAYS);
     expire("normalized_events", "received_at", cutoff);
     expire("rejected_events", REJECT_TIME, cutoff);
   }
 
-  private void expire(String table, String time, long cutoff) {
-    String isDue =
-        "payload_expired = 0 AND %s < toDateTime64(%s, 3, 'UTC')".formatted(time, cutoff);
-    if (!isRunning(table)
-        && !writer
-            .text("SELECT 1 FROM %s WHERE %s LIMIT 1".formatted(table, isDue), "TSV")
-            .isEmpty()) {
-      writer.text(
-          "ALTER TABLE %s UPDATE payload = NULL, payload_expired = 1 WHERE %s"
-              .formatted(table, isDue),
-          "TSV");
+  private void expire(String table, String timeExpression, Instant cutoff) {
+    Map<String, Object> values = Map.of("table", table, "cutoff", cutoff);
+    Sql findExpired = Sql.of(FIND_EXPIRED.formatted(timeExpression)).bindAll(values);
+    if (!isRunning(table) && !writer.text(findExpired, "TSV").isEmpty()) {
+      writer.execute(Sql.of(DELETE_EXPIRED.formatted(timeExpression)).bindAll(values));
     }
   }
 
@@ -59,12 +71,7 @@ final class PayloadRetention implements Task {
   private boolean isRunning(String table) {
     List<String> failures = new ArrayList<>();
     writer.rows(
-        """
-        SELECT latest_fail_reason FROM system.mutations
-        WHERE database = currentDatabase() AND table = '%s' AND NOT is_done
-            AND position(command, 'payload_expired = 1') > 0
-        ORDER BY latest_fail_reason DESC"""
-            .formatted(table),
+        Sql.of(UNFINISHED_DELETIONS).bind("table", table),
         row -> failures.add(row.get(0).asText()));
     if (!failures.isEmpty() && !failures.get(0).isEmpty()) {
       throw HooklineException.error(

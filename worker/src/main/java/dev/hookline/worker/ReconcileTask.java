@@ -8,12 +8,11 @@ import dev.hookline.importer.api.ApiConfig;
 import dev.hookline.importer.api.GitHubApi;
 import dev.hookline.importer.reconcile.Reconciler;
 import java.util.List;
-import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Does what {@code hookline reconcile github} does, for one organisation. */
-final class ReconcileTask implements Task {
+final class ReconcileTask implements PeriodicTask {
 
   private static final Logger LOG = LoggerFactory.getLogger(ReconcileTask.class);
 
@@ -31,20 +30,8 @@ final class ReconcileTask implements Task {
           "HOOKLINE_ORG must be 1 to 64 of a-z, 0-9, _ and -; got '" + org + "'");
     }
     api = new GitHubApi(github, org, Sleeper.SYSTEM, LOG::info);
-    writer =
-        config
-            .clickhouse()
-            .writer()
-            .orElseThrow(() -> HooklineException.error("clickhouse.writerPassword is not set"));
+    writer = config.requireWriter();
     this.repositories = repositories;
-  }
-
-  /** Returns what is missing in the settings, or empty if the task can run. */
-  static Optional<String> whyOff(ApiConfig apis) {
-    if (apis.github().token().isEmpty() && apis.github().appKey().isEmpty()) {
-      return Optional.of("neither HOOKLINE_GITHUB_TOKEN nor a GitHub App is set");
-    }
-    return apis.org().isEmpty() ? Optional.of("HOOKLINE_ORG is not set") : Optional.empty();
   }
 
   @Override

@@ -26,13 +26,13 @@ public final class TaskRunner implements AutoCloseable {
   private static final Duration MIN_BACKOFF_CAP = Duration.ofSeconds(5);
 
   private final String name;
-  private final Supplier<Task> factory;
+  private final Supplier<PeriodicTask> factory;
   private final Duration interval;
   private final Duration stopTimeout;
   private final Thread thread;
   private final CountDownLatch stopping = new CountDownLatch(1);
   private volatile TaskStatus status;
-  private @Nullable Task task;
+  private @Nullable PeriodicTask task;
 
   /**
    * Starts the thread.
@@ -40,7 +40,8 @@ public final class TaskRunner implements AutoCloseable {
    * @param interval from the end of one round to the start of the next
    * @param stopTimeout how long {@link #close} lets the task finish before it interrupts it
    */
-  public TaskRunner(String name, Supplier<Task> factory, Duration interval, Duration stopTimeout) {
+  public TaskRunner(
+      String name, Supplier<PeriodicTask> factory, Duration interval, Duration stopTimeout) {
     this.name = name;
     this.factory = factory;
     this.interval = interval;
@@ -55,17 +56,23 @@ public final class TaskRunner implements AutoCloseable {
     return status;
   }
 
-  /** The backoff doubles from a tenth of the interval up to the interval, with lower bounds. */
+  /**
+   * Runs the task until it is stopped. After a failure, the backoff starts at a tenth of the
+   * interval (at least 1 s). It doubles up to the interval (at least 5 s).
+   */
   private void run() {
-    Duration first = Collections.max(List.of(MIN_BACKOFF, interval.dividedBy(10)));
-    Duration max = Collections.max(List.of(MIN_BACKOFF_CAP, interval));
-    Duration backoff = first;
+    Duration initialBackoff = Collections.max(List.of(MIN_BACKOFF, interval.dividedBy(10)));
+    Duration maxBackoff = Collections.max(List.of(MIN_BACKOFF_CAP, interval));
+    Duration backoff = initialBackoff;
     try {
       Duration delay;
       do {
         boolean succeeded = runOnce();
         delay = succeeded ? interval : backoff;
-        backoff = succeeded ? first : Collections.min(List.of(backoff.multipliedBy(2), max));
+        backoff =
+            succeeded
+                ? initialBackoff
+                : Collections.min(List.of(backoff.multipliedBy(2), maxBackoff));
       } while (!stopping.await(delay.toMillis(), TimeUnit.MILLISECONDS));
     } catch (InterruptedException e) {
       LOG.info("task {} was interrupted", name);

@@ -1,6 +1,5 @@
 package dev.hookline.worker;
 
-import dev.hookline.clients.HooklineException;
 import dev.hookline.config.ConnectionStore;
 import dev.hookline.factstore.FactStore;
 import dev.hookline.importer.api.ApiConfig;
@@ -15,7 +14,6 @@ import dev.hookline.worker.send.HttpDestination;
 import dev.hookline.worker.send.KafkaDestination;
 import dev.hookline.worker.send.MessageSender;
 import io.javalin.Javalin;
-import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
@@ -52,7 +50,7 @@ public final class Worker implements AutoCloseable {
   private static final Duration CLEANUP_INTERVAL = Duration.ofMinutes(1);
 
   private final List<TaskRunner> runners = new CopyOnWriteArrayList<>();
-  private final List<TaskStatus> off = new CopyOnWriteArrayList<>();
+  private final List<TaskStatus> disabled = new CopyOnWriteArrayList<>();
   private final Optional<OutboxDatabase> database;
   private final Optional<ConnectionTasks> connections;
   private final Javalin server;
@@ -69,7 +67,7 @@ public final class Worker implements AutoCloseable {
     connections =
         config
             .connections()
-            .map(path -> new ConnectionTasks(config, new ConnectionStore(Path.of(path)), database));
+            .map(path -> new ConnectionTasks(config, new ConnectionStore(path), database));
     // The server starts first, so that no task is running if the port is taken.
     server = new WorkerRoutes(this::tasks, facts, report, backup).createServer(config);
     HttpServers.start(server, "listen");
@@ -79,52 +77,50 @@ public final class Worker implements AutoCloseable {
       start("audit", () -> new AuditTask(config, facts.get()), AuditTask.POLL_INTERVAL);
       start("erasure", () -> erasureTask(config), ErasureTask.INTERVAL);
     } else {
-      off.add(new TaskStatus("facts", TaskStatus.OFF, "clickhouse.writerPassword is not set"));
+      reportOff("facts", "clickhouse.writerPassword is not set");
     }
     config.payloadRetention().ifPresent(retention -> startRetention(config, retention));
     if (database.isPresent()) {
       startOutboxTasks(config, database.get(), report.get());
     } else {
-      off.add(new TaskStatus("rules", TaskStatus.OFF, "outbox.url is not set"));
+      reportOff("rules", "outbox.url is not set");
     }
     backup.ifPresent(task -> start("backup", () -> task, task.pollInterval()));
     connections.ifPresent(
         tasks -> start("connections", () -> tasks, ConnectionTasks.POLL_INTERVAL));
-    ReconcileTask.whyOff(apis)
-        .ifPresentOrElse(
-            reason -> off.add(new TaskStatus("reconcile", TaskStatus.OFF, reason)),
-            () ->
-                start(
-                    "reconcile",
-                    () ->
-                        new ReconcileTask(
-                            config,
-                            apis.org().orElseThrow(),
-                            apis.github(),
-                            config.reconcile().repositories()),
-                    config.reconcile().interval()));
+    startReconcile(config, apis);
   }
 
-  /** Without the writer's password the task fails: nobody must believe that payloads expire. */
+  private void startReconcile(WorkerConfig config, ApiConfig apis) {
+    if (apis.github().token().isEmpty() && apis.github().appKey().isEmpty()) {
+      reportOff("reconcile", "neither HOOKLINE_GITHUB_TOKEN nor a GitHub App is set");
+    } else if (apis.org().isEmpty()) {
+      reportOff("reconcile", "HOOKLINE_ORG is not set");
+    } else {
+      List<String> repositories = config.reconcile().repositories();
+      start(
+          "reconcile",
+          () -> new ReconcileTask(config, apis.org().get(), apis.github(), repositories),
+          config.reconcile().interval());
+    }
+  }
+
+  private void reportOff(String name, String reason) {
+    disabled.add(new TaskStatus(name, TaskStatus.OFF, reason));
+  }
+
+  /**
+   * Starts the retention task. Without the writer's password it fails visibly, and is not just off.
+   */
   private void startRetention(WorkerConfig config, Duration retention) {
     start(
         "retention",
-        () ->
-            new PayloadRetention(
-                config
-                    .clickhouse()
-                    .writer()
-                    .orElseThrow(
-                        () -> HooklineException.error("clickhouse.writerPassword is not set")),
-                retention,
-                Clock.systemUTC()),
+        () -> new PayloadRetention(config.requireWriter(), retention, Clock.systemUTC()),
         PayloadRetention.INTERVAL);
   }
 
-  private static Task erasureTask(WorkerConfig config) {
-    return new ErasureTask(
-        new Erasures(
-            config.clickhouse().writer().orElseThrow(), config.erasure(), config.outbox()));
+  private static PeriodicTask erasureTask(WorkerConfig config) {
+    return new ErasureTask(new Erasures(config.requireWriter(), config.erasure(), config.outbox()));
   }
 
   private void startOutboxTasks(WorkerConfig config, OutboxDatabase outbox, OutboxReport report) {
@@ -137,7 +133,7 @@ public final class Worker implements AutoCloseable {
         .activeDestinations()
         .forEach(
             (name, settings) -> {
-              Supplier<Task> sender =
+              Supplier<PeriodicTask> sender =
                   () ->
                       new MessageSender(
                           new DestinationQueue(outbox, name),
@@ -152,19 +148,22 @@ public final class Worker implements AutoCloseable {
             });
   }
 
-  private void start(String name, Supplier<Task> factory, Duration interval) {
+  private void start(String name, Supplier<PeriodicTask> factory, Duration interval) {
     runners.add(new TaskRunner(name, factory, interval, Duration.ZERO));
   }
 
   private List<TaskStatus> tasks() {
     Stream<TaskRunner> connected = connections.stream().flatMap(ConnectionTasks::runners);
-    List<TaskStatus> on =
+    List<TaskStatus> enabled =
         Stream.concat(runners.stream(), connected).map(TaskRunner::status).toList();
-    // Beside reconcile-acme, "reconcile is off" would mislead.
+    // If reconcile-acme runs, "reconcile is off" would mislead.
     Stream<TaskStatus> stillOff =
-        off.stream()
-            .filter(task -> on.stream().noneMatch(it -> it.name().startsWith(task.name() + "-")));
-    return Stream.concat(on.stream(), stillOff).toList();
+        disabled.stream()
+            .filter(
+                task ->
+                    enabled.stream()
+                        .noneMatch(running -> running.name().startsWith(task.name() + "-")));
+    return Stream.concat(enabled.stream(), stillOff).toList();
   }
 
   /** Waits for the requests in flight, and records their outcomes. */

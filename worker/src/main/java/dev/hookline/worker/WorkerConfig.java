@@ -2,6 +2,8 @@ package dev.hookline.worker;
 
 import dev.hookline.alerts.AlertConfig;
 import dev.hookline.alerts.DestinationConfig;
+import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseConfig;
 import dev.hookline.clients.kafka.KafkaConfig;
 import dev.hookline.config.HostCheck;
@@ -32,7 +34,8 @@ import java.util.TreeMap;
  * @param flink the JobManager's REST API
  * @param rules the directory of the rules, relative to the settings file
  * @param rulesInterval between two runs of the rules
- * @param payloadRetention how long payloads are kept after their receipt; empty: for ever
+ * @param payloadRetention how long payloads are kept after their receipt; if empty, they are kept
+ *     permanently
  * @param destinations by the name that rules use
  * @param connections the directory of {@code hookline connect}
  */
@@ -45,13 +48,13 @@ public record WorkerConfig(
     BackupConfig backup,
     ErasureConfig erasure,
     @Setting(example = "http://127.0.0.1:8082") URI flink,
-    @Setting("rules") String rules,
+    @Setting("rules") Path rules,
     @Setting(value = "5s", min = "100ms", max = "30s") Duration rulesInterval,
     @Setting(min = "1d", max = "3650d") Optional<Duration> payloadRetention,
     @Setting(max = "100") Map<String, DestinationConfig> destinations,
     Audit audit,
     Reconcile reconcile,
-    Optional<String> connections,
+    Optional<Path> connections,
     Imports imports) {
 
   /** Validates the destinations' names and topics, and that backups can be made. */
@@ -93,7 +96,7 @@ public record WorkerConfig(
    * @param repositories those with hooks of their own; by default all, if there is no other hook
    */
   public record Reconcile(
-      @Setting("apis.yaml") String apis,
+      @Setting("apis.yaml") Path apis,
       @Setting(value = "10min", min = "1s", max = "24h") Duration interval,
       List<String> repositories) {}
 
@@ -117,11 +120,20 @@ public record WorkerConfig(
     return active;
   }
 
+  /** Returns the writer's client, or fails if its password is not set. */
+  ClickHouseClient requireWriter() {
+    return clickhouse
+        .writer()
+        .orElseThrow(
+            () ->
+                HooklineException.error(
+                    "clickhouse.writerPassword is not set, and this task writes; set it in the worker's settings"));
+  }
+
   /** Loads the API settings. Without their file, no token is configured. */
   public ApiConfig loadApis(Map<String, String> environment) {
-    Path file = Path.of(reconcile.apis);
-    return Files.exists(file)
-        ? Settings.load(file, ApiConfig.class, environment)
+    return Files.exists(reconcile.apis)
+        ? Settings.load(reconcile.apis, ApiConfig.class, environment)
         : Settings.of(ApiConfig.class, Map.of());
   }
 
@@ -131,28 +143,7 @@ public record WorkerConfig(
    * @throws SettingException naming the setting
    */
   public static WorkerConfig load(Path file, Map<String, String> environment) {
-    WorkerConfig read = Settings.load(file, WorkerConfig.class, environment);
-    WorkerConfig config =
-        new WorkerConfig(
-            read.listen,
-            read.allowedHosts,
-            read.outbox,
-            read.kafka,
-            read.clickhouse,
-            read.backup,
-            read.erasure.relativeTo(file),
-            read.flink,
-            file.toAbsolutePath().resolveSibling(read.rules).toString(),
-            read.rulesInterval,
-            read.payloadRetention,
-            read.destinations,
-            read.audit,
-            new Reconcile(
-                file.toAbsolutePath().resolveSibling(read.reconcile.apis).toString(),
-                read.reconcile.interval,
-                read.reconcile.repositories),
-            read.connections.map(path -> file.toAbsolutePath().resolveSibling(path).toString()),
-            read.imports);
+    WorkerConfig config = Settings.load(file, WorkerConfig.class, environment);
     config.destinations.keySet().forEach(config.alerts()::template);
     return config;
   }

@@ -17,9 +17,9 @@ class TaskRunnerTest {
   private final AtomicInteger closed = new AtomicInteger();
   private final AtomicReference<Runnable> round = new AtomicReference<>();
 
-  private Task create() {
+  private PeriodicTask create() {
     created.incrementAndGet();
-    return new Task() {
+    return new PeriodicTask() {
       @Override
       public void runOnce() {
         round.get().run();

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -70,35 +71,19 @@ public final class AlertsCommand {
     AlertConfig config =
         AlertConfig.load(
             settings == null ? context.conf("worker.yaml") : settings, context.environment());
-    Rule rule = Rule.read(find(name, Path.of(config.rules())));
+    Rule rule = Rule.read(find(name, config.rules()));
     Terminal terminal = context.terminal(false);
-    Set<UUID> ids = new HashSet<>();
     ClickHouseClient clickhouse = installation.auditor();
     List<String> orgs =
         rule.org().map(List::of).orElseGet(() -> RuleQuery.organisations(clickhouse));
-    RuleQuery query = new RuleQuery(rule, config, clickhouse);
-    for (String org : orgs) {
-      query.read(
-          org,
-          from,
-          now.plus(RuleQuery.CLOCK_SKEW),
-          batch ->
-              batch.stream()
-                  .filter(message -> ids.add(message.id()))
-                  .forEach(message -> print(terminal, message, withBody)));
-    }
+    Preview preview = new Preview(orgs, from, now.plus(RuleQuery.CLOCK_SKEW));
+    Set<UUID> ids =
+        preview.run(
+            new RuleQuery(rule, config, clickhouse), message -> print(terminal, message, withBody));
     // A second later, now() has another value.
     TimeUnit.SECONDS.sleep(1);
-    Set<UUID> later = new HashSet<>();
-    RuleQuery again = new RuleQuery(rule, config, clickhouse);
-    orgs.forEach(
-        org ->
-            again.read(
-                org,
-                from,
-                now.plus(RuleQuery.CLOCK_SKEW),
-                batch -> batch.forEach(message -> later.add(message.id()))));
-    if (!ids.isEmpty() && !later.isEmpty() && Collections.disjoint(ids, later)) {
+    Set<UUID> laterIds = preview.run(new RuleQuery(rule, config, clickhouse), message -> {});
+    if (!ids.isEmpty() && !laterIds.isEmpty() && Collections.disjoint(ids, laterIds)) {
       throw HooklineException.checkFailed(
           "this rule would send at every run: its subject or cause changes; build them without now() and rand()");
     }
@@ -109,6 +94,21 @@ public final class AlertsCommand {
                 ids.size(), ids.size() == 1 ? "message" : "messages", rule.destination(), from));
   }
 
+  private record Preview(List<String> orgs, Instant since, Instant until) {
+    /** Passes each distinct message to the reader, and returns their ids. */
+    Set<UUID> run(RuleQuery query, Consumer<Message> reader) {
+      Set<UUID> ids = new HashSet<>();
+      for (String org : orgs) {
+        query.read(
+            org,
+            since,
+            until,
+            batch -> batch.stream().filter(message -> ids.add(message.id())).forEach(reader));
+      }
+      return ids;
+    }
+  }
+
   private static Path find(String name, Path directory) throws IOException {
     for (Path file :
         List.of(directory.resolve(name + ".sql"), Path.of(name), directory.resolve(name))) {
@@ -116,22 +116,16 @@ public final class AlertsCommand {
         return file;
       }
     }
-    throw HooklineException.error(
-        "no rule '"
-            + name
-            + "'; "
-            + directory
-            + " has "
-            + Rule.files(directory).stream().map(Path::getFileName).toList());
+    List<Path> known = Rule.files(directory).stream().map(Path::getFileName).toList();
+    throw HooklineException.error("no rule '%s'; %s has %s".formatted(name, directory, known));
   }
 
   private static void print(Terminal terminal, Message message, boolean withBody) {
     String at =
         message.causedAt() == null ? "" : message.causedAt().truncatedTo(ChronoUnit.SECONDS) + "  ";
-    terminal.print(RejectsCommand.printable(at + message.org() + "  " + message.text()));
+    terminal.printLine(at + message.org() + "  " + message.text());
     if (withBody) {
-      terminal.print(
-          RejectsCommand.printable("  " + OutboxCommand.masked(new String(message.body(), UTF_8))));
+      terminal.printLine("  " + OutboxCommand.masked(new String(message.body(), UTF_8)));
     }
   }
 }

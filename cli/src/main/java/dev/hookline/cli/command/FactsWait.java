@@ -8,7 +8,7 @@ import dev.hookline.clients.progress.FactProgress;
 import java.time.Duration;
 import java.time.Instant;
 
-/** Ends a command that has changed objects or a catalog: says whether the metrics show it. */
+/** Tells the user whether the metrics show a change of objects or of a catalog. */
 final class FactsWait {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(1);

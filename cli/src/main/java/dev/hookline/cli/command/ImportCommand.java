@@ -147,7 +147,7 @@ public final class ImportCommand implements Callable<Integer> {
     return result.skipped().isEmpty() ? ExitCode.OK : ExitCode.CHECK_FAILED;
   }
 
-  /** The provider still knows the names that were erased here. */
+  /** Applies the erasures to the imported rows, because the provider still has the erased names. */
   static void repeatErasures(Installation installation, Terminal terminal)
       throws InterruptedException {
     if (installation.writer().isEmpty()) {

@@ -33,7 +33,7 @@ public final class InstallationOption {
   }
 
   /**
-   * Loads the file that the user has named, else that of the local stack.
+   * Loads the file that the user has named, or else the file of the local stack.
    *
    * @throws HooklineException when the file cannot be used, or none is named and no stack is up
    */
@@ -45,12 +45,8 @@ public final class InstallationOption {
             .orElseThrow(
                 () ->
                     HooklineException.error(
-                        "no stack is up in "
-                            + context.home()
-                            + ": run '"
-                            + CliContext.COMMAND
-                            + " up --detach', or select another installation with"
-                            + " --installation FILE"));
+                        "no stack is up in %s: run '%s up --detach', or select another installation with --installation FILE"
+                            .formatted(context.home(), CliContext.COMMAND)));
     return Installation.load(found, context.environment());
   }
 }

@@ -1,8 +1,7 @@
 package dev.hookline.cli.command;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import static dev.hookline.importer.Payloads.object;
+
 import dev.hookline.cli.CliContext;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
@@ -69,10 +68,7 @@ public final class MigrateCommand implements Callable<Integer> {
     if (done.isEmpty()) {
       terminal.print("nothing to do: schema and topics are up to date");
     }
-    ObjectNode result = JsonNodeFactory.instance.objectNode();
-    ArrayNode lines = result.putArray("done");
-    done.forEach(lines::add);
-    terminal.result(result);
+    terminal.result(object("done", done));
     return ExitCode.OK;
   }
 

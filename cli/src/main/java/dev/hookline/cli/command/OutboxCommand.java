@@ -82,9 +82,8 @@ public final class OutboxCommand {
     String line = "%-36s  %-20s  %-7s  %8s  %-14s  %s";
     terminal.print(messages.isEmpty() ? "no messages" : line.formatted(columns.toArray()));
     for (ObjectNode message : messages) {
-      terminal.print(
-          RejectsCommand.printable(
-              line.formatted(columns.stream().map(name -> message.path(name).asText()).toArray())));
+      terminal.printLine(
+          line.formatted(columns.stream().map(name -> message.path(name).asText()).toArray()));
     }
     ObjectNode result = JsonNodeFactory.instance.objectNode();
     result.putArray("messages").addAll(messages);
@@ -96,40 +95,34 @@ public final class OutboxCommand {
       mixinStandardHelpOptions = true)
   void show(@Mixin Options options) {
     Terminal terminal = context.terminal(options.json);
-    ObjectNode message =
-        withOutbox(
-            options,
-            outbox ->
-                outbox.list(options.selection(), 1).stream()
-                    .findFirst()
-                    .map(
-                        found ->
-                            found.put(
-                                "body",
-                                masked(outbox.body(UUID.fromString(found.path("id").asText())))))
-                    .orElseThrow(
-                        () ->
-                            HooklineException.checkFailed(
-                                "no such message; see 'hookline outbox list'")));
+    ObjectNode message = withOutbox(options, outbox -> newestWithBody(outbox, options.selection()));
     message.forEachEntry(
         (name, value) -> {
           if (value.isValueNode() && !value.isNull()) {
-            terminal.print(RejectsCommand.printable("%-11s %s".formatted(name, value.asText())));
+            terminal.printLine("%-11s %s".formatted(name, value.asText()));
           }
         });
     if (message.path("state").asText().equals("pending") && !message.hasNonNull("due_at")) {
       terminal.print("It waits behind an earlier message with the same subject and destination.");
     }
     for (JsonNode entry : message.path("history")) {
-      terminal.print(
-          RejectsCommand.printable(
-              "  %s  %-9s  %s"
-                  .formatted(
-                      entry.path("at").asText(),
-                      entry.path("result").asText(),
-                      entry.path("detail").asText())));
+      terminal.printLine(
+          "  %s  %-9s  %s"
+              .formatted(
+                  entry.path("at").asText(),
+                  entry.path("result").asText(),
+                  entry.path("detail").asText()));
     }
     terminal.result(message);
+  }
+
+  private static ObjectNode newestWithBody(OutboxAdmin outbox, Selection selection) {
+    List<ObjectNode> messages = outbox.list(selection, 1);
+    if (messages.isEmpty()) {
+      throw HooklineException.checkFailed("no such message; see 'hookline outbox list'");
+    }
+    ObjectNode message = messages.get(0);
+    return message.put("body", masked(outbox.body(UUID.fromString(message.path("id").asText()))));
   }
 
   @Command(
@@ -149,14 +142,14 @@ public final class OutboxCommand {
   }
 
   private void change(
-      Options options, String done, String exception, Function<OutboxAdmin, Integer> change) {
+      Options options, String done, String restriction, Function<OutboxAdmin, Integer> change) {
     if (options.selection().equals(Selection.ALL)) {
       throw HooklineException.error("name the messages by an ID, or by --state, --to or --org");
     }
     int count = withOutbox(options, change);
     if (count == 0) {
       throw HooklineException.checkFailed(
-          "nothing matches: only failed, held and pending messages can be " + done + exception);
+          "nothing matches: only failed, held and pending messages can be " + done + restriction);
     }
     Terminal terminal = context.terminal(options.json);
     terminal.print(count + " " + done);

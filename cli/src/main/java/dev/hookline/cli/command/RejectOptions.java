@@ -1,8 +1,6 @@
 package dev.hookline.cli.command;
 
-import dev.hookline.cli.Terminal;
 import dev.hookline.cli.rejects.RejectFilter;
-import dev.hookline.cli.rejects.RejectTable;
 import dev.hookline.clients.HooklineException;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,15 +45,5 @@ final class RejectOptions {
       throw HooklineException.error("select the rejects: give IDs, --reason, --org or --all");
     }
     return filter();
-  }
-
-  /** Warns if the limit leaves rejects out. */
-  void warnIfTruncated(RejectTable table, Terminal terminal) {
-    long count = table.count(filter());
-    if (count > limit) {
-      terminal.log(
-          "only %d of %d rejects: raise --limit, or narrow by --reason or --org"
-              .formatted(limit, count));
-    }
   }
 }

@@ -1,5 +1,6 @@
 package dev.hookline.cli.command;
 
+import static dev.hookline.importer.Payloads.object;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -55,26 +56,26 @@ public final class RejectsCommand {
   void list(@Mixin Options options, @Mixin RejectOptions selection) {
     Terminal terminal = context.terminal(options.json);
     RejectFilter filter = selection.filter();
-    RejectTable table = RejectTable.forReading(options.installationOption.load(context));
+    RejectTable table =
+        new RejectTable(options.installationOption.load(context).auditor(), terminal::log);
     List<RejectRow> rejects = table.find(filter);
     ObjectNode result = JsonNodeFactory.instance.objectNode();
     ArrayNode list = result.putArray("rejects");
-    terminal.print(
+    terminal.printLine(
         rejects.isEmpty()
             ? "no open rejects"
             : line("id", "received", "reason", "event type", "identity"));
     for (RejectRow reject : rejects) {
       list.add(reject.toJson());
       Instant received = reject.receivedAt().truncatedTo(ChronoUnit.SECONDS);
-      terminal.print(
+      terminal.printLine(
           line(reject.id(), received, reject.reason(), reject.eventType(), reject.identity()));
     }
-    selection.warnIfTruncated(table, terminal);
     terminal.result(result);
   }
 
   private static String line(Object... cells) {
-    return printable("%-12s %-20s  %-21s  %-20s %s".formatted(cells));
+    return "%-12s %-20s  %-21s  %-20s %s".formatted(cells);
   }
 
   @Command(description = "Show one reject with its body.", mixinStandardHelpOptions = true)
@@ -85,11 +86,11 @@ public final class RejectsCommand {
     Terminal terminal = context.terminal(options.json);
     RejectFilter filter = RejectFilter.of(id);
     Installation installation = options.installationOption.load(context);
-    RejectTable table = RejectTable.forReading(installation);
+    RejectTable table = new RejectTable(installation.auditor(), terminal::log);
     RejectRow reject = table.find(filter).get(0);
     ObjectNode result = reject.toJson();
     for (var field : result.properties()) {
-      terminal.print("%-13s %s".formatted(field.getKey(), printable(field.getValue().asText())));
+      terminal.printLine("%-13s %s".formatted(field.getKey(), field.getValue().asText()));
     }
     Optional<String> body =
         reject.payloadExpired()
@@ -104,13 +105,11 @@ public final class RejectsCommand {
       terminal.print("");
       text.substring(0, Math.min(text.length(), MAX_BODY_CHARACTERS))
           .lines()
-          .map(RejectsCommand::printable)
-          .forEach(terminal::print);
+          .forEach(terminal::printLine);
       if (text.length() > MAX_BODY_CHARACTERS) {
         terminal.log(
-            "the body is truncated after "
-                + MAX_BODY_CHARACTERS
-                + " characters: --json prints all");
+            "the body is truncated after %s characters; --json prints all of it"
+                .formatted(MAX_BODY_CHARACTERS));
       }
     }
     terminal.result(result.put("payload", body.orElse(null)));
@@ -130,17 +129,16 @@ public final class RejectsCommand {
     Terminal terminal = context.terminal(options.json);
     RejectFilter filter = selection.explicitFilter();
     Installation installation = options.installationOption.load(context);
-    RejectTable table = RejectTable.forWriting(installation);
-    selection.warnIfTruncated(table, terminal);
+    RejectTable table = new RejectTable(installation.requireWriter(), terminal::log);
     ObjectNode result = JsonNodeFactory.instance.objectNode();
     ArrayNode replayed = result.putArray("replayed");
     ArrayNode refused = result.putArray("refused");
     try (Replay replay = new Replay(installation.kafka(), table)) {
       replay.run(
           filter,
-          one -> {
-            terminal.print(one.id() + " " + printable(one.text()));
-            (one.replayed() ? replayed : refused).add(one.id());
+          outcome -> {
+            terminal.printLine(outcome.id() + " " + outcome.text());
+            (outcome.replayed() ? replayed : refused).add(outcome.id());
           });
     }
     terminal.print(replayed.size() + " replayed, " + refused.size() + " refused");
@@ -155,8 +153,8 @@ public final class RejectsCommand {
   void drop(@Mixin Options options, @Mixin RejectOptions selection) {
     Terminal terminal = context.terminal(options.json);
     RejectFilter filter = selection.explicitFilter();
-    RejectTable table = RejectTable.forWriting(options.installationOption.load(context));
-    selection.warnIfTruncated(table, terminal);
+    RejectTable table =
+        new RejectTable(options.installationOption.load(context).requireWriter(), terminal::log);
     List<RejectRow> rejects =
         table.find(filter).stream()
             .filter(reject -> !reject.state().equals(RejectTable.REPLAYED))
@@ -166,13 +164,6 @@ public final class RejectsCommand {
       terminal.log("the audit still reports window_expired: those hours lack an event");
     }
     terminal.print(rejects.size() + " dropped");
-    ObjectNode result = JsonNodeFactory.instance.objectNode();
-    rejects.stream().map(RejectRow::id).forEach(result.putArray("dropped")::add);
-    terminal.result(result);
-  }
-
-  /** Replaces terminal control characters, which any stored text may contain. */
-  static String printable(String text) {
-    return text.replaceAll("[\\p{Cc}\\p{Cf}]", " ");
+    terminal.result(object("dropped", rejects.stream().map(RejectRow::id).toList()));
   }
 }

@@ -6,9 +6,8 @@ import dev.hookline.cli.LocalInstallation;
 import dev.hookline.cli.Progress;
 import dev.hookline.cli.Terminal;
 import dev.hookline.cli.installation.Installation;
-import dev.hookline.cli.status.Organisations;
+import dev.hookline.cli.status.OrganisationStatus;
 import dev.hookline.cli.status.StatusReport;
-import dev.hookline.clients.ControlCharacters;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.status.Status;
 import java.util.List;
@@ -50,11 +49,8 @@ public final class StatusCommand implements Callable<Integer> {
     Optional<LocalInstallation> local = named ? Optional.empty() : LocalInstallation.find(context);
     if (!named && local.isEmpty()) {
       terminal.print(
-          "no stack is up in "
-              + context.home()
-              + ": '"
-              + CliContext.COMMAND
-              + " up --detach' starts one");
+          "no stack is up in %s: '%s up --detach' starts one"
+              .formatted(context.home(), CliContext.COMMAND));
       terminal.result(JsonNodeFactory.instance.objectNode().put("up", false));
       return ExitCode.CHECK_FAILED;
     }
@@ -71,10 +67,10 @@ public final class StatusCommand implements Callable<Integer> {
           new StatusReport(
               installation,
               status,
-              Organisations.read(status, installation.analyst()),
+              OrganisationStatus.read(status, installation.analyst()),
               local.map(LocalInstallation::processes).orElse(List.of()));
     }
-    report.lines(all).stream().map(ControlCharacters::toOneLine).forEach(terminal::print);
+    report.lines(all).forEach(terminal::printLine);
     terminal.result(report.json());
     return report.status().isHealthy() ? ExitCode.OK : ExitCode.CHECK_FAILED;
   }

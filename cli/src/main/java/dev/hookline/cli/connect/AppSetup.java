@@ -1,12 +1,12 @@
 package dev.hookline.cli.connect;
 
 import static dev.hookline.importer.Payloads.object;
-import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.config.ConnectionStore;
 import dev.hookline.config.Secret;
 import dev.hookline.importer.api.ApiConfig;
@@ -28,6 +28,11 @@ import java.util.Optional;
 record AppSetup(
     Connection connection, URI api, String owner, String url, Map<String, String> environment) {
 
+  private static final String FIND_EVENT =
+      """
+      SELECT 1 FROM v_events
+      WHERE org = {org:String} AND source = 'github' AND event_id IN {ids:Array(String)} LIMIT 1""";
+
   /** The section {@code app} of a connection. */
   public record App(String installPage) {}
 
@@ -41,9 +46,8 @@ record AppSetup(
       print("  " + server.startUrl());
       if (!personal) {
         print(
-            "You must be an owner of "
-                + owner
-                + ". For a personal account, run this again with --personal.");
+            "You must be an owner of %s. For a personal account, run this again with --personal."
+                .formatted(owner));
       }
       openBrowser(server.startUrl());
       server.await(timeout);
@@ -106,21 +110,21 @@ record AppSetup(
     }
     GitHubAppApi app = new GitHubAppApi(github, Sleeper.SYSTEM, connection.terminal()::log);
     setWebhook(app);
-    FirstDelivery first =
-        new FirstDelivery(
+    DeliveryCheck deliveryCheck =
+        new DeliveryCheck(
             app, hookUrl(), this::isAnyStored, Sleeper.SYSTEM, connection.terminal()::log);
     Optional<String> problem =
         active
-            ? first.awaitInstallation(owner, page, timeout)
+            ? deliveryCheck.awaitInstallation(owner, page, timeout)
             : Optional.of("the gateway lacks the settings above");
-    // The worker restarts the connection's tasks at once, which have failed until the installation.
+    // The worker's tasks failed until the App was installed. Saving again restarts them at once.
     save(
         connection.secrets(),
         github.appId().orElseThrow(),
         github.appKey().orElseThrow().reveal(),
         page);
     if (problem.isEmpty()) {
-      problem = first.awaitDelivery(timeout);
+      problem = deliveryCheck.awaitDelivery(timeout);
     }
     if (problem.isPresent()) {
       throw HooklineException.checkFailed(problem.get() + ". Then run this command again");
@@ -139,10 +143,8 @@ record AppSetup(
       app.setWebhook(hookUrl(), connection.secrets().get(0));
     } catch (ApiException | HooklineException e) {
       throw HooklineException.error(
-          e.getMessage()
-              + "; if the App was deleted, remove "
-              + file("yaml")
-              + " and connect again",
+          "%s; if the App was deleted, remove %s and connect again"
+              .formatted(e.getMessage(), file("yaml")),
           e);
     }
   }
@@ -159,17 +161,8 @@ record AppSetup(
   }
 
   private boolean isAnyStored(List<String> eventIds) {
-    String ids =
-        eventIds.stream()
-            .map(id -> id.replaceAll("[^\\w-]", ""))
-            .collect(joining("', '", "'", "'"));
-    String sql =
-        "SELECT 1 FROM v_events WHERE org = '%s' AND source = 'github' AND event_id IN (%s) LIMIT 1";
-    return !connection
-        .installation()
-        .analyst()
-        .text(sql.formatted(connection.key().org(), ids), "TSV")
-        .isBlank();
+    Sql sql = Sql.of(FIND_EVENT).bind("org", connection.key().org()).bind("ids", eventIds);
+    return !connection.installation().analyst().text(sql, "TSV").isBlank();
   }
 
   private String hookUrl() {

@@ -111,7 +111,7 @@ final class ConnectGitHubCommand implements Callable<Integer> {
     ApiConfig.GitHub given =
         Settings.load(context.conf("apis.yaml"), ApiConfig.class, context.environment()).github();
     URI api = server.map(AppManifest::apiOf).orElse(stored.orElse(given).url());
-    stored.ifPresent(before -> requireSameOwner(connection, before, api));
+    stored.ifPresent(github -> requireSameOwner(connection, github, api));
     boolean hasApp = stored.flatMap(ApiConfig.GitHub::appId).isPresent();
     var token = given.token().or(() -> stored.flatMap(ApiConfig.GitHub::token));
     if (!hasApp && url.isEmpty() && token.isPresent()) {
@@ -139,7 +139,10 @@ final class ConnectGitHubCommand implements Callable<Integer> {
     return setup.finish(timeout);
   }
 
-  /** Overwriting would lose the App's key, and mix two histories. */
+  /**
+   * Fails if the name is connected to another owner. Overwriting would lose the App's key, and mix
+   * two histories.
+   */
   private void requireSameOwner(Connection connection, ApiConfig.GitHub stored, URI api) {
     if (!stored.url().equals(api) || !stored.owner().orElse(owner).equalsIgnoreCase(owner)) {
       throw HooklineException.error(

@@ -3,6 +3,7 @@ package dev.hookline.cli.connect;
 import static dev.hookline.importer.Payloads.object;
 
 import dev.hookline.cli.CliContext;
+import dev.hookline.cli.Terminal;
 import dev.hookline.cli.command.InstallationOption;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
@@ -74,34 +75,34 @@ abstract class ConnectSecretCommand implements Callable<Integer> {
         connection.save(secrets, address, object());
         connection.activate();
       }
+      Terminal terminal = connection.terminal();
       String gateway = connection.installation().gateway().toString();
       instructions()
           .replace("{url}", address.orElse(gateway))
           .replace("{org}", org)
           .replace("{secret}", secrets.isEmpty() ? "" : secrets.get(0).reveal())
           .lines()
-          .forEach(connection.terminal()::print);
+          .forEach(terminal::print);
       if (address.isEmpty()) {
-        connection
-            .terminal()
-            .print(
-                "A sender on another machine needs an HTTPS proxy for "
-                    + gateway
-                    + ". Name it with --url.");
+        terminal.print(
+            "A sender on another machine needs an HTTPS proxy for %s. Name it with --url."
+                .formatted(gateway));
       }
-      connection
-          .terminal()
-          .print(
-              secrets.isEmpty()
-                  ? "Not connected yet: the secret is missing."
-                  : "Secrets stored: "
-                      + secrets.size()
-                      + ". 'hookline status --all' shows when each last matched.");
-      return secrets.isEmpty() ? ExitCode.CHECK_FAILED : ExitCode.OK;
+      if (secrets.isEmpty()) {
+        terminal.print("Not connected yet: the secret is missing.");
+        return ExitCode.CHECK_FAILED;
+      }
+      terminal.print(
+          "Secrets stored: %s. 'hookline status --all' shows when each last matched."
+              .formatted(secrets.size()));
+      return ExitCode.OK;
     }
   }
 
-  /** A stored secret that the gateway rejects would block its reloads and its next start. */
+  /**
+   * Validates the secrets as the gateway does. An invalid secret would block its reloads and its
+   * next start.
+   */
   private void validate(List<Secret> secrets) {
     try {
       var unused =

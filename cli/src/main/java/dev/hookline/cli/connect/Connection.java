@@ -66,7 +66,7 @@ record Connection(
       }
     }
     Installation installation = option.load(context);
-    // The local stack must not take up the connections of another installation.
+    // The local stack must not load the connections of another installation.
     String id = ContentHash.of(installation.gateway().toString().getBytes(UTF_8)).substring(0, 8);
     ConnectionStore store =
         ConnectionStore.in(local ? context.home() : context.home().resolve("installation-" + id));
@@ -88,7 +88,7 @@ record Connection(
     return store.webhook(key).map(ConnectionStore.Webhook::secrets).orElse(List.of());
   }
 
-  /** Returns the public address of this connection, else that of any other. */
+  /** Returns the public address of this connection, or else the address of any other connection. */
   Optional<String> knownUrl() {
     return urlOf(key)
         .or(() -> store.keys().stream().flatMap(other -> urlOf(other).stream()).findFirst());
@@ -105,8 +105,8 @@ record Connection(
   }
 
   /**
-   * Waits until a local gateway has the stored secrets. For another one that lacks them, it prints
-   * the settings to add.
+   * Waits until a local gateway has the stored secrets. For a remote gateway that lacks them, it
+   * prints the settings to add.
    *
    * @return whether the gateway has them
    */

@@ -19,13 +19,13 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * The browser's way through the creation of an App, served on loopback: the form that posts the
- * manifest, and the page to which GitHub returns. Both require the random {@code state}, so that no
- * other site can slip in an App of its own.
+ * Serves two pages on loopback while an App is created: the form that posts the manifest, and the
+ * page to which GitHub returns. Both require the random {@code state}, so that no other site can
+ * inject an App of its own.
  */
 final class ManifestServer implements AutoCloseable {
 
-  /** The form of GitHub's code. It becomes part of a path. */
+  /** The format of GitHub's code. It becomes part of a path. */
   static final String CODE = "[\\w-]{1,200}";
 
   private final String state = ConnectionStore.newSecret().reveal();

@@ -7,6 +7,7 @@ import dev.hookline.cli.Terminal;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.config.ConnectionStore;
 import dev.hookline.config.Secret;
 import dev.hookline.importer.ImportCheckpoint;
@@ -18,7 +19,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Connects GitHub with a token and without webhooks. The worker imports, and this follows it. */
+/**
+ * Connects GitHub with a token and without webhooks. The worker imports, and the command shows its
+ * progress.
+ */
 record TokenSetup(Connection connection, URI api, String owner) {
 
   int run(Secret token, Duration timeout) throws InterruptedException {
@@ -26,7 +30,7 @@ record TokenSetup(Connection connection, URI api, String owner) {
     ApiConfig.GitHub github =
         new ApiConfig.GitHub(
             api, Optional.of(owner), Optional.of(token), Optional.empty(), Optional.empty());
-    // First, so that a wrong token never replaces one that works.
+    // The token is checked before it is stored, so that it never replaces a working token.
     int repositories =
         new GitHubApi(github, owner, Sleeper.SYSTEM, terminal::log).repositories().size();
     if (repositories == 0) {
@@ -95,11 +99,10 @@ record TokenSetup(Connection connection, URI api, String owner) {
   }
 
   private String storedEvents() {
-    String sql = "SELECT sum(events) FROM v_events_by_hour WHERE org = '%s' AND source = 'github'";
-    return connection
-        .installation()
-        .analyst()
-        .text(sql.formatted(connection.key().org()), "TSV")
-        .strip();
+    Sql sql =
+        Sql.of(
+                "SELECT sum(events) FROM v_events_by_hour WHERE org = {org:String} AND source = 'github'")
+            .bind("org", connection.key().org());
+    return connection.installation().analyst().text(sql, "TSV").strip();
   }
 }

@@ -31,7 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * An installation, as its file describes it: {@code conf/compose.yaml}, or the one that {@code
+ * An installation, as its file describes it: {@code conf/compose.yaml}, or the file that {@code
  * hookline up} writes.
  *
  * @param gateway where webhooks are sent
@@ -59,8 +59,8 @@ public record Installation(
     ErasureConfig erasure,
     Optional<URI> worker,
     Optional<URI> console,
-    Optional<String> gatewayConfig,
-    Optional<String> connectionStore) {
+    Optional<Path> gatewayConfig,
+    Optional<Path> connectionStore) {
 
   /**
    * A ClickHouse server.
@@ -96,21 +96,7 @@ public record Installation(
    */
   public static Installation load(Path file, Map<String, String> environment) {
     try {
-      Installation loaded = Settings.load(file, Installation.class, environment);
-      Path directory = file.toAbsolutePath().getParent();
-      return new Installation(
-          loaded.gateway,
-          loaded.admin,
-          loaded.outbox,
-          loaded.kafka,
-          loaded.flink,
-          loaded.clickhouse,
-          loaded.backup,
-          loaded.erasure.relativeTo(file),
-          loaded.worker,
-          loaded.console,
-          loaded.gatewayConfig.map(path -> directory.resolve(path).toString()),
-          loaded.connectionStore.map(path -> directory.resolve(path).toString()));
+      return Settings.load(file, Installation.class, environment);
     } catch (SettingException e) {
       throw HooklineException.error(e.getMessage(), e);
     }
@@ -118,11 +104,11 @@ public record Installation(
 
   /** Returns a read-only client that sees no payloads. */
   public ClickHouseClient analyst() {
-    return new ClickHouseClient(
-        clickhouse.url,
-        MigrationSettings.ANALYST,
-        clickhouse.analystPassword.reveal(),
-        clickhouse.database);
+    return client(ClickHouseConfig.ANALYST, clickhouse.analystPassword);
+  }
+
+  private ClickHouseClient client(String user, Secret password) {
+    return new ClickHouseClient(clickhouse.url, user, password.reveal(), clickhouse.database);
   }
 
   /**
@@ -131,13 +117,7 @@ public record Installation(
   public ClickHouseClient auditor() {
     return clickhouse
         .auditorPassword
-        .map(
-            password ->
-                new ClickHouseClient(
-                    clickhouse.url,
-                    ClickHouseConfig.AUDITOR,
-                    password.reveal(),
-                    clickhouse.database))
+        .map(password -> client(ClickHouseConfig.AUDITOR, password))
         .orElseGet(this::analyst);
   }
 
@@ -155,13 +135,7 @@ public record Installation(
 
   /** Reads the status from all components. */
   public Status status() {
-    ClickHouseClient client =
-        new ClickHouseClient(
-            clickhouse.url,
-            MigrationSettings.ANALYST,
-            clickhouse.analystPassword.reveal(),
-            clickhouse.database,
-            Duration.ofSeconds(10));
+    ClickHouseClient client = analyst().withTimeout(Duration.ofSeconds(10));
     return new StatusReader(Optional.of(gateway), admin, Optional.of(kafka), flink, client, worker)
         .read();
   }
@@ -173,10 +147,7 @@ public record Installation(
 
   /** Returns the writer's client, if its password is set. */
   public Optional<ClickHouseClient> writer() {
-    return clickhouse.writerPassword.map(
-        password ->
-            new ClickHouseClient(
-                clickhouse.url, MigrationSettings.WRITER, password.reveal(), clickhouse.database));
+    return clickhouse.writerPassword.map(password -> client(ClickHouseConfig.WRITER, password));
   }
 
   /** Returns the erasures for the caller to close, or fails if the writer's password is not set. */
@@ -186,7 +157,7 @@ public record Installation(
 
   /** Returns the writer's client, or fails if its password is not set. */
   public ClickHouseClient requireWriter() {
-    return writer().orElseThrow(Installation::noWriter);
+    return client(ClickHouseConfig.WRITER, requireWriterPassword());
   }
 
   /** Returns the backups, or fails if their location or the writer's password is not set. */
@@ -196,12 +167,7 @@ public record Installation(
 
   /** Returns the writer's password, or fails if it is not set. */
   public Secret requireWriterPassword() {
-    return clickhouse.writerPassword.orElseThrow(Installation::noWriter);
-  }
-
-  private static HooklineException noWriter() {
-    return HooklineException.error(
-        "the installation file has no clickhouse.writerPassword, and this command writes: add it");
+    return require("clickhouse.writerPassword", clickhouse.writerPassword);
   }
 
   /**
@@ -210,29 +176,26 @@ public record Installation(
    * @throws HooklineException when the file lacks the password of one of the users
    */
   public MigrationSettings migration() {
-    String writer = forMigration("writerPassword", clickhouse.writerPassword);
+    String writer = requireWriterPassword().reveal();
     return new MigrationSettings(
         clickhouse.url,
         clickhouse.migrationUser,
-        forMigration("migrationPassword", clickhouse.migrationPassword),
+        require("clickhouse.migrationPassword", clickhouse.migrationPassword).reveal(),
         clickhouse.database,
-        forMigration("jobPassword", clickhouse.jobPassword),
+        require("clickhouse.jobPassword", clickhouse.jobPassword).reveal(),
         writer,
-        forMigration("auditorPassword", clickhouse.auditorPassword),
+        require("clickhouse.auditorPassword", clickhouse.auditorPassword).reveal(),
         clickhouse.analystPassword.reveal(),
         MigrationSettings.DEFAULT_STATEMENT_TIMEOUT,
         clickhouse.cluster.orElse(""));
   }
 
-  private static String forMigration(String setting, Optional<Secret> password) {
-    return password
-        .orElseThrow(
-            () ->
-                HooklineException.error(
-                    "the installation file has no clickhouse."
-                        + setting
-                        + ", which the migrations need: add it"))
-        .reveal();
+  private static <T> T require(String setting, Optional<T> value) {
+    return value.orElseThrow(
+        () ->
+            HooklineException.error(
+                "the installation file has no %s, which this command needs; add it (docs/reference/command-settings.md)"
+                    .formatted(setting)));
   }
 
   /**
@@ -243,23 +206,17 @@ public record Installation(
    * @throws HooklineException when the gateway's file is not named or cannot be used
    */
   public String webhookSecret(String org, String source, Map<String, String> environment) {
-    String file =
-        gatewayConfig.orElseThrow(
-            () ->
-                HooklineException.error(
-                    "the installation file has no gatewayConfig: name the gateway's file there, which"
-                        + " has the secrets that sign webhooks"));
+    Path file = require("gatewayConfig", gatewayConfig);
     try {
       Map<String, OrganisationConfig> inFile =
-          Settings.load(
-                  Path.of(file), "organisations." + org, OrganisationConfig.class, environment)
+          Settings.load(file, "organisations." + org, OrganisationConfig.class, environment)
               .map(organisation -> Map.of(org, organisation))
               .orElse(Map.of());
-      Map<String, OrganisationConfig> all =
+      Map<String, OrganisationConfig> withConnections =
           connectionStore
-              .map(path -> ConnectedSecrets.addTo(inFile, new ConnectionStore(Path.of(path))))
+              .map(path -> ConnectedSecrets.addTo(inFile, new ConnectionStore(path)))
               .orElse(inFile);
-      return Optional.ofNullable(all.get(org))
+      return Optional.ofNullable(withConnections.get(org))
           .flatMap(organisation -> organisation.secrets(source, Instant.now()).stream().findFirst())
           .map(Secret::reveal)
           .orElse("unconfigured");

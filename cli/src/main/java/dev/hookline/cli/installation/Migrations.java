@@ -7,6 +7,7 @@ import dev.hookline.schema.MigrationReport;
 import dev.hookline.schema.Migrator;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Migrates the ClickHouse schema and creates the Kafka topics. Idempotent. */
 public final class Migrations {
@@ -23,12 +24,8 @@ public final class Migrations {
     List<String> done = new ArrayList<>();
     try {
       MigrationReport report = new Migrator(installation.migration()).migrate();
-      for (String file : report.applied()) {
-        done.add("applied " + file + " to " + report.database());
-      }
-      for (String file : report.appliedViews()) {
-        done.add("applied " + file + " to " + report.database());
-      }
+      Stream.concat(report.applied().stream(), report.appliedViews().stream())
+          .forEach(file -> done.add("applied " + file + " to " + report.database()));
       for (String view : report.droppedViews()) {
         done.add("dropped the view " + view + ", which this release does not have");
       }

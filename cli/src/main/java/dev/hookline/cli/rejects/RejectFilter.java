@@ -1,19 +1,19 @@
 package dev.hookline.cli.rejects;
 
 import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.contract.RejectReason;
 import dev.hookline.contract.Topics;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Selects rejects. All conditions must hold.
  *
- * @param ids these rejects, in any state; empty: the open ones
+ * @param ids these rejects, in any state; if empty, the open rejects
  * @param reason as stored
  * @param org the organisation's name
  * @param limit the maximum number of rows
@@ -29,7 +29,7 @@ public record RejectFilter(
       Stream.of(RejectReason.values()).map(RejectReason::wireName).toList();
 
   /**
-   * Validates the values, which also makes them safe in SQL.
+   * Validates the values.
    *
    * @throws HooklineException naming the option
    */
@@ -58,24 +58,13 @@ public record RejectFilter(
     }
   }
 
-  /** The FROM and WHERE of a query, without the limit. */
-  String sql() {
-    return from("v_rejected_events");
-  }
-
-  /** Like {@link #sql}, with the column {@code payload}. */
-  String sqlWithPayloads() {
-    return from("v_rejected_events_with_payloads");
-  }
-
-  private String from(String view) {
-    String positions =
-        ids.stream().map(id -> "(" + id.replace('/', ',') + ")").collect(Collectors.joining(","));
-    return " FROM %s WHERE topic = '%s' AND ".formatted(view, Topics.WEBHOOK_EVENTS)
-        + (ids.isEmpty()
-            ? "state = 'open'"
-            : "(kafka_partition, kafka_offset) IN (" + positions + ")")
-        + reason.map(name -> " AND reason = '" + name + "'").orElse("")
-        + org.map(name -> " AND org = '" + name + "'").orElse("");
+  /** Binds the conditions. An empty value stands for any value. */
+  Sql bindTo(String statement) {
+    return Sql.of(statement)
+        .bind("topic", Topics.WEBHOOK_EVENTS)
+        .bind("ids", ids)
+        .bind("reason", reason.orElse(""))
+        .bind("org", org.orElse(""))
+        .bind("limit", limit);
   }
 }

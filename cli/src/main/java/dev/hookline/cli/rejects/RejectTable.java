@@ -1,10 +1,12 @@
 package dev.hookline.cli.rejects;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.contract.Topics;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
@@ -26,32 +30,61 @@ public final class RejectTable {
   /** The state of a reject that was dropped. */
   public static final String DROPPED = "dropped";
 
-  /** Within a partition this is the order of the log, which decides which duplicate counts. */
-  private static final String ORDER_AND_LIMIT =
-      " ORDER BY kafka_offset, kafka_partition, reason LIMIT ";
+  private static final ObjectMapper JSON = new ObjectMapper();
+
+  /** Within a partition the order is that of the log, which decides which duplicate counts. */
+  private static final String FIND =
+      """
+      SELECT kafka_partition, kafka_offset, state, reason, detail, org, source, event_id, event_type,
+          delivery_id, hook_id, toUnixTimestamp64Milli(received_at) AS received_at_millis,
+          content_hash, payload_size, topic_id, payload_expired, count() OVER () AS total
+      FROM v_rejected_events
+      WHERE topic = {topic:String} AND ({reason:String} = '' OR reason = {reason:String}) AND ({org:String} = '' OR org = {org:String})
+          AND if(empty({ids:Array(String)}), state = 'open', has({ids:Array(String)}, concat(kafka_partition, '/', kafka_offset)))
+      ORDER BY kafka_offset, kafka_partition, reason LIMIT {limit:UInt32}""";
+
+  private static final String COUNTED_HASHES =
+      """
+      SELECT concat(org, ':', source, ':', event_id), content_hash FROM v_events
+      WHERE (org, source, event_id) IN (
+          SELECT org, source, event_id FROM v_rejected_events
+          WHERE topic = {topic:String} AND ({reason:String} = '' OR reason = {reason:String}) AND ({org:String} = '' OR org = {org:String})
+              AND if(empty({ids:Array(String)}), state = 'open', has({ids:Array(String)}, concat(kafka_partition, '/', kafka_offset)))
+          ORDER BY kafka_offset, kafka_partition, reason LIMIT {limit:UInt32})""";
+  private static final String PAYLOAD =
+      """
+      SELECT payload FROM v_rejected_events_with_payloads
+      WHERE topic = {topic:String} AND topic_id = {topic_id:String} AND payload IS NOT NULL
+          AND kafka_partition = {partition:Int64} AND kafka_offset = {offset:Int64}
+      LIMIT 1""";
 
   private final ClickHouseClient clickHouse;
+  private final Consumer<String> warnings;
 
-  private RejectTable(ClickHouseClient clickHouse) {
+  /** Opens the table. The auditor's client can read it, and the writer's can also {@link #mark}. */
+  public RejectTable(ClickHouseClient clickHouse, Consumer<String> warnings) {
     this.clickHouse = clickHouse;
+    this.warnings = warnings;
   }
 
-  /** Opens it as the auditor. */
-  public static RejectTable forReading(Installation installation) {
-    return new RejectTable(installation.auditor());
-  }
-
-  /** Opens it as the writer, who can also {@link #mark}. */
-  public static RejectTable forWriting(Installation installation) {
-    return new RejectTable(installation.requireWriter());
-  }
-
-  /** Returns the selected rejects. Fails if one of the filter's ids is not among them. */
+  /**
+   * Returns the selected rejects, and warns if the limit leaves rejects out. Fails if an id of the
+   * filter matches no reject.
+   */
   public List<RejectRow> find(RejectFilter filter) {
     List<RejectRow> rows = new ArrayList<>();
-    clickHouse.rows(
-        "SELECT " + RejectRow.COLUMNS + filter.sql() + ORDER_AND_LIMIT + filter.limit(),
-        row -> rows.add(RejectRow.of(row)));
+    AtomicLong total = new AtomicLong();
+    clickHouse.forEachRow(
+        filter.bindTo(FIND),
+        row -> {
+          total.set(row.remove("total").asLong());
+          rows.add(JSON.convertValue(row, RejectRow.class));
+        });
+    if (filter.ids().isEmpty() && total.get() > rows.size()) {
+      warnings.accept(
+          "only %s of %s rejects: raise --limit, or narrow by --reason or --org"
+              .formatted(rows.size(), total));
+    }
     Set<String> found = rows.stream().map(RejectRow::id).collect(Collectors.toSet());
     for (String id : filter.ids()) {
       if (!found.contains(id)) {
@@ -61,34 +94,24 @@ public final class RejectTable {
     return rows;
   }
 
-  /** Counts the rejects that match, also beyond the limit. */
-  public long count(RejectFilter filter) {
-    return Long.parseLong(clickHouse.text("SELECT count()" + filter.sql(), "TSV").strip());
-  }
-
-  /** Returns identity to content hash, for the selected rejects whose identity has a row. */
+  /** Returns the content hash by identity, for the selected rejects whose identity has a row. */
   Map<String, String> countedHashes(RejectFilter filter) {
     Map<String, String> hashes = new HashMap<>();
     clickHouse.rows(
-        "SELECT concat(org, ':', source, ':', event_id), content_hash FROM v_events"
-            + " WHERE (org, source, event_id) IN (SELECT org, source, event_id"
-            + filter.sql()
-            + ORDER_AND_LIMIT
-            + filter.limit()
-            + ")",
-        row -> hashes.put(row.get(0).asText(), row.get(1).asText()));
+        filter.bindTo(COUNTED_HASHES), row -> hashes.put(row.get(0).asText(), row.get(1).asText()));
     return hashes;
   }
 
   /** Returns the stored payload; empty if there is none, as for a body over 1 MiB. */
   public Optional<String> payload(RejectRow reject) {
     List<String> found = new ArrayList<>();
-    clickHouse.forEachRow(
-        "SELECT payload"
-            + RejectFilter.of(reject.id()).sqlWithPayloads()
-            + " AND topic_id = {topic:String} AND payload IS NOT NULL LIMIT 1",
-        Map.of("topic", reject.topicId()),
-        row -> found.add(row.path("payload").asText()));
+    Sql sql =
+        Sql.of(PAYLOAD)
+            .bind("topic", Topics.WEBHOOK_EVENTS)
+            .bind("topic_id", reject.topicId())
+            .bind("partition", reject.kafkaPartition())
+            .bind("offset", reject.kafkaOffset());
+    clickHouse.forEachRow(sql, row -> found.add(row.path("payload").asText()));
     return found.stream().findFirst();
   }
 
@@ -97,22 +120,19 @@ public final class RejectTable {
     if (rejects.isEmpty()) {
       return;
     }
-    StringBuilder insert =
-        new StringBuilder(
-            "INSERT INTO reject_decisions SETTINGS async_insert = 0 FORMAT JSONEachRow");
+    StringBuilder rows = new StringBuilder();
     for (RejectRow reject : rejects) {
       ObjectNode row =
-          JsonNodeFactory.instance
-              .objectNode()
+          JSON.createObjectNode()
               .put("topic", Topics.WEBHOOK_EVENTS)
               .put("topic_id", reject.topicId())
-              .put("kafka_partition", reject.partition())
-              .put("kafka_offset", reject.offset())
+              .put("kafka_partition", reject.kafkaPartition())
+              .put("kafka_offset", reject.kafkaOffset())
               .put("reason", reject.reason())
               .put("event_id", reject.eventId())
               .put("decision", decision);
-      insert.append('\n').append(row);
+      rows.append(row).append('\n');
     }
-    clickHouse.text(insert.toString(), "TSV");
+    clickHouse.insert("reject_decisions", "JSONEachRow", rows.toString().getBytes(UTF_8));
   }
 }

@@ -25,24 +25,24 @@ public final class RejectedRecords implements AutoCloseable {
   }
 
   /**
-   * Returns the record; empty if it has expired, or if a recreated topic has another one there.
+   * Returns the record; empty if it has expired, or if a recreated topic has another record there.
    *
    * @throws dev.hookline.clients.HooklineException if Kafka does not respond
    */
   public Optional<WireRecord> find(RejectRow reject) {
-    if (!log.now().contains(reject.partition(), reject.offset())) {
+    if (!log.now().contains(reject.kafkaPartition(), reject.kafkaOffset())) {
       return Optional.empty();
     }
     List<WireRecord> found = new ArrayList<>();
-    var one = new OffsetRanges.Range(reject.offset(), reject.offset() + 1);
+    var range = new OffsetRanges.Range(reject.kafkaOffset(), reject.kafkaOffset() + 1);
     log.read(
-        new OffsetRanges(Map.of(reject.partition(), one)),
+        new OffsetRanges(Map.of(reject.kafkaPartition(), range)),
         record -> {
           Map<String, byte[]> headers = new LinkedHashMap<>();
           record.headers().forEach(header -> headers.put(header.key(), header.value()));
           found.add(new WireRecord(record.key(), headers, record.value()));
         },
-        read -> {});
+        progress -> {});
     return found.stream().filter(wire -> belongsTo(reject, wire)).findFirst();
   }
 

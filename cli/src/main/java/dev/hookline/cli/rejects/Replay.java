@@ -62,16 +62,16 @@ public final class Replay implements AutoCloseable {
    *
    * @throws HooklineException if Kafka or ClickHouse fails; it is safe to run it again
    */
-  public void run(RejectFilter filter, Consumer<Result> each) throws InterruptedException {
+  public void run(RejectFilter filter, Consumer<Result> results) throws InterruptedException {
     List<RejectRow> rejects = table.find(filter);
     Map<String, String> counted = table.countedHashes(filter);
     List<RejectRow> done = new ArrayList<>();
     for (RejectRow reject : rejects) {
       try {
-        each.accept(new Result(reject.id(), true, replay(reject, counted)));
+        results.accept(new Result(reject.id(), true, replay(reject, counted)));
         done.add(reject);
       } catch (ReplayPlan.NotReplayableException e) {
-        each.accept(new Result(reject.id(), false, "refused: " + e.getMessage()));
+        results.accept(new Result(reject.id(), false, "refused: " + e.getMessage()));
       }
       if (done.size() == MARK_BATCH_SIZE) {
         table.mark(done, RejectTable.REPLAYED);
@@ -95,7 +95,7 @@ public final class Replay implements AutoCloseable {
       throw new ReplayPlan.NotReplayableException(
           "another body counts under this identity; drop it");
     }
-    // Also if Kafka still has it: an import no longer recognises this reject, and may have sent it.
+    // Even if Kafka still has it: an import no longer recognises this reject, and may have sent it.
     if (reject.payloadExpired()) {
       throw new ReplayPlan.NotReplayableException(
           "the worker's payloadRetention has deleted its payload; import the event, or drop it");

@@ -47,7 +47,7 @@ final class ReplayPlan {
     }
   }
 
-  /** Returns the record to send for one that Kafka still has. */
+  /** Returns the record to send for a reject that Kafka still has. */
   static WebhookRecord ofRecord(WireRecord wire, Instant now) throws NotReplayableException {
     DecodeResult result = RecordCodec.decode(wire);
     if (result instanceof DecodeResult.Rejected rejected) {
@@ -58,7 +58,7 @@ final class ReplayPlan {
         record, record.receivedAt().isBefore(now.minusMillis(Topics.RETENTION_MS)), now);
   }
 
-  /** Returns the record to send for one that has expired in Kafka. */
+  /** Returns the record to send for a reject that has expired in Kafka. */
   static WebhookRecord ofRow(RejectRow row, Optional<String> payload, Instant now)
       throws NotReplayableException {
     byte[] body = payload.orElse("").getBytes(UTF_8);
@@ -89,11 +89,13 @@ final class ReplayPlan {
   }
 
   /**
-   * The job keeps an hourly window's state only as long as Kafka keeps its records. So an old event
-   * that counts for a person is received now, like a redelivery, and the view adds it as a late
-   * one.
+   * Checks that the job can read the record, and returns the record to send.
+   *
+   * <p>The job keeps an hourly window's state only as long as Kafka keeps its records. So an old
+   * event that counts for a person is received now, like a redelivery, and the view adds it as a
+   * late event.
    */
-  private static WebhookRecord validate(WebhookRecord record, boolean old, Instant now)
+  private static WebhookRecord validate(WebhookRecord record, boolean isExpired, Instant now)
       throws NotReplayableException {
     Instant received = record.receivedAt();
     if (!received.isAfter(Instant.EPOCH) || received.isAfter(now.plus(Duration.ofDays(1)))) {
@@ -109,7 +111,8 @@ final class ReplayPlan {
     if (result instanceof NormalizeResult.Unreadable unreadable) {
       throw unreadable(unreadable.detail());
     }
-    if (!old || ((NormalizeResult.Normalized) result).event().credit().contributions().isEmpty()) {
+    if (!isExpired
+        || ((NormalizeResult.Normalized) result).event().credit().contributions().isEmpty()) {
       return record;
     }
     return new WebhookRecord(

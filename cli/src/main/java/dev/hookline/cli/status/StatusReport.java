@@ -22,15 +22,15 @@ import java.util.stream.Collectors;
 /**
  * The output of {@code hookline status}, as text and as JSON.
  *
- * @param processes those of {@code hookline up}; empty for any other installation
+ * @param processes the processes of {@code hookline up}; empty for any other installation
  */
 public record StatusReport(
     Installation installation,
     Status status,
-    Organisations organisations,
+    OrganisationStatus organisations,
     List<LocalProcess> processes) {
 
-  /** With more, the text would not fit into a terminal of 24 lines. */
+  /** With more organisations, the text would not fit into a terminal of 24 lines. */
   private static final int MAX_ORGANISATIONS = 4;
 
   private static final String COMPONENT_ROW = "%-11s %-10s %-27s %s";
@@ -78,7 +78,8 @@ public record StatusReport(
     for (LocalProcess process : processes) {
       String name =
           process.name().replaceFirst("-.*", "").replace("postgres", Component.OUTBOX.label());
-      states.merge(name, process.state(), (known, own) -> own.equals("up") ? known : own);
+      states.merge(
+          name, process.state(), (probed, reported) -> reported.equals("up") ? probed : reported);
       pids.merge(name, Long.toString(process.pid()), (first, next) -> first + " " + next);
     }
     if (!processes.isEmpty()) {
@@ -129,7 +130,9 @@ public record StatusReport(
     return lines;
   }
 
-  /** The names of all running tasks would not fit into the line. */
+  /**
+   * Counts the running tasks, whose names would not fit into the line, and names the other tasks.
+   */
   private static String tasksText(String state, List<String> names) {
     return state.equals("running")
         ? names.size() + " running"

@@ -158,8 +158,8 @@ class ConnectCommandTest {
   }
 
   /** Its sleeps take no time. */
-  private FirstDelivery waiting(GitHubAppApi app, boolean stored) {
-    return new FirstDelivery(app, "URL", ids -> stored, api, line -> {});
+  private DeliveryCheck waiting(GitHubAppApi app, boolean stored) {
+    return new DeliveryCheck(app, "URL", ids -> stored, api, line -> {});
   }
 
   /** As after a command that died while the browser was at GitHub. */

@@ -1,6 +1,5 @@
 package dev.hookline.gateway.http;
 
-
 /** The result of reading a body. */
 sealed interface BodyReadResult {
   /** The complete body, as received. */

@@ -1,6 +1,5 @@
 package dev.hookline.gateway.idempotency;
 
-
 /** The outcome of a claim. */
 public sealed interface ClaimOutcome {
   /** Returns the metric label. */

@@ -13,16 +13,14 @@ import java.util.Map;
  * @param destinations by the name that rules use
  */
 public record AlertConfig(
-    @Setting("rules") String rules, Map<String, DestinationConfig> destinations) {
+    @Setting("rules") Path rules, Map<String, DestinationConfig> destinations) {
   /**
    * Reads this part of the worker's file, and ignores the other settings.
    *
    * @throws SettingException naming the invalid setting
    */
   public static AlertConfig load(Path file, Map<String, String> environment) {
-    AlertConfig config = Settings.loadPart(file, AlertConfig.class, environment);
-    return new AlertConfig(
-        file.toAbsolutePath().resolveSibling(config.rules).toString(), config.destinations);
+    return Settings.loadPart(file, AlertConfig.class, environment);
   }
 
   /**
@@ -34,6 +32,6 @@ public record AlertConfig(
     return BodyTemplate.load(
         "destinations." + destination + ".template",
         destinations.get(destination).template(),
-        Path.of(rules));
+        rules);
   }
 }

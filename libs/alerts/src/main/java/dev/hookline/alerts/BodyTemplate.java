@@ -87,7 +87,7 @@ public final class BodyTemplate {
     if (value.isArray()) {
       return value.valueStream().map(BodyTemplate::plain).collect(Collectors.joining(", "));
     }
-    return value.isObject() ? value.toString() : value.isNull() ? "" : value.asText();
+    return value.isObject() ? value.toString() : value.asText("");
   }
 
   /** Renders the body. A string that is only a placeholder becomes that value, with its type. */

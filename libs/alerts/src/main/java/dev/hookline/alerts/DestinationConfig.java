@@ -16,7 +16,7 @@ import java.util.Optional;
  *
  * @param url receives the POST requests; may hold <code>{subject}</code>
  * @param topic the Kafka topic to write to, instead of a URL
- * @param template a built-in one, or a JSON file in the directory of the rules
+ * @param template a built-in template, or a JSON file in the directory of the rules
  * @param fields further values for the template
  * @param headers HTTP headers added to each request
  * @param secrets each signs the request; an empty entry is skipped
@@ -99,7 +99,10 @@ public record DestinationConfig(
     return url.isPresent() || topic.isPresent();
   }
 
-  /** At PagerDuty a trigger that arrives after its resolve would open a new incident. */
+  /**
+   * Returns whether a trigger is dropped once its resolve is queued. At PagerDuty, a late trigger
+   * would open a new incident.
+   */
   public boolean dropsResolved() {
     return template.startsWith("pagerduty");
   }

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * describes it.
  */
 public final class Rule {
-  /** The outbox keeps ids much longer. */
+  /** The maximum of {@code expire}. The outbox keeps the ids of sent messages much longer. */
   private static final Duration MAX_EXPIRY = Duration.ofDays(7);
 
   private static final int MAX_FILE_BYTES = 64 * 1024;
@@ -110,12 +110,12 @@ public final class Rule {
     return header.get("to");
   }
 
-  /** Older causes get no message, and a message fails if it has waited this long. */
+  /** Returns the maximum age of a cause, which is also the time to live of its message. */
   public Duration expire() {
     return Durations.parse(header.get("expire"));
   }
 
-  /** The one organisation that it is for; empty for all. */
+  /** Returns the organisation that the rule is limited to; empty if it runs for all. */
   public Optional<String> org() {
     return Optional.ofNullable(header.get("org"));
   }
@@ -129,7 +129,7 @@ public final class Rule {
     return "true".equals(header.get("complete"));
   }
 
-  /** The whole file, so that ClickHouse counts lines as an editor does. */
+  /** Returns the whole file, so that ClickHouse counts lines as an editor does. */
   public String sql() {
     return sql;
   }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.factstore.FactReads;
 import dev.hookline.outbox.Message;
 import dev.hookline.outbox.Outbox;
@@ -18,6 +19,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -49,6 +51,22 @@ public final class RuleQuery {
   private static final Pattern LINE = Pattern.compile("\\(line (\\d{1,5}), col \\d+\\)");
   private static final Pattern QUOTED = Pattern.compile("[`'](\\w+)[`']");
 
+  /** Adds three columns to a rule's rows. Takes expressions for time, ordinal, rule and filter. */
+  private static final String ROWS =
+      """
+      SELECT *, %s AS _millis, intDiv(_millis, 60000) AS _minute,
+          toInt64(sipHash64(toString((subject, cause, %s)))) AS _hash
+      FROM (%s
+      ) WHERE subject IS NOT NULL AND cause IS NOT NULL AND %s""";
+
+  private static final String CHECKSUMS =
+      "SELECT _minute, count() AS rows, sum(_hash) AS checksum FROM (%s) GROUP BY _minute";
+  private static final String SLICE =
+      """
+      SELECT * FROM (%s)
+      WHERE _minute IN {_minutes:Array(Int64)} AND sipHash64(subject) %% {_slices:UInt32} = {_slice:UInt32}
+      ORDER BY _millis, subject, %s, cause, %s""";
+
   private final Rule rule;
   private final MessageFactory factory;
   private final ClickHouseClient clickhouse;
@@ -79,7 +97,7 @@ public final class RuleQuery {
             config.destinations().get(rule.destination()),
             config.template(rule.destination()));
     run(
-        "DESCRIBE (" + rule.sql() + "\n)",
+        Sql.of("DESCRIBE (%s\n)".formatted(rule.sql())),
         "",
         column -> types.put(column.path("name").asText(), column.path("type").asText()));
     for (String column : List.of("subject", "cause")) {
@@ -93,14 +111,12 @@ public final class RuleQuery {
     readsFacts = facts.readsFacts(rule.sql());
   }
 
-  /** The organisations that have events, or a hook that was checked. */
+  /** Returns the organisations that have events, or a hook that was checked. */
   public static List<String> organisations(ClickHouseClient clickhouse) {
-    return clickhouse
-        .query(
-            "SELECT DISTINCT org FROM events_by_hour UNION DISTINCT SELECT org FROM hook_checks",
-            Map.of())
-        .path("data")
-        .findValuesAsText("org");
+    Sql sql =
+        Sql.of(
+            "SELECT DISTINCT org FROM events_by_hour UNION DISTINCT SELECT org FROM hook_checks");
+    return clickhouse.query(sql).path("data").findValuesAsText("org");
   }
 
   private void requireType(String column, String ifAbsent, String expected, String fix) {
@@ -124,102 +140,99 @@ public final class RuleQuery {
   }
 
   /**
-   * Emits the messages for the causes in a time range, in order per subject. It may skip those that
-   * it has emitted before.
+   * Emits the messages for the causes in a time range, in order per subject. It may skip messages
+   * that it has emitted before.
    *
    * @param batches if it throws, the same messages are emitted again by the next call
-   * @throws FactsChangingException if no read saw only whole updates of the facts
+   * @throws FactsChangingException if every attempt saw a partial update of the facts
    */
   public void read(String org, Instant since, Instant until, Consumer<List<Message>> batches) {
-    String rows = rows(since.truncatedTo(ChronoUnit.MINUTES), until);
+    Map<String, Long> range =
+        Map.of(
+            "_since",
+            Math.max(0, since.truncatedTo(ChronoUnit.MINUTES).getEpochSecond()),
+            "_until",
+            until.getEpochSecond());
     Map<Long, JsonNode> minutes = new TreeMap<>();
     run(
-        "SELECT _minute, count() AS rows, sum(_hash) AS checksum FROM ("
-            + rows
-            + ") GROUP BY _minute",
+        Sql.of(CHECKSUMS.formatted(rows())).bindAll(range),
         org,
         minute -> minutes.put(minute.path("_minute").asLong(), minute));
-    Map<Long, Long> known = checksums.computeIfAbsent(org, first -> new HashMap<>());
-    known.keySet().retainAll(minutes.keySet());
-    known.forEach(
-        (minute, checksum) -> {
-          if (minutes.get(minute).path("checksum").asLong() == checksum) {
-            minutes.remove(minute);
-          }
-        });
+    Map<Long, Long> emitted = checksums.computeIfAbsent(org, first -> new HashMap<>());
+    emitted.keySet().retainAll(minutes.keySet());
+    minutes
+        .entrySet()
+        .removeIf(
+            minute ->
+                Objects.equals(
+                    emitted.get(minute.getKey()), minute.getValue().path("checksum").asLong()));
+
+    Sql select =
+        Sql.of(SLICE.formatted(rows(), orZero("resolves"), orZero("ordinal"))).bindAll(range);
     Iterator<Long> changed = minutes.keySet().iterator();
     while (changed.hasNext()) {
       List<Long> group = new ArrayList<>();
-      long count = 0;
-      while (changed.hasNext() && count < ROWS_PER_QUERY) {
-        group.add(changed.next());
-        count += minutes.get(group.get(group.size() - 1)).path("rows").asLong();
+      long rowCount = 0;
+      while (changed.hasNext() && rowCount < ROWS_PER_QUERY) {
+        long minute = changed.next();
+        group.add(minute);
+        rowCount += minutes.get(minute).path("rows").asLong();
       }
-      // A busy minute is read in slices. Each has whole subjects, which keeps their order.
-      long slices = (count - 1) / ROWS_PER_QUERY + 1;
-      Map<Long, Long> read = new HashMap<>();
+      // A busy minute is read in slices. All rows of a subject are in one slice, and so stay in
+      // order.
+      long slices = (rowCount - 1) / ROWS_PER_QUERY + 1;
+      Map<Long, Long> newChecksums = new HashMap<>();
       for (long slice = 0; slice < slices; slice++) {
-        readWholeUpdates(
-            rows
-                + " AND _minute IN "
-                + group
-                + " AND sipHash64(subject) % "
-                + slices
-                + " = "
-                + slice,
-            org,
-            batches,
-            read);
+        Sql sql = select.bind("_minutes", group).bind("_slices", slices).bind("_slice", slice);
+        readConsistently(sql, org, batches)
+            .forEach((minute, sum) -> newChecksums.merge(minute, sum, Long::sum));
       }
-      known.putAll(read);
+      emitted.putAll(newChecksums);
     }
   }
 
-  /** The rule's rows with three more columns. Without a column {@code at}, all are in minute 0. */
-  private String rows(Instant since, Instant until) {
-    boolean timed = types.containsKey("at");
-    return "SELECT *, %s AS _millis, intDiv(_millis, 60000) AS _minute, toInt64(sipHash64(toString((subject, cause, %s)))) AS _hash FROM (%s\n) WHERE subject IS NOT NULL AND cause IS NOT NULL AND %s"
-        .formatted(
-            timed ? "toUnixTimestamp64Milli(toDateTime64(at, 3))" : "toInt64(0)",
-            orZero("ordinal"),
-            rule.sql(),
-            timed
-                ? "at BETWEEN toDateTime(%s) AND toDateTime(%s)"
-                    .formatted(Math.max(0, since.getEpochSecond()), until.getEpochSecond())
-                : "true");
+  /** Returns the subquery {@link #ROWS}. Without a column {@code at}, all rows are in minute 0. */
+  private String rows() {
+    boolean hasTime = types.containsKey("at");
+    return ROWS.formatted(
+        hasTime ? "toUnixTimestamp64Milli(toDateTime64(at, 3))" : "toInt64(0)",
+        orZero("ordinal"),
+        rule.sql(),
+        hasTime
+            ? "at BETWEEN toDateTime({_since:UInt32}) AND toDateTime({_until:UInt32})"
+            : "true");
   }
 
   private String orZero(String column) {
     return types.containsKey(column) ? column : "toUInt8(0)";
   }
 
-  /** Reads again if the query may have seen half of an update of the facts. */
-  private void readWholeUpdates(
-      String rows, String org, Consumer<List<Message>> batches, Map<Long, Long> read) {
+  /**
+   * Like {@link #readRows}, but retries if the query may have seen a partial update of the facts.
+   */
+  private Map<Long, Long> readConsistently(Sql sql, String org, Consumer<List<Message>> batches) {
     if (!readsFacts) {
-      readRows(rows, org, batches, read);
-      return;
+      return readRows(sql, org, batches);
     }
     for (int attempt = 0; attempt < MAX_READ_ATTEMPTS; attempt++) {
       OptionalLong begin = facts.begin(org);
       if (begin.isPresent()) {
         // The query sorts, so it has read all its tables before it returns the first row.
         AtomicBoolean checked = new AtomicBoolean();
-        AtomicBoolean whole = new AtomicBoolean(true);
-        Map<Long, Long> sums = new HashMap<>();
-        Consumer<List<Message>> ifWhole =
+        AtomicBoolean consistent = new AtomicBoolean(true);
+
+        Consumer<List<Message>> ifConsistent =
             batch -> {
               if (!checked.getAndSet(true)) {
-                whole.set(facts.isWhole(org, begin.getAsLong()));
+                consistent.set(facts.isWhole(org, begin.getAsLong()));
               }
-              if (whole.get()) {
+              if (consistent.get()) {
                 batches.accept(batch);
               }
             };
-        readRows(rows, org, ifWhole, sums);
-        if (whole.get()) {
-          sums.forEach((minute, sum) -> read.merge(minute, sum, Long::sum));
-          return;
+        Map<Long, Long> sums = readRows(sql, org, ifConsistent);
+        if (consistent.get()) {
+          return sums;
         }
       }
       Sleeper.SYSTEM.sleepOrFail(READ_BACKOFF);
@@ -227,20 +240,19 @@ public final class RuleQuery {
     throw new FactsChangingException(org);
   }
 
-  /** Sums up the checksums of what was read, which may be newer than those of the first query. */
-  private void readRows(
-      String rows, String org, Consumer<List<Message>> batches, Map<Long, Long> read) {
+  /**
+   * Emits the messages, and returns the checksum of each minute. The rows may have changed since
+   * the first query.
+   */
+  private Map<Long, Long> readRows(Sql sql, String org, Consumer<List<Message>> batches) {
+    Map<Long, Long> sums = new HashMap<>();
     List<Message> batch = new ArrayList<>();
     AtomicLong bytes = new AtomicLong();
     run(
-        rows
-            + " ORDER BY _millis, subject, "
-            + orZero("resolves")
-            + ", cause, "
-            + orZero("ordinal"),
+        sql,
         org,
         row -> {
-          read.merge(row.remove("_minute").asLong(), row.remove("_hash").asLong(), Long::sum);
+          sums.merge(row.remove("_minute").asLong(), row.remove("_hash").asLong(), Long::sum);
           Instant at = Instant.ofEpochMilli(row.remove("_millis").asLong());
           Message message = factory.create(org, row, types.containsKey("at") ? at : null);
           batch.add(message);
@@ -254,11 +266,12 @@ public final class RuleQuery {
     if (!batch.isEmpty()) {
       batches.accept(batch);
     }
+    return sums;
   }
 
-  private void run(String sql, String org, Consumer<ObjectNode> reader) {
+  private void run(Sql sql, String org, Consumer<ObjectNode> reader) {
     try {
-      clickhouse.forEachRow(sql, Map.of("org", org, "timezone", timezone(org)), reader);
+      clickhouse.forEachRow(sql.bind("org", org).bind("timezone", timezone(org)), reader);
     } catch (ClickHouseException e) {
       if (e.getCause() instanceof StreamConstraintsException) {
         throw rule.errorAt(
@@ -276,29 +289,35 @@ public final class RuleQuery {
               .replace("DB::Exception: ", "")
               .replaceFirst("(?s)\\.? ([Ii]n scope|Expected one of|\\(version).*", "")
               .replaceAll("\\s+", " ");
-      Matcher line = LINE.matcher(reason);
-      Matcher name = QUOTED.matcher(reason);
-      throw rule.errorAt(
-          line.find()
-              ? Integer.parseInt(line.group(1))
-              : name.find() ? lineWith(name.group(1)) : rule.queryLine(),
-          reason);
+      throw rule.errorAt(lineOfError(reason), reason);
     }
   }
 
-  /** A parameter, because ClickHouse's functions take only a constant as the time zone. */
-  private String timezone(String org) {
-    return rule.sql().contains("{timezone:String}")
-        ? clickhouse
-            .query(
-                "SELECT timezone FROM internal_timezones WHERE org = {org:String}",
-                Map.of("org", org))
-            .at("/data/0/timezone")
-            .asText("UTC")
-        : "UTC";
+  /**
+   * Returns the line that ClickHouse names, or else the line with the identifier that it quotes.
+   */
+  private int lineOfError(String reason) {
+    Matcher line = LINE.matcher(reason);
+    if (line.find()) {
+      return Integer.parseInt(line.group(1));
+    }
+    Matcher identifier = QUOTED.matcher(reason);
+    return identifier.find() ? lineWith(identifier.group(1)) : rule.queryLine();
   }
 
-  /** The first line of the query that has a word, or else its first line. */
+  /**
+   * Returns the organisation's time zone. It is a parameter, because ClickHouse's functions need a
+   * constant.
+   */
+  private String timezone(String org) {
+    if (!rule.sql().contains("{timezone:String}")) {
+      return "UTC";
+    }
+    Sql sql = Sql.of("SELECT timezone FROM internal_timezones WHERE org = {org:String}");
+    return clickhouse.query(sql.bind("org", org)).at("/data/0/timezone").asText("UTC");
+  }
+
+  /** Returns the first line of the query that has the word, or else its first line. */
   private int lineWith(String word) {
     List<String> lines = rule.sql().lines().toList();
     return IntStream.rangeClosed(rule.queryLine(), lines.size())

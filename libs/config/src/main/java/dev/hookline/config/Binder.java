@@ -4,6 +4,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -115,6 +116,10 @@ record Binder(References references) {
     }
     if (!(node instanceof String text)) {
       throw new SettingException(path, "must be one value, not " + kind(node));
+    }
+    if (raw == Path.class) {
+      String file = (String) ValueType.ALL.get(String.class).read(path, text, setting);
+      return references.directory().resolve(file).normalize();
     }
     if (raw == KafkaAccess.class) {
       return KafkaAccess.read(

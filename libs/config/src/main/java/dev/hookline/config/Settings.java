@@ -19,8 +19,8 @@ import org.yaml.snakeyaml.error.MarkedYAMLException;
 
 /**
  * Loads a YAML file into a record. Each record component is a setting, and {@link Setting} declares
- * its default and limits. A setting is a {@link ValueType}, another record, or an Optional, List or
- * string-keyed Map of these.
+ * its default and limits. A setting is a {@link ValueType}, a Path, another record, or an Optional,
+ * List or string-keyed Map of these.
  *
  * <p>Unknown keys are rejected, because a typo would otherwise silently leave a default in force.
  */

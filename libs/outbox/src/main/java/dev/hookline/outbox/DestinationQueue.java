@@ -6,9 +6,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
-import java.util.stream.Collectors;
+import java.util.function.Predicate;
 
 /**
  * The messages of one destination. Any number of workers may use it at once; only PostgreSQL's
@@ -58,10 +57,10 @@ public record DestinationQueue(OutboxDatabase database, String destination) {
       LeasedMessage message, MessageState state, Duration delay, String result, String detail) {}
 
   /**
-   * Marks due messages as sending, and returns them. An abandoned one must not be sent: it keeps
-   * its lease, so that a late response can still be recorded.
+   * Marks due messages as sending, and returns them. An abandoned message must not be sent: it
+   * keeps its lease, so that a late response can still be recorded.
    *
-   * @param maxBytes the maximum total size of all bodies; the last one may exceed it
+   * @param maxBytes the maximum total size of all bodies; the last body may exceed it
    * @param duration the lease duration; after it another worker may take the messages
    */
   public List<LeasedMessage> lease(int maxCount, long maxBytes, Duration duration) {
@@ -88,18 +87,14 @@ public record DestinationQueue(OutboxDatabase database, String destination) {
   /** Records outcomes. It is idempotent, and only the first outcome of a lease counts. */
   public void recordAttempts(List<Attempt> attempts) {
     // An event that Kafka has confirmed needs no row: the job drops a duplicate.
-    Map<Boolean, List<Attempt>> byDeletion =
-        attempts.stream()
-            .collect(
-                Collectors.partitioningBy(
-                    attempt ->
-                        destination.equals(Message.EVENTS)
-                            && attempt.state() == MessageState.SENT));
-    if (!byDeletion.get(true).isEmpty()) {
-      Object ids = column(byDeletion.get(true), attempt -> attempt.message().id());
+    Predicate<Attempt> isSentEvent =
+        attempt -> destination.equals(Message.EVENTS) && attempt.state() == MessageState.SENT;
+    List<Attempt> deleted = attempts.stream().filter(isSentEvent).toList();
+    if (!deleted.isEmpty()) {
+      Object ids = column(deleted, attempt -> attempt.message().id());
       database.update("DELETE FROM outbox WHERE id = ANY (?::uuid[])", ids);
     }
-    List<Attempt> updated = byDeletion.get(false);
+    List<Attempt> updated = attempts.stream().filter(isSentEvent.negate()).toList();
     if (!updated.isEmpty()) {
       database.update(
           RECORD_ATTEMPTS,
@@ -113,7 +108,8 @@ public record DestinationQueue(OutboxDatabase database, String destination) {
   }
 
   /**
-   * Drops the next message of each key if a later one resolves it. Returns whether there was one.
+   * Drops the next message of each key if a later message resolves it. Returns whether it dropped
+   * any.
    */
   public boolean dropResolved() {
     return database.update(DROP_RESOLVED, destination) > 0;

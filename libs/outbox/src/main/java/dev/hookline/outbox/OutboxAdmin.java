@@ -4,6 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.sql.ResultSet;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -20,7 +23,18 @@ public record OutboxAdmin(OutboxDatabase database) {
           SELECT id, org, rule, destination, subject, text, state, attempts, history,
               to_char(created_at AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS"Z"') AS created_at,
               CASE state WHEN 'pending' THEN to_char(due_at AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS"Z"') END AS due_at
-          FROM outbox WHERE %s ORDER BY seq DESC LIMIT %s) AS message
+          FROM outbox
+          WHERE id = coalesce(?::uuid, id) AND org = coalesce(?, org)
+              AND destination = coalesce(?, destination) AND state = coalesce(?, state)
+          ORDER BY seq DESC LIMIT ?) AS message
+      """;
+  private static final String LIST_OF_RULES =
+      """
+      SELECT to_json(message) FROM (
+          SELECT id, org, rule, destination, subject, text, state, attempts, history,
+              to_char(created_at AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS"Z"') AS created_at,
+              CASE state WHEN 'pending' THEN to_char(due_at AT TIME ZONE 'UTC', 'YYYY-MM-DD"T"HH24:MI:SS"Z"') END AS due_at
+          FROM outbox WHERE rule <> '' ORDER BY seq DESC LIMIT ?) AS message
       """;
 
   private static final String RETRY =
@@ -29,7 +43,9 @@ public record OutboxAdmin(OutboxDatabase database) {
           UPDATE outbox SET state = 'pending', attempts = 0, history = outbox_add_history(history, 'retried', 'by an operator'),
               due_at = CASE WHEN order_key IS NULL THEN now() END,
               expires_at = CASE WHEN expires_at IS NOT NULL THEN greatest(expires_at, now() + interval '6 hours') END
-          WHERE state IN ('pending', 'held', 'failed') AND %s RETURNING destination),
+          WHERE state IN ('pending', 'held', 'failed') AND id = coalesce(?::uuid, id) AND org = coalesce(?, org)
+              AND destination = coalesce(?, destination) AND state = coalesce(?, state)
+          RETURNING destination),
       enabled AS (DELETE FROM outbox_disabled_destinations WHERE destination IN (SELECT destination FROM retried))
       SELECT count(*) FROM retried
       """;
@@ -37,7 +53,8 @@ public record OutboxAdmin(OutboxDatabase database) {
   private static final String DROP =
       """
       UPDATE outbox SET state = 'dropped', due_at = NULL, history = outbox_add_history(history, 'dropped', 'by an operator')
-      WHERE state IN ('pending', 'held', 'failed') AND rule <> '' AND
+      WHERE state IN ('pending', 'held', 'failed') AND rule <> '' AND id = coalesce(?::uuid, id) AND org = coalesce(?, org)
+          AND destination = coalesce(?, destination) AND state = coalesce(?, state)
       """;
 
   private static final String EXPIRE =
@@ -48,7 +65,7 @@ public record OutboxAdmin(OutboxDatabase database) {
               AND (state = 'pending' OR due_at < now()) LIMIT 10000 FOR UPDATE SKIP LOCKED))
       """;
 
-  /** No rule returns a cause of this age, so its id is no longer needed. */
+  /** Deletes finished messages after 30 days. No rule returns a cause of that age again. */
   private static final String PURGE =
       """
       DELETE FROM outbox WHERE id = ANY (ARRAY(
@@ -76,49 +93,39 @@ public record OutboxAdmin(OutboxDatabase database) {
     /** Every message. */
     public static final Selection ALL = new Selection(null, null, null, null);
 
-    private String sql() {
-      return "true"
-          + (id == null ? "" : " AND id = ?::uuid")
-          + (org == null ? "" : " AND org = ?")
-          + (destination == null ? "" : " AND destination = ?")
-          + (state == null ? "" : " AND state = ?");
-    }
-
-    private Object[] values() {
-      return Stream.of(id, org, destination, state)
-          .filter(Objects::nonNull)
-          .map(Object::toString)
-          .toArray();
+    /** Returns the four fields as parameters, followed by a statement's other parameters. */
+    private Object[] parameters(Object... following) {
+      Stream<Object> fields =
+          Stream.<Object>of(id, org, destination, state)
+              .map(field -> Objects.toString(field, null));
+      return Stream.concat(fields, Stream.of(following)).toArray();
     }
   }
 
   /**
    * The open messages of a destination.
    *
-   * @param pending includes those that are being sent
-   * @param failed includes those that are held: both need an operator
+   * @param pending includes messages that are being sent
+   * @param failed includes held messages, which also need an operator
    */
   public record Backlog(
       String destination, long pending, long failed, long oldestPendingSeconds, boolean disabled) {}
 
   /** The newest messages, with their history and without their bodies. */
   public List<ObjectNode> list(Selection selection, int limit) {
-    return newest(selection.sql(), limit, selection.values());
+    return database.query(LIST, OutboxAdmin::json, selection.parameters(limit));
   }
 
   /**
-   * Like {@link #list}, but without the gateway's events, which would hide all others during an
+   * Like {@link #list}, but without the gateway's events, which would hide all alerts during an
    * outage.
    */
   public List<ObjectNode> listOfRules(int limit) {
-    return newest("rule <> ''", limit);
+    return database.query(LIST_OF_RULES, OutboxAdmin::json, limit);
   }
 
-  private List<ObjectNode> newest(String condition, int limit, Object... values) {
-    return database.query(
-        LIST.formatted(condition, limit),
-        row -> (ObjectNode) JSON.readTree(row.getString(1)),
-        values);
+  private static ObjectNode json(ResultSet row) throws SQLException, IOException {
+    return (ObjectNode) JSON.readTree(row.getString(1));
   }
 
   /** The first 64 KiB of a message's body. */
@@ -136,14 +143,12 @@ public record OutboxAdmin(OutboxDatabase database) {
    * Returns their number.
    */
   public int retry(Selection selection) {
-    return database
-        .query(RETRY.formatted(selection.sql()), row -> row.getInt(1), selection.values())
-        .get(0);
+    return database.query(RETRY, row -> row.getInt(1), selection.parameters()).get(0);
   }
 
   /** Drops pending, held and failed messages, except the gateway's events. Returns their number. */
   public int drop(Selection selection) {
-    return database.update(DROP + selection.sql(), selection.values());
+    return database.update(DROP, selection.parameters());
   }
 
   /** Fails expired messages, and deletes finished ones after 30 days; at most 10,000 of each. */

@@ -31,6 +31,7 @@ public final class OutboxDatabase implements AutoCloseable {
 
   private static final String SESSION_SETTINGS =
       """
+      SET statement_timeout = %s;
       -- A 202 and "sent" both rely on the commit being on disk.
       SET synchronous_commit = on;
       -- A queue grows from nothing to millions of rows faster than its statistics follow.
@@ -79,8 +80,7 @@ public final class OutboxDatabase implements AutoCloseable {
     settings.setInitializationFailTimeout(-1);
     settings.setConnectionTimeout(CONNECT_TIMEOUT.toMillis());
     settings.setTransactionIsolation("TRANSACTION_READ_COMMITTED");
-    settings.setConnectionInitSql(
-        "SET statement_timeout = " + STATEMENT_TIMEOUT.toMillis() + ";\n" + SESSION_SETTINGS);
+    settings.setConnectionInitSql(SESSION_SETTINGS.formatted(STATEMENT_TIMEOUT.toMillis()));
     settings.addDataSourceProperty(
         "socketTimeout", Long.toString(STATEMENT_TIMEOUT.toSeconds() + 5));
     // The details of an error quote the row, with its payload.

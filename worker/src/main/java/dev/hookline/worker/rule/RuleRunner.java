@@ -6,10 +6,11 @@ import dev.hookline.alerts.RuleException;
 import dev.hookline.alerts.RuleQuery;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.config.SettingException;
 import dev.hookline.outbox.Outbox;
 import dev.hookline.outbox.OutboxException;
-import dev.hookline.worker.Task;
+import dev.hookline.worker.PeriodicTask;
 import dev.hookline.worker.WorkerConfig;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -30,15 +31,16 @@ import org.slf4j.LoggerFactory;
  * Runs the alert rules of a directory, and inserts their messages into the outbox. It may run any
  * number of times, in any number of processes.
  */
-public final class RuleRunner implements Task {
+public final class RuleRunner implements PeriodicTask {
   private static final Logger LOG = LoggerFactory.getLogger(RuleRunner.class);
 
   /** A rule that needs complete data runs less often. After this time it is reported as waiting. */
   private static final Duration REPORT_WAITING_AFTER = Duration.ofMinutes(3);
 
   /**
-   * Only reconciliation detects deliveries lost in a gateway outage. After 5 days without a run it
-   * counts as not in use. A failed scope keeps its old facts.
+   * Selects the organisations whose data is incomplete, with the reason. Only reconciliation
+   * detects deliveries lost in a gateway outage. After 5 days without a run it counts as not in
+   * use. A failed scope keeps its old facts.
    */
   private static final String INCOMPLETE =
       """
@@ -74,32 +76,33 @@ public final class RuleRunner implements Task {
   }
 
   /**
-   * Reads the directory again, and runs each rule. A broken rule stops no other. Not thread-safe.
+   * Reads the directory again, and runs each rule. A broken rule stops no other rule. Not
+   * thread-safe.
    */
   @Override
   public void runOnce() {
-    Map<Path, RuleStatus> now = new TreeMap<>();
+    Map<Path, RuleStatus> latest = new TreeMap<>();
     Round round = new Round();
     try {
-      for (Path file : Rule.files(Path.of(config.rules()))) {
-        now.put(file, round.run(file));
+      for (Path file : Rule.files(config.rules())) {
+        latest.put(file, round.run(file));
       }
     } catch (IOException e) {
-      now.put(
-          Path.of(config.rules()),
+      latest.put(
+          config.rules(),
           new RuleStatus("all rules", "broken", "cannot read the directory " + config.rules()));
     }
-    now.forEach(
+    latest.forEach(
         (file, status) -> {
           if (!status.equals(statuses.get(file))) {
             LOG.info("rule {} is {}: {}", status.rule(), status.state(), status.detail());
           }
         });
-    queries.keySet().retainAll(now.keySet());
-    statuses = now;
+    queries.keySet().retainAll(latest.keySet());
+    statuses = latest;
   }
 
-  /** The last run of each rule. Thread-safe. */
+  /** Returns the status of the last run of each rule. Thread-safe. */
   public List<RuleStatus> statuses() {
     return List.copyOf(statuses.values());
   }
@@ -150,8 +153,7 @@ public final class RuleRunner implements Task {
       if (complete) {
         Map<String, String> incomplete = new HashMap<>();
         clickhouse.forEachRow(
-            INCOMPLETE,
-            Map.of(),
+            Sql.of(INCOMPLETE),
             row -> incomplete.put(row.path("org").asText(), row.path("reason").asText()));
         return insert(queries.get(file), lastComplete, incomplete);
       }
@@ -174,8 +176,8 @@ public final class RuleRunner implements Task {
           if (incomplete.containsKey(org)) {
             status = new RuleStatus(rule.name(), "waiting", incomplete.get(org));
           } else {
-            Instant latest = rule.needsCompleteData() ? until : Instant.now();
-            query.read(org, latest.minus(rule.expire()), until, outbox::insert);
+            Instant newestCause = rule.needsCompleteData() ? until : Instant.now();
+            query.read(org, newestCause.minus(rule.expire()), until, outbox::insert);
           }
         } catch (FactsChangingException e) {
           status = new RuleStatus(rule.name(), "waiting", e.getMessage());

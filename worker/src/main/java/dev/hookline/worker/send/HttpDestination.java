@@ -15,6 +15,7 @@ import java.net.URLEncoder;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -32,6 +33,7 @@ import org.apache.hc.client5.http.config.ConnectionConfig;
 import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
 import org.apache.hc.client5.http.impl.classic.HttpClients;
 import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
+import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManager;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
 import org.apache.hc.client5.http.utils.DateUtils;
 import org.apache.hc.core5.http.ClassicHttpResponse;
@@ -59,38 +61,35 @@ public final class HttpDestination implements Destination {
     threads = Executors.newFixedThreadPool(config.concurrency());
     client =
         HttpClients.custom()
-            .setConnectionManager(
-                PoolingHttpClientConnectionManagerBuilder.create()
-                    .setDnsResolver(
-                        config.network() == DestinationConfig.Network.PUBLIC
-                            ? new PublicAddresses(dns)
-                            : dns)
-                    .setConnectionFactory(
-                        ManagedHttpClientConnectionFactory.builder()
-                            .http1Config(
-                                Http1Config.custom()
-                                    .setMaxLineLength(MAX_RESPONSE_BYTES)
-                                    .setMaxHeaderCount(100)
-                                    .build())
-                            .build())
-                    .setMaxConnTotal(config.concurrency())
-                    .setMaxConnPerRoute(config.concurrency())
-                    .setDefaultConnectionConfig(
-                        ConnectionConfig.custom()
-                            .setConnectTimeout(
-                                config.timeout().toMillis() / 2, TimeUnit.MILLISECONDS)
-                            // A request on a connection that has died meanwhile would have an
-                            // unknown outcome.
-                            .setValidateAfterInactivity(200, TimeUnit.MILLISECONDS)
-                            .setTimeToLive(1, TimeUnit.MINUTES)
-                            .build())
-                    .build())
+            .setConnectionManager(connectionPool(config, dns))
             .setUserAgent("Hookline")
             .disableRedirectHandling()
             .disableAutomaticRetries()
             .disableCookieManagement()
             .disableContentCompression()
             .build();
+  }
+
+  private static PoolingHttpClientConnectionManager connectionPool(
+      DestinationConfig config, DnsResolver dns) {
+    Http1Config headerLimits =
+        Http1Config.custom().setMaxLineLength(MAX_RESPONSE_BYTES).setMaxHeaderCount(100).build();
+    ConnectionConfig timeouts =
+        ConnectionConfig.custom()
+            .setConnectTimeout(config.timeout().toMillis() / 2, TimeUnit.MILLISECONDS)
+            // A request on a dead connection would have an unknown outcome.
+            .setValidateAfterInactivity(200, TimeUnit.MILLISECONDS)
+            .setTimeToLive(1, TimeUnit.MINUTES)
+            .build();
+    boolean publicOnly = config.network() == DestinationConfig.Network.PUBLIC;
+    return PoolingHttpClientConnectionManagerBuilder.create()
+        .setDnsResolver(publicOnly ? new PublicAddresses(dns) : dns)
+        .setConnectionFactory(
+            ManagedHttpClientConnectionFactory.builder().http1Config(headerLimits).build())
+        .setMaxConnTotal(config.concurrency())
+        .setMaxConnPerRoute(config.concurrency())
+        .setDefaultConnectionConfig(timeouts)
+        .build();
   }
 
   @Override
@@ -106,16 +105,16 @@ public final class HttpDestination implements Destination {
     }
     HttpPost request = request(message);
     CompletableFuture<SendOutcome> outcome = new CompletableFuture<>();
-    AtomicReference<SendOutcome> known =
+    AtomicReference<SendOutcome> outcomeSoFar =
         new AtomicReference<>(
             Result.UNKNOWN.because("no response within " + Durations.format(config.timeout())));
-    threads.execute(() -> outcome.complete(post(request, known)));
+    threads.execute(() -> outcome.complete(post(request, outcomeSoFar)));
     return outcome
         .orTimeout(config.timeout().toMillis(), TimeUnit.MILLISECONDS)
         .exceptionally(
             timeout -> {
               request.cancel();
-              return known.get();
+              return outcomeSoFar.get();
             });
   }
 
@@ -141,24 +140,24 @@ public final class HttpDestination implements Destination {
     return request;
   }
 
-  /** The status determines the outcome, even if the response body never ends. */
-  private SendOutcome post(HttpPost request, AtomicReference<SendOutcome> known) {
+  /** Sends the request. The status determines the outcome, even if the response body never ends. */
+  private SendOutcome post(HttpPost request, AtomicReference<SendOutcome> outcomeSoFar) {
     try (ClassicHttpResponse response = client.executeOpen(null, request, null)) {
-      known.set(outcome(response));
+      outcomeSoFar.set(outcome(response));
       if (response.getEntity() != null
           && response.getEntity().getContent().readNBytes(MAX_RESPONSE_BYTES).length
               == MAX_RESPONSE_BYTES) {
         request.cancel();
       }
-      return known.get();
+      return outcomeSoFar.get();
     } catch (UnknownHostException | SSLHandshakeException | SSLPeerUnverifiedException e) {
       return Result.FAILED.because("no connection: " + e.getMessage());
     } catch (ConnectException | ConnectTimeoutException | NoRouteToHostException e) {
       return Result.FAILED.because("no connection");
     } catch (IOException | RuntimeException e) {
-      return known.get().result() == Result.UNKNOWN
+      return outcomeSoFar.get().result() == Result.UNKNOWN
           ? Result.UNKNOWN.because("no valid response: " + e.getClass().getSimpleName())
-          : known.get();
+          : outcomeSoFar.get();
     }
   }
 
@@ -187,11 +186,11 @@ public final class HttpDestination implements Destination {
 
   /** Reads seconds or a date. The result is between zero and the maximum backoff. */
   static Duration retryAfter(String value, Instant now) {
-    Instant date = DateUtils.parseStandardDate(value);
+    Instant date = Objects.requireNonNullElse(DateUtils.parseStandardDate(value), now);
     double seconds =
         value.matches("\\d+")
             ? Double.parseDouble(value)
-            : date == null ? 0 : date.getEpochSecond() - now.getEpochSecond();
+            : date.getEpochSecond() - now.getEpochSecond();
     return Duration.ofSeconds(
         Math.max(0, Math.min((long) seconds, RetrySchedule.MAX_BACKOFF.toSeconds())));
   }

@@ -43,7 +43,7 @@ public final class KafkaDestination implements Destination {
   public KafkaDestination(DestinationConfig config, Map<String, Object> access) {
     topic = config.topic().orElseThrow();
     timeout = config.timeout();
-    int third = (int) timeout.toMillis() / 3;
+    int thirdOfTimeout = (int) timeout.toMillis() / 3;
     settings = new HashMap<>(access);
     settings.put(ProducerConfig.ACKS_CONFIG, "all");
     // Idempotence can lose records after a cluster is replaced (ADR 0002). The outbox keeps the
@@ -52,9 +52,9 @@ public final class KafkaDestination implements Destination {
     settings.put(ProducerConfig.COMPRESSION_TYPE_CONFIG, "lz4");
     settings.put(ProducerConfig.MAX_REQUEST_SIZE_CONFIG, Topics.MAX_RECORD_BYTES);
     settings.put(ProducerConfig.BATCH_SIZE_CONFIG, 64 * 1024);
-    settings.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, third);
-    settings.put(ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG, third);
-    settings.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, 2 * third);
+    settings.put(ProducerConfig.MAX_BLOCK_MS_CONFIG, thirdOfTimeout);
+    settings.put(ProducerConfig.REQUEST_TIMEOUT_MS_CONFIG, thirdOfTimeout);
+    settings.put(ProducerConfig.DELIVERY_TIMEOUT_MS_CONFIG, 2 * thirdOfTimeout);
   }
 
   @Override

@@ -4,7 +4,7 @@ import dev.hookline.alerts.DestinationConfig;
 import dev.hookline.outbox.DestinationQueue;
 import dev.hookline.outbox.LeasedMessage;
 import dev.hookline.outbox.OutboxException;
-import dev.hookline.worker.Task;
+import dev.hookline.worker.PeriodicTask;
 import dev.hookline.worker.send.SendOutcome.Result;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  * Sends the messages of one destination: lease, send, record the outcome. A slow message occupies
  * only its own slot.
  */
-public final class MessageSender implements Task {
+public final class MessageSender implements PeriodicTask {
   private static final Logger LOG = LoggerFactory.getLogger(MessageSender.class);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
@@ -100,7 +100,8 @@ public final class MessageSender implements Task {
   }
 
   /**
-   * While PostgreSQL is down the outcomes stay in memory, so its restart alone repeats no request.
+   * Stores the outcomes. While PostgreSQL is down they stay in memory, so its restart repeats no
+   * request.
    */
   private void recordAttempts() {
     completions.drainTo(unrecorded);

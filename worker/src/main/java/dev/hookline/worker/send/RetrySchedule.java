@@ -11,9 +11,9 @@ import java.util.concurrent.ThreadLocalRandom;
 /**
  * Computes the state and the backoff that follow an attempt.
  *
- * @param maxAttempts after which a message is failed
- * @param maxBackoff between two attempts
- * @param probeInterval while the circuit is open
+ * @param maxAttempts the number of attempts after which a message fails
+ * @param maxBackoff the maximum delay between two attempts
+ * @param probeInterval the delay between two attempts while the circuit is open
  */
 record RetrySchedule(
     long maxAttempts,
@@ -24,7 +24,10 @@ record RetrySchedule(
   private static final Duration BASE_BACKOFF = Duration.ofSeconds(5);
   private static final double MAX_JITTER = 1.25;
 
-  /** Events of the gateway never fail, and should be stored soon after Kafka is back. */
+  /**
+   * Returns the schedule of a destination. Events of the gateway never fail, and should be stored
+   * soon after Kafka is back.
+   */
   static RetrySchedule of(String destination, DestinationConfig config) {
     return destination.equals(Message.EVENTS)
         ? new RetrySchedule(

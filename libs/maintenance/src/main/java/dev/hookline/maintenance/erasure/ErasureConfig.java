@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param directory holds the key and the list of erasures; the first erasure creates both
  * @param key replaces the key in the directory, for processes that share no disk
  */
-public record ErasureConfig(Optional<String> directory, Optional<Secret> key) {
+public record ErasureConfig(Optional<Path> directory, Optional<Secret> key) {
 
   /** No directory and no key. That is enough while nothing has been erased. */
   public static final ErasureConfig NONE = new ErasureConfig(Optional.empty(), Optional.empty());
@@ -29,13 +29,6 @@ public record ErasureConfig(Optional<String> directory, Optional<Secret> key) {
 
   /** Keeps the key and the erasures in a directory. */
   public static ErasureConfig in(Path directory) {
-    return new ErasureConfig(Optional.of(directory.toString()), Optional.empty());
-  }
-
-  /** Resolves a relative directory against the settings file that names it. */
-  public ErasureConfig relativeTo(Path file) {
-    return new ErasureConfig(
-        directory.map(path -> file.toAbsolutePath().resolveSibling(path).normalize().toString()),
-        key);
+    return new ErasureConfig(Optional.of(directory), Optional.empty());
   }
 }

@@ -37,7 +37,7 @@ final class ErasureStore {
 
   ErasureStore(ClickHouseClient writer, ErasureConfig config) {
     this.writer = writer;
-    this.directory = config.directory().map(Path::of);
+    this.directory = config.directory();
     this.givenKey = config.key();
   }
 

@@ -13,8 +13,10 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** Waits until a delivery of an App is a row. Until then, the App's delivery log says why not. */
-final class FirstDelivery {
+/**
+ * Waits until a delivery of an App is stored, and diagnoses failures from the App's delivery log.
+ */
+final class DeliveryCheck {
 
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(3);
   private static final Duration REDELIVERY_INTERVAL = Duration.ofSeconds(30);
@@ -31,10 +33,12 @@ final class FirstDelivery {
   private String problem = "";
 
   /**
+   * Creates a check.
+   *
    * @param isAnyStored whether one of these event ids has a row
    * @param log receives each new diagnosis
    */
-  FirstDelivery(
+  DeliveryCheck(
       GitHubAppApi api,
       String hookUrl,
       Predicate<List<String>> isAnyStored,
@@ -65,14 +69,15 @@ final class FirstDelivery {
    * before the gateway has the secret. So it requests a redelivery.
    */
   Optional<String> awaitDelivery(Duration timeout) throws InterruptedException {
-    List<JsonNode> before = api.deliveries();
-    Set<JsonNode> oldIds = Set.copyOf(before.stream().map(old -> old.path("id")).toList());
+    Set<JsonNode> oldIds =
+        Set.copyOf(api.deliveries().stream().map(attempt -> attempt.path("id")).toList());
     return poll(timeout, () -> check(oldIds));
   }
 
   private String check(Set<JsonNode> oldIds) {
-    List<JsonNode> all = api.deliveries();
-    List<JsonNode> attempts = all.stream().filter(one -> !oldIds.contains(one.path("id"))).toList();
+    List<JsonNode> deliveries = api.deliveries();
+    List<JsonNode> attempts =
+        deliveries.stream().filter(attempt -> !oldIds.contains(attempt.path("id"))).toList();
     List<String> acknowledged =
         attempts.stream()
             .takeWhile(attempt -> attempt.path("status_code").asInt() / 100 == 2)
@@ -83,17 +88,17 @@ final class FirstDelivery {
     }
     if (!api.now().isBefore(nextRedelivery)) {
       nextRedelivery = api.now().plus(REDELIVERY_INTERVAL);
-      all.stream().filter(FirstDelivery::isProbe).findFirst().ifPresent(api::redeliver);
+      deliveries.stream().filter(DeliveryCheck::isProbe).findFirst().ifPresent(api::redeliver);
     }
     if (!attempts.isEmpty()) {
       return diagnose(attempts.get(0));
     }
-    return all.stream().anyMatch(FirstDelivery::isProbe)
+    return deliveries.stream().anyMatch(DeliveryCheck::isProbe)
         ? "GitHub has not made the requested redelivery yet"
         : "GitHub has not tried to deliver yet; a push or a comment causes a delivery";
   }
 
-  /** A delivery that was accepted before is dropped as a duplicate. */
+  /** Returns whether a redelivery is harmless. An accepted delivery is dropped as a duplicate. */
   private static boolean isProbe(JsonNode attempt) {
     return PROBES.contains(attempt.path("event").asText())
         || attempt.path("status_code").asInt() / 100 == 2;
@@ -107,7 +112,7 @@ final class FirstDelivery {
           + " has accepted a delivery, which is not stored yet; if that lasts, check that the"
           + " address leads to this gateway, and run 'hookline status'";
     }
-    // GitHub gives a failed connection a status code of its own making.
+    // GitHub gives a failed connection a status code that no server has sent.
     if (code == 0 || !status.contains(Integer.toString(code))) {
       return "GitHub cannot reach %s (%s); check the name, the certificate, the firewall and the proxy"
           .formatted(hookUrl, status);
@@ -120,7 +125,7 @@ final class FirstDelivery {
           case 502, 504 -> "the proxy does not reach the gateway; check its port";
           case 429, 503 -> "the gateway or the proxy is not ready; run 'hookline status'";
           default ->
-              "the gateway does not answer so; check the proxy, and that it does not redirect";
+              "the gateway never sends this status; check the proxy, and that it does not redirect";
         };
     return hookUrl + " answers " + code + ": " + advice;
   }

@@ -4,7 +4,7 @@ package dev.hookline.worker;
  * Background work that a {@link TaskRunner} repeats on one thread. A task must be idempotent: the
  * process may be killed at any point, and several workers may run at once.
  */
-public interface Task extends AutoCloseable {
+public interface PeriodicTask extends AutoCloseable {
 
   /** Does one round of work. */
   void runOnce() throws InterruptedException;

@@ -16,19 +16,19 @@ import java.util.TreeSet;
 /**
  * What {@code status} shows for each organisation: its last delivery, its hooks and its secrets.
  */
-public record Organisations(
+public record OrganisationStatus(
     Map<String, String> lastDelivery, List<HookCompleteness> hooks, JsonNode gatewaySettings) {
 
   /** Reads the organisations. While ClickHouse is down, only their secrets are known. */
-  public static Organisations read(Status status, ClickHouseClient analyst) {
+  public static OrganisationStatus read(Status status, ClickHouseClient analyst) {
     Map<String, String> lastDelivery = new TreeMap<>();
     if (!status.isUp(Component.CLICKHOUSE)) {
-      return new Organisations(lastDelivery, List.of(), status.gatewaySettings());
+      return new OrganisationStatus(lastDelivery, List.of(), status.gatewaySettings());
     }
     analyst.rows(
         "SELECT org, formatDateTime(max(received_at), '%Y-%m-%dT%H:%i:%SZ') FROM v_events GROUP BY org",
         row -> lastDelivery.put(row.get(0).asText(), row.get(1).asText()));
-    return new Organisations(
+    return new OrganisationStatus(
         lastDelivery, HookCompleteness.read(analyst), status.gatewaySettings());
   }
 
