@@ -11,8 +11,7 @@
   <description>The hookline command: parses arguments, calls a library, prints.</description>
 
   <properties>
-    <test.forks>3</test.forks>
-    <it.forks>2</it.forks>
+    <test.forks>1</test.forks>
     <hookline.lib>cli</hookline.lib>
   </properties>
 

@@ -11,7 +11,7 @@
   <description>Receives webhooks, and responds with 2xx once they are stored.</description>
 
   <properties>
-    <test.forks>4</test.forks>
+    <test.forks>1</test.forks>
     <hookline.lib>gateway</hookline.lib>
   </properties>
 

@@ -11,6 +11,7 @@
   <description>The background tasks: facts, alert rules, outbox dispatch, reconcile.</description>
 
   <properties>
+    <test.forks>1</test.forks>
     <hookline.lib>worker</hookline.lib>
   </properties>
 

@@ -2,6 +2,7 @@ package dev.hookline.gateway;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.hookline.config.Secret;
@@ -12,6 +13,7 @@ import dev.hookline.gateway.testing.EventsTopic;
 import dev.hookline.gateway.testing.GatewayUnderTest;
 import dev.hookline.gateway.testing.ProviderClient;
 import dev.hookline.gateway.testing.ProviderClient.Response;
+import dev.hookline.server.StartException;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.process.ChildProcess.Signal;
 import dev.hookline.testsupport.junit.ServersExtension;
@@ -23,6 +25,7 @@ import java.net.Socket;
 import java.net.http.HttpTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +38,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -199,6 +203,7 @@ class GatewayProcessIT {
    * scenario is retried with a new gateway and delivery.
    */
   @Test
+  @Tag("long")
   void sigtermFinishesInFlightRequestsAndAcceptsNoNewOnes() throws Exception {
     for (int attempt = 1; ; attempt++) {
       try {
@@ -292,7 +297,7 @@ class GatewayProcessIT {
   }
 
   @Test
-  void defaultsToTheDemoFileAndWarnsAboutItsPublicSecrets() throws Exception {
+  void defaultsToTheDemoFileWarnsAboutItsPublicSecretsAndStopsOnSigterm() throws Exception {
     Files.deleteIfExists(directory.resolve("demo.log"));
     try (GatewayUnderTest gateway =
         GatewayUnderTest.launch(
@@ -322,17 +327,17 @@ class GatewayProcessIT {
                           .send()
                           .status()
                       == 202);
+
+      gateway.process().signal(Signal.TERM);
+      assertThat(gateway.process().awaitExit(TIMEOUT)).isTrue();
+      assertThat(gateway.log()).contains("requests in flight").endsWith("stopped\n");
     }
   }
 
   @Test
-  void anInvalidKafkaAddressPrintsOneLineAndExitsWith1() throws Exception {
-    Path file = config("no-address");
-    Files.writeString(file, Files.readString(file).replace("${KAFKA}", "no port"));
-    try (GatewayUnderTest gateway = launch("no-address", file)) {
-      assertThat(gateway.process().awaitExit(TIMEOUT)).isTrue();
-      assertThat(gateway.process().exitCode()).isEqualTo(1);
-      assertThat(gateway.log()).contains("hookline gateway: kafka.bootstrapServers: ");
-    }
+  void anInvalidKafkaAddressIsAStartFailureThatNamesTheSetting() {
+    assertThatThrownBy(() -> Gateway.start(Configs.inMemory("no port"), Clock.systemUTC()))
+        .isInstanceOf(StartException.class)
+        .hasMessageStartingWith("kafka.bootstrapServers: ");
   }
 }

@@ -4,18 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
-import dev.hookline.schema.MigrationSettings;
-import dev.hookline.schema.Migrator;
+import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
-import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.testsupport.junit.ServersExtension;
-import java.net.URI;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -25,7 +21,6 @@ class PayloadRetentionIT {
   @RegisterExtension
   static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
-  private static final String DATABASE = "retained";
   private static final Clock CLOCK =
       Clock.fixed(Instant.parse("2024-05-31T12:00:00Z"), ZoneOffset.UTC);
   private static final String EVENTS =
@@ -38,19 +33,7 @@ class PayloadRetentionIT {
 
   @BeforeAll
   static void create() {
-    EmbeddedClickHouse server = STACK.clickHouse();
-    URI url = URI.create(server.httpUrl());
-    new Migrator(
-            MigrationSettings.of(url, server.user(), server.password(), server.analystPassword())
-                .withDatabase(DATABASE))
-        .migrate();
-    writer =
-        new ClickHouseClient(url, EmbeddedClickHouse.WRITER, server.writerPassword(), DATABASE);
-  }
-
-  @AfterAll
-  static void drop() {
-    run("DROP DATABASE " + DATABASE);
+    writer = MigratedDatabase.empty(STACK.clickHouse()).writer();
   }
 
   @Test
@@ -72,7 +55,9 @@ class PayloadRetentionIT {
         .containsExactly("new,x,0", "old,none,1", "undated-new,x,0", "undated-old,none,1");
     assertThat(run("SELECT * FROM v_events_by_hour")).isNotEmpty().isEqualTo(counted);
     expire();
-    assertThat(mutations("true")).as("one for each table, none without work").isEqualTo(2);
+    assertThat(mutations("command LIKE '%payload_expired%'"))
+        .as("one for each table, none without work")
+        .isEqualTo(2);
 
     run(EVENTS);
     expire();

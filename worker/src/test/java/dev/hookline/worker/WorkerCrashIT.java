@@ -4,10 +4,8 @@ import static dev.hookline.outbox.TestOutbox.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.hookline.contract.DecodeResult;
-import dev.hookline.contract.RecordCodec;
 import dev.hookline.contract.Topics;
 import dev.hookline.contract.WebhookRecord;
-import dev.hookline.contract.WireRecord;
 import dev.hookline.outbox.Message;
 import dev.hookline.outbox.TestOutbox;
 import dev.hookline.simulator.receiver.Receiver;
@@ -16,6 +14,7 @@ import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.process.ChildProcess;
 import dev.hookline.standalone.servers.process.Jvm;
 import dev.hookline.testsupport.junit.ServersExtension;
+import dev.hookline.worker.send.LastRecord;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.URI;
@@ -24,19 +23,14 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.apache.kafka.clients.consumer.KafkaConsumer;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
  * for each row, and each is stopped at its point. Then the worker, PostgreSQL and Kafka get
  * SIGKILL. The next worker has another locale and time zone.
  */
+@Tag("long")
 class WorkerCrashIT {
   @RegisterExtension
   static final ServersExtension STACK =
@@ -134,7 +129,8 @@ class WorkerCrashIT {
     assertThat(receiver.requests().stream().map(Receiver.Received::body).distinct())
         .as("the first body stays")
         .hasSize(POINTS.size());
-    assertThat(lastRecord()).isEqualTo(new DecodeResult.Decoded(event));
+    assertThat(LastRecord.read(STACK.kafka().bootstrapServers()))
+        .isEqualTo(new DecodeResult.Decoded(event));
   }
 
   private void crash() throws IOException {
@@ -229,22 +225,5 @@ class WorkerCrashIT {
     return requests.stream()
         .collect(
             Collectors.groupingBy(request -> request.path().substring(1), Collectors.counting()));
-  }
-
-  private static DecodeResult lastRecord() {
-    TopicPartition partition = new TopicPartition(Topics.WEBHOOK_EVENTS, 0);
-    try (KafkaConsumer<byte[], byte[]> consumer =
-        new KafkaConsumer<>(
-            Map.of("bootstrap.servers", STACK.kafka().bootstrapServers()),
-            new ByteArrayDeserializer(),
-            new ByteArrayDeserializer())) {
-      consumer.assign(List.of(partition));
-      consumer.seek(partition, consumer.endOffsets(List.of(partition)).get(partition) - 1);
-      ConsumerRecord<byte[], byte[]> record =
-          consumer.poll(Duration.ofMinutes(2)).iterator().next();
-      Map<String, byte[]> headers = new HashMap<>();
-      record.headers().forEach(header -> headers.put(header.key(), header.value()));
-      return RecordCodec.decode(new WireRecord(record.key(), headers, record.value()));
-    }
   }
 }

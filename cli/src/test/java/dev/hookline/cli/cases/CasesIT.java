@@ -8,20 +8,16 @@ import dev.hookline.cli.catalog.CatalogDocument;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.factstore.FactStore;
 import dev.hookline.provider.EventLoader;
-import dev.hookline.schema.MigrationSettings;
-import dev.hookline.schema.Migrator;
+import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
-import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.io.IOException;
 import java.math.BigDecimal;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
@@ -38,7 +34,7 @@ class CasesIT {
   static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
   private static final ObjectMapper JSON = new ObjectMapper();
-  private static final String DATABASE = "cases";
+
   private static final Path ROOT = Path.of(System.getProperty("hookline.root"));
   private static final List<Case> CASES = new ArrayList<>();
 
@@ -47,20 +43,9 @@ class CasesIT {
 
   @BeforeAll
   static void insertAll(@TempDir Path temporary) throws IOException {
-    EmbeddedClickHouse server = STACK.clickHouse();
-    URI url = URI.create(server.httpUrl());
-    new Migrator(
-            MigrationSettings.of(
-                    url,
-                    EmbeddedClickHouse.WRITER,
-                    server.writerPassword(),
-                    server.analystPassword())
-                .withDatabase(DATABASE))
-        .migrate();
-    writer =
-        new ClickHouseClient(url, EmbeddedClickHouse.WRITER, server.writerPassword(), DATABASE);
-    analyst =
-        new ClickHouseClient(url, EmbeddedClickHouse.ANALYST, server.analystPassword(), DATABASE);
+    MigratedDatabase database = MigratedDatabase.empty(STACK.clickHouse());
+    writer = database.writer();
+    analyst = database.analyst();
     EventLoader rows = new EventLoader();
     StringBuilder catalogs = new StringBuilder("INSERT INTO catalogs FORMAT JSONEachRow\n");
     try (Stream<Path> providers = Files.walk(ROOT.resolve("cli/src/test/resources/cases"));
@@ -76,11 +61,6 @@ class CasesIT {
     rows.flush(CasesIT::run);
     run(catalogs.toString());
     FactStore.updateAll(writer);
-  }
-
-  @AfterAll
-  static void drop() {
-    run("DROP DATABASE " + DATABASE);
   }
 
   @TestFactory

@@ -20,6 +20,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
@@ -150,9 +151,10 @@ class DegradationIT {
    * Uses the default request timeout. With its own default, the producer would wait two minutes.
    */
   @Test
+  @Tag("long")
   void withoutTheBrokerReturns503AndReleasesTheClaimSoARedeliveryIsAccepted() throws Exception {
     gateway.close();
-    start(Configs.withDefaultLimits(config()));
+    start(Configs.withRequestTimeout(config(), "8s"));
     ProviderClient.Request request = sender.github("push", BODY);
     STACK.kafka().kill();
     try {

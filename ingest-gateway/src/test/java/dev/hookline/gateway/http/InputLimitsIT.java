@@ -39,12 +39,6 @@ class InputLimitsIT extends RunningGateway {
   }
 
   @Test
-  void acceptsALegalBodyWithAStringOf21Megabytes() {
-    byte[] body = filled("{\"a\":\"", 21_000_000, "\"}");
-    assertThat(sender.github("push", body).send().status()).isEqualTo(202);
-  }
-
-  @Test
   void acceptsExactly25MiB() {
     byte[] body = filled("{\"a\":\"", 25 * MIB - 8, "\"}");
     assertThat(body).hasSize(Topics.MAX_BODY_BYTES);
@@ -98,24 +92,25 @@ class InputLimitsIT extends RunningGateway {
 
   @Test
   void returns408ForASlowBodyWithinTheRequestTimeout() throws Exception {
-    try (Gateway withDefaults =
+    try (Gateway impatient =
             Gateway.start(
-                Configs.withDefaultLimits(Configs.inMemory(STACK.kafka().bootstrapServers())),
+                Configs.withRequestTimeout(
+                    Configs.inMemory(STACK.kafka().bootstrapServers()), "4s"),
                 Clock.systemUTC());
-        Socket socket = new Socket(InetAddress.getLoopbackAddress(), withDefaults.port())) {
+        Socket socket = new Socket(InetAddress.getLoopbackAddress(), impatient.port())) {
       socket.setSoTimeout((int) TIMEOUT.toMillis());
       long startNanos = System.nanoTime();
       socket.getOutputStream().write(raw(head("Content-Length: 1000") + "{"));
       String response = new String(socket.getInputStream().readAllBytes(), UTF_8);
       assertThat(Duration.ofNanos(System.nanoTime() - startNanos))
-          .as("6 s, plus a margin for a busy machine")
+          .as("2 s, plus a margin for a busy machine")
           .isLessThan(TIMEOUT);
       assertThat(response).startsWith("HTTP/1.1 408").contains("urn:hookline:problem:slow-body");
       Matcher waited = BODY_TIMEOUT_ERROR.matcher(response);
       assertThat(waited.find()).as("the gateway's own timeout expired: %s", response).isTrue();
       assertThat(Integer.parseInt(waited.group(1)))
-          .as("ms; the request timeout is 8 s, of which 2 s are reserved for Kafka")
-          .isBetween(1, 6000);
+          .as("ms; the request timeout is 4 s, of which 2 s are reserved for Kafka")
+          .isBetween(1, 2000);
     }
   }
 

@@ -12,7 +12,6 @@ import dev.hookline.gateway.testing.EventsTopic;
 import dev.hookline.gateway.testing.ProviderClient;
 import dev.hookline.outbox.OutboxConfig;
 import dev.hookline.outbox.OutboxDatabase;
-import dev.hookline.server.StartException;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.time.Clock;
@@ -82,7 +81,7 @@ class OutboxFallbackPublisherIT {
     }
   }
 
-  private Gateway start(String kafka, Duration deadline) throws StartException {
+  private Gateway start(String kafka, Duration deadline) {
     GatewayConfig defaults = Configs.inMemory(kafka);
     Gateway gateway =
         Gateway.start(

@@ -49,8 +49,8 @@ public final class Configs {
                 URI.create(redis), Duration.ofSeconds(35), Optional.empty(), Optional.empty())));
   }
 
-  /** Returns a copy with the default limits. */
-  public static GatewayConfig withDefaultLimits(GatewayConfig config) {
+  /** Returns a copy with a request timeout such as {@code 8s}. */
+  public static GatewayConfig withRequestTimeout(GatewayConfig config, String timeout) {
     return new GatewayConfig(
         config.listen(),
         config.admin(),
@@ -60,7 +60,7 @@ public final class Configs {
         OutboxConfig.NONE,
         config.kafka(),
         config.redis(),
-        Settings.of(Limits.class, Map.of()),
+        Settings.of(Limits.class, Map.of("requestTimeout", timeout)),
         config.organisations());
   }
 

@@ -3,6 +3,7 @@ package dev.hookline.outbox;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.outbox.OutboxAdmin.Selection;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
@@ -47,6 +48,26 @@ class OutboxIT {
   void anIdIsAHashOfItsFieldsWithTheirLengths() {
     assertThat(MessageIds.of("ä", "b").toString().replace("-", ""))
         .isEqualTo("0e00182b4a5efa75978117cedf314a9b");
+  }
+
+  @Test
+  void listsTheNewestMessagesThatMatchEveryGivenField() {
+    table.insert("team", "a", "b");
+    table.insert("other", "c");
+    table.outbox.insert(List.of(Message.of(TestOutbox.event("e", new byte[1]))));
+
+    assertThat(texts(table.admin.list(Selection.ALL, 2))).containsExactly("push", "c");
+    assertThat(texts(table.admin.listOfRules(2))).containsExactly("c", "b");
+    assertThat(
+            texts(table.admin.list(new Selection(null, "acme", "team", MessageState.PENDING), 9)))
+        .containsExactly("b", "a");
+    assertThat(texts(table.admin.list(new Selection(MessageIds.of("a"), null, null, null), 9)))
+        .containsExactly("a");
+    assertThat(table.admin.list(new Selection(null, "nobody", null, null), 9)).isEmpty();
+  }
+
+  private static List<String> texts(List<ObjectNode> messages) {
+    return messages.stream().map(message -> message.path("text").asText()).toList();
   }
 
   @Test

@@ -4,11 +4,9 @@ import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.factstore.FactStore;
 import dev.hookline.provider.EventLoader;
-import dev.hookline.schema.MigrationSettings;
-import dev.hookline.schema.Migrator;
+import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
-import java.net.URI;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -21,19 +19,7 @@ final class EventViews {
   private final ClickHouseClient writer;
 
   EventViews(EmbeddedClickHouse server) {
-    writer =
-        new ClickHouseClient(
-            URI.create(server.httpUrl()),
-            EmbeddedClickHouse.WRITER,
-            server.writerPassword(),
-            MigrationSettings.DEFAULT_DATABASE);
-    new Migrator(
-            MigrationSettings.of(
-                URI.create(server.httpUrl()),
-                EmbeddedClickHouse.WRITER,
-                server.writerPassword(),
-                server.analystPassword()))
-        .migrate();
+    writer = MigratedDatabase.empty(server).writer();
   }
 
   /** Each call is a block of its own, as after a restore. */

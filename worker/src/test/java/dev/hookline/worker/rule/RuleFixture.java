@@ -2,6 +2,7 @@ package dev.hookline.worker.rule;
 
 import dev.hookline.config.Settings;
 import dev.hookline.outbox.TestOutbox;
+import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.simulator.organisation.SimulatedOrganisation;
 import dev.hookline.simulator.organisation.SimulatedRepository;
 import dev.hookline.simulator.organisation.User;
@@ -21,7 +22,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -70,11 +70,6 @@ abstract class RuleFixture {
     views = new EventViews(STACK.clickHouse());
   }
 
-  @AfterAll
-  static void drop() throws Exception {
-    views.run("DROP DATABASE hookline");
-  }
-
   Instant minutesAgo(int minutes) {
     return now.minus(Duration.ofMinutes(minutes));
   }
@@ -111,6 +106,8 @@ abstract class RuleFixture {
             Map.of(
                 "url",
                 STACK.clickHouse().httpUrl(),
+                "database",
+                MigratedDatabase.NAME,
                 "analystPassword",
                 STACK.clickHouse().analystPassword(),
                 "queryTimeout",
