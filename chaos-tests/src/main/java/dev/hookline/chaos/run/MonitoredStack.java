@@ -7,6 +7,7 @@ import dev.hookline.chaos.tables.Ledger;
 import dev.hookline.chaos.tables.MergeBlocker;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.simulator.traffic.HistoryLog;
+import dev.hookline.standalone.servers.ManagedService;
 import java.util.function.Consumer;
 
 /** A running stack with the history of all its deliveries and checkpoints, across schedules. */
@@ -32,6 +33,8 @@ record MonitoredStack(ChaosStack processes, HistoryLog history, CheckpointMonito
   public void close() {
     checkpoints.close();
     history.close();
+    // The data is checked or dumped by now, and a graceful stop takes ten seconds.
+    processes.services().forEach(ManagedService::kill);
     processes.close();
   }
 }

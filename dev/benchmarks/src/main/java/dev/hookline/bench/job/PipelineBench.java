@@ -10,16 +10,11 @@ import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.flink.FlinkResult;
-import dev.hookline.clients.kafka.KafkaConfig;
 import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.clients.progress.JobBarrier;
-import dev.hookline.config.KafkaAccess;
 import dev.hookline.config.Settings;
-import dev.hookline.maintenance.backup.BackupConfig;
-import dev.hookline.maintenance.erasure.ErasureConfig;
 import dev.hookline.maintenance.rebuild.Rebuild;
 import dev.hookline.maintenance.rebuild.RebuildResult;
-import dev.hookline.outbox.OutboxConfig;
 import dev.hookline.standalone.flink.FlinkCluster;
 import dev.hookline.standalone.flink.FlinkJob;
 import dev.hookline.standalone.servers.DataDirectory;
@@ -68,7 +63,7 @@ public final class PipelineBench extends Benchmark {
 
   @Override
   protected void measure(DataDirectory directory) throws IOException, InterruptedException {
-    requireAtLeast("--events", events, 20_000);
+    requireAtLeast("--events", events, 50_000);
 
     deliveries = Deliveries.averaging(BODY_BYTES);
     report.add("bodies, bytes", deliveries.averageBytes());
@@ -88,7 +83,6 @@ public final class PipelineBench extends Benchmark {
   }
 
   private void compare() throws IOException, InterruptedException {
-
     try (FlinkCluster flink = start(partialJob(PartialJobs.WITHOUT_CLICKHOUSE))) {
       drain("(c) job without ClickHouse", flink);
     }
@@ -142,7 +136,7 @@ public final class PipelineBench extends Benchmark {
     return end.perSecondSince(half);
   }
 
-  /** The worst failover: all of Flink is killed, so no JVM has compiled code. */
+  /** Measures the worst failover: all of Flink is killed, so no JVM has compiled code. */
   private void failover(FlinkCluster flink) {
     await(flink, sample -> sample.count() == events);
     flink.kill();
@@ -177,8 +171,8 @@ public final class PipelineBench extends Benchmark {
     progress("writing " + count + " records");
     try (var producer = Deliveries.producer(installation.kafka().bootstrapServers())) {
       for (int number = 0; number < count; number++) {
-        var unused =
-            producer.send(deliveries.record(number)); // if one fails, no job reaches the end
+        // If a send fails, no job reaches the end of the backlog, and the benchmark fails.
+        var unused = producer.send(deliveries.record(number));
       }
     }
   }
@@ -223,37 +217,26 @@ public final class PipelineBench extends Benchmark {
     Migrations.apply(installation);
   }
 
-  /** The stack has no gateway, and the audit needs none. */
+  /** Describes the stack. It has no gateway and the audit needs none, so any URL serves for it. */
   private Installation installation() {
     EmbeddedClickHouse server = stack.clickHouse();
-    URI flink = URI.create("http://127.0.0.1:" + stack.directory().choosePort("flink", 0, ""));
-    return new Installation(
-        flink,
-        flink,
-        OutboxConfig.NONE,
-        new KafkaConfig(stack.kafka().bootstrapServers(), KafkaAccess.NONE),
-        flink,
-        Settings.of(
-            Installation.ClickHouse.class,
-            Map.of(
-                "url",
-                server.httpUrl(),
-                "analystPassword",
-                server.analystPassword(),
-                "auditorPassword",
-                stack.password(Password.AUDITOR),
-                "jobPassword",
-                stack.password(Password.JOB),
-                "migrationPassword",
-                stack.password(Password.MIGRATION),
-                "writerPassword",
-                server.writerPassword())),
-        Settings.of(BackupConfig.class, Map.of()),
-        ErasureConfig.NONE,
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty(),
-        Optional.empty());
+    String flinkUrl = "http://127.0.0.1:" + stack.directory().choosePort("flink", 0, "");
+    Map<String, String> clickHouse =
+        Map.of(
+            "url", server.httpUrl(),
+            "analystPassword", server.analystPassword(),
+            "auditorPassword", stack.password(Password.AUDITOR),
+            "jobPassword", stack.password(Password.JOB),
+            "migrationPassword", stack.password(Password.MIGRATION),
+            "writerPassword", server.writerPassword());
+    Map<String, ?> settings =
+        Map.of(
+            "gateway", flinkUrl,
+            "admin", flinkUrl,
+            "flink", flinkUrl,
+            "kafka", Map.of("bootstrapServers", stack.kafka().bootstrapServers()),
+            "clickhouse", clickHouse);
+    return Settings.of(Installation.class, settings);
   }
 
   /** Returns one of the {@link PartialJobs}, with the classes of the real job's jar. */

@@ -20,11 +20,10 @@ import javax.net.ssl.SSLContext;
  *
  * @param keyStore PKCS12 file with the key and the certificate
  * @param certificate PEM file with the certificate
- * @param trustStore PKCS12 file that trusts the certificate
  */
-public record ServerCertificate(Path keyStore, Path certificate, Path trustStore) {
+public record ServerCertificate(Path keyStore, Path certificate) {
 
-  /** The password of both stores and the key. Not a secret. */
+  /** The password of the key store and of the key. It is not a secret. */
   public static final String PASSWORD = "sesame-store";
 
   private static final String ALIAS = "server";
@@ -43,14 +42,14 @@ public record ServerCertificate(Path keyStore, Path certificate, Path trustStore
       Path subdirectory = Files.createTempDirectory(directory, "certificate");
       Path keyStore = subdirectory.resolve("key.p12");
       Path certificate = subdirectory.resolve("certificate.pem");
-      Path trustStore = subdirectory.resolve("trust.p12");
+
       keytool(
           keyStore,
           List.of("-genkeypair", "-keyalg", "EC", "-dname", "CN=a server of a test"),
           List.of("-ext", "SAN=" + alternativeNames, "-validity", "2"));
       keytool(keyStore, List.of("-exportcert", "-rfc", "-file", certificate.toString()));
-      keytool(trustStore, List.of("-importcert", "-noprompt", "-file", certificate.toString()));
-      return new ServerCertificate(keyStore, certificate, trustStore);
+
+      return new ServerCertificate(keyStore, certificate);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
