@@ -120,6 +120,10 @@ public final class GatewayBench extends Benchmark {
         size + "c * (1/a + 1/b)", fullLoad.perSecond() * (1 / httpRate + 1 / kafkaRate), 0.6);
 
     Result halfLoad = toGateway.run(fullLoad.perSecond() / 2, seconds);
+    if (fullLoad.requests() == 0 || halfLoad.requests() == 0) {
+      throw HooklineException.error(
+          "the gateway answered no request in time; raise --warmup and --seconds");
+    }
     double unclaimed = requestsWithoutClaim() - unclaimedAtStart;
     report.atMost(
         size + "(c) requests without a claim, %",
