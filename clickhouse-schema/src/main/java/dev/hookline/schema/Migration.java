@@ -1,6 +1,8 @@
 package dev.hookline.schema;
 
-import dev.hookline.schema.internal.Sha256;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.hookline.contract.ContentHash;
 import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -43,7 +45,7 @@ public record Migration(int version, String name, String sql) {
    * Returns the SHA-256 of the text in hex. It does not depend on the database's name or passwords.
    */
   public String checksum() {
-    return Sha256.hex(sql);
+    return ContentHash.of(sql.getBytes(UTF_8));
   }
 
   /** Returns whether the first line restricts the file to servers that support CREATE USER. */
@@ -51,21 +53,12 @@ public record Migration(int version, String name, String sql) {
     return sql.startsWith(NEEDS_USERS);
   }
 
-  /**
-   * Splits the file into statements. A semicolon at the end of a line ends a statement.
-   *
-   * @throws IllegalArgumentException if there is no statement
-   */
+  /** Splits the file into statements. A semicolon at the end of a line ends a statement. */
   public List<String> statements() {
-    List<String> statements =
-        Arrays.stream(sql.split(";[ \t]*(\n|$)"))
-            .map(String::strip)
-            .filter(text -> !text.lines().allMatch(Migration::isBlankOrComment))
-            .toList();
-    if (statements.isEmpty()) {
-      throw new IllegalArgumentException(fileName() + " has no statement");
-    }
-    return statements;
+    return Arrays.stream(sql.split(";[ \t]*(\n|$)"))
+        .map(String::strip)
+        .filter(text -> !text.lines().allMatch(Migration::isBlankOrComment))
+        .toList();
   }
 
   private static boolean isBlankOrComment(String line) {

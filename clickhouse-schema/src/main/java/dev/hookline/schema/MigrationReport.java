@@ -18,13 +18,4 @@ public record MigrationReport(
     List<String> alreadyApplied,
     List<String> skipped,
     List<String> appliedViews,
-    List<String> droppedViews) {
-
-  public MigrationReport {
-    applied = List.copyOf(applied);
-    alreadyApplied = List.copyOf(alreadyApplied);
-    skipped = List.copyOf(skipped);
-    appliedViews = List.copyOf(appliedViews);
-    droppedViews = List.copyOf(droppedViews);
-  }
-}
+    List<String> droppedViews) {}

@@ -4,7 +4,6 @@ import dev.hookline.clients.clickhouse.ClickHouseConfig;
 import dev.hookline.schema.internal.SqlTemplate;
 import java.net.URI;
 import java.time.Duration;
-import java.util.Objects;
 
 /**
  * The server to migrate, and the users to create.
@@ -17,7 +16,7 @@ import java.util.Objects;
  * @param writerPassword for {@link #WRITER}, if the server supports CREATE USER
  * @param auditorPassword for the auditor, if the server supports CREATE USER
  * @param analystPassword for {@link #ANALYST}, if the server supports CREATE USER
- * @param statementTimeout max time of one statement, at least 1 ms
+ * @param statementTimeout max time of one statement
  * @param cluster a cluster of one shard, on which the tables are replicated; empty for one server
  */
 public record MigrationSettings(
@@ -55,18 +54,8 @@ public record MigrationSettings(
    * @throws IllegalArgumentException if a value is invalid
    */
   public MigrationSettings {
-    Objects.requireNonNull(endpoint, "endpoint");
-    Objects.requireNonNull(user, "user");
-    Objects.requireNonNull(password, "password");
-    Objects.requireNonNull(jobPassword, "jobPassword");
-    Objects.requireNonNull(writerPassword, "writerPassword");
-    Objects.requireNonNull(auditorPassword, "auditorPassword");
-    Objects.requireNonNull(analystPassword, "analystPassword");
     SqlTemplate.validateIdentifier("database", database);
-    if (statementTimeout.toMillis() < 1) {
-      throw new IllegalArgumentException(
-          "statementTimeout: at least 1 ms, got " + statementTimeout);
-    }
+
     if (!cluster.matches("[\\w.-]*")) {
       throw new IllegalArgumentException(
           "cluster: use letters, digits, '_', '.' and '-'; got '" + cluster + "'");

@@ -1,14 +1,16 @@
 package dev.hookline.schema;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.contract.ContentHash;
 import dev.hookline.schema.internal.ClusterCheck;
 import dev.hookline.schema.internal.MigrationClient;
 import dev.hookline.schema.internal.MigrationLog;
-import dev.hookline.schema.internal.Sha256;
 import dev.hookline.schema.internal.SqlFiles;
 import dev.hookline.schema.internal.SqlTemplate;
 import dev.hookline.schema.internal.View;
 import dev.hookline.schema.internal.ViewMigrator;
-import java.time.Clock;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -35,11 +37,10 @@ public final class Migrator {
   private final MigrationSettings settings;
   private final List<Migration> migrations;
   private final List<View> views;
-  private final Clock clock;
 
   /** Uses the migrations and views of this release. */
   public Migrator(MigrationSettings settings) {
-    this(settings, SqlFiles.migrations(), SqlFiles.views(), Clock.systemUTC());
+    this(settings, SqlFiles.migrations(), SqlFiles.views());
   }
 
   /**
@@ -60,14 +61,13 @@ public final class Migrator {
         available.add(view.name());
       }
     }
-    return new Migrator(settings, migrations, views, Clock.systemUTC());
+    return new Migrator(settings, migrations, views);
   }
 
-  Migrator(MigrationSettings settings, List<Migration> migrations, List<View> views, Clock clock) {
+  Migrator(MigrationSettings settings, List<Migration> migrations, List<View> views) {
     this.settings = settings;
     this.migrations = List.copyOf(migrations);
     this.views = List.copyOf(views);
-    this.clock = clock;
   }
 
   /**
@@ -80,22 +80,22 @@ public final class Migrator {
     SqlTemplate template =
         new SqlTemplate()
             .identifier("database", settings.database())
-            .text("job_password_sha256", Sha256.hex(settings.jobPassword()))
-            .text("auditor_password_sha256", Sha256.hex(settings.auditorPassword()))
-            .text("writer_password_sha256", Sha256.hex(settings.writerPassword()))
-            .text("analyst_password_sha256", Sha256.hex(settings.analystPassword()));
+            .text("job_password_sha256", sha256(settings.jobPassword()))
+            .text("auditor_password_sha256", sha256(settings.auditorPassword()))
+            .text("writer_password_sha256", sha256(settings.writerPassword()))
+            .text("analyst_password_sha256", sha256(settings.analystPassword()));
     MigrationClient client = new MigrationClient(settings);
     ClusterCheck cluster = new ClusterCheck(client, settings);
-    cluster.before();
-    MigrationLog log = new MigrationLog(client, template, clock);
-    Map<Integer, MigrationLog.Entry> recorded = log.read();
+    cluster.beforeMigration();
+    MigrationLog log = new MigrationLog(client);
+    List<MigrationLog.Entry> recorded = log.read();
     validate(recorded);
     List<String> applied = new ArrayList<>();
     List<String> alreadyApplied = new ArrayList<>();
     List<String> skipped = new ArrayList<>();
     for (Migration migration : migrations) {
       String file = migration.fileName();
-      if (recorded.containsKey(migration.version())) {
+      if (recorded.stream().anyMatch(entry -> entry.version() == migration.version())) {
         alreadyApplied.add(file);
       } else if (migration.needsUsers() && !hasUsers(client)) {
         skipped.add(file);
@@ -113,7 +113,7 @@ public final class Migrator {
     ViewMigrator viewMigrator = new ViewMigrator(client, template, views);
     List<String> appliedViews = viewMigrator.apply();
     List<String> droppedViews = viewMigrator.dropObsolete();
-    cluster.after();
+    cluster.afterMigration();
     return new MigrationReport(
         settings.database(), applied, alreadyApplied, skipped, appliedViews, droppedViews);
   }
@@ -122,35 +122,40 @@ public final class Migrator {
     int number = 0;
     for (String statement : migration.statements()) {
       number++;
-      client.run(template.fill(statement), migration.fileName() + ", statement " + number);
+      client.execute(template.fill(statement), migration.fileName() + ", statement " + number);
     }
   }
 
-  /**
-   * The embedded engine only has the users of its configuration, and no writable user directory.
-   */
-  private static boolean hasUsers(MigrationClient client) {
-    String sql =
-        "SELECT count() AS n FROM system.user_directories"
-            + " WHERE type IN ('local_directory', 'replicated', 'memory')";
-    return client.run(sql, "looking for user directories").get(0).get(0).asLong() > 0;
+  private static String sha256(String password) {
+    return ContentHash.of(password.getBytes(UTF_8));
   }
 
-  /** An insert that only one replica has would be lost with it, after its checkpoint. */
+  /** Returns whether CREATE USER works. The embedded engine has no writable user directory. */
+  private static boolean hasUsers(MigrationClient client) {
+    Sql writableDirectories =
+        Sql.of(
+            "SELECT name FROM system.user_directories WHERE type IN ('local_directory', 'replicated', 'memory')");
+    return !client.query(writableDirectories, "looking for user directories").isEmpty();
+  }
+
+  /**
+   * Makes inserts wait for a majority of the replicas. Otherwise the loss of one replica could lose
+   * checkpointed rows.
+   */
   private static void requireQuorum(MigrationClient client) {
     for (String user : List.of(MigrationSettings.JOB, MigrationSettings.WRITER)) {
-      client.run(
+      client.execute(
           "ALTER USER " + user + " MODIFY SETTINGS insert_quorum = 'auto'", "setting the quorum");
     }
   }
 
-  private void validate(Map<Integer, MigrationLog.Entry> recorded) {
+  private void validate(List<MigrationLog.Entry> recorded) {
     Map<Integer, Migration> files = new TreeMap<>();
     migrations.forEach(migration -> files.put(migration.version(), migration));
     int newest = 0;
-    for (MigrationLog.Entry entry : recorded.values()) {
+    for (MigrationLog.Entry entry : recorded) {
       newest = Math.max(newest, entry.version());
-      Migration file = files.remove(entry.version());
+      Migration file = files.get(entry.version());
       if (file == null) {
         throw new MigrationException(
             String.format(
@@ -171,6 +176,7 @@ public final class Migrator {
                 file.checksum()));
       }
     }
+    recorded.forEach(entry -> files.remove(entry.version()));
     for (Migration missing : files.values()) {
       // a migration that needs users may have been skipped by an earlier run
       if (missing.version() < newest && !missing.needsUsers()) {

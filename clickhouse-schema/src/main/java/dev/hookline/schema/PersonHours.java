@@ -10,8 +10,8 @@ public final class PersonHours {
   private PersonHours() {}
 
   /**
-   * Returns an INSERT that can be repeated beside the job. The rows have the job's version, the
-   * number of events. So the row with the most events of an hour wins.
+   * Returns an INSERT that is idempotent, and may run concurrently with the job. The rows have the
+   * job's version, the number of events. So the row with the most events of an hour wins.
    *
    * @param condition SQL on {@code normalized_events}; it must select whole hours of a person
    */

@@ -37,6 +37,7 @@ class MigrationTest {
     for (Migration migration : SqlFiles.migrations()) {
       assertThat(migration.statements())
           .as(migration.fileName())
+          .isNotEmpty()
           .allMatch(
               statement ->
                   statement.matches("(?s).*( IF NOT EXISTS\\s|GRANT |REVOKE | MODIFY SETTING ).*"));
@@ -61,12 +62,6 @@ class MigrationTest {
     assertThat(Migration.of("V001__a.sql", "SELECT 1;\r\nSELECT 2\r\n").checksum())
         .isEqualTo(Migration.of("V001__a.sql", "SELECT 1;\nSELECT 2\n").checksum())
         .isNotEqualTo(Migration.of("V001__a.sql", "SELECT 1;\nSELECT 3\n").checksum());
-  }
-
-  @Test
-  void aFileWithoutAStatementIsRejected() {
-    assertThatThrownBy(() -> Migration.of("V001__a.sql", "-- nothing").statements())
-        .hasMessage("V001__a.sql has no statement");
   }
 
   @Test

@@ -157,7 +157,7 @@ abstract class MigratorContract {
     database.run("INSERT INTO DB.schema_migrations VALUES (2, 'other', 'abc', now64(3))");
     assertThatThrownBy(() -> database.migrate(List.of(LOG, TABLE)))
         .isInstanceOf(MigrationException.class)
-        .hasMessageContaining("version 2 twice")
+        .hasMessageContaining("as other")
         .hasMessageContaining("abc")
         .hasMessageContaining(TABLE.checksum());
   }
@@ -189,8 +189,7 @@ abstract class MigratorContract {
             "");
     Migration slow = Migration.of("V002__slow.sql", "SELECT sleepEachRow(1) FROM numbers(3);");
     database.migrate(List.of(LOG));
-    Migrator migrator =
-        new Migrator(shortTimeout, List.of(LOG, slow), List.of(), java.time.Clock.systemUTC());
+    Migrator migrator = new Migrator(shortTimeout, List.of(LOG, slow), List.of());
     await("the timeout of the slow statement")
         .atMost(Duration.ofMinutes(5))
         .untilAsserted(

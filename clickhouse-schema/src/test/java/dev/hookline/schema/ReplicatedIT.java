@@ -6,12 +6,12 @@ import static org.awaitility.Awaitility.await;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.Replicas;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.schema.internal.ClusterCheck;
 import dev.hookline.schema.internal.ClusterDdl;
 import dev.hookline.schema.internal.MigrationClient;
 import dev.hookline.schema.internal.SqlFiles;
 import dev.hookline.schema.internal.SqlTemplate;
-import dev.hookline.schema.objects.Literals;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import java.io.IOException;
 import java.net.URI;
@@ -93,7 +93,10 @@ class ReplicatedIT {
     assertThat(all)
         .allSatisfy(
             sql ->
-                assertThat(run("SELECT formatQuerySingleLine(" + Literals.of(sql) + ")"))
+                assertThat(
+                        client.text(
+                            Sql.of("SELECT formatQuerySingleLine({sql:String})").bind("sql", sql),
+                            "TSVRaw"))
                     .contains(" ON CLUSTER one"));
     assertThatThrownBy(() -> ClusterDdl.rewrite("RENAME TABLE a TO b", "one"))
         .hasMessageContaining("cannot rewrite");
@@ -120,11 +123,11 @@ class ReplicatedIT {
 
   @Test
   void theClusterMustBeOneShardWhoseServersHaveAllTables() {
-    assertThatThrownBy(check("misspelt")::before).hasMessageContaining("has 0 shards");
-    assertThatThrownBy(check("sharded")::before).hasMessageContaining("has 2 shards");
-    check("two").before();
-    check("one").after();
-    assertThatThrownBy(check("two")::after).hasMessageContaining("has 1 replicas");
+    assertThatThrownBy(check("misspelt")::beforeMigration).hasMessageContaining("has 0 shards");
+    assertThatThrownBy(check("sharded")::beforeMigration).hasMessageContaining("has 2 shards");
+    check("two").beforeMigration();
+    check("one").afterMigration();
+    assertThatThrownBy(check("two")::afterMigration).hasMessageContaining("has 1 replicas");
   }
 
   @Test

@@ -5,7 +5,6 @@ import com.clickhouse.client.api.query.GenericRecord;
 import dev.hookline.schema.internal.View;
 import dev.hookline.standalone.servers.clickhouse.ClickHouseServer;
 import java.net.URI;
-import java.time.Clock;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -56,7 +55,7 @@ final class TestDatabase implements AutoCloseable {
   }
 
   MigrationReport migrate(List<Migration> files, List<View> views) {
-    return new Migrator(settings, files, views, Clock.systemUTC()).migrate();
+    return new Migrator(settings, files, views).migrate();
   }
 
   /** Runs a statement; {@code DB} in it stands for the database. */

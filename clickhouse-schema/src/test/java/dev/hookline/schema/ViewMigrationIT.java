@@ -15,7 +15,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -209,7 +208,7 @@ class ViewMigrationIT {
       URI url = URI.create("http://127.0.0.1:" + proxy.getAddress().getPort());
       MigrationSettings settings =
           MigrationSettings.of(url, "u", "p", "p").withDatabase(database.settings().database());
-      new Migrator(settings, TABLES, views, Clock.systemUTC()).migrate();
+      new Migrator(settings, TABLES, views).migrate();
       return false;
     } catch (MigrationException e) {
       assertThat(left).as(e.getMessage()).hasNegativeValue();

@@ -5,7 +5,7 @@ import dev.hookline.chaos.stack.JobCluster;
 import dev.hookline.clients.flink.FlinkClient;
 import dev.hookline.clients.flink.FlinkClient.Subtask;
 import dev.hookline.clients.flink.SavepointOutcome;
-import dev.hookline.clients.flink.SavepointOutcome.End;
+import dev.hookline.clients.flink.SavepointOutcome.State;
 import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.standalone.servers.ManagedService;
 import java.nio.file.Path;
@@ -106,9 +106,9 @@ final class JobInjectors {
       for (int attempt = 1; savepoint == null; attempt++) {
         Await.reply("the job to run", stack.flink()::runningJob);
         SavepointOutcome outcome = stack.job().cluster().stopWithSavepoint(STOP_TIMEOUT);
-        if (outcome.end() == End.STOPPED) {
+        if (outcome.state() == State.STOPPED) {
           savepoint = name(outcome.text());
-        } else if (outcome.end() == End.UNKNOWN || attempt == MAX_ATTEMPTS) {
+        } else if (outcome.state() == State.UNKNOWN || attempt == MAX_ATTEMPTS) {
           // An unknown outcome is not retried, because the job may have stopped.
           throw new IllegalStateException("the job did not stop with a savepoint: " + outcome);
         }

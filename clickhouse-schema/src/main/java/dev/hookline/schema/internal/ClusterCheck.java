@@ -1,6 +1,7 @@
 package dev.hookline.schema.internal;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.schema.MigrationException;
 import dev.hookline.schema.MigrationSettings;
 import java.util.List;
@@ -27,25 +28,10 @@ public final class ClusterCheck {
    * @throws MigrationException if the database was created with the other kind of tables, or the
    *     cluster is not one shard
    */
-  public void before() {
-    String sql =
-        "SELECT engine FROM system.tables WHERE database = '%s' AND name = 'schema_migrations'";
-    for (JsonNode row : client.run(sql.formatted(database), "looking for schema_migrations")) {
-      boolean isReplicated = row.get(0).asText().startsWith("Replicated");
-      if (isReplicated && cluster.isEmpty()) {
-        throw new MigrationException(
-            "%s has replicated tables: set clickhouse.cluster (HOOKLINE_CLICKHOUSE_CLUSTER) to the name of their cluster"
-                .formatted(database));
-      } else if (!isReplicated && !cluster.isEmpty()) {
-        throw new MigrationException(
-            ("clickhouse.cluster is '%s', but %s has tables that are not replicated, and migrate does"
-                    + " not convert them. Remove the setting. Or run 'hookline backup', and then"
-                    + " 'hookline recover --backup latest' on an empty cluster: see %s")
-                .formatted(cluster, database, GUIDE));
-      }
-    }
+  public void beforeMigration() {
+    new MigrationLog(client).engine().ifPresent(this::validateEngine);
     if (!cluster.isEmpty()) {
-      long shards = count("uniqExact(shard_num)");
+      long shards = topology().get(0).asLong();
       if (shards != 1) {
         throw new MigrationException(
             "clickhouse.cluster: '%s' has %d shards in system.clusters; name a cluster with exactly one"
@@ -57,36 +43,52 @@ public final class ClusterCheck {
   /**
    * Checks that no table lacks a replica. ON CLUSTER does not reach a server that was added later.
    *
-   * @throws MigrationException if one does
+   * @throws MigrationException if a table lacks a replica
    */
-  public void after() {
+  public void afterMigration() {
     if (cluster.isEmpty()) {
       return;
     }
-    long servers = count("count()");
+    long servers = topology().get(1).asLong();
     // Staging tables have 12 hex digits in their names, and belong to one server.
-    String sql =
-        """
-        SELECT table, total_replicas FROM system.replicas
-        WHERE database = '%s' AND total_replicas < %d AND NOT match(table, '_[0-9a-f]{12}_')
-        ORDER BY table""";
-    List<JsonNode> tables = client.run(sql.formatted(database, servers), "counting the replicas");
+    Sql incompleteTables =
+        Sql.of(
+                """
+                SELECT table, total_replicas FROM system.replicas
+                WHERE database = {database:String} AND total_replicas < {servers:UInt32}
+                    AND NOT match(table, '_[0-9a-f]{12}_')
+                ORDER BY table""")
+            .bind("servers", servers);
+    List<JsonNode> tables = client.query(incompleteTables, "counting the replicas");
     if (!tables.isEmpty()) {
+      JsonNode table = tables.get(0);
       throw new MigrationException(
-          "%s.%s has %s replicas, but the cluster '%s' has %d servers. Start the others, or add the table to them: see %s"
-              .formatted(
-                  database,
-                  tables.get(0).get(0).asText(),
-                  tables.get(0).get(1).asText(),
-                  cluster,
-                  servers,
-                  GUIDE));
+          "%s.%s has %s replicas, but the cluster '%s' has %d servers. Start the other servers, or add the table to them: see %s"
+              .formatted(database, table.get(0).asText(), table.get(1), cluster, servers, GUIDE));
     }
   }
 
-  private long count(String aggregate) {
-    String sql =
-        "SELECT %s FROM system.clusters WHERE cluster = '%s'".formatted(aggregate, cluster);
-    return client.run(sql, "reading system.clusters").get(0).get(0).asLong();
+  private void validateEngine(String engine) {
+    boolean isReplicated = engine.startsWith("Replicated");
+    if (isReplicated && cluster.isEmpty()) {
+      throw new MigrationException(
+          "%s has replicated tables: set clickhouse.cluster (HOOKLINE_CLICKHOUSE_CLUSTER) to the name of their cluster"
+              .formatted(database));
+    }
+    if (!isReplicated && !cluster.isEmpty()) {
+      throw new MigrationException(
+          ("clickhouse.cluster is '%s', but %s has tables that are not replicated, and migrate does"
+                  + " not convert them. Remove the setting. Or run 'hookline backup', and then"
+                  + " 'hookline recover --backup latest' on an empty cluster: see %s")
+              .formatted(cluster, database, GUIDE));
+    }
+  }
+
+  /** Returns the number of the cluster's shards, and the number of its servers. */
+  private JsonNode topology() {
+    Sql counts =
+        Sql.of(
+            "SELECT uniqExact(shard_num), count() FROM system.clusters WHERE cluster = {cluster:String}");
+    return client.query(counts.bind("cluster", cluster), "reading system.clusters").get(0);
   }
 }

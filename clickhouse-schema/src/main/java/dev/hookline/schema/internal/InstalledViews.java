@@ -1,6 +1,8 @@
 package dev.hookline.schema.internal;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.clients.clickhouse.Sql;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +13,7 @@ import java.util.regex.Pattern;
 /**
  * The tables and views of a database at one moment.
  *
- * <p>The comment of each of our views names its file and a checksum. There is no separate log that
+ * <p>The comment of each managed view names its file and a checksum. There is no separate log that
  * could disagree with the views.
  */
 final class InstalledViews {
@@ -31,27 +33,31 @@ final class InstalledViews {
 
   private final Map<String, Entry> entries = new TreeMap<>();
 
-  InstalledViews(MigrationClient client, SqlTemplate template) {
-    String sql =
-        """
-        SELECT name, comment,
-            extract(create_table_query, '^CREATE MATERIALIZED VIEW [^ ]+ TO [^ .]+[.]`?([^ `]+)')
-        FROM system.tables WHERE database = '${database}' AND NOT startsWith(name, '.')""";
-    for (JsonNode row : client.run(template.fill(sql), "listing the views")) {
+  InstalledViews(MigrationClient client) {
+    Sql tables =
+        Sql.of(
+            """
+            SELECT name, comment,
+                extract(create_table_query, '^CREATE MATERIALIZED VIEW [^ ]+ TO [^ .]+[.]`?([^ `]+)')
+            FROM system.tables WHERE database = {database:String} AND NOT startsWith(name, '.')""");
+    for (JsonNode row : client.query(tables, "listing the views")) {
       entries.put(row.get(0).asText(), new Entry(row.get(1).asText(), row.get(2).asText()));
     }
   }
 
-  /** Returns the names and types of the columns of each table, as one text. */
-  static Map<String, String> columns(MigrationClient client, SqlTemplate template) {
-    String sql =
-        """
-        SELECT table, toString(arraySort(groupArray((position, name, type)))) FROM system.columns
-        WHERE database = '${database}' AND NOT startsWith(table, '.') GROUP BY table""";
-    Map<String, String> columns = new HashMap<>();
-    client
-        .run(template.fill(sql), "listing the columns")
-        .forEach(row -> columns.put(row.get(0).asText(), row.get(1).asText()));
+  /** Returns the columns of each table, in their order. */
+  static Map<String, List<View.Column>> columns(MigrationClient client) {
+    Sql allColumns =
+        Sql.of(
+            """
+            SELECT table, name, type, comment FROM system.columns
+            WHERE database = {database:String} ORDER BY table, position""");
+    Map<String, List<View.Column>> columns = new HashMap<>();
+    for (JsonNode row : client.query(allColumns, "listing the columns")) {
+      View.Column column =
+          new View.Column(row.get(1).asText(), row.get(2).asText(), row.get(3).asText());
+      columns.computeIfAbsent(row.get(0).asText(), table -> new ArrayList<>()).add(column);
+    }
     return columns;
   }
 
@@ -68,14 +74,16 @@ final class InstalledViews {
     return entries.getOrDefault(name, new Entry("", ""));
   }
 
-  /** A user's copy of one of our views may have our comment, but it has another name. */
-  boolean isOurs(String name) {
+  /**
+   * Returns whether migrate created the view. A user's copy has the same comment, but another name.
+   */
+  boolean isManaged(String name) {
     Matcher comment = COMMENT.matcher(get(name).comment());
     return comment.matches()
         && (name.equals(comment.group(1)) || name.startsWith(comment.group(1) + TEMPORARY));
   }
 
-  List<String> ours() {
-    return entries.keySet().stream().filter(this::isOurs).toList();
+  List<String> managedViews() {
+    return entries.keySet().stream().filter(this::isManaged).toList();
   }
 }

@@ -3,6 +3,7 @@ package dev.hookline.schema.internal;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.schema.MigrationException;
 import dev.hookline.schema.MigrationSettings;
 import java.util.ArrayList;
@@ -28,23 +29,31 @@ public final class MigrationClient {
   }
 
   /**
-   * Runs a statement. If the settings name a cluster, DDL runs on all of its replicas.
+   * Runs a SELECT or INSERT, and returns each row as a JSON array. The parameter {@code database}
+   * is bound here.
    *
-   * @param what names the statement in errors, such as its file
-   * @return each row as a JSON array
+   * @param step names the statement in errors
    * @throws MigrationException if the server rejects the statement or times out
    */
-  public List<JsonNode> run(String sql, String what) {
+  public List<JsonNode> query(Sql sql, String step) {
     List<JsonNode> rows = new ArrayList<>();
     try {
-      String cluster = settings.cluster();
-      client.rows(cluster.isEmpty() ? sql : ClusterDdl.rewrite(sql, cluster), rows::add);
+      client.rows(sql.bind("database", settings.database()), rows::add);
       return rows;
     } catch (ClickHouseException e) {
       String advice =
           e.isRejected() ? "" : ". Every statement is idempotent: run the migration again";
       throw new MigrationException(
-          "%s, as user %s: %s%s".formatted(what, settings.user(), e.getMessage(), advice), e);
+          "%s, as user %s: %s%s".formatted(step, settings.user(), e.getMessage(), advice), e);
     }
+  }
+
+  /**
+   * Runs a statement, and fails like {@link #query}. If the settings name a cluster, DDL runs on
+   * all its replicas.
+   */
+  public void execute(String statement, String step) {
+    String cluster = settings.cluster();
+    query(Sql.of(cluster.isEmpty() ? statement : ClusterDdl.rewrite(statement, cluster)), step);
   }
 }

@@ -1,81 +1,49 @@
 package dev.hookline.schema.internal;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.schema.Migration;
-import dev.hookline.schema.MigrationException;
-import java.time.Clock;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.List;
+import java.util.Optional;
 
 /** Reads and writes {@code schema_migrations}, the table of applied files and their checksums. */
-public final class MigrationLog {
+public record MigrationLog(MigrationClient client) {
 
-  /** An applied migration with the name and checksum that it had then. */
+  /** An applied migration, with the name and checksum that it had when it was applied. */
   public record Entry(int version, String name, String checksum) {}
 
-  private final MigrationClient client;
-  private final SqlTemplate template;
-  private final Clock clock;
-
-  /**
-   * Creates the log of a database.
-   *
-   * @param template has a value for {@code ${database}}
-   * @param clock sets applied_at
-   */
-  public MigrationLog(MigrationClient client, SqlTemplate template, Clock clock) {
-    this.client = client;
-    this.template = template;
-    this.clock = clock;
-  }
-
-  /**
-   * Returns the applied migrations by version; none if the table does not exist yet.
-   *
-   * @throws MigrationException if a version was recorded with different files
-   */
-  public Map<Integer, Entry> read() {
-    Map<Integer, Entry> entries = new TreeMap<>();
-    if (!exists()) {
-      return entries;
+  /** Returns the applied migrations. The list is empty if the table does not exist yet. */
+  public List<Entry> read() {
+    if (engine().isEmpty()) {
+      return List.of();
     }
-    String sql =
-        "SELECT version, name, checksum FROM ${database}.schema_migrations FINAL ORDER BY applied_at";
-    for (JsonNode row : client.run(template.fill(sql), "reading schema_migrations")) {
-      Entry entry = new Entry(row.get(0).asInt(), row.get(1).asText(), row.get(2).asText());
-      Entry other = entries.putIfAbsent(entry.version(), entry);
-      if (other != null) {
-        throw new MigrationException(
-            String.format(
-                "schema_migrations has version %d twice, with different files: %s (checksum %s) and"
-                    + " %s (checksum %s). Two releases migrated this database. Find out which one"
-                    + " is right, and delete the record of the other",
-                entry.version(), other.name(), other.checksum(), entry.name(), entry.checksum()));
-      }
-    }
-    return entries;
-  }
-
-  private boolean exists() {
-    String sql =
-        "SELECT count() AS n FROM system.tables"
-            + " WHERE database = '${database}' AND name = 'schema_migrations'";
-    return client.run(template.fill(sql), "looking for schema_migrations").get(0).get(0).asLong()
-        > 0;
+    Sql entries =
+        Sql.of(
+            "SELECT version, name, checksum FROM {database:Identifier}.schema_migrations FINAL ORDER BY version");
+    return client.query(entries, "reading schema_migrations").stream()
+        .map(row -> new Entry(row.get(0).asInt(), row.get(1).asText(), row.get(2).asText()))
+        .toList();
   }
 
   /** Records a migration after its last statement. */
   public void add(Migration migration) {
-    String sql =
-        template
-            .text("name", migration.name())
-            .text("checksum", migration.checksum())
-            .sql("version", Integer.toString(migration.version()))
-            .sql("now_ms", Long.toString(clock.millis()))
-            .fill(
-                "INSERT INTO ${database}.schema_migrations SETTINGS async_insert = 0"
-                    + " VALUES (${version}, ${name}, ${checksum},"
-                    + " fromUnixTimestamp64Milli(${now_ms}, 'UTC'))");
-    client.run(sql, "recording " + migration.fileName());
+    Sql insert =
+        Sql.of(
+                """
+                INSERT INTO {database:Identifier}.schema_migrations SETTINGS async_insert = 0
+                VALUES ({version:UInt32}, {name:String}, {checksum:String}, now64(3))""")
+            .bind("version", migration.version())
+            .bind("name", migration.name())
+            .bind("checksum", migration.checksum());
+    client.query(insert, "recording " + migration.fileName());
+  }
+
+  /** Returns the table's engine; empty if the table does not exist yet. */
+  Optional<String> engine() {
+    Sql engine =
+        Sql.of(
+            "SELECT engine FROM system.tables WHERE database = {database:String} AND name = 'schema_migrations'");
+    return client.query(engine, "looking for schema_migrations").stream()
+        .map(row -> row.get(0).asText())
+        .findFirst();
   }
 }

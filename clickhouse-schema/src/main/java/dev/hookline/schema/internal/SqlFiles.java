@@ -26,7 +26,7 @@ public final class SqlFiles {
         .toList();
   }
 
-  /** Returns all views of this release. Each follows those that it reads. */
+  /** Returns all views of this release. Each view follows the views that it reads. */
   public static List<View> views() {
     return View.inDependencyOrder(
         list("views").stream().map(name -> View.of(name, read("views/" + name))).toList());

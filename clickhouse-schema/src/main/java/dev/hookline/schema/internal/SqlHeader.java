@@ -71,7 +71,7 @@ public record SqlHeader(String file, Map<String, String> fields, String sql) {
     String value = required(key);
     List<String> names =
         Arrays.stream(type.getEnumConstants())
-            .map(one -> one.name().toLowerCase(Locale.ROOT).replace('_', '-'))
+            .map(constant -> constant.name().toLowerCase(Locale.ROOT).replace('_', '-'))
             .toList();
     if (!names.contains(value)) {
       throw error(

@@ -1,10 +1,10 @@
 package dev.hookline.schema.internal;
 
+import dev.hookline.schema.objects.Literals;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Replaces the placeholders {@code ${name}} in SQL files. Immutable: each method returns a copy.
@@ -30,13 +30,11 @@ public final class SqlTemplate {
    * @param field the name of the setting, for the error
    * @throws IllegalArgumentException if it is not an identifier
    */
-  public static void validateIdentifier(String field, @Nullable String value) {
-    if (value == null || !IDENTIFIER.matcher(value).matches()) {
+  public static void validateIdentifier(String field, String value) {
+    if (!IDENTIFIER.matcher(value).matches()) {
       throw new IllegalArgumentException(
-          field
-              + ": use 1 to 63 letters, digits and underscores, without a digit at the start; got '"
-              + value
-              + "'");
+          "%s: use 1 to 63 letters, digits and underscores, without a digit at the start; got '%s'"
+              .formatted(field, value));
     }
   }
 
@@ -50,9 +48,9 @@ public final class SqlTemplate {
     return sql(name, value);
   }
 
-  /** Adds a value as an escaped string literal. */
+  /** Adds a value as a string literal. It is for DDL, which takes no query parameters. */
   public SqlTemplate text(String name, String value) {
-    return sql(name, "'" + value.replace("\\", "\\\\").replace("'", "\\'") + "'");
+    return sql(name, Literals.of(value));
   }
 
   /** Adds SQL from a trusted source. */

@@ -1,11 +1,13 @@
 package dev.hookline.schema.internal;
 
+import dev.hookline.schema.objects.Literals;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -17,6 +19,10 @@ import java.util.regex.Pattern;
  * CREATE [MATERIALIZED] VIEW ${database}.name [clauses] AS
  * SELECT … FROM ${database}.other;
  * </pre>
+ *
+ * <p>A view inherits no column comments from its table. So for a view without clauses, whose query
+ * is {@code SELECT * EXCEPT (…) FROM table FINAL}, the migrator copies the table's columns with
+ * their comments.
  *
  * @param name the name of the view, and of its file without {@code .sql}
  * @param clauses the text between the name and {@code AS}, such as the columns
@@ -32,6 +38,11 @@ public record View(String name, Kind kind, String clauses, String select) {
     INCREMENTAL
   }
 
+  /** A column of a table. */
+  record Column(String name, String type, String comment) {}
+
+  private static final Pattern TABLE_PROJECTION =
+      Pattern.compile("SELECT \\* EXCEPT \\(([\\w, ]+)\\) FROM \\$\\{database}\\.(\\w+) FINAL");
   private static final Pattern COMMENT_LINE = Pattern.compile("(?m)^[ \t]*--.*\n?");
   private static final Pattern STATEMENT =
       Pattern.compile(
@@ -57,7 +68,7 @@ public record View(String name, Kind kind, String clauses, String select) {
   }
 
   /**
-   * Sorts views so that each follows those that it reads.
+   * Sorts views so that each view follows the views that it reads.
    *
    * @throws IllegalArgumentException if they read each other in a cycle
    */
@@ -82,7 +93,7 @@ public record View(String name, Kind kind, String clauses, String select) {
   /** Returns the tables and views that it reads or writes to. */
   public Set<String> references() {
     Set<String> names = new LinkedHashSet<>();
-    REFERENCE.matcher(clauses + " " + select).results().forEach(m -> names.add(m.group(1)));
+    REFERENCE.matcher(clauses + " " + select).results().forEach(match -> names.add(match.group(1)));
     return names;
   }
 
@@ -91,10 +102,30 @@ public record View(String name, Kind kind, String clauses, String select) {
     return "views/" + name + ".sql";
   }
 
+  /**
+   * Returns this view with the column list of its table, if it only hides columns of that table.
+   */
+  View withColumnsFrom(Map<String, List<Column>> tables) {
+    Matcher projection = TABLE_PROJECTION.matcher(select);
+    if (!clauses.isBlank() || !projection.matches() || !tables.containsKey(projection.group(2))) {
+      return this;
+    }
+    List<String> hidden = List.of(projection.group(1).split(", *", -1));
+    StringJoiner columns = new StringJoiner(", ", " (", ")");
+    for (Column column : tables.get(projection.group(2))) {
+      if (!hidden.contains(column.name())) {
+        columns.add(
+            "`%s` %s COMMENT %s"
+                .formatted(column.name(), column.type(), Literals.of(column.comment())));
+      }
+    }
+    return new View(name, kind, columns.toString(), select);
+  }
+
   /** Returns the statement that creates it under a name, with the placeholder {@code comment}. */
-  String create(String as) {
+  String create(String viewName) {
     // Without the parentheses, COMMENT could be read as an alias.
     return "CREATE %sVIEW IF NOT EXISTS ${database}.%s%s AS (\n%s\n) COMMENT ${comment}"
-        .formatted(kind == Kind.PLAIN ? "" : "MATERIALIZED ", as, clauses, select);
+        .formatted(kind == Kind.PLAIN ? "" : "MATERIALIZED ", viewName, clauses, select);
   }
 }

@@ -1,8 +1,14 @@
 package dev.hookline.schema.internal;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.hookline.clients.Sleeper;
+import dev.hookline.clients.clickhouse.Sql;
+import dev.hookline.contract.ContentHash;
 import dev.hookline.schema.MigrationException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -37,20 +43,24 @@ public final class ViewMigrator {
   }
 
   /**
-   * Creates the missing views and replaces the changed ones. A view has also changed if a view that
-   * it reads has, or the columns of a table: ClickHouse expands {@code SELECT *} only once.
+   * Creates the missing views and replaces the changed views. A view also counts as changed if a
+   * view or table that it reads has changed, because ClickHouse expands {@code SELECT *} only once.
    *
    * @return the paths of their files
    * @throws MigrationException if a statement fails, or a user's table or view has one of the names
    */
   public List<String> apply() {
-    InstalledViews installed = new InstalledViews(client, template);
+    InstalledViews installed = new InstalledViews(client);
     views.forEach(view -> validate(view, installed));
-    Map<String, String> definitions = InstalledViews.columns(client, template);
+    Map<String, List<View.Column>> columns = InstalledViews.columns(client);
+    // The checksum of a view covers what it reads: the columns of a table, or the checksum of a
+    // view.
+    Map<String, Object> definitions = new HashMap<>(columns);
     List<String> applied = new ArrayList<>();
-    for (View view : views) {
-      List<String> inputs = view.references().stream().map(definitions::get).toList();
-      String checksum = Sha256.hex(view.create(view.name()) + inputs);
+    for (View file : views) {
+      View view = file.withColumnsFrom(columns);
+      List<Object> inputs = view.references().stream().map(definitions::get).toList();
+      String checksum = ContentHash.of((view.create(view.name()) + inputs).getBytes(UTF_8));
       definitions.put(view.name(), checksum);
       String comment = InstalledViews.comment(view, checksum);
       if (installed.get(view.name()).comment().equals(comment)) {
@@ -63,7 +73,7 @@ public final class ViewMigrator {
       } catch (MigrationException e) {
         // Another process may have finished first, and dropped our temporary view.
         if (!e.isRejected()
-            || !new InstalledViews(client, template).get(view.name()).comment().equals(comment)) {
+            || !new InstalledViews(client).get(view.name()).comment().equals(comment)) {
           throw e;
         }
       }
@@ -72,12 +82,12 @@ public final class ViewMigrator {
   }
 
   /**
-   * Drops our views that have no file, including the temporary ones. Call it after {@link #apply}.
+   * Drops temporary views, and managed views that have no file. Call it after {@link #apply}.
    *
-   * @return their names, without the temporary ones
+   * @return the names of the dropped views, except temporary views
    */
   public List<String> dropObsolete() {
-    List<String> obsolete = new ArrayList<>(new InstalledViews(client, template).ours());
+    List<String> obsolete = new ArrayList<>(new InstalledViews(client).managedViews());
     views.forEach(view -> obsolete.remove(view.name()));
     if (!obsolete.isEmpty()) {
       awaitReaders();
@@ -90,7 +100,7 @@ public final class ViewMigrator {
     if (!installed.exists(view.name())) {
       return;
     }
-    if (!installed.isOurs(view.name())) {
+    if (!installed.isManaged(view.name())) {
       throw new MigrationException(
           "%s needs the name %s, which a table or view of yours has. Rename or drop that, and migrate again"
               .formatted(view.path(), view.name()));
@@ -104,49 +114,53 @@ public final class ViewMigrator {
     }
   }
 
-  private void install(View view, SqlTemplate values, boolean exists) {
+  private void install(View view, SqlTemplate filledTemplate, boolean exists) {
     if (!exists) {
-      run(view, values, view.create(view.name()));
+      run(view, filledTemplate, view.create(view.name()));
     } else if (view.kind() == View.Kind.INCREMENTAL) {
       // Two views would both see an insert, and a gap between them would miss one.
       String alter = "ALTER TABLE ${database}." + view.name();
-      run(view, values, alter + " MODIFY QUERY " + view.select());
-      run(view, values, alter + " MODIFY COMMENT ${comment}");
+      run(view, filledTemplate, alter + " MODIFY QUERY " + view.select());
+      run(view, filledTemplate, alter + " MODIFY COMMENT ${comment}");
     } else {
-      replace(view, values);
+      replace(view, filledTemplate);
     }
   }
 
-  private void replace(View view, SqlTemplate values) {
+  private void replace(View view, SqlTemplate filledTemplate) {
     // With a shared name, the exchange of a second process would bring the old view back.
     String temporary =
         view.name() + InstalledViews.TEMPORARY + UUID.randomUUID().toString().substring(0, 8);
-    run(view, values, view.create(temporary));
+    run(view, filledTemplate, view.create(temporary));
     String swap = "EXCHANGE TABLES ${database}.%s AND ${database}.%s";
-    run(view, values, swap.formatted(temporary, view.name()));
+    run(view, filledTemplate, swap.formatted(temporary, view.name()));
   }
 
-  /** A query that began before an exchange may not have opened the old view's table yet. */
+  /**
+   * Waits for running queries. A query that began before an exchange may not have opened the old
+   * view yet.
+   */
   private void awaitReaders() {
-    String sql =
-        template.fill(
+    Sql queries =
+        Sql.of(
             """
             SELECT query_id FROM system.processes
             WHERE query_kind = 'Select' AND query_id <> queryID()
-                AND (current_database = '${database}' OR position(query, '${database}.') > 0)""");
+                AND (current_database = {database:String} OR position(query, {database:String} || '.') > 0)""");
     long deadline = System.nanoTime() + READERS_TIMEOUT.toNanos();
-    var readers = new ArrayList<>(client.run(sql, "listing the running queries"));
+    var readers = new ArrayList<>(client.query(queries, "listing the running queries"));
     while (!readers.isEmpty() && System.nanoTime() - deadline < 0) {
-      client.run("SELECT sleep(0.2)", "waiting for the running queries");
-      readers.retainAll(client.run(sql, "listing the running queries"));
+      Sleeper.SYSTEM.sleepOrFail(Duration.ofMillis(200));
+      readers.retainAll(client.query(queries, "listing the running queries"));
     }
   }
 
   private void drop(String name) {
-    client.run(template.fill("DROP VIEW IF EXISTS ${database}.`" + name + "`"), "dropping " + name);
+    client.execute(
+        template.fill("DROP VIEW IF EXISTS ${database}.`" + name + "`"), "dropping " + name);
   }
 
-  private void run(View view, SqlTemplate values, String sql) {
-    client.run(values.fill(sql), view.path());
+  private void run(View view, SqlTemplate filledTemplate, String sql) {
+    client.execute(filledTemplate.fill(sql), view.path());
   }
 }

@@ -6,7 +6,10 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Formats the values of columns as SQL. */
+/**
+ * Formats values as SQL literals, for DDL and for the digests of rows. A query binds its values
+ * with {@code Sql.bind} instead.
+ */
 public final class Literals {
 
   /** As ClickHouse prints a DateTime64(3, 'UTC'). */

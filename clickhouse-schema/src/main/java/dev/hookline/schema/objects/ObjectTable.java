@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.model.ModelObject;
 import dev.hookline.model.ObjectType;
 import dev.hookline.model.ObjectTypes;
@@ -54,12 +55,12 @@ public final class ObjectTable {
   /**
    * Reads all tables of the client's database, in the order of {@link ObjectTypes}.
    *
-   * @throws HooklineException if one is missing
+   * @throws HooklineException if a table is missing
    */
   public static Map<ObjectType, ObjectTable> all(ClickHouseClient clickHouse) {
     Map<String, String> keys = new HashMap<>();
     clickHouse.rows(
-        "SELECT name, sorting_key FROM system.tables WHERE database = currentDatabase()",
+        Sql.of("SELECT name, sorting_key FROM system.tables WHERE database = currentDatabase()"),
         row -> keys.put(row.get(0).asText(), row.get(1).asText()));
     Map<ObjectType, ObjectTable> tables = new LinkedHashMap<>();
     for (ObjectType type : ObjectTypes.all()) {
@@ -110,7 +111,7 @@ public final class ObjectTable {
   /** Passes the digest of each row that readers see and that meets an SQL condition. */
   public void readDigests(ClickHouseClient clickHouse, String condition, Consumer<Digest> reader) {
     clickHouse.rows(
-        "SELECT %s FROM %s FINAL WHERE %s".formatted(columns(), name(), condition),
+        Sql.of("SELECT %s FROM %s FINAL WHERE %s".formatted(columns(), name(), condition)),
         json -> {
           Map<String, @Nullable Object> row = new HashMap<>();
           for (int i = 0; i < columns.size(); i++) {
@@ -126,7 +127,7 @@ public final class ObjectTable {
         });
   }
 
-  /** A time stays text, which gives the same literal. */
+  /** Converts a JSON value to a column value. A time stays text, which gives the same literal. */
   private static @Nullable Object parse(JsonNode value, Class<?> type) {
     if (value.isNull()) {
       return null;

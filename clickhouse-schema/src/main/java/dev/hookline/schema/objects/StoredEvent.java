@@ -31,10 +31,11 @@ public record StoredEvent(
     boolean hasPayload,
     Optional<List<ModelObject>> objects) {
 
-  /** What {@link #read} expects. */
+  /** The columns that {@link #read} expects. */
   static final String COLUMNS =
-      "org, source, event_type, payload_time, event_id, topic_id, toInt64(kafka_partition),"
-          + " kafka_offset, hook_id, delivery_id, received_at, content_hash, payload";
+      """
+      org, source, event_type, payload_time, event_id, topic_id, toInt64(kafka_partition),
+      kafka_offset, hook_id, delivery_id, received_at, content_hash, payload""";
 
   /** No object depends on the lateness. */
   private static final Normalizer NORMALIZER =
@@ -78,7 +79,9 @@ public record StoredEvent(
         objects =
             NORMALIZER
                 .normalize(record, partition, offset)
-                .match(read -> Optional.of(read.event().objects()), unreadable -> Optional.empty());
+                .match(
+                    normalized -> Optional.of(normalized.event().objects()),
+                    unreadable -> Optional.empty());
       } catch (RuntimeException e) {
         // A row that was written by hand, or a provider's bug, must not stop the other events.
         objects = Optional.empty();

@@ -2,12 +2,15 @@ package dev.hookline.schema.objects;
 
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.provider.NormalizedEvent;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
@@ -21,6 +24,8 @@ public final class StoredEvents {
   public static final String KEY = "org, source, event_type, payload_time, event_id";
 
   private static final List<String> KEY_COLUMNS = List.of(KEY.split(", ", -1));
+  private static final String IN_MONTHS =
+      "toYYYYMM(payload_time) BETWEEN {first_month:UInt32} AND {last_month:UInt32}";
   private static final int MAX_PAGE_ROWS = 50_000;
   private static final long MAX_PAGE_BYTES = 256L << 20;
 
@@ -50,74 +55,91 @@ public final class StoredEvents {
    */
   public void read(UnaryOperator<String> filter, Consumer<StoredEvent> reader) {
     UnaryOperator<String> filtered = page -> page + " AND " + filter.apply(page);
-    for (String months : monthRanges(filtered.apply("true"))) {
-      String rest = months;
-      for (List<String> last = lastKey(filtered.apply(rest));
-          !last.isEmpty();
-          last = lastKey(filtered.apply(rest))) {
-        readPage(filtered.apply(rest + " AND NOT " + after(last, 0)), reader);
-        rest = months + " AND " + after(last, 0);
+    for (Map<String, String> months : monthRanges(filtered.apply("true"))) {
+      Map<String, String> parameters = new HashMap<>(months);
+      String remaining = IN_MONTHS;
+      List<String> lastKey = lastKeyOfPage(filtered.apply(remaining), parameters);
+      while (!lastKey.isEmpty()) {
+        parameters.putAll(keyParameters("last", lastKey));
+        readPage(filtered.apply(remaining + " AND NOT " + isAfter("last", 0)), parameters, reader);
+        parameters.putAll(keyParameters("previous", lastKey));
+        remaining = IN_MONTHS + " AND " + isAfter("previous", 0);
+        lastKey = lastKeyOfPage(filtered.apply(remaining), parameters);
       }
     }
   }
 
   /**
-   * Returns SQL conditions that cover the months with such events. Small months share one, about a
-   * page at a time: each condition costs three queries, and one sender can fill 1,560 months.
+   * Returns ranges of months that cover the matching events, as parameters of {@link #IN_MONTHS}.
+   * Small months share a range of about one page: each range costs three queries, and one sender
+   * can fill 1,560 months.
    */
-  List<String> monthRanges(String condition) {
-    List<String> ranges = new ArrayList<>();
-    clickHouse.rows(
+  List<Map<String, String>> monthRanges(String condition) {
+    String sql =
         """
         SELECT min(month) AS first, max(month) FROM (
             SELECT month, sum(events) OVER (ORDER BY month) AS total
             FROM (SELECT toYYYYMM(payload_time) AS month, count() AS events
                   FROM normalized_events WHERE %s GROUP BY month))
-        GROUP BY intDiv(total - 1, %d) ORDER BY first"""
-            .formatted(condition, maxPageRows),
+        GROUP BY intDiv(total - 1, {page_rows:UInt32}) ORDER BY first""";
+    List<Map<String, String>> ranges = new ArrayList<>();
+    clickHouse.rows(
+        Sql.of(sql.formatted(condition)).bind("page_rows", maxPageRows),
         row ->
             ranges.add(
-                "toYYYYMM(payload_time) BETWEEN "
-                    + row.get(0).asInt()
-                    + " AND "
-                    + row.get(1).asInt()));
+                Map.of("first_month", row.get(0).asText(), "last_month", row.get(1).asText())));
     return ranges;
   }
 
-  /** Returns the last key of the next page as SQL literals; empty if no row is left. */
-  private List<String> lastKey(String condition) {
-    List<String> key = new ArrayList<>();
-    clickHouse.rows(
+  /** Returns the last key of the next page; empty if no row is left. */
+  private List<String> lastKeyOfPage(String condition, Map<String, String> parameters) {
+    String sql =
         """
         SELECT %1$s FROM (
-            SELECT %1$s, sum(least(payload_size, %2$d)) OVER (ORDER BY %1$s ROWS UNBOUNDED PRECEDING) AS bytes
-            FROM (SELECT %1$s, payload_size FROM normalized_events WHERE %3$s ORDER BY %1$s LIMIT %4$d))
-        WHERE bytes <= %5$d ORDER BY (%1$s) DESC LIMIT 1"""
-            .formatted(
-                KEY,
-                NormalizedEvent.Payload.MAX_STORED_BYTES,
-                condition,
-                maxPageRows,
-                MAX_PAGE_BYTES),
-        row -> row.forEach(value -> key.add(Literals.of(value.asText()))));
+            SELECT %1$s, sum(least(payload_size, {stored_bytes:UInt32})) OVER (ORDER BY %1$s ROWS UNBOUNDED PRECEDING) AS bytes
+            FROM (SELECT %1$s, payload_size FROM normalized_events WHERE %2$s ORDER BY %1$s LIMIT {page_rows:UInt32}))
+        WHERE bytes <= {page_bytes:UInt64} ORDER BY (%1$s) DESC LIMIT 1""";
+    List<String> key = new ArrayList<>();
+    clickHouse.rows(
+        Sql.of(sql.formatted(KEY, condition))
+            .bindAll(parameters)
+            .bind("stored_bytes", NormalizedEvent.Payload.MAX_STORED_BYTES)
+            .bind("page_rows", maxPageRows)
+            .bind("page_bytes", MAX_PAGE_BYTES),
+        row -> row.forEach(value -> key.add(value.asText())));
     return key;
   }
 
-  /** Compares column by column, because the primary index does not serve a comparison of tuples. */
-  private static String after(List<String> key, int from) {
-    String column = KEY_COLUMNS.get(from);
-    String greater = column + " > " + key.get(from);
-    return from == key.size() - 1
-        ? greater
-        : "(%s OR (%s = %s AND %s))"
-            .formatted(greater, column, key.get(from), after(key, from + 1));
+  /** Names the values of a key as {@link #isAfter} expects them. */
+  private static Map<String, String> keyParameters(String keyName, List<String> key) {
+    Map<String, String> parameters = new HashMap<>();
+    for (int i = 0; i < key.size(); i++) {
+      parameters.put(keyName + "_" + KEY_COLUMNS.get(i), key.get(i));
+    }
+    return parameters;
   }
 
-  private void readPage(String condition, Consumer<StoredEvent> reader) {
+  /**
+   * Returns the condition that a row follows a bound key. It compares column by column, because the
+   * primary index does not serve a comparison of tuples.
+   */
+  private static String isAfter(String keyName, int firstColumn) {
+    String column = KEY_COLUMNS.get(firstColumn);
+    String type = column.equals("payload_time") ? "DateTime64(3, 'UTC')" : "String";
+    String value = "{%s_%s:%s}".formatted(keyName, column, type);
+    if (firstColumn == KEY_COLUMNS.size() - 1) {
+      return column + " > " + value;
+    }
+    return "(%1$s > %2$s OR (%1$s = %2$s AND %3$s))"
+        .formatted(column, value, isAfter(keyName, firstColumn + 1));
+  }
+
+  private void readPage(
+      String condition, Map<String, String> parameters, Consumer<StoredEvent> reader) {
     // With WHERE, FINAL would read the payloads of other events too.
-    String sql =
-        "SELECT %s FROM normalized_events FINAL PREWHERE %s SETTINGS max_block_size = 1024, max_threads = 2"
-            .formatted(StoredEvent.COLUMNS, condition);
+    String select =
+        "SELECT %s FROM normalized_events FINAL PREWHERE %s SETTINGS max_block_size = 1024, max_threads = 2";
+    Sql sql = Sql.of(select.formatted(StoredEvent.COLUMNS, condition)).bindAll(parameters);
     try (DataInputStream in =
         new DataInputStream(new BufferedInputStream(clickHouse.run(sql, "RowBinary"), 1 << 16))) {
       for (in.mark(1); in.read() >= 0; in.mark(1)) {

@@ -10,7 +10,7 @@ import java.io.Reader;
 import java.util.regex.Pattern;
 
 /**
- * Disarms the characters with which text from a payload could steer a terminal or reorder a line.
+ * Sanitizes the characters with which a payload's text could control a terminal or reorder a line.
  * They are C0, DEL, C1, Unicode's bidirectional controls, and its line and paragraph separators.
  */
 public final class ControlCharacters {
@@ -21,12 +21,15 @@ public final class ControlCharacters {
 
   private ControlCharacters() {}
 
-  /** Replaces each run of them, also of line breaks, with one space. */
+  /** Replaces each run of control characters, including line breaks, with one space. */
   public static String toOneLine(String text) {
     return RUN.matcher(text).replaceAll(" ");
   }
 
-  /** Writes them as JSON does, so that JSON keeps its value. Line feeds and tabs stay. */
+  /**
+   * Escapes control characters as JSON does, so that JSON text keeps its value. Line feeds and tabs
+   * stay.
+   */
   public static String escape(String text) {
     return EXCEPT_LAYOUT
         .matcher(text)

@@ -7,23 +7,32 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.time.Duration;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.apache.hc.client5.http.classic.methods.HttpGet;
 import org.apache.hc.client5.http.classic.methods.HttpPost;
 import org.apache.hc.client5.http.classic.methods.HttpUriRequestBase;
 import org.apache.hc.client5.http.config.ConnectionConfig;
 import org.apache.hc.client5.http.config.RequestConfig;
 import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
+import org.apache.hc.client5.http.impl.classic.HttpClientBuilder;
 import org.apache.hc.client5.http.impl.classic.HttpClients;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManager;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
+import org.apache.hc.client5.http.impl.routing.SystemDefaultRoutePlanner;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.ContentType;
+import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.io.entity.StringEntity;
 import org.apache.hc.core5.util.TimeValue;
 import org.apache.hc.core5.util.Timeout;
 
 /**
- * The JVM's connection pool for requests to our own servers. It never retries. Thread-safe.
+ * The JVM's HTTP connection pool. It follows no redirect and never retries. Thread-safe.
  *
  * <p>It uses Apache HttpClient, because the timeout of the JDK's client does not cover the body.
  */
@@ -32,6 +41,7 @@ public final class Http {
   private static final Timeout CONNECT_TIMEOUT = Timeout.ofSeconds(3);
   private static final int MAX_CONNECTIONS = 64;
   private static final int MAX_TEXT_BYTES = 4 << 20;
+  private static final int MAX_REMOTE_BYTES = 64 << 20;
 
   private static final PoolingHttpClientConnectionManager POOL =
       PoolingHttpClientConnectionManagerBuilder.create()
@@ -47,42 +57,91 @@ public final class Http {
                   .build())
           .build();
 
-  private static final CloseableHttpClient CLIENT =
-      HttpClients.custom()
-          .setConnectionManager(POOL)
-          .disableAutomaticRetries()
-          .disableRedirectHandling()
-          .disableContentCompression()
-          .disableCookieManagement()
-          .build();
+  private static final CloseableHttpClient DIRECT = builder().build();
+  private static final CloseableHttpClient PROXY_AWARE =
+      builder().setRoutePlanner(new SystemDefaultRoutePlanner(null)).build();
 
   private Http() {}
 
-  /** A response with the first 4 MiB of its body. */
-  public record Response(int status, String body) {}
+  /**
+   * A response that was read into memory.
+   *
+   * @param headers the first value of each header, by its name in lower case
+   */
+  public record Response(int status, Map<String, String> headers, String body) {}
 
   /** A response whose body the caller reads and closes. */
-  public record StreamedResponse(int status, InputStream body) {}
+  public record StreamedResponse(int status, Map<String, String> headers, InputStream body) {}
 
   /**
-   * Sends a GET.
+   * Sends a GET to one of our own servers, and reads the first 4 MiB of the body.
    *
    * @param timeout how long each read from the socket may take
    */
   public static Response get(URI uri, Duration timeout) throws IOException {
-    return read(send(new HttpGet(uri), timeout));
+    return read(send(new HttpGet(uri), timeout), MAX_TEXT_BYTES);
   }
 
   /** Sends JSON by POST, with a timeout as for {@link #get}. */
   public static Response postJson(URI uri, String json, Duration timeout) throws IOException {
     HttpPost request = new HttpPost(uri);
     request.setEntity(new StringEntity(json, ContentType.APPLICATION_JSON));
-    return read(send(request, timeout));
+    return read(send(request, timeout), MAX_TEXT_BYTES);
   }
 
-  /** Sends any request, with a timeout as for {@link #get}. */
+  /** Sends any request to one of our own servers, with a timeout as for {@link #get}. */
   public static StreamedResponse send(HttpUriRequestBase request, Duration timeout)
       throws IOException {
+    return send(DIRECT, request, timeout);
+  }
+
+  /**
+   * Sends a request to a remote server, through the JVM's proxy if one is configured. Reads the
+   * first 64 MiB of the body.
+   *
+   * @param timeout how long the whole exchange may take
+   * @throws IOException with a message that completes a sentence about the server, such as "cannot
+   *     be reached"
+   */
+  public static Response sendRemote(HttpUriRequestBase request, Duration timeout)
+      throws IOException {
+    if (Thread.currentThread().isInterrupted()) {
+      throw HooklineException.error("interrupted");
+    }
+    CompletableFuture<Boolean> timedOut =
+        new CompletableFuture<Boolean>()
+            .completeOnTimeout(true, timeout.toMillis(), TimeUnit.MILLISECONDS);
+    var unused = timedOut.thenRun(request::cancel);
+    try {
+      return read(send(PROXY_AWARE, request, timeout.multipliedBy(2)), MAX_REMOTE_BYTES);
+    } catch (IOException | IllegalStateException e) {
+      throw new IOException(
+          timedOut.isDone()
+              ? "did not respond within " + timeout.toSeconds() + " s"
+              : "cannot be reached (" + e + ")",
+          e);
+    } finally {
+      timedOut.cancel(false);
+    }
+  }
+
+  /** Returns the value of the Authorization header for basic authentication. */
+  public static String basicAuthorization(String user, String password) {
+    return "Basic " + Base64.getEncoder().encodeToString((user + ":" + password).getBytes(UTF_8));
+  }
+
+  private static HttpClientBuilder builder() {
+    return HttpClients.custom()
+        .setConnectionManager(POOL)
+        .setUserAgent("Hookline")
+        .disableAutomaticRetries()
+        .disableRedirectHandling()
+        .disableContentCompression()
+        .disableCookieManagement();
+  }
+
+  private static StreamedResponse send(
+      CloseableHttpClient client, HttpUriRequestBase request, Duration timeout) throws IOException {
     request.setConfig(
         RequestConfig.custom()
             .setConnectionRequestTimeout(Timeout.of(timeout))
@@ -90,13 +149,18 @@ public final class Http {
             .setAuthenticationEnabled(false)
             .setProtocolUpgradeEnabled(false)
             .build());
-    ClassicHttpResponse response = CLIENT.executeOpen(null, request, null);
+    ClassicHttpResponse response = client.executeOpen(null, request, null);
+    Map<String, String> headers = new HashMap<>();
+    for (Header header : response.getHeaders()) {
+      headers.putIfAbsent(header.getName().toLowerCase(Locale.ROOT), header.getValue());
+    }
     InputStream content =
         response.getEntity() == null
             ? InputStream.nullInputStream()
             : response.getEntity().getContent();
     return new StreamedResponse(
         response.getCode(),
+        headers,
         new FilterInputStream(content) {
           /** At the end of the body the connection is already back in the pool. */
           @Override
@@ -111,9 +175,10 @@ public final class Http {
     POOL.closeIdle(TimeValue.ZERO_MILLISECONDS);
   }
 
-  private static Response read(StreamedResponse response) throws IOException {
+  private static Response read(StreamedResponse response, int maxBytes) throws IOException {
     try (InputStream body = response.body()) {
-      return new Response(response.status(), new String(body.readNBytes(MAX_TEXT_BYTES), UTF_8));
+      return new Response(
+          response.status(), response.headers(), new String(body.readNBytes(maxBytes), UTF_8));
     }
   }
 }

@@ -39,11 +39,11 @@ record Binder(References references) {
    */
   Object record(String path, Class<?> type, Object node) {
     RecordComponent[] components = type.getRecordComponents();
-    List<String> known = Arrays.stream(components).map(RecordComponent::getName).toList();
+    List<String> knownKeys = Arrays.stream(components).map(RecordComponent::getName).toList();
     Setting first = components[0].getAnnotation(Setting.class);
     boolean shorthand = first != null && first.shorthand();
-    Map<?, ?> section = shorthand ? expandShorthand(path, node, known) : section(path, node);
-    section.keySet().forEach(name -> validateKey(path, name.toString(), known));
+    Map<?, ?> section = shorthand ? expandShorthand(path, node, knownKeys) : section(path, node);
+    section.keySet().forEach(name -> validateKey(path, name.toString(), knownKeys));
     Object[] values = new Object[components.length];
     Class<?>[] types = new Class<?>[components.length];
     for (int i = 0; i < components.length; i++) {
@@ -51,10 +51,10 @@ record Binder(References references) {
       types[i] = components[i].getType();
       values[i] =
           bind(
-              child(path, known.get(i)),
+              child(path, knownKeys.get(i)),
               components[i].getGenericType(),
               setting == null ? REQUIRED : setting,
-              section.get(known.get(i)));
+              section.get(knownKeys.get(i)));
     }
     try {
       return type.getDeclaredConstructor(types).newInstance(values);
@@ -70,19 +70,20 @@ record Binder(References references) {
   }
 
   /** Expands the shorthand form, in which a section is written as its first value. */
-  private static Map<?, ?> expandShorthand(String path, Object node, List<String> known) {
+  private static Map<?, ?> expandShorthand(String path, Object node, List<String> knownKeys) {
     if (node.equals(NOT_SET)) {
       throw new SettingException(path, "is missing; set it, or remove the entry");
     }
     if (node instanceof String text) {
-      return Map.of(known.get(0), new Resolved(text));
+      return Map.of(knownKeys.get(0), new Resolved(text));
     }
-    if (node instanceof Map<?, ?> section && known.containsAll(section.keySet())) {
+    if (node instanceof Map<?, ?> section && knownKeys.containsAll(section.keySet())) {
       return section;
     }
     // The unknown key is not shown: it may be part of a secret without quotes.
     throw new SettingException(
-        path, "must be one value in quotes, or a section with only " + String.join(", ", known));
+        path,
+        "must be one value in quotes, or a section with only " + String.join(", ", knownKeys));
   }
 
   /** Resolves references, then binds the value. The node is null if the value is absent. */
@@ -99,40 +100,44 @@ record Binder(References references) {
 
   private Object bindResolved(String path, Type type, Setting setting, Object node) {
     if (type instanceof ParameterizedType generic) {
-      Type[] of = generic.getActualTypeArguments();
+      Type[] typeArguments = generic.getActualTypeArguments();
       if (generic.getRawType() == Optional.class) {
-        return node.equals(NOT_SET) || isDisabled(path, of[0], node)
+        return node.equals(NOT_SET) || isDisabled(path, typeArguments[0], node)
             ? Optional.empty()
-            : Optional.of(bindResolved(path, of[0], setting, node));
+            : Optional.of(bindResolved(path, typeArguments[0], setting, node));
       }
       return generic.getRawType() == List.class
-          ? list(path, of[0], setting, node)
-          : map(path, of[1], setting, node);
+          ? list(path, typeArguments[0], setting, node)
+          : map(path, typeArguments[1], setting, node);
     }
-    Class<?> raw = (Class<?>) type;
-    ValueType<?> value = raw.isEnum() ? ValueType.ofEnum(raw) : ValueType.ALL.get(raw);
-    if (value == null && raw.isRecord()) {
-      return record(path, raw, node);
+    Class<?> rawType = (Class<?>) type;
+    ValueType<?> valueType =
+        rawType.isEnum() ? ValueType.ofEnum(rawType) : ValueType.ALL.get(rawType);
+    if (valueType == null && rawType.isRecord()) {
+      return record(path, rawType, node);
     }
     if (!(node instanceof String text)) {
       throw new SettingException(path, "must be one value, not " + kind(node));
     }
-    if (raw == Path.class) {
+    if (rawType == Path.class) {
       String file = (String) ValueType.ALL.get(String.class).read(path, text, setting);
       return references.directory().resolve(file).normalize();
     }
-    if (raw == KafkaAccess.class) {
+    if (rawType == KafkaAccess.class) {
       return KafkaAccess.read(
           path, text.isEmpty() ? text : references.directory().resolve(text).toString());
     }
-    return value.read(path, text, setting);
+    return valueType.read(path, text, setting);
   }
 
+  /** Returns whether {@link Setting#emptyDisablesSection} switches this section off. */
   private boolean isDisabled(String path, Type type, Object node) {
-    if (!(type instanceof Class<?> raw && raw.isRecord() && node instanceof Map<?, ?> section)) {
+    if (!(type instanceof Class<?> rawType
+        && rawType.isRecord()
+        && node instanceof Map<?, ?> section)) {
       return false;
     }
-    RecordComponent first = raw.getRecordComponents()[0];
+    RecordComponent first = rawType.getRecordComponents()[0];
     Setting setting = first.getAnnotation(Setting.class);
     return setting != null
         && setting.emptyDisablesSection()
@@ -140,25 +145,25 @@ record Binder(References references) {
         && references.resolve(child(path, first.getName()), text).isBlank();
   }
 
-  private List<Object> list(String path, Type of, Setting setting, Object node) {
+  private List<Object> list(String path, Type elementType, Setting setting, Object node) {
     if (!(node instanceof List) && !node.equals(NOT_SET)) {
       throw new SettingException(path, "must be a list such as [one, two], not " + kind(node));
     }
     List<Object> bound = new ArrayList<>();
     for (Object element : node instanceof List<?> list ? list : List.of()) {
-      bound.add(bind(path + "[" + bound.size() + "]", of, REQUIRED, element));
+      bound.add(bind(path + "[" + bound.size() + "]", elementType, REQUIRED, element));
     }
     ValueType.validateSize(path, bound.size(), setting);
     return List.copyOf(bound);
   }
 
-  private Map<String, Object> map(String path, Type of, Setting setting, Object node) {
+  private Map<String, Object> map(String path, Type elementType, Setting setting, Object node) {
     Map<String, Object> bound = new LinkedHashMap<>();
     section(path, node)
         .forEach(
             (key, value) -> {
               String name = key.toString();
-              bound.put(name, bind(child(path, name), of, REQUIRED, value));
+              bound.put(name, bind(child(path, name), elementType, REQUIRED, value));
             });
     ValueType.validateSize(path, bound.size(), setting);
     return Map.copyOf(bound);
@@ -175,17 +180,19 @@ record Binder(References references) {
   }
 
   private static String kind(Object node) {
-    return node instanceof Map ? "a section" : node instanceof List ? "a list" : "one value";
+    if (node instanceof Map) {
+      return "a section";
+    }
+    return node instanceof List ? "a list" : "one value";
   }
 
-  private static void validateKey(String path, String name, List<String> known) {
-    if (!known.contains(name)) {
+  private static void validateKey(String path, String name, List<String> knownKeys) {
+    if (!knownKeys.contains(name)) {
       throw new SettingException(
           child(path, name),
-          "is unknown; did you mean "
-              + NearestName.of(name, known).orElseThrow()
-              + "? Known here: "
-              + String.join(", ", known));
+          "is unknown; did you mean %s? Known here: %s"
+              .formatted(
+                  NearestName.of(name, knownKeys).orElseThrow(), String.join(", ", knownKeys)));
     }
   }
 }

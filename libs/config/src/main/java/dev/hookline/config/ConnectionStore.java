@@ -113,7 +113,7 @@ public record ConnectionStore(Path directory) {
     writeFile(file(key, "yaml"), sections);
   }
 
-  /** Returns the secret that replaces the demo's public ones; empty if nothing was connected. */
+  /** Returns the secret that replaces the demo's public secrets; empty if nothing was connected. */
   public Optional<Secret> demoSecret() {
     Path file = directory.resolve(DEMO_SECRET);
     return Files.exists(file)
@@ -140,12 +140,12 @@ public record ConnectionStore(Path directory) {
       Files.createDirectories(
           parent,
           PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-      Path next = Files.createTempFile(parent, "next", ".tmp"); // mode 0600
-      try (FileChannel channel = FileChannel.open(next, StandardOpenOption.WRITE)) {
+      Path temporary = Files.createTempFile(parent, "next", ".tmp"); // mode 0600
+      try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
         Channels.newOutputStream(channel).write((text + "\n").getBytes(UTF_8));
         channel.force(true);
       }
-      Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+      Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
       try (FileChannel channel = FileChannel.open(parent)) {
         channel.force(true);
       }

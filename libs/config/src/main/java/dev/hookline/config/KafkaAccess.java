@@ -23,8 +23,8 @@ public final class KafkaAccess implements Serializable {
   /** A cluster without authentication and encryption. */
   public static final KafkaAccess NONE = new KafkaAccess(Map.of());
 
-  private static final List<String> PREFIXES = List.of("security.", "sasl.", "ssl.");
-  private static final Set<String> OTHERS = Set.of("client.dns.lookup");
+  private static final List<String> ALLOWED_PREFIXES = List.of("security.", "sasl.", "ssl.");
+  private static final Set<String> ALLOWED_NAMES = Set.of("client.dns.lookup");
   private static final String PROTOCOL = "security.protocol";
   private static final Set<String> PROTOCOLS =
       new TreeSet<>(Set.of("PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"));
@@ -48,30 +48,27 @@ public final class KafkaAccess implements Serializable {
     }
     Path path = Path.of(file.strip());
     String text = SettingFile.read(setting, path);
-    Properties read = new Properties();
+    Properties parsed = new Properties();
     try {
-      read.load(new StringReader(text));
+      parsed.load(new StringReader(text));
     } catch (IOException | IllegalArgumentException e) {
       // The cause is omitted, because the parser's message may quote a password.
       throw new SettingException(setting, path + " is not a valid properties file (name=value)");
     }
     Map<String, String> properties = new TreeMap<>();
-    for (String name : read.stringPropertyNames()) {
-      validate(setting, path, name, read.getProperty(name).strip());
-      properties.put(name, read.getProperty(name).strip());
+    for (String name : parsed.stringPropertyNames()) {
+      validate(setting, path, name, parsed.getProperty(name).strip());
+      properties.put(name, parsed.getProperty(name).strip());
     }
     return new KafkaAccess(properties);
   }
 
   private static void validate(String setting, Path file, String name, String value) {
-    if (PREFIXES.stream().noneMatch(name::startsWith) && !OTHERS.contains(name)) {
+    if (ALLOWED_PREFIXES.stream().noneMatch(name::startsWith) && !ALLOWED_NAMES.contains(name)) {
       throw new SettingException(
           setting,
-          file
-              + " sets "
-              + name
-              + ", which is not a security property; allowed are security.*, sasl.*,"
-              + " ssl.* and client.dns.lookup; remove the line");
+          "%s sets %s, which is not a security property; allowed are security.*, sasl.*, ssl.* and client.dns.lookup; remove the line"
+              .formatted(file, name));
     }
     if (name.equals(PROTOCOL) && !PROTOCOLS.contains(value)) {
       throw new SettingException(

@@ -12,22 +12,22 @@ public final class NearestName {
 
   /** Returns the known name with the smallest edit distance; empty if no name is known. */
   public static Optional<String> of(String name, Collection<String> known) {
-    return known.stream().min(Comparator.comparingInt(other -> distance(name, other)));
+    return known.stream().min(Comparator.comparingInt(candidate -> distance(name, candidate)));
   }
 
   /** Returns the Levenshtein distance. */
-  static int distance(String one, String other) {
-    int[] row = new int[other.length() + 1];
+  static int distance(String first, String second) {
+    int[] row = new int[second.length() + 1];
     Arrays.setAll(row, j -> j);
-    for (int i = 1; i <= one.length(); i++) {
+    for (int i = 1; i <= first.length(); i++) {
       int diagonal = row[0];
       row[0] = i;
-      for (int j = 1; j <= other.length(); j++) {
-        int replaced = diagonal + (one.charAt(i - 1) == other.charAt(j - 1) ? 0 : 1);
+      for (int j = 1; j <= second.length(); j++) {
+        int replaced = diagonal + (first.charAt(i - 1) == second.charAt(j - 1) ? 0 : 1);
         diagonal = row[j];
         row[j] = Math.min(replaced, 1 + Math.min(row[j], row[j - 1]));
       }
     }
-    return row[other.length()];
+    return row[second.length()];
   }
 }

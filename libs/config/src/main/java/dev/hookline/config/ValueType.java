@@ -60,26 +60,26 @@ record ValueType<T>(String description, String example, Function<String, T> pars
    * @throws SettingException if the value is missing, malformed or out of range
    */
   T read(String path, String text, Setting setting) {
-    String given = text.isEmpty() ? setting.value() : text;
-    String sample = setting.example().isEmpty() ? example : setting.example();
+    String effective = text.isEmpty() ? setting.value() : text;
+    String shownExample = setting.example().isEmpty() ? example : setting.example();
     String expected =
-        description + (sample.isEmpty() ? "" : " such as " + sample) + limits(setting);
-    if (given.isEmpty()) {
+        description + (shownExample.isEmpty() ? "" : " such as " + shownExample) + limits(setting);
+    if (effective.isEmpty()) {
       throw new SettingException(path, "is missing; set it to " + expected);
     }
     // Only PEM keys may have several lines.
-    if (given.lines().count() > 1 && !given.startsWith("-----BEGIN ")) {
+    if (effective.lines().count() > 1 && !effective.startsWith("-----BEGIN ")) {
       throw new SettingException(path, "contains a line break; write it on one line");
     }
     try {
-      T value = parse.apply(given);
+      T value = parse.apply(effective);
       if (isInRange(value, setting)) {
         return value;
       }
     } catch (IllegalArgumentException e) {
       // reported below, with the expected format and range
     }
-    throw new SettingException(path, "must be " + expected + "; got " + quote(given));
+    throw new SettingException(path, "must be " + expected + "; got " + quote(effective));
   }
 
   /** Validates the size of a list or map. */

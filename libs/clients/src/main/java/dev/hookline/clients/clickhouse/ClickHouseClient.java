@@ -13,9 +13,11 @@ import java.io.OutputStream;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.time.Duration;
-import java.util.Base64;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -27,7 +29,7 @@ import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 import org.apache.hc.core5.http.io.entity.StringEntity;
 
 /**
- * The client of ClickHouse's HTTP interface. Only the sink has another one. Every method throws
+ * The client of ClickHouse's HTTP interface. Only the sink has its own client. Every method throws
  * {@link ClickHouseException} if it gets no complete result, and none retries. Thread-safe.
  */
 public final class ClickHouseClient {
@@ -152,6 +154,13 @@ public final class ClickHouseClient {
     }
   }
 
+  /** Runs a SELECT whose result fits into memory, and returns its first column as text. */
+  public List<String> strings(Sql sql) {
+    List<String> values = new ArrayList<>();
+    rows(sql, row -> values.add(row.get(0).asText()));
+    return values;
+  }
+
   /** Runs a SELECT of any size, and passes each row as a JSON array. */
   public void rows(Sql sql, Consumer<JsonNode> reader) {
     stream(run(sql, "JSONCompactEachRow"), reader);
@@ -227,8 +236,7 @@ public final class ClickHouseClient {
     try (result;
         JsonParser parser = JSON.createParser(result)) {
       while (parser.nextToken() != null) {
-        JsonNode row = JSON.readTree(parser);
-        reader.accept(row);
+        reader.accept(JSON.readTree(parser));
       }
     } catch (IOException e) {
       throw unreachable(e);
@@ -242,25 +250,21 @@ public final class ClickHouseClient {
   }
 
   private InputStream post(HttpEntity entity, String format, Map<String, String> settings) {
-    // With wait_end_of_query a failure has an error status, instead of a truncated 200.
-    StringBuilder uri =
-        new StringBuilder(url + "/?wait_end_of_query=1&http_write_exception_in_output_format=0");
     Map<String, String> arguments = new TreeMap<>(commonSettings);
     arguments.putAll(settings);
+    // With these two settings a failure has an error status, instead of a truncated 200.
+    arguments.put("wait_end_of_query", "1");
+    arguments.put("http_write_exception_in_output_format", "0");
     // Otherwise an abandoned query of the analyst would go on filling temporary files.
     arguments.put("cancel_http_readonly_queries_on_client_close", "1");
     arguments.put("database", database);
     arguments.put("default_format", format);
+    StringJoiner uri = new StringJoiner("&", url + "/?", "");
     arguments.forEach(
         (name, value) ->
-            uri.append('&')
-                .append(URLEncoder.encode(name, UTF_8))
-                .append('=')
-                .append(URLEncoder.encode(value, UTF_8)));
+            uri.add(URLEncoder.encode(name, UTF_8) + "=" + URLEncoder.encode(value, UTF_8)));
     HttpPost request = new HttpPost(uri.toString());
-    request.setHeader(
-        "Authorization",
-        "Basic " + Base64.getEncoder().encodeToString((user + ":" + password).getBytes(UTF_8)));
+    request.setHeader("Authorization", Http.basicAuthorization(user, password));
     request.setEntity(entity);
     try {
       Http.StreamedResponse response = Http.send(request, timeout.plus(NETWORK_MARGIN));
@@ -276,16 +280,16 @@ public final class ClickHouseClient {
   }
 
   private ClickHouseException rejected(String error) {
-    return AUTHENTICATION_FAILED.matcher(error).lookingAt()
-        ? new ClickHouseException(
-            "ClickHouse at " + url + ": authentication failed for user " + user + ": " + error,
-            false,
-            null)
-        : new ClickHouseException("ClickHouse rejected the query: " + error, true, null);
+    if (AUTHENTICATION_FAILED.matcher(error).lookingAt()) {
+      return ClickHouseException.unavailable(
+          "ClickHouse at %s: authentication failed for user %s: %s".formatted(url, user, error),
+          null);
+    }
+    return ClickHouseException.rejected(error);
   }
 
   private ClickHouseException unreachable(IOException cause) {
-    return new ClickHouseException(
-        "ClickHouse at " + url + " does not respond: " + cause.getMessage(), false, cause);
+    return ClickHouseException.unavailable(
+        "ClickHouse at " + url + " does not respond: " + cause.getMessage(), cause);
   }
 }

@@ -41,7 +41,8 @@ public record ClickHouseConfig(
   }
 
   /**
-   * Creates a client that also reads payloads. Without the auditor's password it is the analyst's.
+   * Creates a client that also reads payloads. Falls back to the analyst if the auditor's password
+   * is not set.
    */
   public ClickHouseClient auditor() {
     return auditorPassword

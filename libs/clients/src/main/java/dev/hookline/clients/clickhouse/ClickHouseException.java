@@ -11,9 +11,19 @@ public final class ClickHouseException extends HooklineException {
 
   private final boolean rejected;
 
-  ClickHouseException(String message, boolean rejected, @Nullable Throwable cause) {
+  private ClickHouseException(String message, boolean rejected, @Nullable Throwable cause) {
     super(ExitCode.ERROR, message, cause);
     this.rejected = rejected;
+  }
+
+  /** Reports the server's error for a statement. */
+  static ClickHouseException rejected(String error) {
+    return new ClickHouseException("ClickHouse rejected the query: " + error, true, null);
+  }
+
+  /** Reports any other reason why there is no result. */
+  static ClickHouseException unavailable(String message, @Nullable Throwable cause) {
+    return new ClickHouseException(message, false, cause);
   }
 
   /** Returns true if the server authenticated the user and then rejected the statement. */

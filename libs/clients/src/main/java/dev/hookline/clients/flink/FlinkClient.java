@@ -3,7 +3,7 @@ package dev.hookline.clients.flink;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.hookline.clients.Http;
-import dev.hookline.clients.flink.SavepointOutcome.End;
+import dev.hookline.clients.flink.SavepointOutcome.State;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -55,14 +55,14 @@ public final class FlinkClient {
    *
    * @param id 32 hex digits
    * @param state Flink's name, such as {@code RUNNING}, {@code RESTARTING}, {@code INITIALIZING}
-   * @param allTasksRunning whether every task of it runs, which a checkpoint needs
+   * @param allTasksRunning whether all its tasks are running, which a checkpoint needs
    */
   public record Job(String id, String state, boolean allTasksRunning) {}
 
   /**
    * The checkpoints that the current JobManager knows.
    *
-   * @param completed how many it has seen completed
+   * @param completed the number of completed checkpoints
    * @param statuses the status of the last ten, by checkpoint id: {@code IN_PROGRESS}, {@code
    *     COMPLETED} or {@code FAILED}
    */
@@ -84,7 +84,7 @@ public final class FlinkClient {
    *
    * @param subtask 0 and up
    * @param state Flink's name, such as {@code RUNNING} or {@code INITIALIZING}
-   * @param taskManager the resource id of the TaskManager that has it; empty while none has
+   * @param taskManager the resource id of its TaskManager; empty while it is not deployed
    */
   public record Subtask(int subtask, String state, String taskManager) {}
 
@@ -138,13 +138,16 @@ public final class FlinkClient {
 
   /** Returns the job if all its tasks run. Otherwise the reason has its state and last failure. */
   public FlinkResult<Job> runningJob() {
-    FlinkResult<Job> job = job();
-    return job.value().isEmpty() || job.value().get().allTasksRunning()
-        ? job
-        : FlinkResult.none(
-            "the job is "
-                + job.value().get().state()
-                + latestFailure().value().map(failure -> ": " + failure.cause()).orElse(""));
+    return attempt(
+        () -> {
+          Job job = newestJob();
+          if (!job.allTasksRunning()) {
+            String cause =
+                latestFailure().value().map(failure -> ": " + failure.cause()).orElse("");
+            throw new IOException("the job is " + job.state() + cause);
+          }
+          return job;
+        });
   }
 
   /** Returns the counts and states of the job's checkpoints. */
@@ -153,8 +156,8 @@ public final class FlinkClient {
         () -> {
           JsonNode response = get(jobPath() + "/checkpoints");
           Map<Long, String> statuses = new HashMap<>();
-          for (JsonNode one : response.path("history")) {
-            statuses.put(one.path("id").asLong(), one.path("status").asText());
+          for (JsonNode checkpoint : response.path("history")) {
+            statuses.put(checkpoint.path("id").asLong(), checkpoint.path("status").asText());
           }
           return new Checkpoints(response.at("/counts/completed").asLong(), statuses);
         });
@@ -191,12 +194,12 @@ public final class FlinkClient {
           String job = jobPath();
           for (JsonNode vertex : get(job).path("vertices")) {
             String path = job + "/vertices/" + vertex.path("id").asText();
-            for (JsonNode one : get(path).path("subtasks")) {
+            for (JsonNode subtask : get(path).path("subtasks")) {
               tasks.add(
                   new Subtask(
-                      one.path("subtask").asInt(),
-                      one.path("status").asText(),
-                      one.path("taskmanager-id").asText("").replace("(unassigned)", "")));
+                      subtask.path("subtask").asInt(),
+                      subtask.path("status").asText(),
+                      subtask.path("taskmanager-id").asText("").replace("(unassigned)", "")));
             }
           }
           return tasks;
@@ -229,10 +232,10 @@ public final class FlinkClient {
             if (name.endsWith(".pendingRecords")) {
               JsonNode sums =
                   get(metrics + "?agg=sum&get=" + URLEncoder.encode(name, StandardCharsets.UTF_8));
-              return required(sums.at("/0/sum"), "lag").asLong();
+              return required(sums.at("/0/sum"), "metric pendingRecords").asLong();
             }
           }
-          throw new IOException("the job has no lag yet");
+          throw new IOException("the metric pendingRecords is not available yet");
         });
   }
 
@@ -251,8 +254,8 @@ public final class FlinkClient {
     return attempt(
         () -> {
           Map<String, Integer> dataPorts = new HashMap<>();
-          for (JsonNode one : get("/taskmanagers").path("taskmanagers")) {
-            dataPorts.put(one.path("id").asText(), one.path("dataPort").asInt());
+          for (JsonNode taskManager : get("/taskmanagers").path("taskmanagers")) {
+            dataPorts.put(taskManager.path("id").asText(), taskManager.path("dataPort").asInt());
           }
           return dataPorts;
         });
@@ -277,7 +280,7 @@ public final class FlinkClient {
         });
   }
 
-  /** The id of an operator's metric is subtask.group.name. */
+  /** Reads the named metrics of one vertex. A metric's id has the form subtask.group.name. */
   private List<SubtaskMetric> metrics(String path, Set<String> names) throws IOException {
     List<String> ids =
         get(path).findValuesAsText("id").stream()
@@ -286,8 +289,8 @@ public final class FlinkClient {
             .toList();
     List<SubtaskMetric> metrics = new ArrayList<>();
     for (int from = 0; from < ids.size(); from += MAX_METRICS_PER_REQUEST) {
-      List<String> some = ids.subList(from, Math.min(ids.size(), from + MAX_METRICS_PER_REQUEST));
-      for (JsonNode metric : get(path + "?get=" + String.join(",", some))) {
+      List<String> batch = ids.subList(from, Math.min(ids.size(), from + MAX_METRICS_PER_REQUEST));
+      for (JsonNode metric : get(path + "?get=" + String.join(",", batch))) {
         String id = metric.path("id").asText();
         int name = id.lastIndexOf('.');
         String group = id.substring(id.indexOf('.') + 1, name);
@@ -303,15 +306,15 @@ public final class FlinkClient {
     return attempt(
         () -> {
           JsonNode entry = get(jobPath() + "/exceptions").at("/exceptionHistory/entries/0");
-          String cause = cause(required(entry.path("stacktrace"), "failure").asText());
+          String cause = rootCause(required(entry.path("stacktrace"), "failure").asText());
           return new Failure(
               Instant.ofEpochMilli(entry.path("timestamp").asLong()),
               truncate(cause, MAX_FAILURE_LENGTH));
         });
   }
 
-  /** The outer exceptions of a stack trace only say that a task failed. */
-  private static String cause(String stackTrace) {
+  /** Returns the root cause of a stack trace. The outer exceptions only say that a task failed. */
+  private static String rootCause(String stackTrace) {
     String cause = "";
     for (String line : stackTrace.split("\\R", -1)) {
       if (cause.isEmpty() || line.startsWith("Caused by: ")) {
@@ -329,19 +332,20 @@ public final class FlinkClient {
   public SavepointOutcome stopWithSavepoint(Duration timeout) {
     FlinkResult<JsonNode> trigger = attempt(() -> send(jobPath() + "/stop", "{\"drain\": false}"));
     if (trigger.value().isEmpty()) {
-      return new SavepointOutcome(End.UNKNOWN, trigger.reason());
+      return new SavepointOutcome(State.UNKNOWN, trigger.reason());
     }
     String savepoint = "/savepoints/" + trigger.value().get().path("request-id").asText();
     // After a timeout or an error response the savepoint may still complete.
-    FlinkResult<JsonNode> end =
+    FlinkResult<JsonNode> completed =
         FlinkResult.await(
             timeout,
             () ->
                 attempt(() -> get(jobPath() + savepoint))
                     .filter(response -> response.at("/status/id").asText().equals("COMPLETED")));
-    return end.value()
+    return completed
+        .value()
         .map(response -> SavepointOutcome.of(response.path("operation")))
-        .orElseGet(() -> new SavepointOutcome(End.UNKNOWN, end.reason()));
+        .orElseGet(() -> new SavepointOutcome(State.UNKNOWN, completed.reason()));
   }
 
   private static JsonNode required(JsonNode node, String what) throws IOException {

@@ -7,13 +7,13 @@ import com.fasterxml.jackson.databind.JsonNode;
  *
  * @param text the path of the savepoint, or Flink's error
  */
-public record SavepointOutcome(End end, String text) {
+public record SavepointOutcome(State state, String text) {
 
   /** Flink's error if the savepoint completed but the job did not stop. */
   private static final String NOT_STOPPED_ERROR = "StopWithSavepointStoppingException";
 
   /** How stop-with-savepoint ended. */
-  public enum End {
+  public enum State {
     /** The savepoint is complete and the job has stopped. */
     STOPPED,
     /** The savepoint failed, and the job continues. */
@@ -25,10 +25,10 @@ public record SavepointOutcome(End end, String text) {
   /** Parses Flink's description of a completed operation. */
   static SavepointOutcome of(JsonNode operation) {
     if (operation.path("location").isTextual()) {
-      return new SavepointOutcome(End.STOPPED, operation.path("location").asText());
+      return new SavepointOutcome(State.STOPPED, operation.path("location").asText());
     }
     String response = operation.toString();
     return new SavepointOutcome(
-        response.contains(NOT_STOPPED_ERROR) ? End.UNKNOWN : End.FAILED, response);
+        response.contains(NOT_STOPPED_ERROR) ? State.UNKNOWN : State.FAILED, response);
   }
 }

@@ -24,9 +24,9 @@ import org.apache.kafka.common.errors.InvalidReplicationFactorException;
 import org.apache.kafka.common.errors.TopicExistsException;
 
 /**
- * Creates the Kafka topics that are missing, and corrects settings of existing ones that the
- * guarantees do not allow. It never changes the number of partitions: a key would move to another
- * partition, and duplicates of an event would no longer be read in order.
+ * Creates the Kafka topics that are missing, and corrects topic settings that would break the
+ * guarantees. It never changes the number of partitions: a key would move to another partition, and
+ * duplicates of an event would no longer be read in order.
  */
 public final class TopicSetup {
 
@@ -40,24 +40,24 @@ public final class TopicSetup {
               Topics.WEBHOOK_EVENTS, Topics.MAX_RECORD_BYTES,
               Topics.WEBHOOK_EVENTS_DLQ, Topics.MAX_DLQ_RECORD_BYTES));
 
-  private final String kafka;
+  private final String bootstrapServers;
   private final Admin admin;
 
-  private TopicSetup(String kafka, Admin admin) {
-    this.kafka = kafka;
+  private TopicSetup(String bootstrapServers, Admin admin) {
+    this.bootstrapServers = bootstrapServers;
     this.admin = admin;
   }
 
   /**
-   * As {@link #apply(KafkaConfig)}, for a cluster without authentication that is known to run. Each
-   * request may take 60 s.
+   * Like {@link #apply(KafkaConfig)}, for a running cluster without authentication. Each request
+   * may take 60 s.
    */
-  public static List<String> apply(String kafka) {
+  public static List<String> apply(String bootstrapServers) {
     int timeoutMillis = Math.toIntExact(TIMEOUT.toMillis());
     return apply(
-        kafka,
+        bootstrapServers,
         Map.of(
-            CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, kafka,
+            CommonClientConfigs.BOOTSTRAP_SERVERS_CONFIG, bootstrapServers,
             CommonClientConfigs.REQUEST_TIMEOUT_MS_CONFIG, timeoutMillis,
             CommonClientConfigs.DEFAULT_API_TIMEOUT_MS_CONFIG, timeoutMillis));
   }
@@ -72,25 +72,27 @@ public final class TopicSetup {
     return apply(kafka.bootstrapServers(), kafka.clientSettings());
   }
 
-  private static List<String> apply(String kafka, Map<String, Object> clientSettings) {
+  private static List<String> apply(String bootstrapServers, Map<String, Object> clientSettings) {
     try (Admin admin = Admin.create(clientSettings)) {
-      TopicSetup setup = new TopicSetup(kafka, admin);
-      Set<String> present = setup.await(admin.listTopics().names());
-      List<String> done = new ArrayList<>();
-      TOPICS.forEach(
-          (topic, maxRecordBytes) ->
-              done.addAll(
-                  present.contains(topic)
-                      ? setup.correct(topic, maxRecordBytes)
-                      : setup.create(topic, maxRecordBytes).stream().toList()));
-      return done;
+      TopicSetup setup = new TopicSetup(bootstrapServers, admin);
+      Set<String> existing = setup.await(admin.listTopics().names());
+      List<String> report = new ArrayList<>();
+      for (Map.Entry<String, Integer> topic : TOPICS.entrySet()) {
+        if (existing.contains(topic.getKey())) {
+          report.addAll(setup.correct(topic.getKey(), topic.getValue()));
+        } else {
+          setup.create(topic.getKey(), topic.getValue()).ifPresent(report::add);
+        }
+      }
+
+      return report;
     }
   }
 
   /**
-   * Retries with fewer replicas until the controller accepts. The controller counts the registered
-   * brokers. A client would see only those that run, and a topic created during a restart would
-   * lack a replica.
+   * Creates a topic. Retries with fewer replicas until the controller accepts. The controller
+   * counts the registered brokers. A client would see only the running brokers, and a topic created
+   * during a restart would lack a replica.
    *
    * @return empty when another process has just created the topic
    */
@@ -116,10 +118,11 @@ public final class TopicSetup {
   }
 
   /**
-   * The settings of a new topic, which are also the bounds of an existing one.
+   * Returns the settings of a new topic, which are also the limits for an existing topic.
    *
-   * <p>With three replicas two must acknowledge a record. With two, one is enough: if both had to,
-   * the gateway would return 503 to everything whenever either broker restarts.
+   * <p>With three replicas two must acknowledge a record. With two replicas, one acknowledgement is
+   * enough: if both had to, the gateway would return 503 to everything whenever either broker
+   * restarts.
    */
   static Map<String, String> settings(int replicas, int maxRecordBytes) {
     return Map.of(
@@ -176,18 +179,18 @@ public final class TopicSetup {
             .replicas()
             .size();
     List<AlterConfigOp> changes = new ArrayList<>();
-    List<String> done = new ArrayList<>();
+    List<String> report = new ArrayList<>();
     corrections(actual, settings(replicas, maxRecordBytes))
         .forEach(
             (name, value) -> {
               changes.add(
                   new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET));
-              done.add("set " + name + " of topic " + topic + " to " + value);
+              report.add("set " + name + " of topic " + topic + " to " + value);
             });
     if (!changes.isEmpty()) {
       await(admin.incrementalAlterConfigs(Map.of(resource, changes)).all());
     }
-    return done;
+    return report;
   }
 
   private <T> T await(KafkaFuture<T> future) {
@@ -195,10 +198,15 @@ public final class TopicSetup {
       return future.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     } catch (ExecutionException e) {
       throw HooklineException.error(
-          "Kafka at " + kafka + ": " + e.getCause().getMessage(), e.getCause());
+          "Kafka at " + bootstrapServers + ": " + e.getCause().getMessage(), e.getCause());
     } catch (TimeoutException e) {
       throw HooklineException.error(
-          "Kafka at " + kafka + " has not responded within " + TIMEOUT.toSeconds() + " s", e);
+          "Kafka at "
+              + bootstrapServers
+              + " has not responded within "
+              + TIMEOUT.toSeconds()
+              + " s",
+          e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw HooklineException.error("interrupted while setting up the topics", e);

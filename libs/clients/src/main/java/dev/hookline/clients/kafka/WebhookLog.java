@@ -6,10 +6,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -17,6 +16,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.consumer.CloseOptions;
@@ -24,9 +24,9 @@ import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.consumer.OffsetAndTimestamp;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.common.KafkaException;
-import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
@@ -61,7 +61,7 @@ public final class WebhookLog implements AutoCloseable {
     this.servers = kafka.bootstrapServers();
     this.adminSettings = kafka.clientSettings();
     Map<String, Object> settings = new HashMap<>(kafka.clientSettings());
-    // for committed() alone: the client assigns its partitions itself and joins no group
+    // Only for the job's offsets: the consumer assigns its own partitions, and joins no group.
     settings.put(ConsumerConfig.GROUP_ID_CONFIG, kafka.jobGroupId());
     settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);
     settings.put(ConsumerConfig.ALLOW_AUTO_CREATE_TOPICS_CONFIG, false);
@@ -87,99 +87,38 @@ public final class WebhookLog implements AutoCloseable {
     return new OffsetRanges(topicId(), ranges);
   }
 
-  private String topicId() {
-    var topics = request(client -> client.describeTopics(List.of(TOPIC)).allTopicNames());
-    return Objects.requireNonNull(topics.get(TOPIC)).topicId().toString();
-  }
-
-  /** The client's default.api.timeout.ms bounds the wait. */
-  private <T> T request(Function<Admin, KafkaFuture<T>> call) {
-    try {
-      if (admin == null) {
-        admin = Admin.create(adminSettings);
-      }
-      return call.apply(admin).get();
-    } catch (ExecutionException e) {
-      throw noResponse(new KafkaException(e.getMessage(), e));
-    } catch (KafkaException e) {
-      throw noResponse(e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw HooklineException.error("interrupted", e);
-    }
-  }
-
-  private Map<Integer, OffsetRanges.Range> ranges() {
-    try {
-      Collection<TopicPartition> partitions = partitions();
-      Map<TopicPartition, Long> from = consumer.beginningOffsets(partitions);
-      Map<TopicPartition, Long> to = consumer.endOffsets(partitions);
-      Map<Integer, OffsetRanges.Range> ranges = new TreeMap<>();
-      for (TopicPartition partition : partitions) {
-        ranges.put(
-            partition.partition(), new OffsetRanges.Range(from.get(partition), to.get(partition)));
-      }
-      return ranges;
-    } catch (KafkaException e) {
-      throw noResponse(e);
-    }
-  }
-
   /**
    * Returns the topic's current offset ranges, from each partition's first record at or after a
    * time.
    */
   public OffsetRanges since(Instant time) {
-    OffsetRanges whole = now();
-    Map<Integer, OffsetRanges.Range> ranges = new TreeMap<>(whole.ranges());
-    Map<TopicPartition, Long> times = new HashMap<>();
-    ranges
-        .keySet()
-        .forEach(
-            partition ->
-                times.put(new TopicPartition(TOPIC, partition), Math.max(0, time.toEpochMilli())));
-    try {
-      var firsts = consumer.offsetsForTimes(times);
-      ranges.replaceAll(
-          (partition, all) -> {
-            var first = firsts.get(new TopicPartition(TOPIC, partition));
-            return new OffsetRanges.Range(
-                first == null ? all.to() : Math.min(first.offset(), all.to()), all.to());
-          });
-      return new OffsetRanges(whole.topicId(), ranges);
-    } catch (KafkaException e) {
-      throw noResponse(e);
-    }
+    OffsetRanges current = now();
+    Map<Integer, OffsetAndTimestamp> firstRecords =
+        firstRecordsSince(Math.max(0, time.toEpochMilli()));
+    Map<Integer, OffsetRanges.Range> ranges = new TreeMap<>(current.ranges());
+    ranges.replaceAll(
+        (partition, range) -> {
+          OffsetAndTimestamp first = firstRecords.get(partition);
+          long from = first == null ? range.to() : Math.min(first.offset(), range.to());
+          return new OffsetRanges.Range(from, range.to());
+        });
+    return new OffsetRanges(current.topicId(), ranges);
   }
 
   /** Returns the job's committed offset for each partition. */
   public Map<Integer, Long> committed() {
-    try {
-      Map<Integer, Long> offsets = new TreeMap<>();
-      consumer
-          .committed(Set.copyOf(partitions()))
-          .forEach(
-              (partition, offset) -> {
-                if (offset != null) {
-                  offsets.put(partition.partition(), offset.offset());
-                }
-              });
-      return offsets;
-    } catch (KafkaException e) {
-      throw noResponse(e);
-    }
+    return byPartition(request(() -> consumer.committed(partitions())), OffsetAndMetadata::offset);
   }
 
   /** Sets the committed offsets of the stopped job to the first record of each partition. */
   public void rewindJob() {
-    Map<TopicPartition, OffsetAndMetadata> first = new HashMap<>();
+    Map<TopicPartition, OffsetAndMetadata> firstOffsets = new HashMap<>();
     ranges()
         .forEach(
-            (partition, range) ->
-                first.put(
-                    new TopicPartition(TOPIC, partition), new OffsetAndMetadata(range.from())));
+            (number, range) ->
+                firstOffsets.put(partition(number), new OffsetAndMetadata(range.from())));
     try {
-      consumer.commitSync(first);
+      consumer.commitSync(firstOffsets);
     } catch (KafkaException e) {
       throw noResponse(e);
     }
@@ -187,22 +126,10 @@ public final class WebhookLog implements AutoCloseable {
 
   /** Returns the timestamp of the first record of each partition that has a record. */
   public Map<Integer, Instant> firstTimes() {
-    Map<TopicPartition, Long> always = new HashMap<>();
     Map<Integer, Instant> times = new TreeMap<>();
-    try {
-      partitions().forEach(partition -> always.put(partition, 0L));
-      consumer
-          .offsetsForTimes(always)
-          .forEach(
-              (partition, first) -> {
-                if (first != null) {
-                  times.put(partition.partition(), Instant.ofEpochMilli(first.timestamp()));
-                }
-              });
-      return times;
-    } catch (KafkaException e) {
-      throw noResponse(e);
-    }
+    firstRecordsSince(0)
+        .forEach((number, first) -> times.put(number, Instant.ofEpochMilli(first.timestamp())));
+    return times;
   }
 
   /** Measures how far the job is behind. */
@@ -216,33 +143,11 @@ public final class WebhookLog implements AutoCloseable {
       long next = Math.max(range.from(), committed.getOrDefault(entry.getKey(), range.from()));
       if (next < range.to()) {
         records += range.to() - next;
-        Instant written = timeOf(new TopicPartition(TOPIC, entry.getKey()), next).orElse(now);
+        Instant written = request(() -> timeOf(partition(entry.getKey()), next)).orElse(now);
         oldest = written.isBefore(oldest) ? written : oldest;
       }
     }
     return new Lag(records, Duration.between(oldest, now));
-  }
-
-  private Optional<Instant> timeOf(TopicPartition partition, long offset) {
-    try {
-      consumer.assign(List.of(partition));
-      consumer.seek(partition, offset);
-      for (ConsumerRecord<byte[], byte[]> record : consumer.poll(POLL_TIMEOUT)) {
-        return Optional.of(Instant.ofEpochMilli(record.timestamp()));
-      }
-      return Optional.empty();
-    } catch (KafkaException e) {
-      throw noResponse(e);
-    }
-  }
-
-  private Collection<TopicPartition> partitions() {
-    List<PartitionInfo> infos = consumer.partitionsFor(TOPIC);
-    if (infos == null || infos.isEmpty()) {
-      throw HooklineException.error(
-          "Kafka at " + servers + " has no topic " + TOPIC + ": run 'hookline migrate' first");
-    }
-    return infos.stream().map(info -> new TopicPartition(TOPIC, info.partition())).toList();
   }
 
   /**
@@ -251,19 +156,19 @@ public final class WebhookLog implements AutoCloseable {
    * @param progress gets the number of records read so far, from time to time
    */
   public void read(
-      OffsetRanges offsets, Consumer<ConsumerRecord<byte[], byte[]>> each, LongConsumer progress) {
-    Map<TopicPartition, Long> ends =
-        offsets.ranges().entrySet().stream()
-            .filter(entry -> entry.getValue().to() > entry.getValue().from())
-            .collect(
-                Collectors.toMap(
-                    entry -> new TopicPartition(TOPIC, entry.getKey()),
-                    entry -> entry.getValue().to()));
+      OffsetRanges offsets,
+      Consumer<ConsumerRecord<byte[], byte[]>> reader,
+      LongConsumer progress) {
+    Set<TopicPartition> partitions =
+        offsets.ranges().keySet().stream()
+            .map(WebhookLog::partition)
+            .filter(partition -> range(offsets, partition).from() < range(offsets, partition).to())
+            .collect(Collectors.toSet());
     try {
-      consumer.assign(ends.keySet());
-      consumer.resume(ends.keySet()); // an earlier read has paused them
-      ends.keySet().forEach(p -> consumer.seek(p, offsets.ranges().get(p.partition()).from()));
-      pollUntil(ends, offsets, each, progress);
+      consumer.assign(partitions);
+      consumer.resume(partitions); // an earlier read has paused them
+      partitions.forEach(partition -> consumer.seek(partition, range(offsets, partition).from()));
+      pollToEnd(partitions, offsets, reader, progress);
     } catch (OffsetOutOfRangeException e) {
       throw HooklineException.error(
           "retention removed records while they were read: run it again (" + e.getMessage() + ")",
@@ -273,32 +178,36 @@ public final class WebhookLog implements AutoCloseable {
     }
   }
 
-  private void pollUntil(
-      Map<TopicPartition, Long> ends,
+  private void pollToEnd(
+      Set<TopicPartition> partitions,
       OffsetRanges offsets,
-      Consumer<ConsumerRecord<byte[], byte[]>> each,
+      Consumer<ConsumerRecord<byte[], byte[]>> reader,
       LongConsumer progress) {
-    long read = 0;
+    long recordCount = 0;
     long lastProgressNanos = System.nanoTime();
-    Map<TopicPartition, Long> left = new LinkedHashMap<>(ends);
-    while (!left.isEmpty()) {
-      long before = position(left.keySet());
+    Set<TopicPartition> unfinished = new HashSet<>(partitions);
+    while (!unfinished.isEmpty()) {
+      long previousPosition = position(unfinished);
       for (ConsumerRecord<byte[], byte[]> record : consumer.poll(POLL_TIMEOUT)) {
         if (offsets.contains(record.partition(), record.offset())) {
-          each.accept(record);
-          read++;
+          reader.accept(record);
+          recordCount++;
         }
       }
-      if (position(left.keySet()) > before) {
+      if (position(unfinished) > previousPosition) {
         lastProgressNanos = System.nanoTime();
-        progress.accept(read);
+        progress.accept(recordCount);
       } else if (System.nanoTime() - lastProgressNanos > STALL_TIMEOUT.toNanos()) {
         throw HooklineException.error(
-            "Kafka at " + servers + " sent no record of " + TOPIC + " within " + STALL_TIMEOUT);
+            "Kafka at " + servers + " sent no record of " + TOPIC + " for a minute");
       }
-      // position() is past the end also where the last offsets hold no record
-      left.entrySet().removeIf(entry -> consumer.position(entry.getKey()) >= entry.getValue());
-      consumer.pause(ends.keySet().stream().filter(p -> !left.containsKey(p)).toList());
+      // The position reaches the end even if the last offsets hold no record.
+      List<TopicPartition> finished =
+          unfinished.stream()
+              .filter(partition -> consumer.position(partition) >= range(offsets, partition).to())
+              .toList();
+      consumer.pause(finished);
+      finished.forEach(unfinished::remove);
     }
   }
 
@@ -306,7 +215,89 @@ public final class WebhookLog implements AutoCloseable {
     return partitions.stream().mapToLong(consumer::position).sum();
   }
 
-  private HooklineException noResponse(KafkaException e) {
+  private String topicId() {
+    if (admin == null) {
+      admin = request(() -> Admin.create(adminSettings));
+    }
+    try {
+      // The client's default.api.timeout.ms bounds the wait.
+      return admin
+          .describeTopics(List.of(TOPIC))
+          .allTopicNames()
+          .get()
+          .get(TOPIC)
+          .topicId()
+          .toString();
+    } catch (ExecutionException e) {
+      throw noResponse(e);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw HooklineException.error("interrupted", e);
+    }
+  }
+
+  private Map<Integer, OffsetRanges.Range> ranges() {
+    Set<TopicPartition> partitions = partitions();
+    Map<TopicPartition, Long> from = request(() -> consumer.beginningOffsets(partitions));
+    Map<TopicPartition, Long> to = request(() -> consumer.endOffsets(partitions));
+    Map<Integer, OffsetRanges.Range> ranges = new TreeMap<>();
+    for (TopicPartition partition : partitions) {
+      ranges.put(
+          partition.partition(), new OffsetRanges.Range(from.get(partition), to.get(partition)));
+    }
+    return ranges;
+  }
+
+  private Map<Integer, OffsetAndTimestamp> firstRecordsSince(long epochMillis) {
+    Map<TopicPartition, Long> times = new HashMap<>();
+    partitions().forEach(partition -> times.put(partition, epochMillis));
+    return byPartition(request(() -> consumer.offsetsForTimes(times)), first -> first);
+  }
+
+  private Optional<Instant> timeOf(TopicPartition partition, long offset) {
+    consumer.assign(List.of(partition));
+    consumer.seek(partition, offset);
+    return consumer.poll(POLL_TIMEOUT).records(partition).stream()
+        .findFirst()
+        .map(record -> Instant.ofEpochMilli(record.timestamp()));
+  }
+
+  private Set<TopicPartition> partitions() {
+    List<PartitionInfo> infos = request(() -> consumer.partitionsFor(TOPIC));
+    if (infos.isEmpty()) {
+      throw HooklineException.error(
+          "Kafka at " + servers + " has no topic " + TOPIC + ": run 'hookline migrate' first");
+    }
+    return infos.stream().map(info -> partition(info.partition())).collect(Collectors.toSet());
+  }
+
+  private static TopicPartition partition(int number) {
+    return new TopicPartition(TOPIC, number);
+  }
+
+  private static OffsetRanges.Range range(OffsetRanges offsets, TopicPartition partition) {
+    return offsets.ranges().get(partition.partition());
+  }
+
+  /** Indexes a response by partition number. Partitions without a value are left out. */
+  private static <T, R> Map<Integer, R> byPartition(
+      Map<TopicPartition, T> response, Function<T, R> mapper) {
+    return response.entrySet().stream()
+        .filter(entry -> entry.getValue() != null)
+        .collect(
+            Collectors.toMap(
+                entry -> entry.getKey().partition(), entry -> mapper.apply(entry.getValue())));
+  }
+
+  private <T> T request(Supplier<T> call) {
+    try {
+      return call.get();
+    } catch (KafkaException e) {
+      throw noResponse(e);
+    }
+  }
+
+  private HooklineException noResponse(Exception e) {
     return HooklineException.error(
         "Kafka at " + servers + " does not respond: " + e.getMessage(), e);
   }

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 
 /**
  * Decides whether the job has written the records up to some offsets. The audit, the import and the
- * alert rules all use it. Not thread-safe.
+ * alert rules use it. Not thread-safe.
  *
  * <ol>
  *   <li>The source has committed the offsets. So a completed checkpoint contains the records.
@@ -60,7 +60,7 @@ public final class CatchUp {
     return sleeper.pollUntil(sleeper.nanoTime() + timeout.toNanos(), POLL_INTERVAL, this::poll);
   }
 
-  /** Names the step that the last poll did not pass, such as {@code the job to read Kafka}. */
+  /** Names the step that the last poll was waiting for, such as {@code the job to read Kafka}. */
   public String waitingFor() {
     return waitingFor;
   }

@@ -3,12 +3,12 @@ package dev.hookline.clients.progress;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /** Reads how far the worker has computed the facts. The analyst's client is enough. */
 public record FactProgress(ClickHouseClient clickHouse) {
@@ -18,21 +18,17 @@ public record FactProgress(ClickHouseClient clickHouse) {
       "The worker computes them: check with 'hookline status' that its task 'facts' runs.";
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
-  private static final int MAX_NAMED_FAILURES = 5;
-
-  private static final String PROGRESS =
-      """
-      SELECT toUnixTimestamp64Milli(now64(3)) AS now,
-          toUnixTimestamp64Milli(max(current_at)) AS current
-      FROM fact_progress
-      """;
-
-  private static final String FAILURES =
-      """
-      SELECT org, scope, error, count() OVER () AS scopes
-      FROM fact_scopes FINAL WHERE state = 'failed' ORDER BY org, scope LIMIT %d
-      """
-          .formatted(MAX_NAMED_FAILURES);
+  private static final Sql PROGRESS =
+      Sql.of(
+          """
+          SELECT toUnixTimestamp64Milli(now64(3)) AS now,
+              toUnixTimestamp64Milli(max(current_at)) AS current
+          FROM fact_progress""");
+  private static final Sql FAILURES =
+      Sql.of(
+          """
+          SELECT org, scope, error, count() OVER () AS scopes
+          FROM fact_scopes FINAL WHERE state = 'failed' ORDER BY org, scope LIMIT 5""");
 
   /**
    * One reading. The times are on ClickHouse's clock.
@@ -40,7 +36,7 @@ public record FactProgress(ClickHouseClient clickHouse) {
    * @param currentAt objects inserted before it are in the facts, unless their scope failed; the
    *     epoch if no worker has computed facts yet
    * @param failedScopes how many scopes keep old facts, because they cannot be computed
-   * @param failures a line for each of the first five, with its error
+   * @param failures a line for each of the first five failed scopes, with its error
    */
   public record Reading(Instant now, Instant currentAt, long failedScopes, List<String> failures) {
 
@@ -69,9 +65,9 @@ public record FactProgress(ClickHouseClient clickHouse) {
 
   /** Queries the server. */
   public Reading read() {
-    // In this order, no failure before the progress is missed.
-    JsonNode row = clickHouse.query(PROGRESS, Map.of()).at("/data/0");
-    JsonNode failed = clickHouse.query(FAILURES, Map.of()).path("data");
+    // Read the progress first, so that no earlier failure is missed.
+    JsonNode row = clickHouse.query(PROGRESS).at("/data/0");
+    JsonNode failed = clickHouse.query(FAILURES).path("data");
     List<String> failures = new ArrayList<>();
     for (JsonNode scope : failed) {
       failures.add(

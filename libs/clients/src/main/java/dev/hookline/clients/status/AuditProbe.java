@@ -2,16 +2,18 @@ package dev.hookline.clients.status;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
 import java.time.Instant;
 import java.util.Map;
 
-/** Reads what the audits have shown. */
+/** Reads the results of the audits. */
 record AuditProbe(ClickHouseClient clickHouse) {
 
   /**
-   * An audit that did not settle, or had nothing to compare, is inconclusive. A failure counts
-   * until a passed audit has covered its records. The worker's audits cover only the worker's
-   * failures, which they retry. A gap counts until a full audit has passed.
+   * Summarizes all audits. An audit that did not converge, or had nothing to compare, is
+   * inconclusive. A failure counts until a passed audit has covered its records. A continuous audit
+   * clears only the failures of earlier continuous audits. A gap counts until a full audit has
+   * passed.
    */
   private static final String AUDITS =
       """
@@ -33,7 +35,7 @@ record AuditProbe(ClickHouseClient clickHouse) {
       """;
 
   void readInto(Status status) {
-    JsonNode row = clickHouse.query(AUDITS, Map.of()).at("/data/0");
+    JsonNode row = clickHouse.query(Sql.of(AUDITS)).at("/data/0");
     if (row.path("results").asLong() == 0) {
       return;
     }

@@ -3,6 +3,7 @@ package dev.hookline.clients.status;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.clickhouse.ClickHouseException;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.progress.FactProgress;
 import java.io.IOException;
 import java.util.Map;
@@ -24,14 +25,11 @@ record ClickHouseProbe(ClickHouseClient clickHouse) {
       readFigures(status.figures());
       new AuditProbe(clickHouse).readInto(status);
       readFacts(status);
-      status.components().put(Component.CLICKHOUSE, Health.UP);
+      status.set(Component.CLICKHOUSE, Health.UP);
     } catch (ClickHouseException e) {
       boolean unreachable = e.getCause() instanceof IOException;
-      status
-          .components()
-          .put(
-              Component.CLICKHOUSE,
-              unreachable ? Health.down(e.getMessage()) : Health.notReady(e.getMessage()));
+      Health.State state = unreachable ? Health.State.DOWN : Health.State.NOT_READY;
+      status.set(Component.CLICKHOUSE, new Health(state, e.getMessage()));
     }
   }
 
@@ -46,7 +44,7 @@ record ClickHouseProbe(ClickHouseClient clickHouse) {
   }
 
   private void readFigures(Map<String, Double> figures) {
-    JsonNode stored = clickHouse.query(STORED, Map.of()).at("/data/0");
+    JsonNode stored = clickHouse.query(Sql.of(STORED)).at("/data/0");
     figures.put("rows", stored.path("rows").asDouble());
     figures.put("rejected", stored.path("rejected").asDouble());
     figures.put("missing", stored.path("missing").asDouble());

@@ -35,58 +35,58 @@ public record Completeness(String level, String title, String reason, @Nullable 
   /** An idle worker reports every 10 s. A very large repository may take it minutes. */
   private static final double MAX_FACTS_AGE_SECONDS = 180;
 
-  /** Applies while the worker does not respond. Another one may be doing its work. */
+  /** Applies while the worker does not respond. Another worker may have taken over. */
   private static final double MAX_UNATTENDED_FACTS_AGE_SECONDS = 20;
 
-  /** The job reads this many in about a second. */
+  /** The job reads this many records in about a second. */
   private static final double MAX_LAG_RECORDS = 1_000;
 
-  private Completeness(String level, String title, String reason) {
-    this(level, title, reason, null);
+  private static Completeness bad(String title, String reason) {
+    return new Completeness("bad", title, reason, null);
   }
 
-  /** Says "counted" only if an audit has shown it, and the pipeline is working now. */
+  private static Completeness warning(String title, String reason) {
+    return new Completeness("warning", title, reason, null);
+  }
+
+  /**
+   * Evaluates a status. The level is good only if an audit has passed, and the pipeline is working
+   * now.
+   */
   public static Completeness of(Status status) {
     if (!status.isUp(CLICKHOUSE)) {
-      return new Completeness(
-          "bad",
+      return bad(
           "ClickHouse is down",
           "Accepted events wait in Kafka, and are counted when ClickHouse is back.");
     }
     if (count(status, "job_blocked") > 0) {
-      return new Completeness(
-          "bad",
+      return bad(
           "The job is blocked",
           "ClickHouse does not accept a block of rows. Accepted events wait in Kafka until it does.");
     }
     if (count(status, "skipped_blocks") > 0) {
-      return new Completeness(
-          "bad", "Rows are missing", skippedBlocks((long) count(status, "skipped_blocks")));
+      return bad("Rows are missing", skippedBlocks((long) count(status, "skipped_blocks")));
     }
     if (count(status, "audit_lost") > 0) {
-      return new Completeness("bad", "Events are missing", lostEvents(status));
+      return bad("Events are missing", lostEvents(status));
     }
     if (status.figures().getOrDefault("audit_ok", 1.0) == 0) {
-      return new Completeness(
-          "bad",
-          "Audit failed",
-          "The last audit found differences. Run 'hookline audit' to see them.");
+      return bad(
+          "Audit failed", "The last audit found differences. Run 'hookline audit' to see them.");
     }
     if (!status.isUp(GATEWAY) || !status.isUp(ADMIN)) {
-      return new Completeness(
-          "bad",
+      return bad(
           "Not receiving",
           "The gateway accepts no webhooks. GitHub does not retry: redeliver them within 3 days.");
     }
     if (count(status, "failed_scopes") > 0) {
-      return new Completeness(
-          "bad",
+      return bad(
           "Some metrics are stale",
           "The worker cannot compute some facts, and keeps their old values."
               + " 'hookline status' names them, with the error.");
     }
-    return whyBehind(status)
-        .map(reason -> new Completeness("warning", "Data is behind", reason))
+    return lagReason(status)
+        .map(reason -> warning("Data is behind", reason))
         .orElseGet(() -> byAudit(status));
   }
 
@@ -102,7 +102,7 @@ public record Completeness(String level, String title, String reason, @Nullable 
         + " Insert each block as its .txt file says, then delete its files.";
   }
 
-  private static Optional<String> whyBehind(Status status) {
+  private static Optional<String> lagReason(Status status) {
     boolean hasOutbox = status.components().containsKey(OUTBOX);
     if (hasOutbox && (!status.isUp(KAFKA) || count(status, "outbox_events") > 0)) {
       return Optional.of(
@@ -129,10 +129,10 @@ public record Completeness(String level, String title, String reason, @Nullable 
           status.text("missing")
               + " deliveries of GitHub have not arrived. 'hookline reconcile github' requests them.");
     }
-    return whyFactsAreBehind(status);
+    return factLagReason(status);
   }
 
-  private static Optional<String> whyFactsAreBehind(Status status) {
+  private static Optional<String> factLagReason(Status status) {
     Health worker = status.components().getOrDefault(WORKER, Health.UP);
     boolean down = worker.state() == Health.State.DOWN;
     double maxAge = down ? MAX_UNATTENDED_FACTS_AGE_SECONDS : MAX_FACTS_AGE_SECONDS;
@@ -148,15 +148,13 @@ public record Completeness(String level, String title, String reason, @Nullable 
 
   private static Completeness byAudit(Status status) {
     if (age(status, "complete_age_seconds") > MAX_COMPLETE_AGE_SECONDS) {
-      return new Completeness(
-          "warning",
+      return warning(
           "No recent audit",
           "The job is up to date, but the newest events are not audited."
               + " Check the worker's task 'audit' with 'hookline status', or run 'hookline audit'.");
     }
     if (count(status, "audit_gap") > 0) {
-      return new Completeness(
-          "warning",
+      return warning(
           "Some events were never audited",
           "Kafka lost records before an audit had compared them; v_audits says when, by after_gap."
               + " If ClickHouse or Kafka was restored or replaced, run 'hookline recover'."
@@ -180,7 +178,7 @@ public record Completeness(String level, String title, String reason, @Nullable 
     return status.figures().getOrDefault(figure, 0.0);
   }
 
-  /** What never happened is infinitely old. */
+  /** Returns an age in seconds; infinite if the figure is missing. */
   private static double age(Status status, String figure) {
     return status.figures().getOrDefault(figure, Double.POSITIVE_INFINITY);
   }

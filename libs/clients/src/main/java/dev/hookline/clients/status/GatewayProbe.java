@@ -5,7 +5,6 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -23,12 +22,10 @@ record GatewayProbe(Optional<URI> gateway, URI admin) {
 
   void readInto(Status status) {
     Health ready = Health.ofHttp(admin, "/readyz");
-    status.components().put(Component.ADMIN, ready);
+    status.set(Component.ADMIN, ready);
     // Any response, such as 404, shows that the port is open.
     Health port = gateway.map(address -> Health.ofHttp(address, "/")).orElse(ready);
-    status
-        .components()
-        .put(Component.GATEWAY, port.state() == Health.State.DOWN ? port : Health.UP);
+    status.set(Component.GATEWAY, port.state() == Health.State.DOWN ? port : Health.UP);
     if (ready.state() == Health.State.DOWN) {
       return;
     }
@@ -55,32 +52,28 @@ record GatewayProbe(Optional<URI> gateway, URI admin) {
     }
   }
 
-  /** A gateway with an outbox is ready without Kafka, and then reports each store. */
+  /** Reads the health of each store. With an outbox, a gateway is ready even if Kafka is down. */
   private static void readStores(String metrics, Health ready, Status status) {
-    status
-        .components()
-        .put(
-            Component.KAFKA,
-            ready.isUp() ? Health.UP : Health.down("the gateway cannot publish to it"));
-    Map.of(
-            Component.KAFKA, "_reachable{store=\"kafka\"} ",
-            Component.OUTBOX, "_reachable{store=\"outbox\"} ",
-            Component.REDIS, "\nhookline_gateway_last_claim_succeeded ")
-        .forEach(
-            (store, gauge) -> {
-              if (metrics.contains(gauge + "1")) {
-                status.components().put(store, Health.UP);
-              } else if (metrics.contains(gauge + "0")) {
-                status
-                    .components()
-                    .put(
-                        store,
-                        Health.down(
-                            store == Component.REDIS
-                                ? "it failed at the last delivery; nothing is lost, because the job drops duplicates"
-                                : "the gateway cannot reach it"));
-              }
-            });
+    status.set(
+        Component.KAFKA,
+        ready.isUp() ? Health.UP : Health.down("the gateway cannot publish to it"));
+    String unreachable = "the gateway cannot reach it";
+    gauge(metrics, "_reachable{store=\"kafka\"}", unreachable)
+        .ifPresent(health -> status.set(Component.KAFKA, health));
+    gauge(metrics, "_reachable{store=\"outbox\"}", unreachable)
+        .ifPresent(health -> status.set(Component.OUTBOX, health));
+    String claimFailed =
+        "it failed at the last delivery; nothing is lost, because the job drops duplicates";
+    gauge(metrics, "\nhookline_gateway_last_claim_succeeded", claimFailed)
+        .ifPresent(health -> status.set(Component.REDIS, health));
+  }
+
+  /** Converts a gauge of 1 or 0 to up or down. Returns empty if the gauge is absent. */
+  private static Optional<Health> gauge(String metrics, String name, String problem) {
+    if (metrics.contains(name + " 1")) {
+      return Optional.of(Health.UP);
+    }
+    return metrics.contains(name + " 0") ? Optional.of(Health.down(problem)) : Optional.empty();
   }
 
   private static void readSettings(JsonNode settings, Status status) {

@@ -56,13 +56,10 @@ public record Health(State state, String problem) {
     try {
       Http.Response response = get(server, path);
       String body = response.body().strip().replace('\n', ' ');
+      String excerpt = body.substring(0, Math.min(body.length(), MAX_BODY_CHARACTERS));
       return response.status() == 200
           ? UP
-          : notReady(
-              "status "
-                  + response.status()
-                  + " "
-                  + body.substring(0, Math.min(body.length(), MAX_BODY_CHARACTERS)));
+          : notReady("status " + response.status() + " " + excerpt);
     } catch (IOException e) {
       return down(rootCause(e));
     }
@@ -97,7 +94,7 @@ public record Health(State state, String problem) {
   private static String rootCause(Throwable failure) {
     Throwable cause =
         Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-            .filter(each -> each.getMessage() != null)
+            .filter(exception -> exception.getMessage() != null)
             .reduce((outer, inner) -> inner)
             .orElse(failure);
     return cause.getClass().getSimpleName()

@@ -27,10 +27,10 @@ record SinkProbe(FlinkClient flink) {
   /** After a restart, checkpoints may complete before the job reaches the rejected rows again. */
   private static final Duration RECENT_FAILURE = Duration.ofSeconds(10);
 
-  /** Call it after ClickHouse and the job have been read. */
+  /** Adds the sinks' state. The status must already have the health of ClickHouse and the job. */
   void readInto(Status status) {
     Optional<List<SubtaskMetric>> metrics = flink.sinkMetrics(Set.of(RETRYING, SKIPPED)).value();
-    metrics.ifPresent(all -> readSkipped(all, status));
+    metrics.ifPresent(values -> readSkipped(values, status));
     Health clickHouse = status.components().get(Component.CLICKHOUSE);
     if (clickHouse.state() == Health.State.DOWN) {
       return; // no block can be written, and the status already says why
@@ -42,16 +42,16 @@ record SinkProbe(FlinkClient flink) {
             .map(FlinkClient.CompletedCheckpoint::completedAt)
             .orElse(Instant.EPOCH);
     Optional<String> block =
-        retried(metrics.orElse(List.of()), checkpoint).or(() -> failed(checkpoint));
+        retriedBlock(metrics.orElse(List.of()), checkpoint).or(() -> failedBlock(checkpoint));
     status.figures().put("job_blocked", block.isPresent() ? 1.0 : 0.0);
     block.ifPresent(
         description -> {
           status.jobState = "BLOCKED";
-          status.components().put(Component.JOB, Health.notReady(description));
+          status.set(Component.JOB, Health.notReady(description));
         });
   }
 
-  private static Optional<String> retried(List<SubtaskMetric> metrics, Instant checkpoint) {
+  private static Optional<String> retriedBlock(List<SubtaskMetric> metrics, Instant checkpoint) {
     if (checkpoint.plus(MAX_CHECKPOINT_AGE).isAfter(Instant.now())) {
       return Optional.empty();
     }
@@ -61,7 +61,7 @@ record SinkProbe(FlinkClient flink) {
         .findFirst();
   }
 
-  private Optional<String> failed(Instant checkpoint) {
+  private Optional<String> failedBlock(Instant checkpoint) {
     return flink
         .latestFailure()
         .value()
@@ -74,7 +74,7 @@ record SinkProbe(FlinkClient flink) {
         .map(cause -> cause.substring(cause.indexOf(NOT_WRITTEN) + NOT_WRITTEN.length()));
   }
 
-  /** The subtasks of a sink count the files of the same directory. */
+  /** Counts the skipped blocks. All subtasks of a sink count the files of the same directory. */
   private static void readSkipped(List<SubtaskMetric> metrics, Status status) {
     Map<String, Long> bySink = new HashMap<>();
     metrics.stream()

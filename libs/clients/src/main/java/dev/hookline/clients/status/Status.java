@@ -28,19 +28,24 @@ public final class Status {
 
   Status() {}
 
+  void set(Component component, Health health) {
+    components.put(component, health);
+  }
+
   /** Returns each component's health. A component is missing if nothing is known about it. */
   public Map<Component, Health> components() {
     return components;
   }
 
   /**
-   * Returns figures such as {@code lag_records}. One is missing if its component did not report it.
+   * Returns figures such as {@code lag_records}. A figure is missing if its component did not
+   * report it.
    */
   public Map<String, Double> figures() {
     return figures;
   }
 
-  /** Returns a figure as people write it. */
+  /** Formats a figure for display. */
   public String text(String figure) {
     double value = figures.get(figure);
     return figure.endsWith("_seconds") ? Numbers.duration(value) : Numbers.count(value);
@@ -92,7 +97,7 @@ public final class Status {
 
   /**
    * Returns whether every known component is up, and no data is known to be missing or wrong. Redis
-   * only saves work, so it does not count. Neither does data that is only behind.
+   * only saves work, so it does not count. Data that only lags does not count either.
    */
   public boolean isHealthy() {
     return components.keySet().stream()

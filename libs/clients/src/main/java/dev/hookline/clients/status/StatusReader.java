@@ -16,7 +16,7 @@ import java.util.Optional;
  * Reads the status of an installation, for {@code hookline status} and for the web page. A
  * component that does not respond is reported as down. Thread-safe.
  *
- * @param gateway the port for webhooks; if empty, the admin port stands for it
+ * @param gateway the port for webhooks; if empty, only the admin port is checked
  * @param admin the gateway's admin port
  * @param kafka if empty, the gateway reports Kafka's health and Flink reports the lag, so that the
  *     console needs no credentials for Kafka
@@ -52,20 +52,15 @@ public record StatusReader(
 
   private void readJob(FlinkClient client, Status status) {
     Health health = Health.ofHttp(flink, "/overview");
-    status.components().put(Component.FLINK, health);
+    status.set(Component.FLINK, health);
     if (!health.isUp()) {
-      status
-          .components()
-          .put(Component.JOB, Health.down("Flink at " + flink + " does not respond"));
+      status.set(Component.JOB, Health.down("Flink at " + flink + " does not respond"));
       return;
     }
     client.job().value().ifPresent(job -> status.jobState = job.state());
     FlinkResult<FlinkClient.Job> running = client.runningJob();
-    status
-        .components()
-        .put(
-            Component.JOB,
-            running.value().isPresent() ? Health.UP : Health.notReady(running.reason()));
+    status.set(
+        Component.JOB, running.value().isPresent() ? Health.UP : Health.notReady(running.reason()));
     Map<String, Double> figures = status.figures();
     client
         .latestCheckpoint()
@@ -84,10 +79,10 @@ public record StatusReader(
   private static void readKafka(KafkaConfig config, Status status) {
     Health health = Health.ofKafka(config);
     if (!health.isUp()) {
-      status.components().put(Component.KAFKA, health);
+      status.set(Component.KAFKA, health);
       return;
     }
-    // If the gateway cannot reach Kafka, that is what counts.
+    // The gateway's view of Kafka takes precedence.
     status.components().putIfAbsent(Component.KAFKA, health);
     try (WebhookLog log = new WebhookLog(config)) {
       WebhookLog.Lag lag = log.lag();

@@ -29,7 +29,7 @@ public record WorkerProbe(URI worker) {
 
   void readInto(Status status) {
     Health health = Health.ofHttp(worker, "/readyz");
-    status.components().put(Component.WORKER, health);
+    status.set(Component.WORKER, health);
     if (health.state() == Health.State.DOWN) {
       return;
     }

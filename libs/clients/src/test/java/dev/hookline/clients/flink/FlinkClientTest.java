@@ -2,7 +2,7 @@ package dev.hookline.clients.flink;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.hookline.clients.flink.SavepointOutcome.End;
+import dev.hookline.clients.flink.SavepointOutcome.State;
 import dev.hookline.testsupport.junit.StubServer;
 import java.io.IOException;
 import java.net.URI;
@@ -158,23 +158,23 @@ class FlinkClientTest {
   void aStopIsFollowedUntilTheSavepointIsComplete() {
     server.failNext(SAVEPOINT, 2);
     String end = "{\"status\":{\"id\":\"COMPLETED\"},\"operation\":{\"location\":\"file:/s\"}}";
-    assertThat(stopped(TIMEOUT, end)).isEqualTo(new SavepointOutcome(End.STOPPED, "file:/s"));
+    assertThat(stopped(TIMEOUT, end)).isEqualTo(new SavepointOutcome(State.STOPPED, "file:/s"));
   }
 
   @Test
   void aFailedSavepointDiffersFromAnUnknownOutcome() {
     SavepointOutcome none = stopped(TIMEOUT, SAVEPOINT_FAILED.formatted("Some tasks do not run"));
-    assertThat(none.end()).isEqualTo(End.FAILED);
+    assertThat(none.state()).isEqualTo(State.FAILED);
     assertThat(none.text()).contains("Some tasks do not run");
     String notStopped = SAVEPOINT_FAILED.formatted("StopWithSavepointStoppingException: created");
-    assertThat(stopped(TIMEOUT, notStopped).end()).isEqualTo(End.UNKNOWN);
+    assertThat(stopped(TIMEOUT, notStopped).state()).isEqualTo(State.UNKNOWN);
   }
 
   @Test
   void aSavepointTimeoutHasAnUnknownOutcome() {
     server.failNext(SAVEPOINT, Integer.MAX_VALUE);
     SavepointOutcome unknown = stopped(Duration.ofMillis(200), "{}");
-    assertThat(unknown.end()).isEqualTo(End.UNKNOWN);
+    assertThat(unknown.state()).isEqualTo(State.UNKNOWN);
     assertThat(unknown.text()).contains("Flink responded with 503");
   }
 }

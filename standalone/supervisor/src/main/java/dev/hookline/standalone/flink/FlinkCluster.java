@@ -92,7 +92,7 @@ public final class FlinkCluster extends ProcessGroup {
    */
   public SavepointOutcome stopWithSavepoint(Duration timeout) {
     SavepointOutcome outcome = rest.stopWithSavepoint(timeout);
-    if (outcome.end() == SavepointOutcome.End.STOPPED) {
+    if (outcome.state() == SavepointOutcome.State.STOPPED) {
       close();
     }
     return outcome;

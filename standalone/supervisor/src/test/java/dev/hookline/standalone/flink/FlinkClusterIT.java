@@ -111,7 +111,7 @@ class FlinkClusterIT {
   private void resumesFromTheSavepointThatItWasStoppedWith(FlinkCluster running) throws Exception {
     awaitCheckpointAfter(running, 0);
     SavepointOutcome outcome = running.stopWithSavepoint(TIMEOUT);
-    assertThat(outcome.end()).as(outcome.text()).isEqualTo(SavepointOutcome.End.STOPPED);
+    assertThat(outcome.state()).as(outcome.text()).isEqualTo(SavepointOutcome.State.STOPPED);
     assertThat(running.isAlive()).isFalse();
     long atStop = lastNumber();
     try (FlinkCluster flink = cluster().withoutStandby().start()) {
