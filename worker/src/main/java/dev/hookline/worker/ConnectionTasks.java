@@ -4,7 +4,6 @@ import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.flink.FlinkClient;
-import dev.hookline.clients.gateway.WebhookClient;
 import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.clients.progress.CatchUp;
 import dev.hookline.clients.progress.JobProgress;
@@ -98,10 +97,7 @@ final class ConnectionTasks implements PeriodicTask {
     ClickHouseClient writer = config.requireWriter();
     GatewaySender gateway =
         new GatewaySender(
-            new WebhookClient(config.imports().gateway()),
-            webhook.secrets().get(0),
-            Sleeper.SYSTEM,
-            LOG::info);
+            config.imports().gateway(), webhook.secrets().get(0), Sleeper.SYSTEM, LOG::info);
     Importer importer =
         new Importer(key.org(), writer, gateway, store.file(key, "journal"), LOG::warn, LOG::info);
     return new ImportTask(

@@ -11,7 +11,6 @@ import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.flink.FlinkClient;
-import dev.hookline.clients.gateway.WebhookClient;
 import dev.hookline.clients.kafka.WebhookLog;
 import dev.hookline.clients.progress.CatchUp;
 import dev.hookline.clients.progress.JobProgress;
@@ -111,8 +110,7 @@ public final class ImportCommand implements Callable<Integer> {
     Path journal =
         context.home().resolve("imports").resolve(ContentHash.of(identity.getBytes(UTF_8)));
     GatewaySender gateway =
-        new GatewaySender(
-            new WebhookClient(installation.gateway()), secret, Sleeper.SYSTEM, terminal::log);
+        new GatewaySender(installation.gateway(), secret, Sleeper.SYSTEM, terminal::log);
     Importer.Result result;
     try (Progress progress = terminal.progress("import")) {
       Importer importer =

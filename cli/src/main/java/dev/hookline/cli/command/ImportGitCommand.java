@@ -9,7 +9,6 @@ import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.ExitCode;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.Sleeper;
-import dev.hookline.clients.gateway.WebhookClient;
 import dev.hookline.config.Secret;
 import dev.hookline.contract.EventIdentity;
 import dev.hookline.importer.GatewaySender;
@@ -20,7 +19,6 @@ import dev.hookline.provider.git.GitProvider;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -43,8 +41,6 @@ public final class ImportGitCommand implements Callable<Integer> {
   private static final String SECRET = "HOOKLINE_GIT_SECRET";
 
   /** A body has up to 1 MiB, and the sender may be far away. */
-  private static final Duration TIMEOUT = Duration.ofMinutes(1);
-
   private final CliContext context;
 
   @Mixin private InstallationOption installationOption;
@@ -139,8 +135,7 @@ public final class ImportGitCommand implements Callable<Integer> {
       GitClone git, String org, URI gateway, String secret, StoredHistory stored, Terminal terminal)
       throws IOException {
     GatewaySender sender =
-        new GatewaySender(
-            new WebhookClient(gateway, TIMEOUT), new Secret(secret), Sleeper.SYSTEM, terminal::log);
+        new GatewaySender(gateway, new Secret(secret), Sleeper.SYSTEM, terminal::log);
     GitImport.Result result;
     try (Progress progress = terminal.progress("import")) {
       result =

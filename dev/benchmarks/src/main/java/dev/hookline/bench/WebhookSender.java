@@ -4,8 +4,8 @@ import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.clients.gateway.DeliveryResponse;
 import dev.hookline.clients.gateway.OutgoingDelivery;
-import dev.hookline.clients.gateway.WebhookClient;
 import dev.hookline.provider.github.GitHubProvider;
+import dev.hookline.simulator.traffic.WebhookClient;
 import java.net.HttpURLConnection;
 
 /** Sends GitHub webhooks to the gateway of a stack, one at a time. */

@@ -19,23 +19,24 @@ import java.util.Map;
 
 /**
  * Records until when each step has imported. The file only saves requests. It is ignored if events
- * were lost or the catalog needs other ones.
+ * were lost or the catalog has changed.
  */
 record ImportJournal(Path file, Catalog catalog) {
   private static final ObjectMapper JSON = new ObjectMapper();
 
   /**
-   * Returns the time by step.
+   * Returns until when each step has imported.
    *
    * @param storedKeys how many keys of events ClickHouse has now
    */
   Map<String, Instant> read(long storedKeys) throws IOException {
     Map<String, Instant> steps = new HashMap<>();
     try {
-      JsonNode last = Files.exists(file) ? JSON.readTree(file.toFile()) : object();
-      if (last.path("catalog").asText().equals(rules())
-          && last.path("keys").asLong() <= storedKeys) {
-        last.path("steps")
+      JsonNode saved = Files.exists(file) ? JSON.readTree(file.toFile()) : object();
+      if (saved.path("catalog").asText().equals(catalogDigest())
+          && saved.path("keys").asLong() <= storedKeys) {
+        saved
+            .path("steps")
             .forEachEntry((step, until) -> steps.put(step, Instant.ofEpochSecond(until.asLong())));
       }
       return steps;
@@ -48,13 +49,14 @@ record ImportJournal(Path file, Catalog catalog) {
     ObjectNode times = object();
     steps.forEach((step, until) -> times.put(step, until.getEpochSecond()));
     Files.createDirectories(file.getParent());
-    Path next = file.resolveSibling(file.getFileName() + ".next");
+    Path temporary = file.resolveSibling(file.getFileName() + ".next");
     Files.writeString(
-        next, object("catalog", rules(), "keys", minStoredKeys, "steps", times).toString());
-    Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+        temporary,
+        object("catalog", catalogDigest(), "keys", minStoredKeys, "steps", times).toString());
+    Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
   }
 
-  private String rules() {
+  private String catalogDigest() {
     return EventKey.digest(
         List.of(
                 catalog.deployments(),

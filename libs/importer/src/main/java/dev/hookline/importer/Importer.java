@@ -26,8 +26,8 @@ import java.util.function.Consumer;
  * @param clickHouse reads the stored events
  * @param gateway sends a delivery, and blocks until the gateway has accepted it
  * @param journalFile records the finished steps; pass the same file to resume an import, or to read
- *     only what has changed since the last one. A file beside it, ending in {@code .complete},
- *     stays
+ *     only what has changed. A second file, ending in {@code .complete}, records the last complete
+ *     import
  * @param log receives each skipped step or object
  * @param progress receives the current step
  */
@@ -41,7 +41,10 @@ public record Importer(
 
   private static final int MAX_SKIPPED = 1_000;
 
-  /** For objects that a provider lists late. */
+  /**
+   * Each import reads this much of the previous one again, because a provider may list an object
+   * late.
+   */
   private static final Duration OVERLAP = Duration.ofHours(1);
 
   /**
@@ -75,24 +78,23 @@ public record Importer(
             .orElse(known.importableUntil(plan.now(), plan.redeliveryWindow()))
             .truncatedTo(ChronoUnit.SECONDS);
     MissingEvents events = new MissingEvents(org, plan.keys(), known, until, gateway);
-    ImportJournal last = new ImportJournal(lastImportFile(), journal.catalog());
-    Map<String, Instant> imported = last.read(known.stored());
+    ImportJournal lastImport = new ImportJournal(lastImportFile(), journal.catalog());
+    Map<String, Instant> importedSteps = lastImport.read(known.stored());
 
     List<String> skipped = new ArrayList<>();
     long start = System.nanoTime();
 
     for (int done = 0; done < steps.size(); done++) {
       ImportPlan.Step step = steps.get(done);
-      String left =
+      String timeLeft =
           estimate(TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - start), done, steps.size());
       progress.accept(
           "%s; step %s of %s, %s events sent%s"
-              .formatted(step.name(), done + 1, steps.size(), events.sent(), left));
+              .formatted(step.name(), done + 1, steps.size(), events.sent(), timeLeft));
       Consumer<String> skip = reason -> skip(step.name() + ": " + reason, skipped);
-      Instant before = imported.get(step.key());
-      events.begin(
-          new StepRun(
-              last.catalog(), before == null ? Instant.EPOCH : before.minus(OVERLAP), skip));
+      Instant importedUntil = importedSteps.get(step.key());
+      Instant changedSince = importedUntil == null ? Instant.EPOCH : importedUntil.minus(OVERLAP);
+      events.begin(new StepRun(journal.catalog(), changedSince, skip));
       try {
         step.work().accept(events);
         if (events.step().isComplete()) {
@@ -101,19 +103,19 @@ public record Importer(
         }
       } catch (ApiException e) {
         if (!e.isPermanent()) {
-          requireProvider(plan);
+          requireProviderUp(plan);
         }
         skip.accept(e.getMessage());
       }
     }
-    imported.putAll(finished);
-    last.write(imported, known.stored() + events.sent());
+    importedSteps.putAll(finished);
+    lastImport.write(importedSteps, known.stored() + events.sent());
     Files.deleteIfExists(journalFile);
     return new Result(events.sent(), events.present(), until, skipped);
   }
 
-  /** A repository that always fails is skipped. Only a provider that is down ends the import. */
-  private static void requireProvider(ImportPlan plan) {
+  /** Ends the import if the provider is down. A repository that always fails is only skipped. */
+  private static void requireProviderUp(ImportPlan plan) {
     try {
       plan.ping().run();
     } catch (ApiException e) {
@@ -121,7 +123,7 @@ public record Importer(
     }
   }
 
-  /** Makes the next run read everything again. A run that was doing so when it died continues. */
+  /** Makes the next run read everything again. A full import that was killed still resumes. */
   public void forgetLastImport() throws IOException {
     if (Files.exists(lastImportFile())) {
       Files.deleteIfExists(journalFile);
@@ -149,7 +151,7 @@ public record Importer(
     }
   }
 
-  private static String estimate(long seconds, int done, int all) {
-    return done == 0 ? "" : ", about " + (1 + seconds * (all - done) / done / 60) + " min left";
+  private static String estimate(long seconds, int done, int total) {
+    return done == 0 ? "" : ", about " + (1 + seconds * (total - done) / done / 60) + " min left";
   }
 }

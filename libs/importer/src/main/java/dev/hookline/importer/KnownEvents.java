@@ -1,9 +1,11 @@
 package dev.hookline.importer;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.provider.EventKey;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -16,7 +18,32 @@ public final class KnownEvents {
   /** A webhook is dated by the last change of its object, which may be a little later. */
   private static final int TOLERANCE_SECONDS = 5;
 
-  /** How many stored events have a key and were not matched yet. */
+  private static final String STORED_KEYS =
+      """
+      SELECT arrayJoin(import_keys), startsWith(event_id, {imported:String}) FROM normalized_events FINAL
+      WHERE org = {org:String} AND source = {source:String}""";
+  private static final String IMPORTED_KEYS =
+      """
+      SELECT arrayJoin(import_keys) FROM normalized_events FINAL
+      WHERE org = {org:String} AND source = {source:String} AND startsWith(event_id, {imported:String})
+          AND payload_time >= {since:DateTime64(3, 'UTC')}""";
+  private static final String FIRST_WEBHOOK =
+      """
+      SELECT toUnixTimestamp(min(received_at)) FROM v_events
+      WHERE org = {org:String} AND source = {source:String} AND NOT startsWith(event_id, {imported:String})
+      GROUP BY org""";
+
+  /**
+   * Even a dropped reject can be replayed until its payload expires. Rejects with the two excluded
+   * reasons already have a row.
+   */
+  private static final String REPLAYABLE_REJECTS =
+      """
+      SELECT event_type, payload FROM v_rejected_events_with_payloads
+      WHERE org = {org:String} AND source = {source:String} AND payload IS NOT NULL
+          AND state <> 'replayed' AND reason NOT IN ('identity_conflict', 'window_expired')""";
+
+  /** By key, the number of stored events that were not matched yet. */
   private final Map<Long, Integer> unmatched = new HashMap<>();
 
   private final Set<Long> matched = new HashSet<>();
@@ -29,25 +56,19 @@ public final class KnownEvents {
 
   /** Reads the keys of all events. */
   public static KnownEvents all(ClickHouseClient clickHouse, String org, EventKeys keys) {
-    KnownEvents known = read(clickHouse, org, keys, "true");
-    // A reject can be replayed until its payload expires, even a dropped one. Rejects with the two
-    // excluded reasons already have a row.
+    Map<String, String> parameters =
+        Map.of("org", org, "source", keys.source(), "imported", EventKey.PREFIX);
+    KnownEvents known = new KnownEvents();
     clickHouse.rows(
-        """
-        SELECT event_type, payload FROM v_rejected_events_with_payloads
-        WHERE org = '%s' AND source = '%s' AND payload IS NOT NULL
-            AND state <> 'replayed' AND reason NOT IN ('identity_conflict', 'window_expired')
-        """
-            .formatted(org, keys.source()),
+        Sql.of(STORED_KEYS).bindAll(parameters),
+        row -> known.addStored(row.get(0).asLong(), row.get(1).asBoolean()));
+    clickHouse.rows(
+        Sql.of(REPLAYABLE_REJECTS).bindAll(parameters),
         row ->
             keys.of(row.get(0).asText(), row.get(1).asText())
                 .forEach(key -> known.addStored(key.number(), false)));
     clickHouse.rows(
-        """
-        SELECT toUnixTimestamp(min(received_at)) FROM v_events
-        WHERE org = '%s' AND source = '%s' AND NOT startsWith(event_id, '%s') GROUP BY org
-        """
-            .formatted(org, keys.source(), EventKey.PREFIX),
+        Sql.of(FIRST_WEBHOOK).bindAll(parameters),
         row -> known.firstWebhook = Instant.ofEpochSecond(row.get(0).asLong()));
     return known;
   }
@@ -55,24 +76,14 @@ public final class KnownEvents {
   /** Reads the keys of the imported events that happened since a time. */
   public static KnownEvents importedSince(
       ClickHouseClient clickHouse, String org, EventKeys keys, Instant since) {
-    return read(
-        clickHouse,
-        org,
-        keys,
-        "startsWith(event_id, '%s') AND payload_time >= toDateTime(%s)"
-            .formatted(EventKey.PREFIX, since.getEpochSecond()));
-  }
-
-  private static KnownEvents read(
-      ClickHouseClient clickHouse, String org, EventKeys keys, String condition) {
+    Sql importedKeys =
+        Sql.of(IMPORTED_KEYS)
+            .bind("org", org)
+            .bind("source", keys.source())
+            .bind("imported", EventKey.PREFIX)
+            .bind("since", since.truncatedTo(ChronoUnit.SECONDS));
     KnownEvents known = new KnownEvents();
-    clickHouse.rows(
-        """
-        SELECT arrayJoin(import_keys), startsWith(event_id, '%s') FROM normalized_events FINAL
-        WHERE org = '%s' AND source = '%s' AND %s
-        """
-            .formatted(EventKey.PREFIX, org, keys.source(), condition),
-        row -> known.addStored(row.get(0).asLong(), row.get(1).asBoolean()));
+    clickHouse.rows(importedKeys, row -> known.addStored(row.get(0).asLong(), true));
     return known;
   }
 
@@ -90,8 +101,8 @@ public final class KnownEvents {
     if (!matched.add(number)) {
       return false;
     }
-    for (int apart = 0; apart <= (key.second() == 0 ? 0 : TOLERANCE_SECONDS); apart++) {
-      if (match(number + apart) || match(number - apart)) {
+    for (int seconds = 0; seconds <= (key.second() == 0 ? 0 : TOLERANCE_SECONDS); seconds++) {
+      if (match(number + seconds) || match(number - seconds)) {
         return false;
       }
     }
@@ -100,11 +111,11 @@ public final class KnownEvents {
 
   private boolean match(long key) {
     boolean found = unmatched.getOrDefault(key, 0) > 0;
-    unmatched.computeIfPresent(key, (same, count) -> Math.max(0, count - 1));
+    unmatched.computeIfPresent(key, (unused, count) -> Math.max(0, count - 1));
     return found;
   }
 
-  /** How many keys were stored before this import. */
+  /** Returns how many keys were stored before this import. */
   long stored() {
     return stored;
   }
@@ -113,12 +124,12 @@ public final class KnownEvents {
     return unmatched.containsKey(key.number());
   }
 
-  /** Whether an earlier import sent any of the events. */
+  /** Returns whether an earlier import sent any of the events. */
   public boolean hasImported() {
     return !imported.isEmpty();
   }
 
-  /** How many different keys were added. */
+  /** Returns how many different keys were added. */
   int added() {
     return matched.size();
   }

@@ -61,21 +61,27 @@ public final class MissingEvents {
     }
   }
 
-  void begin(StepRun next) {
-    step = next;
+  void begin(StepRun nextStep) {
+    step = nextStep;
   }
 
-  /** The step that is running. */
+  /** Returns the step that is running. */
   public StepRun step() {
     return step;
   }
 
-  /** Whether this event was stored before the import began. It must be one that cannot repeat. */
+  /**
+   * Returns whether this event was stored before the import began. Use it only for an event that
+   * cannot occur twice.
+   */
   public boolean isStored(String eventType, JsonNode payload) {
     return known.isStored(keyOf(eventType, payload.toString()));
   }
 
-  /** Whether an earlier import sent this event, and so everything that it offered before. */
+  /**
+   * Returns whether an earlier import sent this event. That import then also sent the events that
+   * it offered earlier.
+   */
   public boolean wasImported(String eventType, JsonNode payload) {
     return known.wasImported(keyOf(eventType, payload.toString()));
   }
@@ -89,17 +95,17 @@ public final class MissingEvents {
     return found.get(0);
   }
 
-  /** The time from which events are left out. */
+  /** Returns the time from which events are left out. */
   public Instant until() {
     return until;
   }
 
-  /** The number of events that were missing. */
+  /** Returns the number of events that were missing. */
   public long sent() {
     return sent;
   }
 
-  /** The number of events that were already stored. */
+  /** Returns the number of events that were already stored. */
   public long present() {
     return known.added() - sent;
   }

@@ -12,7 +12,7 @@ public final class StepRun {
   private final Catalog catalog;
   private final Instant changedSince;
   private final Consumer<String> skipped;
-  private int failures;
+  private int consecutiveFailures;
   private boolean complete = true;
 
   StepRun(Catalog catalog, Instant changedSince, Consumer<String> skipped) {
@@ -21,18 +21,20 @@ public final class StepRun {
     this.skipped = skipped;
   }
 
-  /** The organisation's catalog. */
+  /** Returns the organisation's catalog. */
   public Catalog catalog() {
     return catalog;
   }
 
-  /** Earlier imports have read what changed before this time. The epoch if there was none. */
+  /**
+   * Returns the time up to which earlier imports have read changes; the epoch for the first import.
+   */
   public Instant changedSince() {
     return changedSince;
   }
 
   /**
-   * Imports one object. If that fails, the object is reported and the step goes on.
+   * Imports one object. If that fails, the object is reported and the step continues.
    *
    * @param object such as {@code issue 12}
    * @throws ApiException if several objects in a row fail, so that the provider seems to be down
@@ -40,10 +42,10 @@ public final class StepRun {
   public void attempt(String object, Runnable work) {
     try {
       work.run();
-      failures = 0;
+      consecutiveFailures = 0;
     } catch (ApiException e) {
       complete &= e.isPermanent();
-      if (!e.isPermanent() && ++failures >= MAX_CONSECUTIVE_FAILURES) {
+      if (!e.isPermanent() && ++consecutiveFailures >= MAX_CONSECUTIVE_FAILURES) {
         throw e;
       }
       skip(object, e.getMessage());
@@ -55,12 +57,12 @@ public final class StepRun {
     skipped.accept(object + ": " + reason);
   }
 
-  /** Makes the next import read the same time again, because a failure may be transient. */
+  /** Makes the next import read the same period again, because a failure may be transient. */
   public void readAgain() {
     complete = false;
   }
 
-  /** Whether the next import need not read the same time again. */
+  /** Returns whether the next import need not read the same period again. */
   boolean isComplete() {
     return complete;
   }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.hookline.clients.gateway.OutgoingDelivery;
-import dev.hookline.clients.gateway.WebhookClient;
 import dev.hookline.config.Secret;
 import dev.hookline.importer.fake.ApiDescriptions;
 import dev.hookline.importer.github.GitHubImport;
@@ -252,8 +251,7 @@ class ImporterIT extends SmallOrganisation {
     OutgoingDelivery delivery = EventTables.delivery(org, webhooks.get(0));
     try (RecordingGateway gateway = new RecordingGateway()) {
       GatewaySender sender =
-          new GatewaySender(
-              new WebhookClient(URI.create(gateway.address())), new Secret("s"), api, line -> {});
+          new GatewaySender(URI.create(gateway.address()), new Secret("s"), api, line -> {});
       gateway.enqueueStatuses(503, 202, 401);
 
       sender.accept(delivery);

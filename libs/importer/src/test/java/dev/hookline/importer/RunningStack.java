@@ -9,7 +9,6 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
 import dev.hookline.clients.gateway.OutgoingDelivery;
-import dev.hookline.clients.gateway.WebhookClient;
 import dev.hookline.config.Secret;
 import dev.hookline.factstore.FactStore;
 import dev.hookline.schema.MigrationSettings;
@@ -43,7 +42,7 @@ final class RunningStack {
     installation = new YAMLMapper().readTree(home.resolve("installation.yaml").toFile());
     gateway =
         new GatewaySender(
-            new WebhookClient(URI.create(text(installation, "/gateway"))),
+            URI.create(text(installation, "/gateway")),
             SECRET,
             Sleeper.SYSTEM,
             System.out::println);

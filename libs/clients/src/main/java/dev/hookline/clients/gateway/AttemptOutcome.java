@@ -10,7 +10,7 @@ public enum AttemptOutcome {
   UNKNOWN;
 
   /**
-   * The outcome of an HTTP status.
+   * Returns the outcome of an HTTP status.
    *
    * @param status 0 when there was no response
    */

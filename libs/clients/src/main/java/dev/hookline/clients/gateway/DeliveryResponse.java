@@ -8,17 +8,17 @@ package dev.hookline.clients.gateway;
  */
 public record DeliveryResponse(int status, String body) {
 
-  /** Whether there was no response, so that it is unknown if the delivery was received. */
+  /** Returns whether there was no response, so that it is unknown if the delivery was received. */
   public boolean isMissing() {
     return status == 0;
   }
 
-  /** Whether the delivery counts as received: 2xx. */
+  /** Returns whether the delivery counts as received: 2xx. */
   public boolean isAcknowledged() {
     return AttemptOutcome.of(status) == AttemptOutcome.OK;
   }
 
-  /** Whether the same delivery would be rejected again: 4xx other than 408 and 429. */
+  /** Returns whether the same delivery would be rejected again: 4xx other than 408 and 429. */
   public boolean isPermanentFailure() {
     return AttemptOutcome.of(status) == AttemptOutcome.FAIL && status != 408 && status != 429;
   }

@@ -1,8 +1,5 @@
 package dev.hookline.clients.gateway;
 
-import java.net.http.HttpRequest.BodyPublisher;
-import java.net.http.HttpRequest.BodyPublishers;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -33,14 +30,6 @@ public record Request(String path, Map<String, String> headers, byte[] body, int
 
   public Request to(String otherPath) {
     return new Request(otherPath, headers, body, times);
-  }
-
-  BodyPublisher publisher() {
-    return times == 1
-        ? BodyPublishers.ofByteArray(body)
-        : BodyPublishers.fromPublisher(
-            BodyPublishers.ofByteArrays(Collections.nCopies(times, body)),
-            (long) times * body.length);
   }
 
   /** Omits the signature and the body. */

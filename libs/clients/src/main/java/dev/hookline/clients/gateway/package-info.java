@@ -1,4 +1,4 @@
-/** Sends signed webhooks to the gateway. */
+/** Signed webhooks, and the gateway's responses to them. */
 @NullMarked
 package dev.hookline.clients.gateway;
 

@@ -55,7 +55,7 @@ public record OffsetRanges(String topicId, Map<Integer, Range> ranges) {
     this("", ranges);
   }
 
-  /** Whether a row with this topic_id claims to be of this topic. One without an id does. */
+  /** Returns whether a row's topic_id matches this topic. An empty id matches every topic. */
   public boolean isTopic(String id) {
     return topicId.isEmpty() || id.isEmpty() || id.equals(topicId);
   }
@@ -65,13 +65,13 @@ public record OffsetRanges(String topicId, Map<Integer, Range> ranges) {
     return topicId.isEmpty() ? "1" : "topic_id IN ('', '" + topicId + "')";
   }
 
-  /** Whether the offset is in the range of its partition. */
+  /** Returns whether the offset is in the range of its partition. */
   public boolean contains(int partition, long offset) {
     Range range = ranges.get(partition);
     return range != null && range.contains(offset);
   }
 
-  /** The number of offsets in all ranges. */
+  /** Returns the number of offsets in all ranges. */
   public long size() {
     return ranges.values().stream().mapToLong(range -> range.to() - range.from()).sum();
   }

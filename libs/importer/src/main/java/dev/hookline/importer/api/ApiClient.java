@@ -1,29 +1,28 @@
 package dev.hookline.importer.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.MissingNode;
 import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.Http;
 import dev.hookline.clients.Sleeper;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.apache.hc.client5.http.classic.methods.HttpUriRequestBase;
+import org.apache.hc.core5.http.ContentType;
+import org.apache.hc.core5.http.io.entity.StringEntity;
 
 /**
  * Sends one request at a time to a JSON API. It obeys rate limits and retries failures with a
@@ -32,32 +31,28 @@ import java.util.function.Predicate;
  */
 final class ApiClient {
   /** Bounds every list, in case its cursors loop. */
-  static final int MAX_PAGES = 50_000;
+  private static final int MAX_PAGES = 50_000;
 
   /** With a backoff of 1, 2, 4 … seconds: two minutes. */
   private static final int MAX_FAILURES = 8;
 
   private static final int MAX_REQUESTS = 20;
-  private static final int MAX_BYTES = 64 << 20;
+
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
   private static final Duration MAX_WAIT = Duration.ofMinutes(65);
-  private static final ObjectMapper JSON = new ObjectMapper();
 
-  private final HttpClient http =
-      HttpClient.newBuilder()
-          .version(HttpClient.Version.HTTP_1_1)
-          .connectTimeout(Duration.ofSeconds(10))
-          .build();
   private final String base;
   private final Function<Instant, Map<String, String>> headers;
   private final Sleeper sleeper;
   private final Consumer<String> log;
   private final Duration timeout;
-  private Instant date = Instant.now();
-  private long dateNanos;
+  private Instant providerTime = Instant.now();
+  private long providerTimeNanos;
   private Instant limitedUntil = Instant.MIN;
 
   /**
+   * Creates a client with a timeout of one minute.
+   *
    * @param headers computes a request's headers from the provider's time
    */
   ApiClient(
@@ -79,20 +74,51 @@ final class ApiClient {
     this.headers = headers;
     this.sleeper = sleeper;
     this.log = log;
-    this.dateNanos = sleeper.nanoTime();
+    this.providerTimeNanos = sleeper.nanoTime();
   }
 
-  /** The provider's time, by the Date header of its last response. Ours may differ by minutes. */
+  /**
+   * Returns the provider's time, by the Date header of its last response. The local clock may
+   * differ by minutes.
+   */
   Instant now() {
-    return date.plusNanos(sleeper.nanoTime() - dateNanos);
+    return providerTime.plusNanos(sleeper.nanoTime() - providerTimeNanos);
   }
 
   ApiResponse get(String path, Predicate<JsonNode> isExpected) {
     return send("GET", path, failures -> "", isExpected);
   }
 
+  /** Sends a POST without a body. */
+  ApiResponse post(String path, Predicate<JsonNode> isExpected) {
+    return send("POST", path, failures -> "", isExpected);
+  }
+
   /**
-   * Sends a request, and retries until the response is the expected one.
+   * Streams the items of a paginated list. Each page is requested when the stream needs it.
+   *
+   * @param pointer where each page has its items
+   * @param next returns the path of the page that follows a response; empty after the last page
+   */
+  Stream<JsonNode> list(
+      String firstPage, String pointer, Function<ApiResponse, Optional<String>> next) {
+    Set<String> visited = new HashSet<>();
+    Function<String, ApiResponse> readPage =
+        path -> {
+          if (!visited.add(path) || visited.size() > MAX_PAGES) {
+            throw ApiException.retryable("the pages of " + firstPage + " do not end");
+          }
+          return get(path, body -> body.at(pointer).isArray());
+        };
+    return Stream.iterate(
+            readPage.apply(firstPage),
+            Objects::nonNull,
+            page -> next.apply(page).map(readPage).orElse(null))
+        .flatMap(page -> page.body().at(pointer).valueStream());
+  }
+
+  /**
+   * Sends a request, and retries until it gets an expected response.
    *
    * @param body computes the body from the number of failed attempts, so that a retry can request
    *     less
@@ -105,25 +131,19 @@ final class ApiClient {
     for (int request = 0; request < MAX_REQUESTS && failures < MAX_FAILURES; request++) {
       awaitRateLimit();
       ApiResponse response = exchange(method, address, body.apply(failures));
-      Optional<Duration> requested = response.retryAfter(now());
-      limitedUntil = requested.map(now()::plus).orElse(Instant.MIN);
-      Optional<String> location = response.headers().firstValue("Location");
+      Optional<Duration> retryAfter = response.retryAfter(now());
+      limitedUntil = retryAfter.map(now()::plus).orElse(Instant.MIN);
+      Optional<String> location = response.header("location");
       if (response.status() / 100 == 2 && isExpected.test(response.body())) {
         return response;
       }
-      problem =
-          address.getScheme()
-              + "://"
-              + address.getAuthority()
-              + address.getPath()
-              + " "
-              + response.problem();
+      problem = address.resolve(address.getRawPath()) + " " + response.problem();
       if (response.status() / 100 == 3 && location.isPresent()) {
         address = address(location.get());
       } else if (response.isRateLimited()) {
-        limitedUntil = now().plus(requested.orElse(Duration.ofMinutes(1L << request)));
+        limitedUntil = now().plus(retryAfter.orElse(Duration.ofMinutes(1L << request)));
       } else if (response.status() == 401) {
-        // The first one may come from our clock, or from a token that has just expired.
+        // The first 401 may be due to clock skew, or to a token that has just expired.
         if (++failures > 1) {
           throw HooklineException.error(problem + "; check the token or the key");
         }
@@ -146,7 +166,9 @@ final class ApiClient {
     }
   }
 
-  /** The credentials go to the configured server only, whatever a link says. */
+  /**
+   * Resolves a path or link. Rejects a link to another server, which must not get the credentials.
+   */
   private URI address(String path) {
     try {
       URI address = URI.create(path.startsWith("/") ? base + path : path).normalize();
@@ -161,48 +183,19 @@ final class ApiClient {
   }
 
   private ApiResponse exchange(String method, URI address, String body) {
-    HttpRequest.Builder request =
-        HttpRequest.newBuilder(address)
-            .method(method, HttpRequest.BodyPublishers.ofString(body))
-            .headers(
-                "Accept",
-                "application/json",
-                "Content-Type",
-                "application/json",
-                "User-Agent",
-                "Hookline");
-    headers.apply(now()).forEach(request::header);
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    var exchange =
-        http.sendAsync(
-            request.build(),
-            HttpResponse.BodyHandlers.ofByteArrayConsumer(
-                chunk ->
-                    chunk.filter(any -> bytes.size() < MAX_BYTES).ifPresent(bytes::writeBytes)));
-    try {
-      HttpResponse<Void> raw = exchange.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
-      ApiResponse response =
-          new ApiResponse(raw.statusCode(), raw.headers(), json(bytes.toByteArray()));
-      date = response.date().orElseGet(this::now);
-      dateNanos = sleeper.nanoTime();
-      return response;
-    } catch (ExecutionException e) {
-      return ApiResponse.none("cannot be reached (" + e.getCause() + ")");
-    } catch (TimeoutException e) {
-      return ApiResponse.none("did not respond within " + timeout.toSeconds() + " s");
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw HooklineException.error("interrupted", e);
-    } finally {
-      exchange.cancel(true);
+    HttpUriRequestBase request = new HttpUriRequestBase(method, address);
+    request.setHeader("Accept", "application/json");
+    headers.apply(now()).forEach(request::setHeader);
+    if (!method.equals("GET")) {
+      request.setEntity(new StringEntity(body, ContentType.APPLICATION_JSON));
     }
-  }
-
-  private static JsonNode json(byte[] body) {
     try {
-      return JSON.readTree(body);
+      ApiResponse response = ApiResponse.of(Http.sendRemote(request, timeout));
+      providerTime = response.date().orElseGet(this::now);
+      providerTimeNanos = sleeper.nanoTime();
+      return response;
     } catch (IOException e) {
-      return MissingNode.getInstance();
+      return ApiResponse.none(e.getMessage());
     }
   }
 }

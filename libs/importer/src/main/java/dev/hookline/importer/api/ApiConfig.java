@@ -37,7 +37,7 @@ public record ApiConfig(Optional<String> org, GitHub github, Jira jira) {
         throw new SettingException(
             appId.isEmpty() ? "appId" : "appKey", "is missing; an App needs appId and appKey");
       }
-      checkToken(token);
+      validateToken(token);
     }
   }
 
@@ -51,12 +51,12 @@ public record ApiConfig(Optional<String> org, GitHub github, Jira jira) {
   public record Jira(Optional<URI> url, Optional<String> user, Optional<Secret> token) {
     /** Validates the token's form. */
     public Jira {
-      checkToken(token);
+      validateToken(token);
     }
   }
 
-  /** The HTTP client would print an invalid header with its value. */
-  private static void checkToken(Optional<Secret> token) {
+  /** Rejects a token that cannot be the value of an HTTP header. */
+  private static void validateToken(Optional<Secret> token) {
     if (token.isPresent() && !token.get().reveal().matches("[!-~]+")) {
       throw new SettingException("token", "must be one word of ASCII characters; copy it again");
     }

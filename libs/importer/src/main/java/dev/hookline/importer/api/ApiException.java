@@ -23,12 +23,12 @@ public final class ApiException extends RuntimeException {
     return new ApiException(message, false, 0);
   }
 
-  /** The HTTP status of a refused request; otherwise 0. */
+  /** Returns the HTTP status of a refused request; otherwise 0. */
   public int status() {
     return status;
   }
 
-  /** Whether the same request would fail again. */
+  /** Returns whether the same request would fail again. */
   public boolean isPermanent() {
     return permanent;
   }

@@ -16,7 +16,7 @@ public final class ApiFields {
 
   private ApiFields() {}
 
-  /** The text or number at a JSON pointer. */
+  /** Returns the text or number at a JSON pointer. */
   public static String text(JsonNode node, String pointer) {
     String text = node.at(pointer).asText("");
     if (text.isEmpty()) {
@@ -25,7 +25,7 @@ public final class ApiFields {
     return text;
   }
 
-  /** The id at a JSON pointer, written as a number or as text. */
+  /** Returns the id at a JSON pointer, written as a number or as text. */
   public static long id(JsonNode node, String pointer) {
     long id = node.at(pointer).asLong();
     if (id <= 0) {
@@ -34,7 +34,7 @@ public final class ApiFields {
     return id;
   }
 
-  /** The time at a JSON pointer, as GitHub or Jira write it. */
+  /** Returns the time at a JSON pointer, as GitHub or Jira write it. */
   public static Instant time(JsonNode node, String pointer) {
     try {
       return OffsetDateTime.parse(
@@ -45,7 +45,19 @@ public final class ApiFields {
     }
   }
 
-  /** A copy of an object, which may be changed. */
+  /**
+   * Returns whether the time at a pointer is before a limit. A missing time gives false instead of
+   * an exception, so it ends no list.
+   */
+  public static boolean isBefore(JsonNode node, String pointer, Instant limit) {
+    try {
+      return time(node, pointer).isBefore(limit);
+    } catch (ApiException e) {
+      return false;
+    }
+  }
+
+  /** Returns a deep copy of an object. */
   public static ObjectNode copy(JsonNode node) {
     if (node instanceof ObjectNode object) {
       return object.deepCopy();

@@ -1,8 +1,10 @@
 package dev.hookline.importer.api;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import java.net.http.HttpHeaders;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import dev.hookline.clients.Http;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -17,32 +19,37 @@ import java.util.regex.Pattern;
  * A provider's response to one request.
  *
  * @param status 0 if there was no response
- * @param headers the response headers
+ * @param headers by name in lower case
  * @param body a missing node if it is not JSON
  */
-record ApiResponse(int status, HttpHeaders headers, JsonNode body) {
+record ApiResponse(int status, Map<String, String> headers, JsonNode body) {
+  private static final ObjectMapper JSON = new ObjectMapper();
   private static final Pattern NEXT = Pattern.compile("<([^>]+)>; *rel=\"next\"");
   private static final int MAX_MESSAGE_LENGTH = 200;
 
+  static ApiResponse of(Http.Response response) {
+    try {
+      return new ApiResponse(response.status(), response.headers(), JSON.readTree(response.body()));
+    } catch (JsonProcessingException e) {
+      return new ApiResponse(response.status(), response.headers(), MissingNode.getInstance());
+    }
+  }
+
   static ApiResponse none(String reason) {
-    return new ApiResponse(
-        0,
-        HttpHeaders.of(Map.of(), (name, value) -> true),
-        JsonNodeFactory.instance.objectNode().put("message", reason));
+    return new ApiResponse(0, Map.of(), JSON.createObjectNode().put("message", reason));
+  }
+
+  Optional<String> header(String name) {
+    return Optional.ofNullable(headers.get(name));
   }
 
   Optional<String> nextPage() {
-    return headers
-        .firstValue("Link")
-        .map(NEXT::matcher)
-        .filter(Matcher::find)
-        .map(link -> link.group(1));
+    return header("link").map(NEXT::matcher).filter(Matcher::find).map(link -> link.group(1));
   }
 
   Optional<Instant> date() {
     try {
-      return headers
-          .firstValue("Date")
+      return header("date")
           .map(text -> DateTimeFormatter.RFC_1123_DATE_TIME.parse(text, Instant::from));
     } catch (DateTimeException e) {
       return Optional.empty();
@@ -51,17 +58,20 @@ record ApiResponse(int status, HttpHeaders headers, JsonNode body) {
 
   /** Returns how long to wait before the next request, if the provider says so. */
   Optional<Duration> retryAfter(Instant now) {
-    boolean exhausted = number("X-RateLimit-Remaining").equals(Optional.of(0L));
-    return number("Retry-After")
+    boolean exhausted = number("x-ratelimit-remaining").equals(Optional.of(0L));
+    return number("retry-after")
         .or(
             () ->
-                number("X-RateLimit-Reset")
+                number("x-ratelimit-reset")
                     .filter(reset -> exhausted)
                     .map(reset -> reset - now.getEpochSecond() + 1))
         .map(seconds -> Duration.ofSeconds(Math.max(1, seconds)));
   }
 
-  /** GitHub returns 403 for a rate limit and for a missing permission. GraphQL returns 200. */
+  /**
+   * Detects a rate limit. GitHub returns 403 for a rate limit and for a missing permission. GraphQL
+   * returns 200.
+   */
   boolean isRateLimited() {
     return status == 429
         || errorType().startsWith("RATE_LIMIT")
@@ -93,7 +103,7 @@ record ApiResponse(int status, HttpHeaders headers, JsonNode body) {
     return body.at("/errors/0/type").asText();
   }
 
-  private Optional<Long> number(String header) {
-    return headers.firstValue(header).filter(text -> text.matches("\\d{1,12}")).map(Long::valueOf);
+  private Optional<Long> number(String name) {
+    return header(name).filter(text -> text.matches("\\d{1,12}")).map(Long::valueOf);
   }
 }

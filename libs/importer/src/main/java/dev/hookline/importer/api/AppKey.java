@@ -3,9 +3,9 @@ package dev.hookline.importer.api;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.hookline.clients.HooklineException;
 import dev.hookline.config.Secret;
+import dev.hookline.importer.Payloads;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -40,7 +40,10 @@ final class AppKey {
     }
   }
 
-  /** GitHub gives PKCS#1. Java reads PKCS#8, a sequence of the algorithm and that key. */
+  /**
+   * Converts GitHub's PKCS#1 key to PKCS#8, which Java reads: a sequence of the algorithm and the
+   * key.
+   */
   private static byte[] pkcs8(byte[] pkcs1) {
     int length = RSA.length + 4 + pkcs1.length;
     return ByteBuffer.allocate(4 + length)
@@ -54,12 +57,8 @@ final class AppKey {
   }
 
   String token(Instant now) {
-    JsonNode claims =
-        JsonNodeFactory.instance
-            .objectNode()
-            .put("iss", appId)
-            .put("iat", now.getEpochSecond() - 60)
-            .put("exp", now.getEpochSecond() + 300);
+    long seconds = now.getEpochSecond();
+    JsonNode claims = Payloads.object("iss", appId, "iat", seconds - 60, "exp", seconds + 300);
     String signed =
         encode("{\"alg\":\"RS256\",\"typ\":\"JWT\"}".getBytes(UTF_8))
             + "."

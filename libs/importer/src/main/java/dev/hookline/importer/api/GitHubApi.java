@@ -6,11 +6,9 @@ import dev.hookline.clients.Sleeper;
 import dev.hookline.config.Secret;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -39,7 +37,7 @@ public final class GitHubApi {
   /**
    * Creates a client without sending a request.
    *
-   * @param org the organisation at GitHub, unless the settings name another one
+   * @param org the organisation at GitHub, unless the settings name an owner
    * @param log receives a line for each retry or rate limit
    */
   public GitHubApi(ApiConfig.GitHub config, String org, Sleeper sleeper, Consumer<String> log) {
@@ -71,56 +69,58 @@ public final class GitHubApi {
     Instant soon = app.orElseThrow().now().plus(Duration.ofMinutes(5));
     if (installationToken == null
         || ApiFields.time(installationToken, "/expires_at").isBefore(soon)) {
+      String path = "/app/installations/" + installation().orElseThrow() + "/access_tokens";
       installationToken =
           app.orElseThrow()
-              .send(
-                  "POST",
-                  "/app/installations/" + installation().orElseThrow() + "/access_tokens",
-                  failures -> "",
-                  body -> body.hasNonNull("token") && body.hasNonNull("expires_at"))
+              .post(path, body -> body.hasNonNull("token") && body.hasNonNull("expires_at"))
               .body();
     }
     return ApiFields.text(installationToken, "/token");
   }
 
-  /** The id of the App's installation in the organisation; empty with a token. */
+  /** Returns the id of the App's installation in the organisation; empty with a token. */
   public Optional<Long> installation() {
     if (app.isPresent() && installation == 0) {
-      Function<String, Long> read =
+      Function<String, Long> installationOf =
           account ->
               ApiFields.id(
                   app.get().get(account + "/installation", JsonNode::isObject).body(), "/id");
       installation =
-          orOfUser(() -> read.apply(organisation()), () -> read.apply("/users/" + owner));
+          withUserFallback(
+              () -> installationOf.apply(organisation()),
+              () -> installationOf.apply("/users/" + owner));
     }
     return app.map(any -> installation);
   }
 
-  /** The organisation's path. */
+  /** Returns the organisation's path. */
   public String organisation() {
     return "/orgs/" + owner;
   }
 
-  /** A repository's path. The owner may be left out of the name. */
+  /** Returns a repository's path. The owner may be left out of the name. */
   public String repository(String name) {
     return "/repos/" + (name.contains("/") ? name : owner + "/" + name);
   }
 
-  /** The full names of the repositories of the organisation or personal account. */
+  /** Returns the full names of the repositories of the organisation or personal account. */
   public List<String> repositories() {
     return listRepositories().stream()
         .map(repository -> ApiFields.text(repository, "/full_name"))
         .toList();
   }
 
-  /** The repositories of the organisation or personal account. */
+  /** Returns the repositories of the organisation or personal account. */
   public List<JsonNode> listRepositories() {
-    return orOfUser(
+    return withUserFallback(
         () -> list(organisation() + "/repos?sort=created&direction=asc").toList(),
         this::repositoriesOfUser);
   }
 
-  /** A user's own list has only the public repositories. */
+  /**
+   * Lists a user's repositories. It merges two lists, because the first has only public
+   * repositories.
+   */
   private List<JsonNode> repositoriesOfUser() {
     Map<String, JsonNode> byName = new LinkedHashMap<>();
     Stream.concat(
@@ -135,28 +135,31 @@ public final class GitHubApi {
     return List.copyOf(byName.values());
   }
 
-  /** The paths of an organisation return 404 for a personal account. */
-  private static <T> T orOfUser(Supplier<T> ofOrganisation, Supplier<T> ofUser) {
+  /**
+   * Asks for the user if there is no such organisation. The paths of an organisation return 404 for
+   * a personal account.
+   */
+  private static <T> T withUserFallback(Supplier<T> ofOrganisation, Supplier<T> ofUser) {
     try {
       return ofOrganisation.get();
-    } catch (ApiException first) {
-      if (first.status() != 404) {
-        throw first;
+    } catch (ApiException organisationError) {
+      if (organisationError.status() != 404) {
+        throw organisationError;
       }
       try {
         return ofUser.get();
-      } catch (ApiException second) {
-        throw second.status() == 404 ? first : second;
+      } catch (ApiException userError) {
+        throw userError.status() == 404 ? organisationError : userError;
       }
     }
   }
 
-  /** GitHub's time. It is the local time until the first response. */
+  /** Returns GitHub's time. It is the local time until the first response. */
   public Instant now() {
     return client.now();
   }
 
-  /** How long GitHub lists a delivery and can send it again. */
+  /** Returns how long GitHub lists a delivery and can send it again. */
   public Duration deliveryRetention() {
     return Duration.ofDays(enterpriseServer ? 7 : 3);
   }
@@ -168,7 +171,7 @@ public final class GitHubApi {
 
   /** Sends a POST without a body. */
   public void post(String path) {
-    clientOf(path).send("POST", path, failures -> "", body -> true);
+    clientOf(path).post(path, body -> true);
   }
 
   /** Reads a list. Each page is requested when the stream needs it. */
@@ -176,21 +179,10 @@ public final class GitHubApi {
     return list(path, "");
   }
 
-  /** Reads a list that each page has at a JSON pointer. */
+  /** Reads a list whose pages have their items at a JSON pointer. */
   public Stream<JsonNode> list(String path, String pointer) {
-    Set<String> visited = new HashSet<>();
-    Function<String, ApiResponse> read =
-        page -> {
-          if (!visited.add(page) || visited.size() > ApiClient.MAX_PAGES) {
-            throw ApiException.retryable("the pages of " + path + " do not end");
-          }
-          return clientOf(path).get(page, body -> body.at(pointer).isArray());
-        };
-    return Stream.iterate(
-            read.apply(path + (path.contains("?") ? "&" : "?") + "per_page=100"),
-            Objects::nonNull,
-            page -> page.nextPage().map(read).orElse(null))
-        .flatMap(page -> page.body().at(pointer).valueStream());
+    String firstPage = path + (path.contains("?") ? "&" : "?") + "per_page=100";
+    return clientOf(path).list(firstPage, pointer, ApiResponse::nextPage);
   }
 
   /**
@@ -202,34 +194,37 @@ public final class GitHubApi {
    * @return the response; each of its {@code errors} has the path of a field that is null
    */
   public JsonNode query(IntFunction<String> request, String pointer) {
-    AtomicInteger failed = new AtomicInteger();
+    AtomicInteger failureCount = new AtomicInteger();
     return client
         .send(
             "POST",
             enterpriseServer ? "/../graphql" : "/graphql",
             failures -> {
-              failed.set(failures);
+              failureCount.set(failures);
               return request.apply(failures);
             },
             body ->
                 body.at(pointer).isContainerNode()
                     && body.path("errors")
                         .valueStream()
-                        .allMatch(error -> isFinal(error, failed.get())))
+                        .allMatch(error -> isAcceptable(error, failureCount.get())))
         .body();
   }
 
-  private static boolean isFinal(JsonNode error, int failures) {
+  private static boolean isAcceptable(JsonNode error, int failures) {
     return !error.path("path").isEmpty()
         && (failures >= MAX_FIELD_FAILURES || isAboutFiles(error) || isPermanent(error));
   }
 
-  /** Whether an error in a GraphQL response would occur again. */
+  /** Returns whether an error in a GraphQL response would occur again. */
   public static boolean isPermanent(JsonNode error) {
     return Set.of("FORBIDDEN", "NOT_FOUND").contains(error.path("type").asText());
   }
 
-  /** The files of a huge pull request may never be listed. They only determine its service. */
+  /**
+   * Detects an error in a pull request's files. GitHub may never list the files of a huge pull
+   * request. The files only determine its service.
+   */
   private static boolean isAboutFiles(JsonNode error) {
     return error.path("path").valueStream().anyMatch(field -> field.asText().equals("files"));
   }

@@ -1,9 +1,9 @@
 package dev.hookline.importer.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.hookline.clients.Sleeper;
 import dev.hookline.config.Secret;
+import dev.hookline.importer.Payloads;
 import java.net.URI;
 import java.time.Instant;
 import java.util.List;
@@ -32,10 +32,8 @@ public final class GitHubAppApi {
    */
   public static JsonNode convert(URI api, String code, Sleeper sleeper, Consumer<String> log) {
     return new ApiClient(api, now -> Map.of(), sleeper, log)
-        .send(
-            "POST",
+        .post(
             "/app-manifests/" + code + "/conversions",
-            failures -> "",
             body -> body.hasNonNull("id") && body.hasNonNull("pem"))
         .body();
   }
@@ -43,12 +41,7 @@ public final class GitHubAppApi {
   /** Sets where the App's webhook delivers, and its secret. */
   public void setWebhook(String url, Secret secret) {
     String body =
-        JsonNodeFactory.instance
-            .objectNode()
-            .put("url", url)
-            .put("content_type", "json")
-            .put("secret", secret.reveal())
-            .toString();
+        Payloads.object("url", url, "content_type", "json", "secret", secret.reveal()).toString();
     client.send("PATCH", "/app/hook/config", failures -> body, JsonNode::isObject);
   }
 
@@ -68,7 +61,7 @@ public final class GitHubAppApi {
   /** Requests another attempt of a listed delivery. */
   public void redeliver(JsonNode delivery) {
     String path = "/app/hook/deliveries/" + delivery.path("id").asLong() + "/attempts";
-    client.send("POST", path, failures -> "", body -> true);
+    client.post(path, body -> true);
   }
 
   /** Returns GitHub's time. It is the local time until the first response. */

@@ -4,22 +4,19 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.Http;
 import dev.hookline.clients.Sleeper;
 import java.net.URLEncoder;
 import java.time.Instant;
-import java.util.Base64;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * The REST API of Jira Cloud and Data Center. It uses version 2, whose texts are plain as those of
+ * The REST API of Jira Cloud and Data Center. It uses version 2, whose texts are plain text, as in
  * webhooks. Requests fail with {@link ApiException}.
  */
 public final class JiraApi {
@@ -40,33 +37,22 @@ public final class JiraApi {
     }
     String token = config.token().get().reveal();
     String authorization =
-        config
-            .user()
-            .map(
-                user ->
-                    "Basic "
-                        + Base64.getEncoder().encodeToString((user + ":" + token).getBytes(UTF_8)))
-            .orElse("Bearer " + token);
+        config.user().map(user -> Http.basicAuthorization(user, token)).orElse("Bearer " + token);
     client =
         new ApiClient(
             config.url().get(), now -> Map.of("Authorization", authorization), sleeper, log);
     // Other requests treat a wrong token as no token, and return empty lists.
     client.get(API + "/myself", JsonNode::isObject);
-    cloud =
-        client
-            .get(API + "/serverInfo", JsonNode::isObject)
-            .body()
-            .path("deploymentType")
-            .asText()
-            .equals("Cloud");
+    JsonNode serverInfo = client.get(API + "/serverInfo", JsonNode::isObject).body();
+    cloud = serverInfo.path("deploymentType").asText().equals("Cloud");
   }
 
-  /** Jira's time. */
+  /** Returns Jira's time. */
   public Instant now() {
     return client.now();
   }
 
-  /** The keys of all visible projects. */
+  /** Returns the keys of all visible projects. */
   public List<String> projects() {
     return (cloud ? list("/project/search", "values") : array("/project"))
         .map(project -> ApiFields.text(project, "/key"))
@@ -106,22 +92,13 @@ public final class JiraApi {
         });
   }
 
+  /**
+   * Reads a list. The function returns the query parameter that selects the page after a response.
+   */
   private Stream<JsonNode> pages(
       String path, String field, Function<JsonNode, Optional<String>> next) {
-    Set<String> visited = new HashSet<>();
-    Function<String, JsonNode> read =
-        position -> {
-          if (!visited.add(position) || visited.size() > ApiClient.MAX_PAGES) {
-            throw ApiException.retryable("the pages of " + path + " do not end");
-          }
-          return client
-              .get(
-                  API + path + (path.contains("?") ? "&" : "?") + "maxResults=50" + position,
-                  body -> body.path(field).isArray())
-              .body();
-        };
-    return Stream.iterate(
-            read.apply(""), Objects::nonNull, page -> next.apply(page).map(read).orElse(null))
-        .flatMap(page -> page.path(field).valueStream());
+    String firstPage = API + path + (path.contains("?") ? "&" : "?") + "maxResults=50";
+    return client.list(
+        firstPage, "/" + field, page -> next.apply(page.body()).map(firstPage::concat));
   }
 }

@@ -11,7 +11,7 @@ final class Batches {
   private Batches() {}
 
   /**
-   * Cuts into batches of 512, and the rest into those of 64, 8 and 1. If a list only grows, each
+   * Cuts into batches of 512, and the rest into batches of 64, 8 and 1. If a list only grows, each
    * element is in at most four different batches, however often the list is cut and sent.
    */
   static <T> List<List<T>> of(List<T> list) {

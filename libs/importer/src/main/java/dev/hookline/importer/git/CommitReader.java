@@ -37,10 +37,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class CommitReader implements AutoCloseable {
 
-  /** In chars. Of a longer message it keeps both ends, because trailers come last. */
-  private static final int MAX_MESSAGE = 4_000;
+  /** In chars. A longer message keeps its start and its end, because trailers come last. */
+  private static final int MAX_MESSAGE_LENGTH = 4_000;
 
-  private static final int MAX_NAME = 254;
+  private static final int MAX_NAME_LENGTH = 254;
   private static final int MAX_LARGE_COMMIT_BYTES = 1 << 20;
   private static final int MAX_ANCESTORS_FOR_TIME = 100;
 
@@ -61,22 +61,23 @@ final class CommitReader implements AutoCloseable {
   }
 
   /**
-   * Returns a commit and its ancestors, except those of earlier calls. Parents come first, and the
-   * first parent before the others. So when a branch grows, its list grows only at the end.
+   * Returns a commit and its ancestors, except commits that an earlier call returned. Parents come
+   * first, and the first parent before other parents. So when a branch grows, its list grows only
+   * at the end.
    */
   List<ObjectId> newAncestors(ObjectId tip) throws IOException {
     record Step(ObjectId commit, boolean isExpanded) {}
     List<ObjectId> order = new ArrayList<>();
-    Deque<Step> open = new ArrayDeque<>(List.of(new Step(tip, false)));
-    while (!open.isEmpty()) {
-      Step step = open.pop();
+    Deque<Step> pending = new ArrayDeque<>(List.of(new Step(tip, false)));
+    while (!pending.isEmpty()) {
+      Step step = pending.pop();
       if (step.isExpanded()) {
         order.add(step.commit());
       } else if (visited.add(step.commit()) && reader.has(step.commit())) {
-        open.push(new Step(step.commit(), true));
+        pending.push(new Step(step.commit(), true));
         List<ObjectId> parents = parents(bytes(step.commit()));
         for (int i = parents.size() - 1; i >= 0; i--) {
-          open.push(new Step(parents.get(i), false));
+          pending.push(new Step(parents.get(i), false));
         }
       }
     }
@@ -91,33 +92,30 @@ final class CommitReader implements AutoCloseable {
     Optional<PersonIdent> author = person(commit::getAuthorIdent);
     Instant committedAt = committedAt(commit);
     return object(
-        "sha",
-        id.name(),
-        "parents",
-        parents.stream().limit(Limits.MAX_LIST_SIZE).map(ObjectId::name).toList(),
-        "on_default_branch",
-        onDefaultBranch,
+        "sha", id.name(),
+        "parents", parents.stream().limit(Limits.MAX_LIST_SIZE).map(ObjectId::name).toList(),
+        "on_default_branch", onDefaultBranch,
         "authored_at",
-        time(commit::getAuthorIdent).filter(committedAt::isAfter).orElse(committedAt),
-        "committed_at",
-        committedAt,
+            time(commit::getAuthorIdent).filter(committedAt::isAfter).orElse(committedAt),
+        "committed_at", committedAt,
         "author",
-        object(
-            "name",
-            cut(author.map(PersonIdent::getName).orElse("")),
-            "email",
-            cut(author.map(PersonIdent::getEmailAddress).orElse(""))),
-        "message",
-        shorten(commit.getFullMessage()),
-        "paths",
-        parents.size() > 1 ? List.of() : paths(commit, parents));
+            object(
+                "name",
+                truncate(author.map(PersonIdent::getName).orElse("")),
+                "email",
+                truncate(author.map(PersonIdent::getEmailAddress).orElse(""))),
+        "message", shorten(commit.getFullMessage()),
+        "paths", parents.size() > 1 ? List.of() : paths(commit, parents));
   }
 
   Instant committedAt(ObjectId id) throws IOException {
     return committedAt(RevCommit.parse(bytes(id)));
   }
 
-  /** Without a plausible time of its own, a commit has that of a near ancestor, or else 1970. */
+  /**
+   * Returns the commit time. If it is implausible, returns the time of a near ancestor, or else
+   * 1970.
+   */
   private Instant committedAt(RevCommit commit) throws IOException {
     RevCommit current = commit;
     for (int depth = 0; depth < MAX_ANCESTORS_FOR_TIME; depth++) {
@@ -146,7 +144,10 @@ final class CommitReader implements AutoCloseable {
     }
   }
 
-  /** Returns none if a shallow clone lacks the parent, or a partial clone a tree. */
+  /**
+   * Returns the changed paths. The list is empty if a shallow clone lacks the parent, or a partial
+   * clone lacks a tree.
+   */
   private List<String> paths(RevCommit commit, List<ObjectId> parents) throws IOException {
     ChangedPaths paths = new ChangedPaths(Batches.MAX_SIZE);
     try (TreeWalk walk = new TreeWalk(reader)) {
@@ -187,19 +188,19 @@ final class CommitReader implements AutoCloseable {
     return parents;
   }
 
-  /** Cuts between lines if it can: an erasure would not find half a name. */
+  /** Shortens a long message, at line breaks if possible: an erasure would not find half a name. */
   private static String shorten(String message) {
-    if (message.length() <= MAX_MESSAGE) {
+    if (message.length() <= MAX_MESSAGE_LENGTH) {
       return message;
     }
-    int headEnd = message.lastIndexOf('\n', MAX_MESSAGE / 2);
-    int tailStart = message.indexOf('\n', message.length() - MAX_MESSAGE / 2);
-    return (headEnd < 0 ? cut(message) : message.substring(0, headEnd))
+    int headEnd = message.lastIndexOf('\n', MAX_MESSAGE_LENGTH / 2);
+    int tailStart = message.indexOf('\n', message.length() - MAX_MESSAGE_LENGTH / 2);
+    return (headEnd < 0 ? truncate(message) : message.substring(0, headEnd))
         + (tailStart < 0 ? "" : message.substring(tailStart));
   }
 
-  private static String cut(String text) {
-    return text.substring(0, Math.min(text.length(), MAX_NAME));
+  private static String truncate(String text) {
+    return text.substring(0, Math.min(text.length(), MAX_NAME_LENGTH));
   }
 
   @Override

@@ -34,7 +34,7 @@ public record GitClone(
    * @param url replaces the remote's URL; may be empty
    * @param branch the default branch; empty to detect it
    * @param warnings receives what makes the numbers less exact
-   * @throws HooklineException if it is no clone, or its identity or default branch is unknown
+   * @throws HooklineException if it is not a clone, or its identity or default branch is unknown
    */
   public static GitClone open(Path directory, String url, String branch, Consumer<String> warnings)
       throws IOException {
@@ -91,7 +91,7 @@ public record GitClone(
     }
     Ref head = repository.exactRef(Constants.HEAD);
     boolean onBranch = isBranch(head, Constants.R_HEADS);
-    // The HEAD of a bare clone is the remote's. Any other is just what is checked out.
+    // A bare clone has the remote's HEAD. In other clones, HEAD is only what is checked out.
     if (!(onBranch && repository.isBare())) {
       for (String usual : USUAL_BRANCHES) {
         if (find(repository, tracking, usual) != null) {
@@ -112,7 +112,10 @@ public record GitClone(
     return ref != null && ref.getObjectId() != null && ref.getLeaf().getName().startsWith(prefix);
   }
 
-  /** Prefers the remote's branch: the local one may be behind, or have unpushed commits. */
+  /**
+   * Returns a branch's tip. Prefers the remote's branch, because the local branch may be behind, or
+   * have unpushed commits.
+   */
   private static @Nullable ObjectId find(Repository repository, String tracking, String branch)
       throws IOException {
     Ref ref =

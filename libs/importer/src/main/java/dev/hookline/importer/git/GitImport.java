@@ -34,7 +34,7 @@ public record GitImport(
     Consumer<String> warnings,
     Consumer<String> progress) {
 
-  /** The number of commits and tags that the clone has, and of those that were sent. */
+  /** The number of commits and tags that the clone has, and how many of each were sent. */
   public record Result(int commits, int sentCommits, int tags, int sentTags, int lightweightTags) {}
 
   /**
@@ -66,18 +66,19 @@ public record GitImport(
   }
 
   /**
-   * The week is part of each event, and so of its id. The job drops duplicates for 7 days, and an
-   * import that cannot ask what is stored must not repeat an id after them.
+   * Sends the missing commits. The week is part of each event, and so of its id. The job drops
+   * duplicates for 7 days, and an import that cannot ask what is stored must not repeat an id later
+   * than that.
    */
   private int sendCommits(
       CommitReader reader,
       StoredHistory stored,
-      List<ObjectId> all,
+      List<ObjectId> commitIds,
       boolean onDefaultBranch,
       long week)
       throws IOException {
     List<ObjectId> missing =
-        all.stream().filter(commit -> !stored.hasCommit(commit, onDefaultBranch)).toList();
+        commitIds.stream().filter(commit -> !stored.hasCommit(commit, onDefaultBranch)).toList();
     int sent = 0;
     for (List<ObjectId> batch : Batches.of(missing)) {
       progress.accept(sent + " of " + missing.size() + " commits sent");
@@ -108,7 +109,10 @@ public record GitImport(
         part -> object("at", now, "tip", git.tip().name(), "tags", part));
   }
 
-  /** Halves the elements until they fit in a payload that is stored, which a rebuild needs. */
+  /**
+   * Sends the elements as events. Halves the list until each payload is small enough to be stored,
+   * which a rebuild needs.
+   */
   private void send(
       String type, List<ObjectNode> elements, Function<List<ObjectNode>, ObjectNode> fields) {
     ObjectNode repository =

@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What a repository is known by.
+ * Identifies a repository that is imported from a clone.
  *
  * @param id positive, and the same for every form of its URL
  * @param name the path of its URL, such as {@code acme/shop}
@@ -33,7 +33,7 @@ public record RepositoryIdentity(long id, String name) {
     return Optional.of(of((parts.group(1) + "/" + path).toLowerCase(Locale.ROOT), path));
   }
 
-  /** The id has 52 bits, so that JavaScript reads it exactly. */
+  /** Derives the id from a hash. It has 52 bits, so that JavaScript reads it exactly. */
   static RepositoryIdentity of(String identity, String name) {
     return new RepositoryIdentity(
         1 + HexFormat.fromHexDigitsToLong(ContentHash.of(identity.getBytes(UTF_8)), 0, 13), name);

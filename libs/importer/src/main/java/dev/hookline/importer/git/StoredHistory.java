@@ -1,6 +1,7 @@
 package dev.hookline.importer.git;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.model.Limits;
 import dev.hookline.model.Placeholders;
 import java.util.HashMap;
@@ -15,6 +16,21 @@ import org.eclipse.jgit.lib.ObjectId;
  * erasure and the retention of payloads.
  */
 public final class StoredHistory {
+
+  private static final String COMMITS =
+      """
+      SELECT sha, max(on_default_branch) FROM commits
+      WHERE org = {org:String} AND source = 'git' AND repo_id = {repo_id:UInt64} GROUP BY sha""";
+  private static final String TAGS =
+      """
+      SELECT name, sha, toUnixTimestamp(pushed_at) FROM tags
+      WHERE org = {org:String} AND source = 'git' AND repo_id = {repo_id:UInt64}
+      ORDER BY version DESC LIMIT 1 BY name""";
+  private static final String TIP =
+      """
+      SELECT after_sha FROM pushes
+      WHERE org = {org:String} AND source = 'git' AND repo_id = {repo_id:UInt64}
+      ORDER BY version DESC LIMIT 1""";
 
   /** Whether each commit is stored as being on the default branch. */
   private final Map<String, Boolean> commits = new HashMap<>();
@@ -34,23 +50,20 @@ public final class StoredHistory {
   /** Reads a repository's history. The job must have written all accepted events. */
   public static StoredHistory read(ClickHouseClient clickHouse, String org, long repoId) {
     StoredHistory stored = new StoredHistory();
-    String where = " WHERE org = '%s' AND source = 'git' AND repo_id = %s ".formatted(org, repoId);
+    Map<String, Object> repository = Map.of("org", org, "repo_id", repoId);
     clickHouse.rows(
-        "SELECT sha, max(on_default_branch) FROM commits" + where + "GROUP BY sha",
+        Sql.of(COMMITS).bindAll(repository),
         row -> stored.commits.put(row.get(0).asText(), row.get(1).asBoolean()));
     clickHouse.rows(
-        "SELECT name, sha, toUnixTimestamp(pushed_at) FROM tags"
-            + where
-            + "ORDER BY version DESC LIMIT 1 BY name",
-        row ->
-            stored
-                .tags
-                .computeIfAbsent(
-                    List.of(row.get(1).asText(), row.get(2).asText()), key -> new HashSet<>())
-                .add(row.get(0).asText()));
-    clickHouse.rows(
-        "SELECT after_sha FROM pushes" + where + "ORDER BY version DESC LIMIT 1",
-        row -> stored.tip = row.get(0).asText());
+        Sql.of(TAGS).bindAll(repository),
+        row -> {
+          List<String> commitAndSecond = List.of(row.get(1).asText(), row.get(2).asText());
+          stored
+              .tags
+              .computeIfAbsent(commitAndSecond, key -> new HashSet<>())
+              .add(row.get(0).asText());
+        });
+    clickHouse.rows(Sql.of(TIP).bindAll(repository), row -> stored.tip = row.get(0).asText());
     return stored;
   }
 

@@ -29,7 +29,7 @@ final class Commits {
     return bySha.containsKey(sha);
   }
 
-  /** Reads a commit and its ancestors, until all further ones are known or too old. */
+  /** Reads a commit and its ancestors, until all further ancestors are known or too old. */
   void read(String head, Instant since) {
     try {
       if (!contains(head)) {
@@ -40,59 +40,55 @@ final class Commits {
       if (e.status() != 404 && e.status() != 422) {
         throw e;
       }
-      repository.events().step().skip("commit " + head, e.getMessage());
+      repository.step().skip("commit " + head, e.getMessage());
     }
   }
 
   private void readPages(String head, Instant since) {
-    Set<String> open = new HashSet<>(Set.of(head));
+    Set<String> pending = new HashSet<>(Set.of(head));
     repository.forEach(
         "commit",
         repository
             .list("/commits?sha=" + head + "&since=" + since)
-            .takeWhile(any -> !open.isEmpty()),
+            .takeWhile(any -> !pending.isEmpty()),
         commit -> {
           String sha = text(commit, "/sha");
           List<String> parents = commit.path("parents").findValuesAsText("sha");
-          open.remove(sha);
-          parents.stream().filter(parent -> !contains(parent)).forEach(open::add);
+          pending.remove(sha);
+          parents.stream().filter(parent -> !contains(parent)).forEach(pending::add);
           bySha.put(
               sha,
               object(
-                  "id",
-                  sha,
-                  "parents",
-                  parents,
-                  "timestamp",
-                  commit.at("/commit/author/date"),
-                  "message",
-                  commit.at("/commit/message"),
+                  "id", sha,
+                  "parents", parents,
+                  "timestamp", commit.at("/commit/author/date"),
+                  "message", commit.at("/commit/message"),
                   "author",
-                  object(
-                      "username",
-                      commit.at("/author/login"),
-                      "name",
-                      commit.at("/commit/author/name"))));
+                      object(
+                          "username",
+                          commit.at("/author/login"),
+                          "name",
+                          commit.at("/commit/author/name"))));
         });
   }
 
-  /** Returns a commit and its ancestors that were not seen yet, parents first, and adds them. */
-  List<ObjectNode> visitNew(String head, Set<String> seen) {
+  /** Returns a commit and its unvisited ancestors, parents first, and marks them as visited. */
+  List<ObjectNode> visitNew(String head, Set<String> visited) {
     List<ObjectNode> commits = new ArrayList<>();
     Set<String> entered = new HashSet<>();
-    Deque<String> open = new ArrayDeque<>(List.of(head));
-    while (!open.isEmpty()) {
-      String sha = open.element();
+    Deque<String> pending = new ArrayDeque<>(List.of(head));
+    while (!pending.isEmpty()) {
+      String sha = pending.element();
       ObjectNode commit = bySha.get(sha);
-      if (commit == null || seen.contains(sha)) {
-        open.pop();
+      if (commit == null || visited.contains(sha)) {
+        pending.pop();
       } else if (entered.add(sha)) {
         JsonNode parents = commit.get("parents");
         for (int i = parents.size() - 1; i >= 0; i--) {
-          open.push(parents.get(i).asText());
+          pending.push(parents.get(i).asText());
         }
       } else {
-        seen.add(open.pop());
+        visited.add(pending.pop());
         commits.add(commit);
       }
     }

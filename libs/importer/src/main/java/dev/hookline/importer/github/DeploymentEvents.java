@@ -2,6 +2,7 @@ package dev.hookline.importer.github;
 
 import static dev.hookline.importer.Payloads.object;
 import static dev.hookline.importer.api.ApiFields.id;
+import static dev.hookline.importer.api.ApiFields.isBefore;
 import static dev.hookline.importer.api.ApiFields.text;
 import static dev.hookline.importer.api.ApiFields.time;
 
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The deployments of a repository, and their statuses. */
@@ -32,9 +34,10 @@ final class DeploymentEvents {
   private DeploymentEvents() {}
 
   static void offerAll(RepositoryEvents repository) {
-    List<JsonNode> all = list(repository);
-    for (int from = 0; from < all.size(); from += BATCH_SIZE) {
-      List<JsonNode> batch = all.subList(from, Math.min(all.size(), from + BATCH_SIZE));
+    List<JsonNode> deployments = list(repository);
+    for (int from = 0; from < deployments.size(); from += BATCH_SIZE) {
+      List<JsonNode> batch =
+          deployments.subList(from, Math.min(deployments.size(), from + BATCH_SIZE));
       Map<String, JsonNode> statuses = statuses(repository, batch);
       repository.forEach(
           "deployment",
@@ -44,7 +47,10 @@ final class DeploymentEvents {
     }
   }
 
-  /** Those that may be in production; none without the permission, which their step reports. */
+  /**
+   * Lists the deployments that may be in production. Without the permission the list is empty, and
+   * the step "deployments" reports the error.
+   */
   static List<JsonNode> inProduction(RepositoryEvents repository) {
     List<String> names = repository.catalog().production();
     try {
@@ -73,33 +79,25 @@ final class DeploymentEvents {
         "deployment",
         repository
             .list("/deployments")
-            .takeWhile(one -> !RepositoryEvents.isBefore(one, "/created_at", createdSince))
-            .filter(one -> !RepositoryEvents.isBefore(one, "/updated_at", repository.since())),
+            .takeWhile(deployment -> !isBefore(deployment, "/created_at", createdSince))
+            .filter(deployment -> !isBefore(deployment, "/updated_at", repository.since())),
         found::add);
     return found;
   }
 
-  /** Reads by GraphQL, and returns the complete lists by the deployment's node id. */
+  /**
+   * Reads statuses by GraphQL, by the deployment's node id. A deployment whose list is incomplete
+   * is left out.
+   */
   private static Map<String, JsonNode> statuses(RepositoryEvents repository, List<JsonNode> batch) {
     List<String> ids =
         batch.stream()
-            .filter(one -> one.hasNonNull("node_id"))
-            .map(one -> text(one, "/node_id"))
+            .filter(deployment -> deployment.hasNonNull("node_id"))
+            .map(deployment -> text(deployment, "/node_id"))
             .toList();
     Map<String, JsonNode> found = new HashMap<>();
     while (!ids.isEmpty()) {
-      List<String> rest = ids;
-      JsonNode nodes =
-          repository
-              .api()
-              .query(
-                  failures ->
-                      GraphQl.request(
-                          QUERY,
-                          "Statuses",
-                          object("ids", rest.subList(0, Math.max(1, rest.size() >> failures)))),
-                  "/data/nodes")
-              .at("/data/nodes");
+      JsonNode nodes = queryStatuses(repository, ids);
       int count = Math.max(1, Math.min(ids.size(), nodes.size()));
       for (int i = 0; i < count; i++) {
         JsonNode statuses = nodes.path(i).path("statuses");
@@ -111,6 +109,16 @@ final class DeploymentEvents {
       ids = ids.subList(count, ids.size());
     }
     return found;
+  }
+
+  /** Returns a node for each of the first ids. Each failure halves their number. */
+  private static JsonNode queryStatuses(RepositoryEvents repository, List<String> ids) {
+    IntFunction<String> request =
+        failures -> {
+          List<String> firstIds = ids.subList(0, Math.max(1, ids.size() >> failures));
+          return GraphQl.request(QUERY, "Statuses", object("ids", firstIds));
+        };
+    return repository.api().query(request, "/data/nodes").at("/data/nodes");
   }
 
   private static void offer(
@@ -125,7 +133,7 @@ final class DeploymentEvents {
                 ? repository.list("/deployments/" + id(deployment, "/id") + "/statuses")
                 : nodes.valueStream().map(DeploymentEvents::status))
             .toList();
-    // GitHub sends no webhook for this state. But after 90 days it may be the only one left.
+    // GitHub sends no webhook for this state. But after 90 days it may be the only status left.
     List<JsonNode> active =
         statuses.stream().filter(status -> !text(status, "/state").equals("inactive")).toList();
     for (JsonNode status : active.isEmpty() ? statuses : active) {
@@ -137,24 +145,20 @@ final class DeploymentEvents {
     }
   }
 
-  /** GraphQL has no numeric id for a status. The id only has to order those of one deployment. */
+  /**
+   * Converts a status to the form of a webhook. GraphQL has no numeric id, so the id is made up. It
+   * only has to order one deployment's statuses.
+   */
   private static JsonNode status(JsonNode node) {
     String state = text(node, "/state").toLowerCase(Locale.ROOT);
     Instant at = time(node, "/createdAt");
     return object(
-        "id",
-        at.getEpochSecond() * 10 + STATES.indexOf(state) + 1,
-        "state",
-        state,
-        "environment",
-        node.path("environment"),
-        "log_url",
-        node.path("logUrl"),
-        "created_at",
-        at,
-        "updated_at",
-        node.path("updatedAt"),
-        "creator",
-        GraphQl.account(node.path("creator")));
+        "id", at.getEpochSecond() * 10 + STATES.indexOf(state) + 1,
+        "state", state,
+        "environment", node.path("environment"),
+        "log_url", node.path("logUrl"),
+        "created_at", at,
+        "updated_at", node.path("updatedAt"),
+        "creator", GraphQl.account(node.path("creator")));
   }
 }

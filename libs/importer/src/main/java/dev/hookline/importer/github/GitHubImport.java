@@ -23,28 +23,29 @@ import java.util.function.Function;
 
 /** Plans the import of a GitHub organisation. */
 public final class GitHubImport {
-  private record Kind(String name, Consumer<RepositoryEvents> work) {}
+  private record StepKind(String name, Consumer<RepositoryEvents> work) {}
 
   /** What the DORA metrics need. */
-  private static final List<Kind> DELIVERY =
+  private static final List<StepKind> DELIVERY =
       List.of(
-          new Kind("changes", PushEvents::offerWithPullRequests),
-          new Kind("deployments", DeploymentEvents::offerAll),
-          new Kind("tags", ReleaseEvents::offerTags),
-          new Kind("releases", ReleaseEvents::offerReleases),
-          new Kind(
+          new StepKind("changes", PushEvents::offerWithPullRequests),
+          new StepKind("deployments", DeploymentEvents::offerAll),
+          new StepKind("tags", ReleaseEvents::offerTags),
+          new StepKind("releases", ReleaseEvents::offerReleases),
+          new StepKind(
               "deploying runs", repository -> new WorkflowEvents(repository).offerDeployingRuns()),
-          new Kind("incidents", IssueEvents::offerIncidents));
+          new StepKind("incidents", IssueEvents::offerIncidents));
 
-  private static final List<Kind> CONVERSATIONS =
+  private static final List<StepKind> CONVERSATIONS =
       List.of(
-          new Kind("review comments", PullRequestEvents::offerReviewComments),
-          new Kind("issues", IssueEvents::offerOthers));
+          new StepKind("review comments", PullRequestEvents::offerReviewComments),
+          new StepKind("issues", IssueEvents::offerOthers));
 
-  private static final List<Kind> RUNS =
-      List.of(new Kind("workflow runs", repository -> new WorkflowEvents(repository).offerRuns()));
-  private static final List<Kind> JOBS =
-      List.of(new Kind("jobs", repository -> new WorkflowEvents(repository).offerJobs()));
+  private static final List<StepKind> RUNS =
+      List.of(
+          new StepKind("workflow runs", repository -> new WorkflowEvents(repository).offerRuns()));
+  private static final List<StepKind> JOBS =
+      List.of(new StepKind("jobs", repository -> new WorkflowEvents(repository).offerJobs()));
 
   private GitHubImport() {}
 
@@ -70,12 +71,14 @@ public final class GitHubImport {
     if (repositories.isEmpty()) {
       api.listRepositories().stream()
           .sorted(
-              Comparator.comparing((JsonNode one) -> one.path("pushed_at").asText("")).reversed())
-          .forEach(one -> listed.put(text(one, "/full_name"), one));
+              Comparator.comparing((JsonNode repository) -> repository.path("pushed_at").asText(""))
+                  .reversed())
+          .forEach(repository -> listed.put(text(repository, "/full_name"), repository));
     }
     List<String> names = repositories.isEmpty() ? List.copyOf(listed.keySet()) : repositories;
     Map<String, Map<String, ObjectNode>> pullRequests = new HashMap<>();
-    for (List<Kind> phase : List.of(DELIVERY, CONVERSATIONS, RUNS, jobs ? JOBS : List.<Kind>of())) {
+    for (List<StepKind> phase :
+        List.of(DELIVERY, CONVERSATIONS, RUNS, jobs ? JOBS : List.<StepKind>of())) {
       for (String name : names) {
         Function<MissingEvents, RepositoryEvents> open =
             events ->
@@ -86,7 +89,7 @@ public final class GitHubImport {
                     events,
                     pullRequests.computeIfAbsent(name, any -> new HashMap<>()));
         String id = listed.containsKey(name) ? listed.get(name).path("id").asText(name) : name;
-        for (Kind kind : phase) {
+        for (StepKind kind : phase) {
           steps.add(
               new ImportPlan.Step(
                   kind.name() + " of " + name,
@@ -103,7 +106,10 @@ public final class GitHubImport {
         () -> isOrganisation(api));
   }
 
-  /** Also verifies the credentials, and sets the clock. */
+  /**
+   * Returns false for a personal account. The request also verifies the credentials, and reads
+   * GitHub's clock.
+   */
   private static boolean isOrganisation(GitHubApi api) {
     api.installation();
     try {

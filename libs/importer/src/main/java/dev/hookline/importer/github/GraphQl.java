@@ -37,7 +37,7 @@ final class GraphQl {
     return text(page, "/pageInfo/hasNextPage").equals("true");
   }
 
-  /** Returns the cursor of the next page, and adds it to those that were used. */
+  /** Returns the cursor of the next page, and adds it to the used cursors. */
   static String next(JsonNode page, Set<String> cursors) {
     String cursor = text(page, "/pageInfo/endCursor");
     if (!cursors.add(cursor)) {
@@ -46,7 +46,10 @@ final class GraphQl {
     return cursor;
   }
 
-  /** An account as webhooks show it; null if it was deleted. GraphQL has other names for bots. */
+  /**
+   * Converts an account to the form of a webhook; a null node if it was deleted. GraphQL has other
+   * names for bots.
+   */
   static JsonNode account(JsonNode actor) {
     if (!actor.hasNonNull("databaseId")) {
       return JsonNodeFactory.instance.nullNode();

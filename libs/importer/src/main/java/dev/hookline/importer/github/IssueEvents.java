@@ -3,6 +3,7 @@ package dev.hookline.importer.github;
 import static dev.hookline.importer.Payloads.object;
 import static dev.hookline.importer.api.ApiFields.copy;
 import static dev.hookline.importer.api.ApiFields.id;
+import static dev.hookline.importer.api.ApiFields.isBefore;
 import static dev.hookline.importer.api.ApiFields.text;
 import static dev.hookline.importer.api.ApiFields.time;
 
@@ -27,7 +28,7 @@ final class IssueEvents {
     repository.forEach(
         "issue",
         list(repository).filter(issue -> isIncident(repository, issue)),
-        issue -> issue(repository, issue));
+        issue -> offerIssue(repository, issue));
   }
 
   /** Offers the other issues, and all comments. */
@@ -41,7 +42,7 @@ final class IssueEvents {
           summary.set("user", object("id", issue.at("/user/id")));
           byNumber.put(text(issue, "/number"), summary);
           if (!issue.hasNonNull("pull_request") && !isIncident(repository, issue)) {
-            issue(repository, issue);
+            offerIssue(repository, issue);
           }
         });
     if (byNumber.isEmpty()) {
@@ -63,7 +64,7 @@ final class IssueEvents {
         });
   }
 
-  /** In this order new issues shift no page. */
+  /** Lists the issues oldest first, so that new issues do not shift the pages. */
   private static Stream<JsonNode> list(RepositoryEvents repository) {
     return repository.list(
         "/issues?state=all&sort=created&direction=asc&since=" + repository.since());
@@ -78,7 +79,7 @@ final class IssueEvents {
                 issue.at("/type/name").asText(), issue.path("labels").findValuesAsText("name"));
   }
 
-  private static void issue(RepositoryEvents repository, JsonNode issue) {
+  private static void offerIssue(RepositoryEvents repository, JsonNode issue) {
     List<JsonNode> changes =
         repository
             .list("/issues/" + id(issue, "/number") + "/events")
@@ -86,40 +87,27 @@ final class IssueEvents {
             .sorted(Comparator.comparing(change -> time(change, "/created_at")))
             .toList();
     ObjectNode state = copy(issue).without("closed_by");
-    change(
-        repository,
-        state,
-        object(
-            "event",
-            "opened",
-            "created_at",
-            issue.path("created_at"),
-            "actor",
-            issue.path("user")));
-    changes.forEach(change -> change(repository, state, change));
-    // An issue from another tracker may be closed without an event. One that was reopened after it
+    offerChange(repository, state, change("opened", issue.path("created_at"), issue.path("user")));
+    changes.forEach(change -> offerChange(repository, state, change));
+    // An issue from another tracker may be closed without an event. An issue that was reopened
+    // after it
     // was listed stays open.
     if (text(issue, "/state").equals("closed")
         && !state.hasNonNull("closed_at")
         && changes.stream()
             .filter(change -> text(change, "/event").equals("reopened"))
-            .allMatch(
-                change ->
-                    RepositoryEvents.isBefore(change, "/created_at", time(issue, "/closed_at")))) {
-      change(
-          repository,
-          state,
-          object(
-              "event",
-              "closed",
-              "created_at",
-              issue.path("closed_at"),
-              "actor",
-              issue.path("closed_by")));
+            .allMatch(change -> isBefore(change, "/created_at", time(issue, "/closed_at")))) {
+      offerChange(
+          repository, state, change("closed", issue.path("closed_at"), issue.path("closed_by")));
     }
   }
 
-  private static void change(RepositoryEvents repository, ObjectNode state, JsonNode change) {
+  /** Builds an entry as in GitHub's list of an issue's events. */
+  private static JsonNode change(String action, JsonNode at, JsonNode actor) {
+    return object("event", action, "created_at", at, "actor", actor);
+  }
+
+  private static void offerChange(RepositoryEvents repository, ObjectNode state, JsonNode change) {
     String action = text(change, "/event");
     Instant at = time(change, "/created_at");
     if (action.equals("closed")) {

@@ -44,7 +44,7 @@ final class PullRequestBranches {
     }
   }
 
-  /** The default branch, and then those that pull requests were merged into. */
+  /** Returns the default branch, and then each branch that a pull request was merged into. */
   Set<String> bases() {
     return bases;
   }
@@ -53,12 +53,15 @@ final class PullRequestBranches {
     return heads.contains(branch);
   }
 
-  /** The files of the pull request with this merge commit; empty for another commit. */
+  /** Returns the files of the pull request with this merge commit; empty for another commit. */
   Optional<List<String>> filesOfMerge(String sha) {
     return Optional.ofNullable(filesByMergeCommit.get(sha));
   }
 
-  /** Offers the commits of each pull request as one push. The pushes to a base are read instead. */
+  /**
+   * Offers the commits of each pull request as one push. Base branches are left out, because their
+   * real pushes are read.
+   */
   void offerPushes() {
     repository.forEach(
         "the commits of pull request",
@@ -68,10 +71,12 @@ final class PullRequestBranches {
 
   private void offerPush(JsonNode node) {
     String branch = branch(node);
-    List<JsonNode> all =
+    List<JsonNode> allCommits =
         node.path("commits").findValues("commit").stream().filter(JsonNode::isObject).toList();
     List<JsonNode> missing =
-        all.stream().filter(commit -> !repository.isPushed(branch, text(commit, "/oid"))).toList();
+        allCommits.stream()
+            .filter(commit -> !repository.isPushed(branch, text(commit, "/oid")))
+            .toList();
     if (missing.isEmpty()) {
       return;
     }
@@ -79,15 +84,12 @@ final class PullRequestBranches {
     for (JsonNode commit : missing) {
       commits.add(
           object(
-              "id",
-              text(commit, "/oid"),
-              "timestamp",
-              time(commit, "/authoredDate"),
-              "message",
-              commit.path("message")));
+              "id", text(commit, "/oid"),
+              "timestamp", time(commit, "/authoredDate"),
+              "message", commit.path("message")));
     }
-    ObjectNode last = commits.get(commits.size() - 1).setAll(object("modified", files(node)));
-    boolean created = missing.size() == all.size();
+    ObjectNode lastCommit = commits.get(commits.size() - 1).setAll(object("modified", files(node)));
+    boolean created = missing.size() == allCommits.size();
     Instant at = time(node, "/createdAt");
     if (!created && time(commits.get(0), "/timestamp").isAfter(at)) {
       at =
@@ -100,7 +102,7 @@ final class PullRequestBranches {
         "push",
         at,
         GraphQl.account(node.path("author")),
-        PushEvents.push("refs/heads/" + branch, text(last, "/id"), at, commits)
+        PushEvents.push("refs/heads/" + branch, text(lastCommit, "/id"), at, commits)
             .put("created", created));
   }
 

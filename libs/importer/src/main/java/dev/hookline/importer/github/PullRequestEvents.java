@@ -22,14 +22,10 @@ import java.util.Set;
 final class PullRequestEvents {
   private static final Map<String, String> ACTIONS =
       Map.of(
-          "ReadyForReviewEvent",
-          "ready_for_review",
-          "ConvertToDraftEvent",
-          "converted_to_draft",
-          "ClosedEvent",
-          "closed",
-          "ReopenedEvent",
-          "reopened");
+          "ReadyForReviewEvent", "ready_for_review",
+          "ConvertToDraftEvent", "converted_to_draft",
+          "ClosedEvent", "closed",
+          "ReopenedEvent", "reopened");
 
   private final RepositoryEvents repository;
   private boolean hasAllSummaries;
@@ -48,14 +44,14 @@ final class PullRequestEvents {
           "comment",
           repository.list(
               "/pulls/comments?sort=created&direction=desc&since=" + repository.since()),
-          events::reviewComment);
+          events::offerReviewComment);
     }
     repository.pullRequests().clear();
   }
 
   /**
-   * The step that reads pull requests may have failed, covered less time, or run in another
-   * process.
+   * Reads the summaries of all pull requests again. The step that reads pull requests may have
+   * failed, covered less time, or run in another process.
    */
   private void readSummaries() {
     new PullRequestPages(repository)
@@ -65,59 +61,51 @@ final class PullRequestEvents {
 
   private static ObjectNode summary(JsonNode node) {
     return object(
-        "id",
-        id(node, "/fullDatabaseId"),
-        "number",
-        id(node, "/number"),
-        "html_url",
-        node.path("url"),
-        "user",
-        account(node.path("author")),
-        "created_at",
-        time(node, "/createdAt"));
+        "id", id(node, "/fullDatabaseId"),
+        "number", id(node, "/number"),
+        "html_url", node.path("url"),
+        "user", account(node.path("author")),
+        "created_at", time(node, "/createdAt"));
   }
 
   void offer(JsonNode node) {
     ObjectNode summary = summary(node);
     repository.pullRequests().put(text(node, "/number"), summary);
-    transitions(node, full(node, summary));
+    offerTransitions(node, withDetails(node, summary));
     for (JsonNode review : node.at("/reviews/nodes")) {
-      repository.attempt("a review of pull request", node, () -> review(review, summary));
+      repository.attempt("a review of pull request", node, () -> offerReview(review, summary));
     }
   }
 
-  private void review(JsonNode review, ObjectNode summary) {
+  private void offerReview(JsonNode review, ObjectNode summary) {
     String state = text(review, "/state").toLowerCase(Locale.ROOT);
     if (!state.equals("pending")) {
-      review("submitted", time(review, "/submittedAt"), review, state, summary);
+      offerReviewEvent("submitted", time(review, "/submittedAt"), review, state, summary);
     }
     if (state.equals("dismissed")) {
-      review("dismissed", time(review, "/updatedAt"), review, state, summary);
+      offerReviewEvent("dismissed", time(review, "/updatedAt"), review, state, summary);
     }
   }
 
-  private static ObjectNode full(JsonNode node, ObjectNode summary) {
-    ObjectNode full = summary.deepCopy().put("state", "open").put("merged", false);
+  private static ObjectNode withDetails(JsonNode node, ObjectNode summary) {
+    ObjectNode pullRequest = summary.deepCopy().put("state", "open").put("merged", false);
     JsonNode headId = node.at("/headRepository/databaseId");
-    full.set(
+    pullRequest.set(
         "head",
         object(
-            "ref",
-            node.path("headRefName"),
-            "sha",
-            node.path("headRefOid"),
-            "repo",
-            headId.isNumber() ? object("id", headId) : null));
-    full.set("base", object("ref", node.path("baseRefName")));
-    full.set("title", node.get("title"));
-    full.set("body", node.get("body"));
-    full.set("additions", node.get("additions"));
-    full.set("deletions", node.get("deletions"));
-    full.set("changed_files", node.get("changedFiles"));
-    return full;
+            "ref", node.path("headRefName"),
+            "sha", node.path("headRefOid"),
+            "repo", headId.isNumber() ? object("id", headId) : null));
+    pullRequest.set("base", object("ref", node.path("baseRefName")));
+    pullRequest.set("title", node.get("title"));
+    pullRequest.set("body", node.get("body"));
+    pullRequest.set("additions", node.get("additions"));
+    pullRequest.set("deletions", node.get("deletions"));
+    pullRequest.set("changed_files", node.get("changedFiles"));
+    return pullRequest;
   }
 
-  private void transitions(JsonNode node, ObjectNode state) {
+  private void offerTransitions(JsonNode node, ObjectNode state) {
     List<JsonNode> items = node.at("/timelineItems/nodes").valueStream().toList();
     List<String> actions =
         items.stream()
@@ -130,7 +118,7 @@ final class PullRequestEvents {
             .findFirst()
             .map("ready_for_review"::equals)
             .orElse(node.path("isDraft").asBoolean()));
-    change("opened", time(node, "/createdAt"), node.path("author"), state);
+    offerTransition("opened", time(node, "/createdAt"), node.path("author"), state);
     JsonNode closer = node.path("mergedBy");
     for (int i = 0; i < items.size(); i++) {
       JsonNode item = items.get(i);
@@ -138,17 +126,17 @@ final class PullRequestEvents {
       if (actions.get(i).equals("closed") && i > actions.lastIndexOf("reopened")) {
         closer = item.path("actor");
       } else if (!actions.get(i).isEmpty()) {
-        change(actions.get(i), time(item, "/createdAt"), item.path("actor"), state);
+        offerTransition(actions.get(i), time(item, "/createdAt"), item.path("actor"), state);
       }
     }
     if (node.path("closed").asBoolean()) {
       state.put("merged", node.hasNonNull("mergedAt")).set("merged_at", node.get("mergedAt"));
       state.put("merge_commit_sha", node.at("/mergeCommit/oid").textValue());
-      change("closed", time(node, "/closedAt"), closer, state);
+      offerTransition("closed", time(node, "/closedAt"), closer, state);
     }
   }
 
-  private void change(String action, Instant at, JsonNode actor, ObjectNode state) {
+  private void offerTransition(String action, Instant at, JsonNode actor, ObjectNode state) {
     switch (action) {
       case "ready_for_review" -> state.put("draft", false);
       case "converted_to_draft" -> state.put("draft", true);
@@ -160,7 +148,8 @@ final class PullRequestEvents {
         "pull_request", at, account(actor), object("action", action, "pull_request", state));
   }
 
-  private void review(String action, Instant at, JsonNode node, String state, ObjectNode summary) {
+  private void offerReviewEvent(
+      String action, Instant at, JsonNode node, String state, ObjectNode summary) {
     JsonNode reviewer = account(node.path("author"));
     JsonNode review =
         object(
@@ -177,15 +166,12 @@ final class PullRequestEvents {
         at,
         reviewer,
         object(
-            "action",
-            action,
-            "review",
-            review,
-            "pull_request",
-            summary.deepCopy().put("updated_at", at.toString())));
+            "action", action,
+            "review", review,
+            "pull_request", summary.deepCopy().put("updated_at", at.toString())));
   }
 
-  private void reviewComment(JsonNode comment) {
+  private void offerReviewComment(JsonNode comment) {
     String number = RepositoryEvents.number(comment, "/pull_request_url");
     if (!hasAllSummaries && !repository.pullRequests().containsKey(number)) {
       readSummaries();

@@ -1,6 +1,7 @@
 package dev.hookline.importer.github;
 
 import static dev.hookline.importer.Payloads.object;
+import static dev.hookline.importer.api.ApiFields.isBefore;
 import static dev.hookline.importer.api.ApiFields.text;
 import static dev.hookline.importer.api.ApiFields.time;
 import static dev.hookline.importer.github.GraphQl.hasNext;
@@ -42,14 +43,14 @@ final class PullRequestPages {
   void forEach(Consumer<JsonNode> action) {
     Instant since = repository.since();
     for (int pass = 0; pass < MAX_PASSES; pass++) {
-      JsonNode first = page(null);
+      JsonNode firstPage = page(null);
       Set<String> cursors = new HashSet<>();
-      JsonNode page = first;
+      JsonNode page = firstPage;
       while (accept(page, since, action) && hasNext(page)) {
         page = page(next(page, cursors));
       }
       Instant newest =
-          first
+          firstPage
               .path("nodes")
               .valueStream()
               .filter(node -> node.hasNonNull("updatedAt"))
@@ -64,10 +65,13 @@ final class PullRequestPages {
     throw ApiException.retryable("the pull requests change faster than they can be read");
   }
 
-  /** Returns false at the first one that is too old. */
+  /**
+   * Passes the pull requests of a page to the action. Returns false at the first pull request that
+   * is too old.
+   */
   private boolean accept(JsonNode page, Instant since, Consumer<JsonNode> action) {
     for (JsonNode pullRequest : page.path("nodes")) {
-      if (RepositoryEvents.isBefore(pullRequest, "/updatedAt", since)) {
+      if (isBefore(pullRequest, "/updatedAt", since)) {
         return false;
       }
       if (!pullRequest.isNull()) {
@@ -75,8 +79,8 @@ final class PullRequestPages {
             "pull request",
             pullRequest,
             () -> {
-              readRest(pullRequest, "reviews");
-              readRest(pullRequest, "timelineItems");
+              readRemainingPages(pullRequest, "reviews");
+              readRemainingPages(pullRequest, "timelineItems");
               action.accept(pullRequest);
             });
       }
@@ -84,7 +88,10 @@ final class PullRequestPages {
     return true;
   }
 
-  /** Halves the page size after each failure, and increases it by one for each new page. */
+  /**
+   * Reads one page. Halves the page size after each failure, and increases it by one for each new
+   * page.
+   */
   private JsonNode page(@Nullable String cursor) {
     JsonNode response =
         repository
@@ -96,28 +103,26 @@ final class PullRequestPages {
                   return request("Page", object("size", pageSize, "cursor", cursor));
                 },
                 PAGE);
-    response.path("errors").forEach(error -> report(response.at(PAGE), error));
+    response.path("errors").forEach(error -> reportError(response.at(PAGE), error));
     return response.at(PAGE);
   }
 
-  /** The path of an error is such as {@code node, pullRequests, nodes, 3, headRepository}. */
-  private void report(JsonNode page, JsonNode error) {
+  /**
+   * Reports a field error. Its path looks like {@code node, pullRequests, nodes, 3,
+   * headRepository}.
+   */
+  private void reportError(JsonNode page, JsonNode error) {
     JsonNode number = page.path("nodes").path(error.at("/path/3").asInt(-1)).path("number");
-    if (!GitHubApi.isPermanent(error)
-        && (number.isMissingNode() || LISTS.contains(error.at("/path/4").asText()))) {
-      repository.events().step().readAgain();
+    String field = error.at("/path/4").asText();
+    if (!GitHubApi.isPermanent(error) && (number.isMissingNode() || LISTS.contains(field))) {
+      repository.step().readAgain();
     }
-    repository
-        .events()
-        .step()
-        .skip(
-            number.isMissingNode()
-                ? "a pull request"
-                : error.at("/path/4").asText() + " of pull request " + number,
-            GraphQl.message(error));
+    String object =
+        number.isMissingNode() ? "a pull request" : field + " of pull request " + number;
+    repository.step().skip(object, GraphQl.message(error));
   }
 
-  private void readRest(JsonNode pullRequest, String list) {
+  private void readRemainingPages(JsonNode pullRequest, String list) {
     Set<String> cursors = new HashSet<>();
     JsonNode page = pullRequest.path(list);
     String pointer = "/data/node/pullRequest/" + list;

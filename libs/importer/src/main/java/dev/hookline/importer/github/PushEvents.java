@@ -1,6 +1,7 @@
 package dev.hookline.importer.github;
 
 import static dev.hookline.importer.Payloads.object;
+import static dev.hookline.importer.api.ApiFields.isBefore;
 import static dev.hookline.importer.api.ApiFields.text;
 import static dev.hookline.importer.api.ApiFields.time;
 import static java.nio.charset.StandardCharsets.UTF_8;
@@ -35,38 +36,38 @@ final class PushEvents {
   private record Push(String branch, Instant at, String before, String after, JsonNode activity) {}
 
   private final RepositoryEvents repository;
-  private final PullRequestBranches requests;
+  private final PullRequestBranches pullRequests;
   private final Instant since;
   private final Commits commits;
   private final List<Push> pushes = new ArrayList<>();
   private final Set<String> seen = new HashSet<>();
   private final Set<String> seenOnDefaultBranch = new HashSet<>();
 
-  private PushEvents(RepositoryEvents repository, PullRequestBranches requests, Instant since) {
+  private PushEvents(RepositoryEvents repository, PullRequestBranches pullRequests, Instant since) {
     this.repository = repository;
     this.since = since;
-    this.requests = requests;
+    this.pullRequests = pullRequests;
     this.commits = new Commits(repository);
   }
 
   /** Offers the pull requests first, because they name the branches. */
   static void offerWithPullRequests(RepositoryEvents repository) {
     PullRequestEvents events = new PullRequestEvents(repository);
-    PullRequestBranches requests = new PullRequestBranches(repository);
+    PullRequestBranches pullRequests = new PullRequestBranches(repository);
     new PullRequestPages(repository)
         .forEach(
             node -> {
               events.offer(node);
-              requests.add(node);
+              pullRequests.add(node);
             });
-    requests.offerPushes();
+    pullRequests.offerPushes();
     List<JsonNode> deployments = DeploymentEvents.inProduction(repository);
     // A branch becomes relevant when it is deployed. Its pushes may be older than the last import.
     if (deployments.stream().anyMatch(deployment -> isOfNewBranch(repository, deployment))) {
-      new PushEvents(repository, requests, repository.createdSince(COMMIT_AGE))
+      new PushEvents(repository, pullRequests, repository.createdSince(COMMIT_AGE))
           .offerAll(deployments);
     } else if (repository.wasPushed()) {
-      new PushEvents(repository, requests, repository.since()).offerAll(deployments);
+      new PushEvents(repository, pullRequests, repository.since()).offerAll(deployments);
     }
   }
 
@@ -80,22 +81,25 @@ final class PushEvents {
         && !repository.isPushed(repository.defaultBranch(), sha);
   }
 
-  /** The branch or tag that is deployed; empty for a bare commit. */
+  /** Returns the branch or tag that is deployed; empty for a bare commit. */
   private static String branchOf(JsonNode deployment) {
     String ref = deployment.path("ref").asText("").replaceFirst("^refs/heads/", "");
     return ref.equals(deployment.path("sha").asText()) ? "" : ref;
   }
 
   private void offerAll(List<JsonNode> deployments) {
-    Set<String> branches = new HashSet<>(requests.bases());
-    read(repository.defaultBranch());
-    requests.bases().stream().skip(1).forEach(this::attemptRead);
+    Set<String> branches = new HashSet<>(pullRequests.bases());
+    readPushes(repository.defaultBranch());
+    pullRequests.bases().stream().skip(1).forEach(this::attemptReadPushes);
     for (JsonNode deployment : deployments) {
       String ref = branchOf(deployment);
       String sha = deployment.path("sha").asText();
-      if (!ref.isEmpty() && !commits.contains(sha) && !requests.isHead(ref) && branches.add(ref)) {
+      if (!ref.isEmpty()
+          && !commits.contains(sha)
+          && !pullRequests.isHead(ref)
+          && branches.add(ref)) {
 
-        attemptRead(ref);
+        attemptReadPushes(ref);
       }
     }
     // Oldest first: a commit belongs to the first push that brought it.
@@ -103,17 +107,17 @@ final class PushEvents {
     pushes.forEach(push -> repository.attempt("push", push.activity(), () -> offer(push)));
   }
 
-  private void attemptRead(String branch) {
-    repository.events().step().attempt("branch " + branch, () -> read(branch));
+  private void attemptReadPushes(String branch) {
+    repository.step().attempt("branch " + branch, () -> readPushes(branch));
   }
 
-  private void read(String branch) {
+  private void readPushes(String branch) {
     List<Push> found = new ArrayList<>();
     repository.forEach(
         "push",
         repository
             .list("/activity?direction=desc&ref=" + URLEncoder.encode(branch, UTF_8))
-            .takeWhile(push -> !RepositoryEvents.isBefore(push, "/timestamp", since))
+            .takeWhile(push -> !isBefore(push, "/timestamp", since))
             .filter(push -> !isZero(push.path("after").asText())),
         push ->
             found.add(
@@ -125,7 +129,7 @@ final class PushEvents {
                     push)));
     for (int i = 0; i < found.size(); i++) {
       // Other commits that are still unknown were removed by a force push.
-      if (i == 0 || requests.filesOfMerge(found.get(i).after()).isPresent()) {
+      if (i == 0 || pullRequests.filesOfMerge(found.get(i).after()).isPresent()) {
         commits.read(found.get(i).after(), found.get(found.size() - 1).at().minus(COMMIT_AGE));
       }
     }
@@ -153,10 +157,11 @@ final class PushEvents {
   }
 
   /**
-   * The files of a direct commit cost a request, so they are read only if the catalog has paths.
+   * Adds the changed files to the commits. The files of a direct commit cost a request, so they are
+   * read only if the catalog has paths.
    */
   private void addFiles(Push push, List<ObjectNode> listed) {
-    boolean read =
+    boolean needsFiles =
         hasPaths()
             && !isZero(push.before())
             && push.at().isBefore(repository.events().until())
@@ -164,9 +169,9 @@ final class PushEvents {
     for (int i = listed.size() - 1; i >= 0; i--) {
       ObjectNode commit = listed.get(i);
       String sha = text(commit, "/id");
-      Optional<List<String>> files = requests.filesOfMerge(sha);
-      read &= files.isEmpty(); // A merge brought the earlier commits.
-      if (read) {
+      Optional<List<String>> files = pullRequests.filesOfMerge(sha);
+      needsFiles &= files.isEmpty(); // A merge brought the earlier commits.
+      if (needsFiles) {
         JsonNode details = repository.api().get(repository.path("/commits/" + sha));
         files = Optional.of(details.path("files").findValuesAsText("filename"));
       }
@@ -198,13 +203,9 @@ final class PushEvents {
     }
     JsonNode time = commits.isEmpty() ? object("timestamp", at) : commits.get(commits.size() - 1);
     return object(
-        "ref",
-        ref,
-        "after",
-        after,
-        "commits",
-        commits,
-        "head_commit",
-        object("id", after, "timestamp", time.get("timestamp")));
+        "ref", ref,
+        "after", after,
+        "commits", commits,
+        "head_commit", object("id", after, "timestamp", time.get("timestamp")));
   }
 }

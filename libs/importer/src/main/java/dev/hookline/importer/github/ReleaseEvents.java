@@ -2,6 +2,7 @@ package dev.hookline.importer.github;
 
 import static dev.hookline.importer.Payloads.object;
 import static dev.hookline.importer.api.ApiFields.copy;
+import static dev.hookline.importer.api.ApiFields.isBefore;
 import static dev.hookline.importer.api.ApiFields.text;
 import static dev.hookline.importer.api.ApiFields.time;
 
@@ -24,14 +25,16 @@ final class ReleaseEvents {
   private static final String QUERY = GraphQl.load("/tags.graphql");
   private static final String PAGE = "/data/node/refs";
 
-  /** Both are listed by the time of their commit. So a list ends after this many old ones. */
-  private static final int MAX_OLD = 50;
+  /**
+   * Releases and tags are sorted by commit time, not by their own time. So a list is read until
+   * this many consecutive items are too old.
+   */
+  private static final int MAX_CONSECUTIVE_OLD = 50;
 
   private ReleaseEvents() {}
 
   static void offerReleases(RepositoryEvents repository) {
-    Predicate<JsonNode> isOld =
-        release -> RepositoryEvents.isBefore(release, "/published_at", repository.since());
+    Predicate<JsonNode> isOld = release -> isBefore(release, "/published_at", repository.since());
     repository.forEach(
         "release",
         recent(
@@ -46,7 +49,10 @@ final class ReleaseEvents {
                 object("action", "published", "release", copy(release).without("assets"))));
   }
 
-  /** Reads them only if tags or releases are deployments. A release's commit is its tag's. */
+  /**
+   * Offers the tags, if the catalog treats tags or releases as deployments. A release gets its
+   * commit from its tag.
+   */
   static void offerTags(RepositoryEvents repository) {
     if (repository.catalog().rulesFor(repository.name()).stream()
         .noneMatch(rule -> rule.by() == Catalog.By.TAG || rule.by() == Catalog.By.RELEASE)) {
@@ -66,8 +72,8 @@ final class ReleaseEvents {
     Instant since = repository.createdSince(DeploymentEvents.MAX_DURATION);
     repository.forEach(
         "tag",
-        recent(tags, tag -> RepositoryEvents.isBefore(tag, timeOf(tag), since))
-            .filter(tag -> !RepositoryEvents.isBefore(tag, timeOf(tag), repository.start())),
+        recent(tags, tag -> isBefore(tag, timeOf(tag), since))
+            .filter(tag -> !isBefore(tag, timeOf(tag), repository.start())),
         tag -> {
           Instant at = time(tag, timeOf(tag));
           ObjectNode push =
@@ -100,13 +106,13 @@ final class ReleaseEvents {
     JsonNode response = repository.api().query(failures -> request, PAGE);
     response
         .path("errors")
-        .forEach(error -> repository.events().step().skip("a tag", GraphQl.message(error)));
+        .forEach(error -> repository.step().skip("a tag", GraphQl.message(error)));
     return response.at(PAGE);
   }
 
   private static Stream<JsonNode> recent(Stream<JsonNode> items, Predicate<JsonNode> isOld) {
     AtomicInteger old = new AtomicInteger();
     return items.takeWhile(
-        item -> old.updateAndGet(count -> isOld.test(item) ? count + 1 : 0) < MAX_OLD);
+        item -> old.updateAndGet(count -> isOld.test(item) ? count + 1 : 0) < MAX_CONSECUTIVE_OLD);
   }
 }

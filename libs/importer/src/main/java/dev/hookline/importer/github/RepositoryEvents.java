@@ -1,13 +1,14 @@
 package dev.hookline.importer.github;
 
 import static dev.hookline.importer.Payloads.object;
+import static dev.hookline.importer.api.ApiFields.isBefore;
 import static dev.hookline.importer.api.ApiFields.text;
-import static dev.hookline.importer.api.ApiFields.time;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.facts.catalog.Catalog;
 import dev.hookline.importer.MissingEvents;
+import dev.hookline.importer.StepRun;
 import dev.hookline.importer.api.ApiException;
 import dev.hookline.importer.api.GitHubApi;
 import java.time.Duration;
@@ -25,7 +26,7 @@ import java.util.stream.Stream;
  * @param repository as the API shows it now
  * @param start the time at which the history starts
  * @param events receives its events
- * @param pullRequests a summary of those that this import has read, by number
+ * @param pullRequests a summary of each pull request that this import has read, by number
  */
 record RepositoryEvents(
     GitHubApi api,
@@ -37,17 +38,19 @@ record RepositoryEvents(
   /** GitHub's status for a page beyond the end of what it lists. */
   private static final int TOO_MANY_PAGES = 422;
 
-  /** Objects that have not changed since then are left out. */
+  /** Returns the time before which unchanged objects are left out. */
   Instant since() {
     return createdSince(Duration.ZERO);
   }
 
-  /** The same for objects that are listed by their creation, and can change for some time. */
+  /**
+   * Like {@link #since}, for objects that are listed by creation time and can change for a while.
+   */
   Instant createdSince(Duration changesFor) {
-    return Collections.max(List.of(start, events.step().changedSince().minus(changesFor)));
+    return Collections.max(List.of(start, step().changedSince().minus(changesFor)));
   }
 
-  /** Whether a branch or a tag may have changed. */
+  /** Returns whether a branch or a tag may have changed. */
   boolean wasPushed() {
     return !isBefore(repository, "/pushed_at", since());
   }
@@ -60,8 +63,12 @@ record RepositoryEvents(
     return text(repository, "/default_branch");
   }
 
+  StepRun step() {
+    return events.step();
+  }
+
   Catalog catalog() {
-    return events.step().catalog();
+    return step().catalog();
   }
 
   String path(String suffix) {
@@ -72,7 +79,9 @@ record RepositoryEvents(
     return api.list(path(suffix));
   }
 
-  /** Imports each item of a list. One that fails is reported, and so is a list that GitHub cuts. */
+  /**
+   * Imports each item of a list. It reports an item that fails, and a list that GitHub truncates.
+   */
   void forEach(String kind, Stream<JsonNode> items, Consumer<JsonNode> action) {
     try {
       items.forEach(item -> attempt(kind, item, () -> action.accept(item)));
@@ -80,36 +89,22 @@ record RepositoryEvents(
       if (e.status() != TOO_MANY_PAGES) {
         throw e;
       }
-      events.step().skip("each further " + kind, e.getMessage());
+      step().skip("each further " + kind, e.getMessage());
     }
   }
 
   void attempt(String kind, JsonNode item, Runnable work) {
-    events
-        .step()
-        .attempt(
-            kind
-                + " "
-                + item.path("number").asText(item.path("id").asText(item.path("name").asText())),
-            work);
+    String label = item.path("number").asText(item.path("id").asText(item.path("name").asText()));
+    step().attempt(kind + " " + label, work);
   }
 
-  /** False if the item has no such time. So it ends no list, and is reported when it is read. */
-  static boolean isBefore(JsonNode item, String pointer, Instant limit) {
-    try {
-      return time(item, pointer).isBefore(limit);
-    } catch (ApiException e) {
-      return false;
-    }
-  }
-
-  /** The number at the end of an address such as {@code issue_url}. */
+  /** Returns the number at the end of an address such as {@code issue_url}. */
   static String number(JsonNode item, String pointer) {
     String url = text(item, pointer);
     return url.substring(url.lastIndexOf('/') + 1);
   }
 
-  /** Whether the push of a commit to a branch is stored. */
+  /** Returns whether the push of a commit to a branch is stored. */
   boolean isPushed(String branch, String sha) {
     return events.isStored(
         "push",
@@ -124,12 +119,12 @@ record RepositoryEvents(
 
   /** Adds the fields that every webhook has, and offers the event. */
   void offer(String eventType, Instant at, JsonNode sender, ObjectNode payload) {
-    ObjectNode about = payload.putObject("repository");
+    ObjectNode repositoryFields = payload.putObject("repository");
     for (String field : List.of("id", "name", "full_name", "html_url", "default_branch")) {
-      about.set(field, repository.get(field));
+      repositoryFields.set(field, repository.get(field));
     }
     if (eventType.equals("push")) {
-      about.put("pushed_at", at.getEpochSecond());
+      repositoryFields.put("pushed_at", at.getEpochSecond());
     }
     if (!sender.isMissingNode()) {
       payload.set("sender", sender);

@@ -3,6 +3,7 @@ package dev.hookline.importer.github;
 import static dev.hookline.importer.Payloads.object;
 import static dev.hookline.importer.api.ApiFields.copy;
 import static dev.hookline.importer.api.ApiFields.id;
+import static dev.hookline.importer.api.ApiFields.isBefore;
 import static dev.hookline.importer.api.ApiFields.text;
 import static dev.hookline.importer.api.ApiFields.time;
 
@@ -34,12 +35,12 @@ final class WorkflowEvents {
   /** GitHub's limit for a job. The {@code updated_at} of a longer run has probably moved later. */
   private static final Duration MAX_JOB_DURATION = Duration.ofHours(6);
 
-  /** For this many runs with doubtful times, a step reads the jobs although they are optional. */
-  private static final int MAX_DOUBTFUL_RUNS = 5;
+  /** For this many runs with unreliable times, a step reads the jobs although they are optional. */
+  private static final int MAX_UNRELIABLE_RUNS = 5;
 
   private final RepositoryEvents repository;
-  private @Nullable Map<String, String> names;
-  private int doubtfulRuns;
+  private @Nullable Map<String, String> workflowNames;
+  private int unreliableRuns;
 
   WorkflowEvents(RepositoryEvents repository) {
     this.repository = repository;
@@ -54,16 +55,18 @@ final class WorkflowEvents {
     if (rules.isEmpty()) {
       return;
     }
-    names()
+    workflowNames()
         .forEach(
             (id, name) -> {
-              List<Catalog.Rule> own =
+              List<Catalog.Rule> workflowRules =
                   rules.stream().filter(rule -> rule.name().equals(name)).toList();
-              if (!own.isEmpty()) {
+              if (!workflowRules.isEmpty()) {
                 forEach(
                     "/actions/workflows/" + id,
                     DeploymentEvents.MAX_DURATION,
-                    run -> run(run, own.stream().anyMatch(rule -> needsJobs(rule, run))));
+                    run ->
+                        offerRun(
+                            run, workflowRules.stream().anyMatch(rule -> needsJobs(rule, run))));
               }
             });
   }
@@ -78,21 +81,25 @@ final class WorkflowEvents {
     forEach(
         "/actions",
         USUAL_DURATION,
-        run -> run(run, isDoubtful(run) && ++doubtfulRuns <= MAX_DOUBTFUL_RUNS));
+        run -> offerRun(run, hasUnreliableTimes(run) && ++unreliableRuns <= MAX_UNRELIABLE_RUNS));
   }
 
-  /** Only its jobs say when such a run really ran. */
-  private static boolean isDoubtful(JsonNode run) {
+  /**
+   * Returns whether a run was re-run or updated later. Only its jobs then show when it really ran.
+   */
+  private static boolean hasUnreliableTimes(JsonNode run) {
     return run.path("run_attempt").asInt() > 1
-        || RepositoryEvents.isBefore(
-            run, "/created_at", time(run, "/updated_at").minus(MAX_JOB_DURATION));
+        || isBefore(run, "/created_at", time(run, "/updated_at").minus(MAX_JOB_DURATION));
   }
 
   void offerJobs() {
-    forEach("/actions", USUAL_DURATION, this::jobs);
+    forEach("/actions", USUAL_DURATION, this::offerJobsOf);
   }
 
-  /** Reads the newest first. When a filter is exhausted, the next one ends at its oldest run. */
+  /**
+   * Reads runs newest first. If a request reaches the limit of 1,000 runs, the next request ends at
+   * the oldest run so far.
+   */
   private void forEach(String owner, Duration changesFor, Consumer<JsonNode> action) {
     Instant from = repository.createdSince(changesFor);
     Instant to = repository.events().until();
@@ -120,32 +127,35 @@ final class WorkflowEvents {
     }
   }
 
-  /** The last attempt is sent last, so a later import can skip the earlier ones. */
-  private void run(JsonNode run, boolean withJobs) {
+  /**
+   * Offers all attempts of a run. The last attempt is sent last, so a later import that finds it
+   * can skip the earlier attempts.
+   */
+  private void offerRun(JsonNode run, boolean withJobs) {
     if (withJobs) {
-      jobs(run);
+      offerJobsOf(run);
     }
     if (run.path("run_attempt").asInt() > 1
         && !repository.events().wasImported("workflow_run", payload(run))) {
       for (int attempt = 1; attempt < run.path("run_attempt").asInt(); attempt++) {
         String path = path(run) + "/attempts/" + attempt;
-        ifKept(() -> attempt(repository.api().get(path)));
+        ignoreIfExpired(() -> offerAttempt(repository.api().get(path)));
       }
     }
-    attempt(run);
+    offerAttempt(run);
   }
 
-  private void jobs(JsonNode run) {
-    ifKept(
+  private void offerJobsOf(JsonNode run) {
+    ignoreIfExpired(
         () ->
             repository.forEach(
                 "job",
                 repository.api().list(path(run) + "/jobs?filter=all", "/jobs"),
-                job -> job(job, run.path("actor"))));
+                job -> offerJob(job, run.path("actor"))));
   }
 
-  /** GitHub removes the details of old runs. */
-  private static void ifKept(Runnable request) {
+  /** Ignores 404 and 410, because GitHub removes the details of old runs. */
+  private static void ignoreIfExpired(Runnable request) {
     try {
       request.run();
     } catch (ApiException e) {
@@ -159,37 +169,35 @@ final class WorkflowEvents {
     return repository.path("/actions/runs/" + id(run, "/id"));
   }
 
-  /** The workflows' names by id. A run can have a name of its own. */
-  private Map<String, String> names() {
-    if (names == null) {
+  /** Returns the workflows' names by id. A run can have a name of its own. */
+  private Map<String, String> workflowNames() {
+    if (workflowNames == null) {
       Map<String, String> found = new LinkedHashMap<>();
       repository
           .api()
           .list(repository.path("/actions/workflows"), "/workflows")
           .forEach(
               workflow -> found.put(workflow.path("id").asText(), workflow.path("name").asText()));
-      names = found;
+      workflowNames = found;
     }
-    return names;
+    return workflowNames;
   }
 
-  private void attempt(JsonNode run) {
+  private void offerAttempt(JsonNode run) {
     ObjectNode payload = payload(run);
     if (run.hasNonNull("workflow_id")) {
-      payload.set("workflow", object("name", names().get(text(run, "/workflow_id"))));
+      payload.set("workflow", object("name", workflowNames().get(text(run, "/workflow_id"))));
     }
     repository.offer("workflow_run", time(run, "/updated_at"), run.path("actor"), payload);
   }
 
   private static ObjectNode payload(JsonNode run) {
     return object(
-        "action",
-        action(run, "requested"),
-        "workflow_run",
-        copy(run).remove(List.of("repository", "head_repository")));
+        "action", action(run, "requested"),
+        "workflow_run", copy(run).remove(List.of("repository", "head_repository")));
   }
 
-  private void job(JsonNode job, JsonNode actor) {
+  private void offerJob(JsonNode job, JsonNode actor) {
     repository.offer(
         "workflow_job",
         time(job, job.hasNonNull("completed_at") ? "/completed_at" : "/started_at"),

@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 
 /**
  * The events of Jira's issues: creation, changes and comments. Each has the status and resolution
- * at the event's time; its other fields are the current ones.
+ * at the event's time; its other fields have their current values.
  */
 public final class JiraImport {
   private static final String FIELDS =
@@ -64,7 +64,7 @@ public final class JiraImport {
           new ImportPlan.Step(
               "issues of " + project,
               project,
-              events -> new JiraImport(api, statuses, events).project(project, since)));
+              events -> new JiraImport(api, statuses, events).offerProject(project, since)));
     }
     return new ImportPlan(
         new EventKeys(JiraProvider.NAME),
@@ -76,7 +76,7 @@ public final class JiraImport {
         });
   }
 
-  private void project(String project, LocalDate since) {
+  private void offerProject(String project, LocalDate since) {
     // Jira reads a date in the user's time zone.
     LocalDate changed =
         LocalDate.ofInstant(events.step().changedSince(), ZoneOffset.UTC).minusDays(1);
@@ -85,52 +85,58 @@ public final class JiraImport {
             .formatted(project, changed.isAfter(since) ? changed : since);
     api.search(jql, FIELDS)
         .forEach(
-            found ->
-                events.step().attempt("issue " + found.path("key").asText(), () -> issue(found)));
+            searchResult ->
+                events
+                    .step()
+                    .attempt(
+                        "issue " + searchResult.path("key").asText(),
+                        () -> offerIssue(searchResult)));
   }
 
-  private void issue(JsonNode found) {
-    String path = "/issue/" + id(found, "/id");
+  private void offerIssue(JsonNode searchResult) {
+    String path = "/issue/" + id(searchResult, "/id");
     List<JsonNode> changes =
-        readAll(found.path("changelog"), "histories", path + "/changelog", "values");
-    ObjectNode fields = copy(found.path("fields")).without("comment");
-    ObjectNode issue = copy(found).retain("id", "key", "self").set("fields", fields);
+        readAll(searchResult.path("changelog"), "histories", path + "/changelog", "values");
+    ObjectNode fields = copy(searchResult.path("fields")).without("comment");
+    ObjectNode issue = copy(searchResult).retain("id", "key", "self").set("fields", fields);
     statuses.put(text(fields, "/status/id"), fields.get("status"));
     for (JsonNode comment :
-        readAll(found.at("/fields/comment"), "comments", path + "/comment", "comments")) {
+        readAll(searchResult.at("/fields/comment"), "comments", path + "/comment", "comments")) {
       offer(
           JiraKeys.COMMENTED,
           time(comment, "/created"),
           object("issue", issue, "comment", comment));
     }
-    ObjectNode today = fields.deepCopy();
-    replay(issue, fields, changes, today);
-    if (!state(fields).equals(state(today)) || hasCorrectedDate(today, changes)) {
+    ObjectNode currentFields = fields.deepCopy();
+    replay(issue, fields, changes, currentFields);
+    if (!state(fields).equals(state(currentFields)) || hasCorrectedDate(currentFields, changes)) {
       // The changelog has a gap, or an earlier import sent another date. The current state must be
       // the newest version of the issue.
       Instant at =
-          Collections.max(List.of(time(today, "/updated"), time(fields, "/updated").plusMillis(1)));
-      issue.set("fields", today.put("updated", at.toString()));
+          Collections.max(
+              List.of(time(currentFields, "/updated"), time(fields, "/updated").plusMillis(1)));
+      issue.set("fields", currentFields.put("updated", at.toString()));
       offer(JiraKeys.UPDATED, at, object("issue_event_type_name", "issue_updated", "issue", issue));
     }
   }
 
-  private static boolean hasCorrectedDate(JsonNode today, List<JsonNode> changes) {
-    return today.hasNonNull("resolutiondate")
+  private static boolean hasCorrectedDate(JsonNode currentFields, List<JsonNode> changes) {
+    return currentFields.hasNonNull("resolutiondate")
         && changes.stream()
-            .filter(change -> sets(change, "resolution"))
+            .filter(change -> changesField(change, "resolution"))
             .reduce((earlier, later) -> later)
             .filter(
                 last ->
-                    Duration.between(time(last, "/created"), time(today, "/resolutiondate"))
+                    Duration.between(time(last, "/created"), time(currentFields, "/resolutiondate"))
                             .toMinutes()
                         != 0)
             .isPresent();
   }
 
-  /** Turns the fields back to the issue's creation, and then offers each change. */
-  private void replay(ObjectNode issue, ObjectNode fields, List<JsonNode> changes, JsonNode today) {
-    if (changes.stream().anyMatch(change -> sets(change, "status"))) {
+  /** Resets the fields to the issue's creation, and then offers each change. */
+  private void replay(
+      ObjectNode issue, ObjectNode fields, List<JsonNode> changes, JsonNode currentFields) {
+    if (changes.stream().anyMatch(change -> changesField(change, "status"))) {
       fields.putNull("resolution").putNull("resolutiondate");
     }
     for (int i = changes.size() - 1; i >= 0; i--) {
@@ -148,14 +154,18 @@ public final class JiraImport {
             "issue",
             issue));
     List<JsonNode> resolutions =
-        changes.stream().filter(change -> sets(change, "resolution")).toList();
+        changes.stream().filter(change -> changesField(change, "resolution")).toList();
     for (JsonNode change : changes) {
       // The date of the last resolution may have been corrected.
       boolean isCurrent =
-          today.hasNonNull("resolutiondate")
+          currentFields.hasNonNull("resolutiondate")
               && !resolutions.isEmpty()
               && change.equals(resolutions.get(resolutions.size() - 1));
-      apply(change, "to", fields, isCurrent ? today.get("resolutiondate") : change.get("created"));
+      apply(
+          change,
+          "to",
+          fields,
+          isCurrent ? currentFields.get("resolutiondate") : change.get("created"));
       fields.set("updated", change.get("created"));
       offer(
           JiraKeys.UPDATED,
@@ -178,11 +188,14 @@ public final class JiraImport {
         .toList();
   }
 
-  private static boolean sets(JsonNode change, String field) {
+  private static boolean changesField(JsonNode change, String field) {
     return change.path("items").valueStream().anyMatch(item -> field(item).equals(field));
   }
 
-  /** A custom field can have any name, such as Status. */
+  /**
+   * Returns the changed field's id; empty for a custom field, which can have any name, such as
+   * Status.
+   */
   private static String field(JsonNode item) {
     return item.path("fieldtype").asText().equals("custom")
         ? ""
@@ -213,7 +226,8 @@ public final class JiraImport {
         fields.set("resolutiondate", item.hasNonNull(side) ? at : null);
       }
     }
-    // Jira does not list a status of no active workflow. It is done while there is a resolution.
+    // Jira lists only the statuses of active workflows. An unlisted status counts as done while
+    // there is a resolution.
     if (!statuses.containsKey(fields.at("/status/id").asText())) {
       ObjectNode status = copy(fields.path("status")).retain("id", "name");
       if (fields.hasNonNull("resolution")) {

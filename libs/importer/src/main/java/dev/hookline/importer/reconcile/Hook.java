@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 record Hook(String name, String path, Instant createdAt) {
 
   /**
-   * Finds the hooks. Those of repositories cost a request each, so they are searched only if
+   * Finds the hooks. The hooks of each repository cost a request, so they are searched only if
    * repositories are named or there is no other hook.
    *
    * @param problems receives a line for each inactive hook and each inaccessible repository
@@ -67,11 +67,8 @@ record Hook(String name, String path, Instant createdAt) {
         hooks.add(new Hook(name, owner + "/hooks/" + name, time(hook, "/created_at")));
       } else {
         problems.accept(
-            "hook "
-                + name
-                + " of "
-                + owner
-                + " is inactive; activate it, then run 'hookline import github'");
+            "hook %s of %s is inactive; activate it, then run 'hookline import github'"
+                .formatted(name, owner));
       }
     }
     return hooks;

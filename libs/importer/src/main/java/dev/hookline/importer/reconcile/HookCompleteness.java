@@ -3,6 +3,7 @@ package dev.hookline.importer.reconcile;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,10 +23,10 @@ public record HookCompleteness(
   public static List<HookCompleteness> read(ClickHouseClient clickHouse) {
     List<HookCompleteness> hooks = new ArrayList<>();
     clickHouse.rows(
-        """
+        Sql.of(
+            """
         SELECT org, source, hook, toUInt32(complete_from), toUInt32(complete_until), missing, redelivered, expired
-        FROM v_completeness ORDER BY org, source, hook
-        """,
+        FROM v_completeness ORDER BY org, source, hook"""),
         row ->
             hooks.add(
                 new HookCompleteness(
@@ -42,15 +43,14 @@ public record HookCompleteness(
 
   /** Formats the row as one line of text. */
   public String text() {
-    return "%s hook %s of %s: complete from %s until %s, %s missing, %s redelivered"
-            .formatted(source, hook, org, from, until, missing, redelivered)
-        + (expired == 0
-            ? ""
-            : "; "
-                + expired
-                + " before "
-                + from
-                + " have expired, so only an import can recover them");
+    String line =
+        "%s hook %s of %s: complete from %s until %s, %s missing, %s redelivered"
+            .formatted(source, hook, org, from, until, missing, redelivered);
+    if (expired == 0) {
+      return line;
+    }
+    return "%s; %s before %s have expired, so only an import can recover them"
+        .formatted(line, expired, from);
   }
 
   /** Formats the row as JSON, with the view's column names. */

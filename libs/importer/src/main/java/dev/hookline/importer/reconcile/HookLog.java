@@ -1,17 +1,19 @@
 package dev.hookline.importer.reconcile;
 
 import static dev.hookline.importer.Payloads.object;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 
 /**
  * Reads and writes one hook's reconciliation state. The tables are append-only. So a reconciler may
@@ -19,35 +21,41 @@ import java.util.stream.Collectors;
  */
 record HookLog(ClickHouseClient writer, String org, String hook) {
 
-  /** Deliveries were compared from one time until another. */
+  /**
+   * The period in which deliveries were compared.
+   *
+   * @param completeUntil no earlier delivery is missing
+   */
   record Check(Instant from, Instant until, Instant completeUntil) {}
 
   Optional<Check> lastCheck() {
     List<Check> checks = new ArrayList<>();
     writer.rows(
-        "SELECT toUInt32(complete_from), toUInt32(checked_until), toUInt32(complete_until) FROM v_completeness WHERE "
-            + ofHook(),
+        ofHook(
+            """
+            SELECT toUInt32(complete_from), toUInt32(checked_until), toUInt32(complete_until) FROM v_completeness
+            WHERE org = {org:String} AND source = 'github' AND hook = {hook:String}"""),
         row ->
             checks.add(new Check(instant(row.get(0)), instant(row.get(1)), instant(row.get(2)))));
     return checks.stream().findFirst();
   }
 
   void forEachReceivedSince(Instant since, Consumer<String> eventIds) {
-    writer.rows(
-        "SELECT event_id FROM v_events WHERE org = '%s' AND source = 'github' AND received_at >= toDateTime(%s)"
-            .formatted(org, since.getEpochSecond()),
-        row -> eventIds.accept(row.get(0).asText()));
+    String received =
+        """
+        SELECT event_id FROM v_events
+        WHERE org = {org:String} AND source = 'github' AND received_at >= {since:DateTime64(3, 'UTC')}""";
+    writer.rows(ofHook(received).bind("since", since), row -> eventIds.accept(row.get(0).asText()));
   }
 
-  /** The ids of the missed deliveries that have not arrived, the oldest first. */
+  /** Returns the ids of the missed deliveries that have not arrived, oldest first. */
   List<String> missing() {
-    List<String> ids = new ArrayList<>();
-    writer.rows(
-        "SELECT event_id FROM v_missed_deliveries WHERE NOT arrived AND "
-            + ofHook()
-            + " ORDER BY delivered_at",
-        row -> ids.add(row.get(0).asText()));
-    return ids;
+    return writer.strings(
+        ofHook(
+            """
+            SELECT event_id FROM v_missed_deliveries
+            WHERE org = {org:String} AND source = 'github' AND hook = {hook:String} AND NOT arrived
+            ORDER BY delivered_at"""));
   }
 
   /**
@@ -55,60 +63,48 @@ record HookLog(ClickHouseClient writer, String org, String hook) {
    * for them.
    */
   void recordArrivals() {
-    writer.text(
-        """
-        INSERT INTO missed_deliveries SELECT org, source, hook, event_id, 'arrived', delivered_at
-        FROM v_missed_deliveries WHERE arrived AND %1$s
-            AND event_id NOT IN (SELECT event_id FROM missed_deliveries WHERE step = 'arrived' AND %1$s)
-        """
-            .formatted(ofHook()),
-        "TSV");
+    writer.execute(
+        ofHook(
+            """
+            INSERT INTO missed_deliveries SELECT org, source, hook, event_id, 'arrived', delivered_at
+            FROM v_missed_deliveries
+            WHERE org = {org:String} AND source = 'github' AND hook = {hook:String} AND arrived
+                AND event_id NOT IN (
+                    SELECT event_id FROM missed_deliveries
+                    WHERE org = {org:String} AND source = 'github' AND hook = {hook:String} AND step = 'arrived')"""));
   }
 
-  /** Adds a step of missed deliveries: found, redelivered or arrived. */
+  /** Records a step of missed deliveries: found, redelivered or arrived. */
   void add(String step, Collection<ListedDelivery> deliveries) {
-    insert(
-        "missed_deliveries",
-        deliveries.stream()
-            .map(
-                delivery ->
-                    object(
-                        "event_id",
-                        delivery.guid(),
-                        "step",
-                        step,
-                        "delivered_at",
-                        delivery.first().getEpochSecond()))
-            .toList());
-  }
-
-  void addCheck(Instant from, Instant until, Instant keptFrom) {
-    insert(
-        "hook_checks",
-        List.of(
-            object(
-                "checked_from",
-                from.getEpochSecond(),
-                "checked_until",
-                until.getEpochSecond(),
-                "kept_from",
-                keptFrom.getEpochSecond())));
-  }
-
-  private void insert(String table, List<ObjectNode> rows) {
-    if (!rows.isEmpty()) {
-      String lines =
-          rows.stream()
-              .map(row -> row.put("org", org).put("source", "github").put("hook", hook).toString())
-              .collect(Collectors.joining("\n"));
-      writer.text(
-          "INSERT INTO " + table + " SETTINGS async_insert = 0 FORMAT JSONEachRow\n" + lines,
-          "TSV");
+    StringJoiner rows = new StringJoiner("\n");
+    for (ListedDelivery delivery : deliveries) {
+      rows.add(
+          newRow()
+              .put("event_id", delivery.guid())
+              .put("step", step)
+              .put("delivered_at", delivery.first().getEpochSecond())
+              .toString());
+    }
+    if (!deliveries.isEmpty()) {
+      writer.insert("missed_deliveries", "JSONEachRow", rows.toString().getBytes(UTF_8));
     }
   }
 
-  private String ofHook() {
-    return "org = '%s' AND source = 'github' AND hook = '%s'".formatted(org, hook);
+  void addCheck(Instant from, Instant until, Instant keptFrom) {
+    ObjectNode row =
+        newRow()
+            .put("checked_from", from.getEpochSecond())
+            .put("checked_until", until.getEpochSecond())
+            .put("kept_from", keptFrom.getEpochSecond());
+    writer.insert("hook_checks", "JSONEachRow", row.toString().getBytes(UTF_8));
+  }
+
+  private ObjectNode newRow() {
+    return object("org", org, "source", "github", "hook", hook);
+  }
+
+  private Sql ofHook(String sql) {
+    return Sql.of(sql).bind("org", org).bind("hook", hook);
   }
 
   private static Instant instant(JsonNode seconds) {

@@ -55,7 +55,7 @@ record ListedDelivery(
         acknowledged || older.acknowledged);
   }
 
-  /** Whether the last attempt is 10, 20, 40 … minutes old. */
+  /** Returns whether the last attempt is 10, 20, 40 … minutes old. */
   boolean isDue(Instant now) {
     return last.plus(GRACE.multipliedBy(1L << Math.min(attempts - 1, MAX_DOUBLINGS))).isBefore(now);
   }

@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Reconciles an organisation's hooks once. A redelivery keeps its id, so a redundant one is
+ * Reconciles an organisation's hooks once. A redelivery keeps its id, so a redundant redelivery is
  * deduplicated.
  */
 public final class Reconciler {
@@ -34,6 +34,7 @@ public final class Reconciler {
   /** GitHub recommends this delay between two POSTs. */
   private static final Duration REDELIVERY_DELAY = Duration.ofSeconds(1);
 
+  private static final int MAX_CONSECUTIVE_ERRORS = 10;
   private static final EventKeys KEYS = new EventKeys(GitHubProvider.NAME);
 
   private final GitHubApi api;
@@ -83,14 +84,14 @@ public final class Reconciler {
     Instant until = api.now().minus(ListedDelivery.GRACE);
     Instant keptFrom = api.now().minus(api.deliveryRetention());
     log.recordArrivals();
-    Optional<HookLog.Check> last = log.lastCheck();
-    if (last.isPresent() && last.get().until().isBefore(keptFrom)) {
+    Optional<HookLog.Check> lastCheck = log.lastCheck();
+    if (lastCheck.isPresent() && lastCheck.get().until().isBefore(keptFrom)) {
       problems.add(
           "hook %s was not checked since %s, and GitHub no longer lists that time; run 'hookline import github'"
-              .formatted(hook.name(), last.get().until()));
-      last = Optional.empty();
+              .formatted(hook.name(), lastCheck.get().until()));
+      lastCheck = Optional.empty();
     }
-    Instant from = last.map(HookLog.Check::completeUntil).orElse(keptFrom).minus(OVERLAP);
+    Instant from = lastCheck.map(HookLog.Check::completeUntil).orElse(keptFrom).minus(OVERLAP);
     Map<String, ListedDelivery> listed = new HashMap<>();
     api.list(hook.path() + "/deliveries")
         .takeWhile(attempt -> !ApiFields.time(attempt, "/delivered_at").isBefore(from))
@@ -104,10 +105,12 @@ public final class Reconciler {
     listed.values().removeIf(delivery -> delivery.first().isAfter(until));
     compared += listed.size();
     log.forEachReceivedSince(from.minus(OVERLAP), listed::remove);
-    // In this order: a check without its missed deliveries would claim too much.
+    // The check comes last: without its missed deliveries it would report the period as complete.
     log.add("found", listed.values());
     log.addCheck(
-        last.map(HookLog.Check::from).orElse(Collections.max(List.of(keptFrom, hook.createdAt()))),
+        lastCheck
+            .map(HookLog.Check::from)
+            .orElse(Collections.max(List.of(keptFrom, hook.createdAt()))),
         until,
         keptFrom);
     return log.missing().stream().map(listed::get).filter(Objects::nonNull).toList();
@@ -137,8 +140,8 @@ public final class Reconciler {
         redeliver(hook.path() + "/deliveries/" + delivery.attemptId(), delivery, imported, log);
         consecutiveErrors = 0;
       } catch (ApiException e) {
-        // One that has just expired must not block the others.
-        if (!e.isPermanent() || ++consecutiveErrors == 10) {
+        // A delivery that has just expired must not block the remaining deliveries.
+        if (!e.isPermanent() || ++consecutiveErrors == MAX_CONSECUTIVE_ERRORS) {
           throw e;
         }
         problems.add("hook " + hook.name() + ": " + e.getMessage());
@@ -157,7 +160,10 @@ public final class Reconciler {
     }
   }
 
-  /** An imported event has another id, so the webhook would count a second time. */
+  /**
+   * Returns whether the delivery's event was imported. An imported event has another id, so a
+   * redelivery would count twice.
+   */
   private boolean wasImported(String path, String eventType, KnownEvents imported) {
     if (!imported.hasImported() || !GitHubKeys.covers(eventType)) {
       return false;

@@ -5,10 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.hookline.clients.Http;
 import dev.hookline.clients.gateway.OutgoingDelivery;
 import dev.hookline.clients.gateway.Request;
-import dev.hookline.clients.gateway.WebhookClient;
 import dev.hookline.simulator.acme.OrganisationHistory;
+import dev.hookline.simulator.organisation.OrganisationHistory;
 import io.javalin.Javalin;
 import io.javalin.http.Context;
 import io.javalin.http.Handler;
@@ -31,6 +32,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import org.apache.hc.client5.http.classic.methods.HttpPost;
+import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 
 /**
  * An Enterprise Server that creates one App from a manifest, installs it, and really sends its
@@ -185,17 +188,24 @@ public final class GitHubManifests implements AutoCloseable {
     request.result("The App is installed.\n");
   }
 
+  /** Returns the status of the hook's response; 0 if there is none. */
+  private int post(Request signed) {
+    HttpPost request = new HttpPost(hookUrl);
+    signed.headers().forEach(request::setHeader);
+    request.setEntity(new ByteArrayEntity(signed.body(), null));
+    try {
+      return Http.sendRemote(request, Duration.ofMinutes(1)).status();
+    } catch (IOException e) {
+      return 0;
+    }
+  }
+
   private synchronized void deliver(String event, String guid) {
     Request signed =
         new OutgoingDelivery(
                 "github", "any", event, guid, "7", "application/json", "{}".getBytes(UTF_8))
             .request(secret);
-    URI url = URI.create(hookUrl);
-    int status =
-        new WebhookClient(url)
-            .send(new Request(url.getPath(), signed.headers(), "{}".getBytes(UTF_8), 1))
-            .join()
-            .status();
+    int status = post(signed);
     ObjectNode attempt =
         object(
             "id", attempts.size() + 1, "guid", guid, "event", event, "delivered_at", Instant.now());

@@ -3,7 +3,6 @@ package dev.hookline.simulator.traffic;
 import dev.hookline.clients.gateway.AttemptOutcome;
 import dev.hookline.clients.gateway.DeliveryResponse;
 import dev.hookline.clients.gateway.Request;
-import dev.hookline.clients.gateway.WebhookClient;
 import dev.hookline.simulator.traffic.DeliverySpec.Expectation;
 import java.net.URI;
 import java.time.Duration;

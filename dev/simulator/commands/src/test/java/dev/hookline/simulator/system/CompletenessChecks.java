@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import dev.hookline.cli.CommandRun;
 import dev.hookline.cli.installation.Installation;
 import dev.hookline.clients.Sleeper;
-import dev.hookline.clients.gateway.WebhookClient;
 import dev.hookline.config.Secret;
 import dev.hookline.importer.EventTables;
 import dev.hookline.importer.GatewaySender;
@@ -74,7 +73,7 @@ abstract class CompletenessChecks {
     List<Webhook> webhooks = issues(98, "reconciled", api.now());
     GatewaySender gateway =
         new GatewaySender(
-            new WebhookClient(target.gateway()),
+            target.gateway(),
             new Secret("demo-github-secret"),
             Sleeper.SYSTEM,
             System.out::println);

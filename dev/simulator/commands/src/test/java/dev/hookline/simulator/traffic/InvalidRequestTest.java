@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 
 import dev.hookline.clients.gateway.OutgoingDelivery;
 import dev.hookline.clients.gateway.Request;
-import dev.hookline.clients.gateway.WebhookClient;
 import dev.hookline.config.Secret;
 import dev.hookline.config.Settings;
 import dev.hookline.contract.WebhookRecord;

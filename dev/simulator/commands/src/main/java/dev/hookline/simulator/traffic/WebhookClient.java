@@ -1,19 +1,27 @@
-package dev.hookline.clients.gateway;
+package dev.hookline.simulator.traffic;
 
+import dev.hookline.clients.gateway.DeliveryResponse;
+import dev.hookline.clients.gateway.Request;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublisher;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Sends requests to a gateway and waits as long as GitHub does. Thread-safe. */
+/**
+ * Sends requests to a gateway and waits as long as GitHub does. It uses the JDK's asynchronous
+ * client, so any number of requests can be in flight. Thread-safe.
+ */
 public final class WebhookClient {
 
   public static final Duration GITHUB_TIMEOUT = Duration.ofSeconds(10);
@@ -52,7 +60,7 @@ public final class WebhookClient {
    */
   public CompletableFuture<DeliveryResponse> send(Request request) {
     HttpRequest.Builder builder =
-        HttpRequest.newBuilder(gateway.resolve(request.path())).POST(request.publisher());
+        HttpRequest.newBuilder(gateway.resolve(request.path())).POST(body(request));
     request.headers().forEach(builder::header);
     CompletableFuture<HttpResponse<String>> exchange =
         http.sendAsync(builder.build(), BodyHandlers.ofString());
@@ -68,6 +76,15 @@ public final class WebhookClient {
                   ? new DeliveryResponse(response.statusCode(), response.body())
                   : noResponse(error instanceof CompletionException ? error.getCause() : error);
             });
+  }
+
+  private static BodyPublisher body(Request request) {
+    if (request.times() == 1) {
+      return BodyPublishers.ofByteArray(request.body());
+    }
+    return BodyPublishers.fromPublisher(
+        BodyPublishers.ofByteArrays(Collections.nCopies(request.times(), request.body())),
+        (long) request.times() * request.body().length);
   }
 
   private DeliveryResponse noResponse(Throwable cause) {
