@@ -189,8 +189,8 @@ public final class ClickHouseClient {
     try (InputStream result = post(sql, "JSON", settings)) {
       byte[] json = result.readNBytes(MAX_RESULT_BYTES);
       if (json.length == MAX_RESULT_BYTES) {
-        throw new ClickHouseException(
-            "The result is over 4 MiB; choose a shorter time range.", false, null);
+        throw ClickHouseException.unavailable(
+            "The result is over 4 MiB; choose a shorter time range.", null);
       }
       return JSON.readTree(json);
     } catch (IOException e) {
@@ -228,8 +228,8 @@ public final class ClickHouseClient {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    throw new ClickHouseException(
-        "ClickHouse at " + url + " is busy with other queries; try again.", false, null);
+    throw ClickHouseException.unavailable(
+        "ClickHouse at " + url + " is busy with other queries; try again.", null);
   }
 
   private void stream(InputStream result, Consumer<JsonNode> reader) {
