@@ -10,6 +10,10 @@
   <artifactId>clickhouse-schema</artifactId>
   <description>Migrations, views and panels, and the code that applies and reads them.</description>
 
+  <properties>
+    <test.forks>1</test.forks>
+  </properties>
+
   <dependencies>
     <dependency><groupId>dev.hookline</groupId><artifactId>clients</artifactId></dependency>
     <dependency><groupId>com.clickhouse</groupId><artifactId>client-v2</artifactId><scope>test</scope></dependency>

@@ -11,6 +11,10 @@
   <artifactId>config</artifactId>
   <description>Loads a YAML file into a record, and validates it.</description>
 
+  <properties>
+    <test.forks>1</test.forks>
+  </properties>
+
   <dependencies>
     <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId></dependency>
   </dependencies>

@@ -12,7 +12,7 @@
   <description>Imports history from the APIs of GitHub and Jira, and reconciles missed deliveries.</description>
 
   <properties>
-    <it.forks>2</it.forks>
+    <test.forks>1</test.forks>
   </properties>
 
   <dependencies>

@@ -25,8 +25,7 @@ class BlockIndexIT {
 
   @BeforeAll
   static void migrate() {
-    database = new TestDatabase(STACK.clickHouse());
-    Migrator.withoutObjects(database.settings()).migrate();
+    database = TestDatabase.migrated(STACK.clickHouse());
   }
 
   @AfterAll

@@ -28,18 +28,19 @@ abstract class EventsByHourContract {
   protected abstract ClickHouseServer clickHouse();
 
   @BeforeEach
-  void createDatabaseName() {
-    database = new TestDatabase(clickHouse());
+  void stopMerges() {
+    database = TestDatabase.migrated(clickHouse());
+    database.run("SYSTEM STOP MERGES DB.normalized_events");
   }
 
   @AfterEach
-  void drop() {
+  void startMerges() {
+    database.run("SYSTEM START MERGES DB.normalized_events");
     database.close();
   }
 
   @Test
   void eventsAreCountedByTheHourInWhichTheyHappened() {
-    migrate();
     insert(FIRST, ROWS);
     insert(SECOND, List.of(row("push", "c", "11:00:00", 30), row("star", "d", "10:00:00", 7)));
     assertThat(database.rows(BY_HOUR))
@@ -49,7 +50,6 @@ abstract class EventsByHourContract {
 
   @Test
   void aBlockResentWithItsTokenIsCountedOnce() {
-    migrate();
     insert(FIRST, ROWS);
     insert(FIRST, ROWS);
     assertThat(database.rows("SELECT count() FROM DB.normalized_events")).containsExactly("2");
@@ -59,7 +59,6 @@ abstract class EventsByHourContract {
 
   @Test
   void aBlockResentAfterItsTokenExpiredIsCountedOnce() {
-    migrate();
     for (String table : List.of("normalized_events", "events_by_hour")) {
       database.run(
           "ALTER TABLE DB." + table + " MODIFY SETTING non_replicated_deduplication_window = 0");
@@ -75,7 +74,6 @@ abstract class EventsByHourContract {
 
   @Test
   void rowsReplayedIntoAnotherBlockAreOvercountedAndTheAuditReportsIt() {
-    migrate();
     insert(FIRST, ROWS);
     insert(SECOND, ROWS);
     assertThat(database.rows(BY_HOUR)).containsExactly("push 10:00 4 15.0");
@@ -93,7 +91,6 @@ abstract class EventsByHourContract {
 
   @Test
   void anUndercountedCellIsReportedSeparately() {
-    migrate();
     insert(FIRST, ROWS);
     database.run("TRUNCATE TABLE DB.events_by_hour");
     assertThat(differing()).isEqualTo("1 1 1");
@@ -101,7 +98,6 @@ abstract class EventsByHourContract {
 
   @Test
   void aWrongAverageWithTheCorrectCountDiffers() {
-    migrate();
     insert(FIRST, ROWS);
     database.run(
         "INSERT INTO DB.events_by_hour SELECT org, source, event_type, hour, ingest_block, events,"
@@ -111,7 +107,6 @@ abstract class EventsByHourContract {
 
   @Test
   void aCellWithAnEventBeyondTheAuditedOffsetsIsNotCompared() {
-    migrate();
     insert(FIRST, ROWS);
     insert(SECOND, List.of(row("star", "d", "10:00:00", 7)));
     database.run("TRUNCATE TABLE DB.events_by_hour");
@@ -122,7 +117,6 @@ abstract class EventsByHourContract {
 
   @Test
   void theAverageSizeIgnoresEmptyPayloads() {
-    migrate();
     insert(FIRST, List.of(row("ping", "a", "10:00:00", 0)));
     assertThat(database.rows(BY_HOUR)).containsExactly("ping 10:00 1 null");
     insert(SECOND, List.of(row("ping", "b", "10:00:00", 40), row("ping", "c", "10:00:00", 0)));
@@ -133,15 +127,6 @@ abstract class EventsByHourContract {
                     + " 'none' GROUP BY payload_size_avg"))
         .isEmpty();
     assertThat(differing()).isEqualTo("1 0 0");
-  }
-
-  private void migrate() {
-    Migrator.withoutObjects(database.settings()).migrate();
-    stopMerges();
-  }
-
-  private void stopMerges() {
-    database.run("SYSTEM STOP MERGES DB.normalized_events");
   }
 
   /** Fills the table again, as a recovery does. */

@@ -2,6 +2,7 @@ package dev.hookline.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.hookline.schema.internal.SqlFiles;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.standalone.servers.clickhouse.ClickHouseServer;
 import dev.hookline.testsupport.junit.ServersExtension;
@@ -27,7 +28,7 @@ class MigratorIT extends MigratorContract {
   @Test
   void theUsersAreSkippedAndNotRecordedOnAServerWithoutUsers() {
     for (int run = 0; run < 2; run++) {
-      assertThat(Migrator.withoutObjects(database().settings()).migrate().skipped())
+      assertThat(database().migrate(SqlFiles.migrations().subList(0, 3)).skipped())
           .containsExactly("V002__users.sql");
     }
     assertThat(recorded()).noneMatch(line -> line.contains("users"));

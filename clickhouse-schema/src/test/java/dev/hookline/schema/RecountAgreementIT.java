@@ -40,7 +40,7 @@ class RecountAgreementIT {
   @RegisterExtension
   static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
-  private static final String DATABASE = "agreement";
+  private static final String DATABASE = MigratedDatabase.NAME;
   private static final ObjectMapper JSON = new ObjectMapper();
 
   /** JSON values to put in place of a time. */
@@ -154,15 +154,7 @@ class RecountAgreementIT {
   @BeforeAll
   static void migrate() {
     http = HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(5)).build();
-    EmbeddedClickHouse server = STACK.clickHouse();
-    Migrator.withoutObjects(
-            MigrationSettings.of(
-                    URI.create(server.httpUrl()),
-                    EmbeddedClickHouse.WRITER,
-                    server.writerPassword(),
-                    server.analystPassword())
-                .withDatabase(DATABASE))
-        .migrate();
+    MigratedDatabase.empty(STACK.clickHouse());
   }
 
   @Test

@@ -34,8 +34,7 @@ abstract class RecountedTables {
 
   @BeforeAll
   static void migrate() {
-    database = new TestDatabase(STACK.clickHouse());
-    Migrator.withoutObjects(database.settings()).migrate();
+    database = TestDatabase.migrated(STACK.clickHouse());
   }
 
   @AfterAll

@@ -4,11 +4,12 @@ import com.clickhouse.client.api.Client;
 import com.clickhouse.client.api.query.GenericRecord;
 import dev.hookline.schema.internal.View;
 import dev.hookline.standalone.servers.clickhouse.ClickHouseServer;
+import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import java.net.URI;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A test's private database on a shared server. */
+/** A test's database on a shared server. */
 final class TestDatabase implements AutoCloseable {
 
   private static final AtomicInteger NUMBER = new AtomicInteger();
@@ -18,12 +19,16 @@ final class TestDatabase implements AutoCloseable {
 
   /** Picks a unique name. Does not create the database. */
   TestDatabase(ClickHouseServer server) {
+    this(server, "t" + ProcessHandle.current().pid() + "_" + NUMBER.incrementAndGet());
+  }
+
+  private TestDatabase(ClickHouseServer server, String name) {
     this.settings =
         new MigrationSettings(
             URI.create(server.httpUrl()),
             server.user(),
             server.password(),
-            "t" + ProcessHandle.current().pid() + "_" + NUMBER.incrementAndGet(),
+            name,
             "job-password",
             "writer-password",
             "auditor-password",
@@ -40,7 +45,14 @@ final class TestDatabase implements AutoCloseable {
             .build();
   }
 
+  /**
+   * Returns the shared {@link MigratedDatabase}, which {@link #close} keeps, if the server is the
+   * embedded engine.
+   */
   static TestDatabase migrated(ClickHouseServer server) {
+    if (server instanceof EmbeddedClickHouse embedded) {
+      return new TestDatabase(server, MigratedDatabase.empty(embedded).name());
+    }
     TestDatabase database = new TestDatabase(server);
     new Migrator(database.settings).migrate();
     return database;
@@ -88,7 +100,9 @@ final class TestDatabase implements AutoCloseable {
 
   @Override
   public void close() {
-    run("DROP DATABASE IF EXISTS " + settings.database());
+    if (!settings.database().equals(MigratedDatabase.NAME)) {
+      run("DROP DATABASE IF EXISTS " + settings.database());
+    }
     client.close();
   }
 }

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.schema.internal.SqlFiles;
 import dev.hookline.schema.internal.View;
 import dev.hookline.standalone.servers.ServerType;
@@ -15,9 +16,12 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.net.URLDecoder;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -197,7 +201,12 @@ class ViewMigrationIT {
           try (exchange) {
             String statement = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
             if (left.getAndDecrement() > 0) {
-              byte[] result = client().text(statement, "JSONCompactEachRow").getBytes(UTF_8);
+              byte[] result =
+                  client()
+                      .text(
+                          Sql.of(statement).bindAll(parameters(exchange.getRequestURI())),
+                          "JSONCompactEachRow")
+                      .getBytes(UTF_8);
               exchange.sendResponseHeaders(200, 0);
               exchange.getResponseBody().write(result);
             }
@@ -216,6 +225,17 @@ class ViewMigrationIT {
     } finally {
       proxy.stop(0);
     }
+  }
+
+  private static Map<String, String> parameters(URI request) {
+    Map<String, String> parameters = new HashMap<>();
+    for (String argument : request.getRawQuery().split("&", -1)) {
+      String[] pair = argument.split("=", 2);
+      if (pair[0].startsWith("param_")) {
+        parameters.put(pair[0].substring("param_".length()), URLDecoder.decode(pair[1], UTF_8));
+      }
+    }
+    return parameters;
   }
 
   @Test

@@ -15,19 +15,15 @@ import dev.hookline.model.ObjectTypes;
 import dev.hookline.provider.Bodies;
 import dev.hookline.provider.EventLoader;
 import dev.hookline.provider.NormalizedEvent;
-import dev.hookline.schema.MigrationSettings;
-import dev.hookline.schema.Migrator;
+import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.standalone.servers.ServerType;
-import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import dev.hookline.testsupport.junit.ServersExtension;
 import java.io.ByteArrayOutputStream;
-import java.net.URI;
 import java.net.URLEncoder;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -38,20 +34,13 @@ class StoredEventsIT {
   @RegisterExtension
   static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
-  private static final String DATABASE = "stored_events";
   private static final Map<String, List<ModelObject>> MADE = new HashMap<>();
 
   private static ClickHouseClient writer;
 
   @BeforeAll
   static void store() {
-    EmbeddedClickHouse server = STACK.clickHouse();
-    URI url = URI.create(server.httpUrl());
-    MigrationSettings settings =
-        MigrationSettings.of(url, server.user(), server.password(), server.analystPassword());
-    new Migrator(settings.withDatabase(DATABASE)).migrate();
-    writer =
-        new ClickHouseClient(url, EmbeddedClickHouse.WRITER, server.writerPassword(), DATABASE);
+    writer = MigratedDatabase.empty(STACK.clickHouse()).writer();
     EventLoader rows = new EventLoader();
     for (Bodies.Example example : Bodies.githubExamples()) {
       String form = "payload=" + URLEncoder.encode(example.body().toString(), UTF_8);
@@ -65,11 +54,6 @@ class StoredEventsIT {
     String body = "{\"sender\": {\"id\": 1, \"login\": \"%s \\ud83d \\u0000\"}}";
     rows.add(event("star", ContentType.JSON, body.formatted(invalid).getBytes(ISO_8859_1)));
     rows.flush(sql -> writer.text(sql, "TSV"));
-  }
-
-  @AfterAll
-  static void drop() {
-    writer.text("DROP DATABASE " + DATABASE, "TSV");
   }
 
   @Test

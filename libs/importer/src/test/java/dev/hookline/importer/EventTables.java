@@ -1,18 +1,18 @@
 package dev.hookline.importer;
 
 import dev.hookline.clients.clickhouse.ClickHouseClient;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.clients.gateway.OutgoingDelivery;
 import dev.hookline.factstore.FactStore;
 import dev.hookline.provider.EventLoader;
 import dev.hookline.provider.NormalizedEvent;
-import dev.hookline.schema.MigrationSettings;
-import dev.hookline.schema.Migrator;
+import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.standalone.servers.clickhouse.EmbeddedClickHouse;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -26,31 +26,23 @@ public final class EventTables implements AutoCloseable {
   final ClickHouseClient analyst;
 
   private final @Nullable RunningStack stack;
-  private final String database;
+
   private final EventLoader rows = new EventLoader();
 
+  /** The rows of objects that are not inserted yet, by the first line of their INSERT. */
+  private final Map<String, StringBuilder> pendingObjects = new HashMap<>();
+
   public EventTables(EmbeddedClickHouse server, String database) {
-    URI url = URI.create(server.httpUrl());
-    new Migrator(
-            MigrationSettings.of(
-                    url,
-                    EmbeddedClickHouse.WRITER,
-                    server.writerPassword(),
-                    server.analystPassword())
-                .withDatabase(database))
-        .migrate();
-    this.database = database;
-    this.writer =
-        new ClickHouseClient(url, EmbeddedClickHouse.WRITER, server.writerPassword(), database);
-    this.analyst =
-        new ClickHouseClient(url, MigrationSettings.ANALYST, server.analystPassword(), database);
+    MigratedDatabase migrated = MigratedDatabase.empty(server, database);
+    this.writer = migrated.writer();
+    this.analyst = migrated.analyst();
     this.stack = null;
   }
 
   /** The tables of a stack, filled through its gateway, Kafka and the job. */
   EventTables(RunningStack stack) throws IOException {
     this.stack = stack;
-    this.database = MigrationSettings.DEFAULT_DATABASE;
+
     this.writer = stack.clickHouse("writer");
     this.analyst = stack.clickHouse("analyst");
   }
@@ -82,11 +74,28 @@ public final class EventTables implements AutoCloseable {
   }
 
   public void flush() {
-    if (stack == null) {
-      rows.flush(sql -> writer.text(sql, "TSV"));
-    } else {
+    flushEvents();
+    pendingObjects.forEach((insert, objects) -> writer.execute(Sql.of(insert + "\n" + objects)));
+    pendingObjects.clear();
+  }
+
+  /** Inserts only the events, which is all that an import reads. Each insert is costly. */
+  private void flushEvents() {
+    if (stack != null) {
       stack.awaitRows(writer);
+      return;
     }
+    rows.flush(
+        sql -> {
+          if (sql.startsWith("INSERT INTO normalized_events ")) {
+            writer.execute(Sql.of(sql));
+          } else {
+            String[] parts = sql.split("\n", 2);
+            pendingObjects
+                .computeIfAbsent(parts[0], insert -> new StringBuilder())
+                .append(parts[1]);
+          }
+        });
   }
 
   /** Does the worker's part. */
@@ -103,7 +112,7 @@ public final class EventTables implements AutoCloseable {
   public Importer.Result runImport(
       String org, ImportPlan plan, Path directory, Consumer<OutgoingDelivery> listener)
       throws IOException {
-    flush();
+    flushEvents();
     Consumer<OutgoingDelivery> gateway = delivery -> add(delivery, Instant.now());
     return new Importer(
             org,
@@ -122,9 +131,7 @@ public final class EventTables implements AutoCloseable {
 
   @Override
   public void close() {
-    if (stack == null) {
-      writer.text("DROP DATABASE " + database, "TSV");
-    } else {
+    if (stack != null) {
       stack.close();
     }
   }

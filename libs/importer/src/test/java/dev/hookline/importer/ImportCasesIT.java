@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import dev.hookline.clients.HooklineException;
+import dev.hookline.clients.clickhouse.Sql;
 import dev.hookline.config.Settings;
 import dev.hookline.facts.shipping.Shipped;
 import dev.hookline.facts.shipping.Way;
@@ -16,6 +17,7 @@ import dev.hookline.importer.fake.FakeApiServer;
 import dev.hookline.importer.fake.RecordedApi;
 import dev.hookline.importer.github.GitHubImport;
 import dev.hookline.importer.jira.JiraImport;
+import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.simulator.organisation.Webhook;
 import dev.hookline.standalone.servers.ServerType;
 import dev.hookline.testsupport.junit.ServersExtension;
@@ -55,7 +57,7 @@ class ImportCasesIT {
 
   @BeforeAll
   static void importEverything() throws IOException {
-    tables = new EventTables(STACK.clickHouse(), "import_cases");
+    tables = new EventTables(STACK.clickHouse(), MigratedDatabase.NAME);
     try (Stream<Path> files = Files.list(CASES)) {
       for (Path file : files.toList()) {
         importCase(file.getFileName().toString().replace(".json", ""));
@@ -207,7 +209,8 @@ class ImportCasesIT {
 
   private static void applyCatalog(String org, JsonNode catalog) {
     if (catalog.isObject()) {
-      tables.lines("INSERT INTO catalogs SELECT '%s', '%s', 1".formatted(org, catalog));
+      Sql insert = Sql.of("INSERT INTO catalogs SELECT {org:String}, {document:String}, 1");
+      tables.writer.execute(insert.bind("org", org).bind("document", catalog.toString()));
     }
   }
 }

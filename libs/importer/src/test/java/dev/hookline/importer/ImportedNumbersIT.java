@@ -11,6 +11,7 @@ import dev.hookline.reports.panel.Cell;
 import dev.hookline.reports.panel.PanelFilter;
 import dev.hookline.reports.panel.PanelReader;
 import dev.hookline.reports.panel.PeopleVisibility;
+import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.schema.Panel;
 import dev.hookline.schema.Panels;
 import dev.hookline.simulator.acme.OrganisationHistory;
@@ -61,7 +62,7 @@ class ImportedNumbersIT {
     String home = System.getProperty("import.stack");
     tables =
         home == null
-            ? new EventTables(STACK.clickHouse(), "imported_numbers")
+            ? new EventTables(STACK.clickHouse(), MigratedDatabase.NAME)
             : new EventTables(new RunningStack(Path.of(home)));
     Random random = new Random(1);
     new OrganisationHistory(1, END)

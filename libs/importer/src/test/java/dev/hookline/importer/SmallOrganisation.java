@@ -3,6 +3,7 @@ package dev.hookline.importer;
 import dev.hookline.importer.fake.FakeApiServer;
 import dev.hookline.importer.github.GitHubImport;
 import dev.hookline.provider.EventKey;
+import dev.hookline.schema.MigratedDatabase;
 import dev.hookline.simulator.organisation.SimulatedOrganisation;
 import dev.hookline.simulator.organisation.SimulatedRepository;
 import dev.hookline.simulator.organisation.User;
@@ -52,7 +53,7 @@ public abstract class SmallOrganisation {
 
   @BeforeAll
   static void migrate() {
-    tables = new EventTables(STACK.clickHouse(), "small_organisation");
+    tables = new EventTables(STACK.clickHouse(), MigratedDatabase.NAME);
   }
 
   @AfterAll
