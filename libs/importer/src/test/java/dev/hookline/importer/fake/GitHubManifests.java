@@ -9,7 +9,6 @@ import dev.hookline.clients.Http;
 import dev.hookline.clients.gateway.OutgoingDelivery;
 import dev.hookline.clients.gateway.Request;
 import dev.hookline.simulator.acme.OrganisationHistory;
-import dev.hookline.simulator.organisation.OrganisationHistory;
 import io.javalin.Javalin;
 import io.javalin.http.Context;
 import io.javalin.http.Handler;
