@@ -32,7 +32,8 @@ class ReadingViewsIT {
   }
 
   @AfterAll
-  static void drop() {
+  static void startMerges() {
+    database.run("SYSTEM START MERGES DB.normalized_events");
     database.close();
   }
 

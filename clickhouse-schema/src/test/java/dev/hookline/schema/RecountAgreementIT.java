@@ -40,7 +40,7 @@ class RecountAgreementIT {
   @RegisterExtension
   static final ServersExtension STACK = ServersExtension.with(ServerType.CLICKHOUSE);
 
-  private static final String DATABASE = MigratedDatabase.NAME;
+  private static final String DATABASE = "agreement";
   private static final ObjectMapper JSON = new ObjectMapper();
 
   /** JSON values to put in place of a time. */
@@ -154,7 +154,7 @@ class RecountAgreementIT {
   @BeforeAll
   static void migrate() {
     http = HttpClient.newBuilder().connectTimeout(Duration.ofSeconds(5)).build();
-    MigratedDatabase.empty(STACK.clickHouse());
+    MigratedDatabase.empty(STACK.clickHouse(), DATABASE);
   }
 
   @Test
